@@ -21,6 +21,10 @@ export interface Table {
   readonly columns: readonly Column[];
   /** Each row has a cell for each column. */
   readonly rows: readonly (readonly Cell[])[];
+  /** The ids of the columns that decide the question, the most important first. `arrangeTable` moves them to the front. */
+  readonly deciding?: readonly string[];
+  /** Set if the headline is about a later table, which `sortTables` then puts before this one. */
+  readonly isSecondary?: true;
 }
 
 /** A column of a table. */
@@ -67,10 +71,10 @@ export interface Note {
   readonly id: string;
   /**
    * The role of the note:
-   * - warning: the headline or the tables would be misleading without this note
-   * - context: non-default settings, units, or the population that confidence intervals generalize to
-   * - finding: an additional conclusion
-   * - explanation: the complete settings, a definition or a method
+   * - warning: something that could change the reader's decision
+   * - context: non-default settings, units, or the evidence for a verdict
+   * - finding: an additional conclusion, shown on request
+   * - explanation: the complete settings, a definition, a method or a standing assumption, shown on request
    */
   readonly level: 'warning' | 'context' | 'finding' | 'explanation';
   readonly text: string;
@@ -79,6 +83,8 @@ export interface Note {
 /** A note that may refer to settings, which `createAnswer` spells. */
 export interface DraftNote<Text extends Message = Message> extends Omit<Note, 'text'> {
   readonly text: Text;
+  /** The name of the statistic that a conclusion is about. */
+  readonly about?: string;
 }
 
 /** Stands for a sentence that does not apply. */
@@ -97,7 +103,16 @@ export const context = createNoteFactory('context');
 export const findings = createNoteFactory('finding');
 export const explanations = createNoteFactory('explanation');
 
-const MAX_HEADLINE_SENTENCES = 2;
+/** Marks conclusions as being about a statistic, whose column then comes first. */
+export function about<Text extends Message>(
+  name: string,
+  notes: readonly DraftNote<Text>[],
+): DraftNote<Text>[] {
+  return notes.map((note) => ({ ...note, about: name }));
+}
+
+/** The number of sentences that a headline has room for. */
+export const MAX_HEADLINE_SENTENCES = 2;
 
 /**
  * Creates an answer whose sentences name settings as `spell` does.
@@ -115,9 +130,10 @@ export function createAnswer(
     .filter(({ level }) => level !== 'explanation')
     .slice(0, MAX_HEADLINE_SENTENCES)
     .map(({ text }) => render(text, spell));
-  const rest = [...conclusions, ...notes].map((note) => ({
-    ...note,
-    text: render(note.text, spell),
+  const rest = [...conclusions, ...notes].map(({ id, level, text }) => ({
+    id,
+    level,
+    text: render(text, spell),
   }));
   // If the same sentence is both a warning and an explanation, keep the warning, because explanations can be hidden.
   const distinct = [...Map.groupBy(rest, ({ text }) => text).values()].map(
@@ -172,7 +188,7 @@ export function createTable<Row>(
 export function selectColumns(table: Table, isKept: (column: Column) => boolean): Table {
   const kept = table.columns.map(isKept);
   return {
-    title: table.title,
+    ...table,
     columns: table.columns.filter((_, index) => kept[index]),
     rows: table.rows.map((cells) => cells.filter((_, index) => kept[index])),
   };

@@ -216,6 +216,11 @@ export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+/** Makes the first letter lowercase, for a sentence that continues another. */
+export function uncapitalized(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1);
+}
+
 /** Breaks a line between words into lines of at most `width` characters. Longer words stay whole. */
 export function wrap(line: string, width: number): string[] {
   const lines = [''];

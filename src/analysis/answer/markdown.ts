@@ -8,17 +8,18 @@ import {
   numericColumns,
   type Table,
 } from './answer.ts';
+import { arrangeTable, sortTables } from './arrange.ts';
 
 /** Returns a whole answer, with its findings and explanations. */
 export function renderMarkdown(answer: Answer): string {
   const paragraph = (sentences: readonly string[]) => sentences.map(markdownText).join(' ');
   const blocks = [
     paragraph(answer.headline),
-    paragraph(listNoteTexts(answer, 'finding')),
-    ...answer.tables.map(markdownTable),
+    ...sortTables(answer).map((table) => markdownTable(arrangeTable(table))),
     listNoteTexts(answer, 'warning')
       .map((text) => `- ${markdownText(text)}`)
       .join('\n'),
+    paragraph(listNoteTexts(answer, 'finding')),
     paragraph(buildCaption(answer)),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;

@@ -47,6 +47,8 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
    * items.
    */
   readonly exceedsUplink?: true;
+  /** Omitted from the JSON output. */
+  readonly sample: Sample;
 }
 
 /** One table: all results on one graph under the same conditions. */
@@ -115,6 +117,7 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
       contrast: isBaseline ? null : member.contrast,
       ...(member.objection && { objection: member.objection }),
       ...(exceedsUplink(member.sample) && { exceedsUplink: true }),
+      sample: member.sample,
     };
   });
   const all = [...tested.keys()];

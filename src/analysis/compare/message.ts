@@ -24,6 +24,7 @@ import { distinguish, withoutContained } from './distinguish/distinguish.ts';
 import { withDifferingInputs } from './distinguish/inputs.ts';
 import { defaultBaseline } from './groups.ts';
 import { kindOf, kindOfRows } from './kinds/index.ts';
+import { isAboutRollouts } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import { listStatistics } from './statistic.ts';
 import { hasRumors } from './summarize.ts';
@@ -141,12 +142,14 @@ export function answerMessage(
     baseline: chosen && subjectOf(chosen, kindOf(chosen).rowSubject),
     preferred: chosen,
   });
-  const { trend, graphs } = comparison;
+  const { trend, choice, graphs } = comparison;
   const ofKind = samples.filter((sample) => kindOf(sample) === kindOfRows({ graphs }));
+  const answered = trend ? questionMessage(trend) : { outcome: kindOf(ofKind[0]).speedOf(ofKind) };
+  const isRollout = !trend?.isAsked && !choice && isAboutRollouts(ofKind);
   return {
     comparison,
     answers: createComparisonAnswers(comparison, spell).map((answer) => JSON.stringify(answer)),
-    question: trend ? questionMessage(trend) : { outcome: kindOf(ofKind[0]).speedOf(ofKind) },
+    question: isRollout ? { ...answered, outcome: 'false_deaths' } : answered,
     ...choicesMessage(samples),
   };
 }

@@ -55,18 +55,17 @@ test('a protocol that delivers less never wins by time', () => {
 });
 
 test('what holds in all tables is said once', () => {
-  const samples = ['a', 'b', 'c'].flatMap((graph, index) =>
-    [
-      timed('quick', { time: 100, bytes: 900 }),
-      timed('cheap', { time: 400, bytes: 300 + 100 * index }),
-    ].map((sample) => ({
-      ...sample,
-      conditions: { ...sample.conditions, graph, sha256: graph, fields: { graph } },
-    })),
+  const samples = ['a', 'b', 'c'].flatMap((graph) =>
+    [timed('quick', { time: 100, bytes: 900 }), timed('cheap', { time: 400, bytes: 300 })].map(
+      (sample) => ({
+        ...sample,
+        conditions: { ...sample.conditions, graph, sha256: graph, fields: { graph } },
+      }),
+    ),
   );
   const [lead, bytes, ...others] = conclusionsOf(compare(samples));
   assert.is(lead, 'In all 3 tables, quick is fastest among the ranked rows.');
-  assert.match(bytes, /cheap sends the fewest bytes: on a.*, 3\d\d B .*; on b.*; on c.*, 5\d\d B/);
+  assert.is(bytes, 'In each table, nodes send 3 times as many bytes with quick as with cheap.');
   assert.equal(others, []);
 });
 
@@ -121,7 +120,10 @@ test('times that never vary are still ranked', () => {
   const alike = [timed('slowest', { time: 150 }), timed('fastest', { time: 100 })];
   assert.match(conclusionsOf(compare(alike))[0], 'fastest is fastest: a mean time of 100 ms');
   const tied = compare([alike[1], timed('another', { time: 100 })]);
-  assert.match(conclusionsOf(tied)[0], 'a mean time of 100 ms, with no significant difference');
+  assert.match(
+    conclusionsOf(tied)[0],
+    'do not differ significantly in 12 runs: a mean time of 100 ms',
+  );
 });
 
 test('an unlimited uplink and a latency that is no number are levels beside amounts', () => {

@@ -162,7 +162,7 @@ test('false alarms after a passing fault are said to depend on the duration', ()
 test('the cells of a wide table can put their intervals on a second line', async () => {
   const dead = (run) => 5000 + run;
   const page = await reportText(
-    compare([swim('a', { dead }), swim('b', { dead, deaths: 3 })]),
+    compare([...'abcdefgh'].map((name, deaths) => swim(name, { dead, deaths }))),
     NOTHING,
   );
   assert.match(page, '0 <wbr>(at most 0.31)');

@@ -21,7 +21,10 @@ test('gives the same comparison for new and stored runs, in every format', () =>
     assert.equal([twice.code, twice.stdout], [0, stored.stdout], twice.stderr);
 
     const markdown = await gossip('compare', results, '--format', 'markdown');
-    assert.match(markdown.stdout, /^\| 1 \| betweenness\\_weighted \|/m);
+    assert.match(
+      markdown.stdout,
+      /^\| algorithm \| betweenness\\_weighted \|.*\n.*\n\| rank \| 1 \|/m,
+    );
     const latex = await gossip('compare', results, '--format', 'latex');
     assert.match(latex.stdout, /^ {2}1 & betweenness\\_\\allowbreak\{\}weighted & /m);
     assert.match(latex.stdout, /\\bottomrule/);
@@ -106,7 +109,7 @@ test('does not promise that further runs reach all nodes if 30 runs did', () => 
       '--repetitions',
       '30',
     ];
-    const { stdout } = await gossip('compare', ...flags);
+    const { stdout } = await gossip('compare', ...flags, '--explain');
     assert.match(stdout, 'reaches all nodes in 30 of 30 runs (88.4 to 100 %)');
     assert.match(stdout, '0.0000 (all alike)');
     assert.match(stdout, 'up to 11.6 % of further runs may still differ');

@@ -77,13 +77,13 @@ test('a detector without probes and suspicions is ranked beside swim, and nothin
     const flags = `--nodes 12 --crash 1@5s ${FEW}`;
     const both = await ask(folder, `compare --protocol phi-accrual,swim ${flags}`, EXAMPLES);
     assert.match(both, /^On 12 nodes, swim has the lowest mean time until dead for all/);
-    assert.match(both, /2 +phi-accrual +- +\S+ s +\S+ ±\S+ s +- +0/);
+    assert.match(both, /phi-accrual\n.*^first suspected [^\n]+ -$.*^false suspicions [^\n]+ -$/ms);
     const probes = await ask(folder, 'compare FOLDER/results --outcome false_suspicions', EXAMPLES);
     assert.match(probes, 'No conclusion for phi-accrual: the protocol has no probes');
     // The second declares nothing, so its runs have to show what it does.
     for (const name of ['phi-accrual', 'heartbeat']) {
       const alone = await ask(folder, `run --protocol ${name} ${flags} --explain`, EXAMPLES);
-      assert.match(alone, 'a crashed node is first declared dead after');
+      assert.match(alone, /^protocol +dead for all +first dead +false deaths/m);
       assert.not.match(alone, /probe|suspect|suspicion/);
     }
   }));

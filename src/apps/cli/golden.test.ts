@@ -55,7 +55,7 @@ const KINDS = {
 
 /** Fields with text for people, which may change. */
 const PROSE =
-  /^(counters|definition|findings|fix|furtherRuns|label|late|problems?|provisos|setting|title)$/;
+  /^(counters|definition|findings|fix|furtherRuns|headline|label|late|notes|problems?|provisos|setting|title)$/;
 /** Fields whose values depend on the release or the moment, so that only their types count. */
 const VOLATILE = /^(timestamp|version)$/;
 
@@ -103,7 +103,13 @@ function assertGolden(name, text, hasFixedValues = true) {
   const parse = name.endsWith('.csv') ? parseCsv : JSON.parse;
   const golden = parse(readFileSync(file, 'utf8'));
   assert.ok(Object.keys(golden).length > 0, `${name} is empty`);
-  assert.equal(findChanges(golden, parse(text), name, hasFixedValues), []);
+  const actual = parse(text);
+  assert.equal(findChanges(golden, actual, name, hasFixedValues), []);
+  // Programs find notes by their ids. Findings are the sentences for which the headline had no room.
+  for (const { id, level } of golden.answer?.notes ?? []) {
+    const isKept = level === 'finding' || actual.answer.notes.some((note) => note.id === id);
+    assert.ok(isKept, `${name} has lost the note "${id}"`);
+  }
 }
 
 /** Runs a command, whose arguments may name inputs. Returns its output without the paths of this machine. */

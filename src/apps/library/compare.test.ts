@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { arrangeTable } from '../../analysis/answer/arrange.ts';
 import { gossip, inFolder, KARATE } from '../cli/command.fixture.ts';
 import { compare, GossipError, readGraph, simulate } from './index.ts';
 
@@ -26,7 +27,7 @@ const cellsOf = ({ columns, rows }, id) =>
 function assertPrinted({ headline, tables }, text) {
   assert.ok(text.startsWith(`${headline.join('\n')}\n`), text);
   const lines = text.split('\n').map((line) => line.trim().replace(/ {2,}/g, '|'));
-  for (const cells of tables.flatMap(({ rows }) => rows))
+  for (const cells of tables.flatMap((table) => arrangeTable(table).rows))
     assert.ok(lines.includes(cells.map((cell) => cell.text).join('|')), text);
 }
 

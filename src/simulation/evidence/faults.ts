@@ -75,6 +75,11 @@ export function hasFault(simulation: WithSettings, ...kinds: Fault['kind'][]): b
   return readFaults(simulation).some(({ kind }) => kinds.includes(kind));
 }
 
+/** Checks whether a simulation has a rolling restart. */
+export function hasRollout(simulation: WithSettings): boolean {
+  return readFaults(simulation).some(({ isRolling }) => isRolling);
+}
+
 /** Checks whether a simulation loses messages at random, all the time or in bursts. */
 export function hasLoss(simulation: WithSettings): boolean {
   return Number(simulation.settings.loss) > 0 || hasFault(simulation, 'loss');
@@ -94,16 +99,6 @@ export const OUTAGES: readonly Fault['kind'][] = ['crash', 'churn', 'pause', 're
 /** Checks whether the nodes of a fault come back without their state. */
 export function losesState({ kind, values }: Fault): boolean {
   return kind === 'restart' || kind === 'leave' || values.amnesia === 'true';
-}
-
-/** Lists the unhealthy states that the faults can put nodes in, such as "slow" and "cut off". */
-export function listUnhealthyStates(simulation: WithSettings): string[] {
-  return [
-    hasFault(simulation, 'slow') && 'slow',
-    hasFault(simulation, 'pause') && 'paused',
-    hasFault(simulation, 'partition') && 'cut off',
-    hasFault(simulation, ...STOPS) && 'down',
-  ].filter((word) => word !== false);
 }
 
 /** Returns how many nodes a fault selects by name, attribute or count. Undefined for any other selection. */

@@ -16,16 +16,19 @@ import { knownMean, type RunsSummary } from '../summarize.ts';
 type Row = Pick<RunsSummary, 'estimates' | 'outcomes' | 'runs' | 'unpublished'> &
   Pick<Sample, 'name' | 'timedKind' | 'settings' | 'parameterValues'>;
 
-/** Returns the caveats of these rows, one sentence each. */
+/** Returns the caveats that change what the values of these rows mean, one sentence each. */
 export function caveatSentences(rows: readonly Row[]): Message[] {
   return [
     ...forgottenSentences(rows),
     ...resolutionSentences(rows),
     ...unpublishedSentences(rows),
     ...counterSentences(rows),
-    ...timeoutSentences(rows),
-    ...stalledSentences(rows),
   ];
+}
+
+/** Returns the ways in which a fault treats these rows unequally, one sentence each. */
+export function fairnessSentences(rows: readonly Row[]): Message[] {
+  return [...timeoutSentences(rows), ...stalledSentences(rows)];
 }
 
 /** Returns by how much `delivered` exceeds `delivered_to_survivors`; 0 if a row lacks either. */

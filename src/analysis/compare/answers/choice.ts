@@ -39,7 +39,7 @@ import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
 import { isDeliveredShare } from '../pooled.ts';
 import { isDetection, parseStatistic, type Statistic } from '../statistic.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { MAX_LISTED } from '../trend/findings.ts';
+import { MAX_LISTED } from './leaders.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
 
@@ -206,19 +206,22 @@ function decide(
   const lowest = `the lowest ${all.some((other) => other.verdict === 'meets' && isDisputed(other)) ? 'comparable ' : ''}${cost.label}`;
   const price =
     value === null
-      ? 'at an unknown cost'
-      : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} among the combinations shown to qualify:`} ${amount()}`;
-  const cheaper = all.slice(0, all.indexOf(chosen));
+      ? ', at an unknown cost'
+      : all.length === 1
+        ? ''
+        : `, with ${lowest} of those shown to qualify`;
   const open = listUndecided(all);
-  const lead = open.some((other) => other.cost.value === null)
-    ? 'Undecided'
-    : 'Cheaper, but undecided';
+  const cheaper = open.some((other) => other.cost.value === null)
+    ? ''
+    : cost.dimension === 'time'
+      ? 'the faster '
+      : 'the cheaper ';
   return [
     ...findings(
       'choice',
       requirements.length === 0
         ? `Without requirements, ${name(chosen)} has ${lowest}${where.replace(' in ', ' over ')}: ${amount()}.`
-        : `${meetsText(choice, [chosen], where)}, ${price}.`,
+        : `${meetsText(choice, [chosen], where)}${price}.`,
     ),
     ...warnings(
       'shortfall',
@@ -228,19 +231,13 @@ function decide(
     ),
     ...warnings(
       'undecided',
-      open.length > 0 && msg`${lead}: ${listText(open.map(name))}; ${effortText(open)}.`,
+      open.length > 0 &&
+        msg`But ${cheaper}${listText(open.map(name))} ${open.length === 1 ? 'is' : 'are'} undecided; ${effortText(open)}.`,
     ),
     ...warnings(
       'rivals',
       rivals.length > 0 &&
         `The cost of ${listText(rivals)} is not significantly higher than that of the chosen combination.`,
-    ),
-    ...findings(
-      'choice',
-      open.length === 0 &&
-        cheaper.length > 0 &&
-        !cheaper.some(isDisputed) &&
-        `All ${cost.dimension === 'time' ? 'faster' : 'cheaper'} combinations fail.`,
     ),
   ];
 }
@@ -364,7 +361,7 @@ function effortText(open: readonly Alternative[]): Message {
     return 'the estimates are unknown or too close to a limit, so more runs may not give a verdict';
   const which = counts.length < open.length ? ` ${counts.length} of them` : '';
   const maxRuns = Math.max(...counts);
-  const effort = `${formatApproximateCount(maxRuns)} repetitions would give a verdict${which && ` on${which}`}, if further runs give similar results`;
+  const effort = `${formatApproximateCount(maxRuns)} repetitions may give a verdict${which && ` on${which}`}`;
   const { exposure } = open.find(({ runsToDecide }) => runsToDecide === maxRuns)!;
   if (exposure === undefined) return effort;
   const { nodeHours, nodeHoursToDecide, duration } = exposure;
@@ -421,10 +418,7 @@ function describeEachCase(choice: Choice): DraftNote[] {
   );
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall)) {
     return groups[0][0] === 'none'
-      ? [
-          ...findings('each-case', 'No combination is chosen in any individual case either.'),
-          ...undecidedWarnings,
-        ]
+      ? undecidedWarnings
       : explanations('each-case', 'The same combination is chosen in each individual case.');
   }
   const texts = groups.slice(0, MAX_LISTED).map(([name, groupCases]) => {
@@ -484,7 +478,11 @@ function choiceTable(choice: Choice): Table {
     })),
     ...(requirements.length === 0 ? [] : [VERDICT]),
   ];
-  return createTable(`Combinations by ${cost.label} (95 % CI)`, columns, rows);
+  const limits = requirements.map(({ text }) => text);
+  return {
+    ...createTable(`Combinations by ${cost.label} (95 % CI)`, columns, rows),
+    deciding: limits.length === 0 ? [cost.name] : [VERDICT.id, ...limits, cost.name],
+  };
 }
 
 /** Returns the columns of the delivered shares that show a loss or differ, unless the question has put them there. */
@@ -551,10 +549,13 @@ function choiceNotes(choice: Choice): DraftNote[] {
       maxima.length > 0 &&
         candidates.some(({ verdict }) => verdict === 'meets') &&
         `A maximum has no confidence interval: the chance that one more run exceeds the maximum of ${minRuns} is up to 1 in ${minRuns + 1}.`,
-      assuming.length > 0 &&
-        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume no rare outliers far beyond the observed values.`,
       assuming.some(({ statistic }) => isDeliveredShare(statistic)) &&
         `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on ${assuming.some(({ statistic }) => statistic.outcome === 'delivered') ? 'the outcome "converged"' : 'delivered_to_survivors:p1'}.`,
+    ),
+    ...explanations(
+      'assumption',
+      assuming.length > 0 &&
+        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume no rare outliers far beyond the observed values.`,
     ),
     ...warnings(
       'partial',

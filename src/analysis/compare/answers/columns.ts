@@ -11,13 +11,7 @@ import {
   preferredOutcome,
   type RunOutcome,
 } from '../../../simulation/record/outcomes.ts';
-import {
-  type Cell,
-  type ColumnSpec,
-  explanations,
-  type Note,
-  warnings,
-} from '../../answer/answer.ts';
+import { type Cell, type ColumnSpec, explanations, type Note } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
 import { poolsRuns } from '../pooled.ts';
@@ -204,7 +198,7 @@ export function columnNotes(
       : `that ${statistic.missing!.reason}`,
   );
   return [
-    ...warnings(
+    ...explanations(
       'partial',
       ...Array.from(
         reasons,

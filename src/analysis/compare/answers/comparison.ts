@@ -4,34 +4,29 @@
  */
 
 import { msg, type Spelling } from '../../../base/errors/index.ts';
-import { type Answer, type Note, warnings } from '../../answer/answer.ts';
+import { type Answer, type Note, type Table, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import { type Comparison, splitByKind } from '../comparison.ts';
-import { distinguish, distinguishRows } from '../distinguish/distinguish.ts';
+import { distinguish, distinguishRows, withoutContained } from '../distinguish/distinguish.ts';
 import { describeDifferingNetworks } from '../distinguish/inputs.ts';
 import { createNames, type Names, samplesInTables } from '../distinguish/names.ts';
 import { byLevels } from '../distinguish/variables.ts';
+import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { EXCESS_LOAD } from '../support/scope.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
+import { compareRows, describeTie } from './headline.ts';
 import {
   namedRows,
-  rankedStatistic,
   rankingConclusions,
   rankingNotes,
   rankingObjections,
   rankingTables,
   rowsIn,
 } from './ranking.ts';
-import {
-  type AnswerParts,
-  assembleAnswer,
-  describeRange,
-  variablesTable,
-  wordingOf,
-} from './rows.ts';
+import { type AnswerParts, assembleAnswer, variablesTable, wordingOf } from './rows.ts';
 import { trendParts } from './trend.ts';
 
 /** Returns up to two answers for a comparison: one if it has round-based runs, and one if it has timed runs. */
@@ -50,14 +45,20 @@ export function createComparisonAnswer(comparison: Comparison, spell: Spelling):
       ? rankingParts(comparison, names)
       : trend?.isAsked === false && !choice && alarmParts(graphs),
   ].filter((parts) => typeof parts === 'object');
+  const joined: AnswerParts = {
+    objections: questions.flatMap(({ objections }) => objections),
+    conclusions: questions.flatMap(({ conclusions }) => conclusions),
+    tables: questions.flatMap(({ tables }) => tables),
+    statistics: questions.flatMap(({ statistics }) => statistics),
+    notes: questions.flatMap(({ notes }) => notes),
+  };
+  const parts = choice ? joined : withHeadline(joined, comparison, names);
   const overloaded = namedRows(comparison, names, (row) => row.exceedsUplink && !row.objection);
   const all: AnswerParts = {
-    objections: [
-      ...objectionSentences('No conclusion', excluded),
-      ...questions.flatMap((parts) => parts.objections),
-    ],
+    ...parts,
+    objections: [...objectionSentences('No conclusion', excluded), ...parts.objections],
     conclusions: [
-      ...questions.flatMap((parts) => parts.conclusions),
+      ...parts.conclusions,
       // If there is a choice, skip this warning: the choice already mentions the overload for each requirement that it
       // affects.
       ...warnings(
@@ -67,17 +68,56 @@ export function createComparisonAnswer(comparison: Comparison, spell: Spelling):
           msg`For ${listText(overloaded.map(({ name }) => name))}, ${EXCESS_LOAD}.`,
       ),
     ],
-    tables: questions.flatMap((parts) => parts.tables),
-    statistics: questions.flatMap((parts) => parts.statistics),
     notes: [
       ...warnings('left-out', comparison.leftOut),
       ...warnings('late', comparison.late),
       ...warnings('parts', ...names.connections),
-      ...questions.flatMap((parts) => parts.notes),
+      ...parts.notes,
       ...sourceNotes(graphs, names),
     ],
   };
   return assembleAnswer(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), all, spell);
+}
+
+/**
+ * Makes sure that the headline compares what varies. If the user named no outcome, and ranks do not answer the implied
+ * question, it is the headline of `gossip run`.
+ */
+function withHeadline(parts: AnswerParts, comparison: Comparison, names: Names): AnswerParts {
+  const { graphs, trend } = comparison;
+  const samples = graphs.flatMap(({ rows }) => rows.map(({ sample }) => sample));
+  const design = trend ? distinguish(withoutContained(samples)) : distinguishRows(samples);
+  if (design.variables.length === 0) return parts;
+  if (!trend?.isAsked && isAboutRollouts(samples)) {
+    // Ranks and trends are by the time to notice that a node is gone, which says little about a rollout.
+    const disputed = namedRows(
+      comparison,
+      names,
+      ({ objection }) => objection?.reason !== 'incomplete',
+    );
+    return {
+      ...parts,
+      objections: objectionSentences('No conclusion', disputed),
+      conclusions: compareRows(design),
+      tables: parts.tables.map((table, index) =>
+        trend && index === 0 ? { ...table, isSecondary: true } : table,
+      ),
+      notes: parts.notes.map((note) =>
+        note.id === 'trend' ? { ...note, level: 'explanation' } : note,
+      ),
+    };
+  }
+  if (!trend?.isAsked && graphs.length === samples.length)
+    return {
+      ...parts,
+      conclusions: compareRows(design),
+      notes: [...parts.conclusions, ...parts.notes],
+    };
+  if (!trend?.findings.length) return parts;
+  return {
+    ...parts,
+    conclusions: parts.conclusions.toSpliced(1, 0, ...describeTie(design, trend.statistic)),
+  };
 }
 
 /**
@@ -89,19 +129,14 @@ function rankingParts(comparison: Comparison, names: Names): AnswerParts {
   const rows = graphs.flatMap(rowsIn);
   const wording = wordingOf(rows[0]);
   const columns = wording.columns(rows);
-  const objections = rankingObjections(comparison, names);
   const joint =
     graphs.length > 1 &&
     graphs.length === rows.length &&
     joinTables('Under each set of conditions', graphs, columns);
-  const range =
-    joint && objections.length === 0
-      ? describeRange(joint.rows, joint.design, rankedStatistic(graphs[0]))
-      : [];
   return {
-    objections,
-    conclusions: rankingConclusions(comparison, names, range),
-    tables: joint ? [joint.table] : rankingTables(comparison, names),
+    objections: rankingObjections(comparison, names),
+    conclusions: rankingConclusions(comparison, names),
+    tables: joint ? [joint] : rankingTables(comparison, names),
     statistics: columns.map(({ statistic }) => statistic),
     notes: [
       ...rankingNotes(comparison, names),
@@ -124,7 +159,7 @@ function alarmParts(graphs: readonly ComparedGraph[]): AnswerParts {
   return {
     objections: [],
     conclusions: [],
-    tables: columns.length === 0 ? [] : [joinTables(title, graphs, columns).table],
+    tables: columns.length === 0 ? [] : [joinTables(title, graphs, columns)],
     statistics: columns.map(({ statistic }) => statistic),
     notes: [],
   };
@@ -135,13 +170,13 @@ function joinTables(
   title: string,
   graphs: readonly ComparedGraph[],
   columns: readonly OutcomeColumn[],
-) {
+): Table {
   const design = distinguishRows(samplesInTables(graphs));
   const rows = graphs
     .flatMap(rowsIn)
     .map((row, index) => ({ ...row, levels: design.placed[index].levels }))
     .sort(byLevels(design.variables));
-  return { design, rows, table: variablesTable(title, design, columns, rows) };
+  return variablesTable(title, design, columns, rows);
 }
 
 /**

@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
+  captionOf,
   conclusionsOf,
   headlineOf,
   latexOf,
-  saidOf,
   summaryOf,
   tablesOf,
 } from '../answer.fixture.ts';
@@ -41,9 +41,9 @@ test('the fastest detection is named with its false deaths, and with the fewest'
     compare([members('calm'), members('hasty', { time: 2000, of: deaths })]),
   );
   assert.match(lead, /hasty has the lowest mean time until dead for all: 2\.0\d s/);
-  assert.match(
+  assert.is(
     price,
-    /are 0\.5 \(0\.\d+ to [\d.]+\) with hasty and 0 \(at most 0\.031\) with calm/,
+    'With calm, no running node was declared dead; with hasty, 0.5 were per node and hour.',
   );
 });
 
@@ -63,7 +63,7 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
     conclusionsOf(comparison).join(' '),
     /flaky: 91.7 % were detected.* among the remaining rows, a has the lowest/,
   );
-  assert.match(saidOf(comparison), 'leave out the runs in which no crash got that far');
+  assert.match(captionOf(comparison).join(), 'leave out the runs in which no crash got that far');
   const [head, , , last] = formatComparisonCsv(comparison)
     .split('\n')
     .map((line) => line.replace(/".*"/, 'quoted').split(','));
@@ -71,12 +71,12 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
     ['all_dead_ms', 'all_dead_ms_partial_runs'].map((name) => last[head.indexOf(name)]),
     ['', '11'],
   );
-  assert.match(
-    summaryOf([flaky]).headline[0],
-    'but only 91.7 % of the crashes became known to all',
-  );
+  assert.match(summaryOf([flaky]).headline[0], 'Only 91.7 % of the crashes became known to all');
   const blind = [members('a', { of: () => MISSED }), members('b', { of: () => MISSED })];
-  assert.match(summaryOf([blind[0]]).headline[0], 'No crash was noticed before the run ended');
+  assert.match(
+    summaryOf([blind[0]]).headline[0],
+    'No crash became known to all nodes before the run ended',
+  );
   assert.match(conclusionsOf(compare(blind))[0], 'nothing is ranked');
 });
 
@@ -102,13 +102,10 @@ test('a run that delivered nothing blanks no row either', () => {
 test('false deaths are counted for a day, unless a passing fault causes them', () => {
   const deaths = () => ({ false_deaths: 0.5, healthy_deaths: 0.1 });
   const textOf = (given) => summaryOf([quiet('a', given, deaths)]).text;
-  assert.match(textOf({ slow_count: 1 }), '60 times in 120 node-hours');
-  assert.match(
-    textOf({ slow_count: 1 }),
-    /were slow.* 108 a day among 9 nodes.* failed by any node 12 times/,
-  );
+  // 0.5 per hour at each of 9 nodes.
+  assert.match(textOf({ slow_count: 1 }), '108 a day in the whole cluster.');
   const cut = textOf({ partition_from_ms: 1000, partition_until_ms: 9000 });
-  assert.match(cut, 'per node and hour, or 5 in a run');
+  assert.match(cut, 'declared dead 5 times per run');
   assert.match(cut, /In 12 of 12 runs, views had not agreed by the end.* A longer --duration/);
 });
 
@@ -147,10 +144,7 @@ test('a ranking names an overlay that fell apart', () => {
     return { ...sample, timedKind: { ...sample.timedKind, views: 'partial' } };
   };
   const textOf = (part) => headlineOf(compare([overlay('a', 1), overlay('b', part)])).join(' ');
-  assert.match(
-    textOf(0.5),
-    "stay connected: with b, the overlay's largest connected component at the end of a run contains on average 50 %",
-  );
+  assert.match(textOf(0.5), 'nodes connected is 100 % with a and 50 % with b');
   assert.not.match(textOf(1), 'connected');
 });
 

@@ -13,8 +13,7 @@ import {
   hasFault,
   hasLastingFault,
   hasRecoveries,
-  isSteady,
-  listUnhealthyStates,
+  hasRollout,
   readFaults,
 } from '../../../simulation/evidence/faults.ts';
 import {
@@ -22,19 +21,14 @@ import {
   type OutcomeName,
   preferredOutcome,
 } from '../../../simulation/record/outcomes.ts';
-import { findings, type Note } from '../../answer/answer.ts';
-import {
-  capitalized,
-  formatValue,
-  listText,
-  percentText,
-  rateDigits,
-} from '../../answer/format.ts';
-import type { Estimate } from '../estimate.ts';
-import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
+import { about, type DraftNote, findings } from '../../answer/answer.ts';
+import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
+import { isAboutRollouts } from '../kinds/main-outcomes.ts';
+import { absenceCaveats } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
+import { chooseAlarmUnit } from './difference.ts';
 import { hasSuperseded } from './reading-aids.ts';
 
 /** Formats the mean of an outcome, with its unit, over the runs that have a value. Null if no run has a value. */
@@ -43,67 +37,71 @@ function meanText(row: OutcomeRow, name: OutcomeName): string | null {
   return value === null ? null : formatValue(value, OUTCOME[name]);
 }
 
-/** Returns all findings for one row of a membership protocol, those that users ask about most often first. */
-export function describeMembership(row: OutcomeRow): Note[] {
+/** Returns the conclusions about one row of a membership protocol: the main one, then what went wrong, then the rest. */
+export function describeMembership(row: OutcomeRow): DraftNote<string>[] {
   const isFull = row.timedKind!.views === 'full';
-  const [main, among, probes] = isFull ? alarmsTexts(row) : [overlayText(row)];
-  const [traffic, byKind] = trafficTexts(row);
-  return [
-    ...findings('detection', detectionText(row, isFull)),
-    ...findings('leaves', leavesText(row)),
-    ...findings('agreement', agreementText(row)),
-    ...findings('delivery', deliveryText(row)),
-    ...findings(isFull ? 'alarms' : 'overlay', main),
-    ...findings('alarms', among),
-    ...findings('traffic', traffic),
-    ...findings('alarms', probes),
-    ...findings('traffic', byKind),
+  const isBelowOne = (name: OutcomeName) => (knownMean(row, name).value ?? 1) < 1;
+  const isAboveZero = (name: OutcomeName) => Boolean(knownMean(row, name).value);
+  const conclude = (id: string, name: OutcomeName, text: string | null, isFailure: boolean) =>
+    about(name, findings(id, text)).map((note) => ({ note, isFailure }));
+  const health = isFull
+    ? conclude('alarms', 'false_deaths', falseDeathsText(row), isAboveZero('false_deaths'))
+    : conclude('overlay', 'largest_part', overlayText(row), isBelowOne('largest_part'));
+  const isRollout = isAboutRollouts([row]);
+  const events = [
+    ...(isRollout
+      ? conclude('detection', 'detected', restartsText(row), isAboveZero('first_dead_ms'))
+      : conclude('detection', 'all_dead_ms', detectionText(row, isFull), false)),
+    ...conclude('leaves', 'mistaken_leaves', leavesText(row), isAboveZero('mistaken_leaves')),
+    ...conclude(
+      'agreement',
+      'agreed_ms',
+      agreementText(row),
+      knownMean(row, 'agreed_ms').runs < row.runs,
+    ),
+    ...conclude('delivery', 'delivered', deliveryText(row), isBelowOne('delivered')),
   ];
+  const all = isRollout ? [...health, ...events] : [...events, ...health];
+  const others = all.slice(1).sort((a, b) => Number(b.isFailure) - Number(a.isFailure));
+  return [...all.slice(0, 1), ...others].map(({ note }) => note);
 }
+
+const untilText = (row: OutcomeRow) =>
+  `before the run ended${hasRecoveries(row) ? ' or the node came back' : ''}`;
 
 function detectionText(row: OutcomeRow, isFull: boolean): string | null {
   const { value: detected } = knownMean(row, 'detected');
   if (detected === null) return null;
-  const stages: [OutcomeName, string][] = isFull
-    ? [
-        ['first_suspect_ms', 'suspected'],
-        ['first_dead_ms', 'first declared dead'],
-        ['all_dead_ms', 'considered dead by all nodes'],
-      ]
-    : [
-        ['first_dead_ms', 'dropped by the first of its neighbors'],
-        ['all_dead_ms', 'by all of them'],
-      ];
-  const reached = stages.flatMap(([name, what]) => {
-    const time = meanText(row, name);
-    return time === null || !isMeaningful(row, name) ? [] : `${what} after ${time}`;
-  });
-  const before = `before the run ended${hasRecoveries(row) ? ' or the node came back' : ''}`;
-  if (reached.length === 0) return `No crash was noticed ${before}.`;
-  const caveat =
-    detected === 1
-      ? ''
-      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all nodes ${before}, and the time for each stage covers only the crashes that reached that stage`;
-  return `On average, a crashed node is ${listText(reached)}${caveat}.`;
+  const all = isFull ? 'all nodes' : 'all neighbors';
+  if (detected === 1)
+    return `On average, ${all} know of a crash after ${meanText(row, 'all_dead_ms')}.`;
+  const crashes = detected === 0 ? 'No crash' : `Only ${percentText(detected)} of the crashes`;
+  return `${crashes} became known to ${all} ${untilText(row)}.`;
+}
+
+/** In a rollout without leaves, each restart is a crash, which peers should not have the time to detect. */
+function restartsText(row: OutcomeRow): string | null {
+  const { value: detected } = knownMean(row, 'detected');
+  if (detected === null) return null;
+  if (detected > 0)
+    return `All peers reported ${percentText(detected)} of the restarts as failures.`;
+  const { runs } = knownMean(row, 'first_dead_ms');
+  return runs === 0
+    ? 'No restart was reported as a failure.'
+    : `Some peers reported restarts as failures in ${runsText(runs, row)}.`;
 }
 
 function leavesText(row: OutcomeRow): string | null {
   const { value: known } = knownMean(row, 'leaves_known');
   if (known === null) return null;
   const mistaken = knownMean(row, 'mistaken_leaves').value!;
-  const before = `before the run ended${hasRecoveries(row) ? ' or the node came back' : ''}`;
-  const time = `after a mean time of ${meanText(row, 'all_left_ms')}`;
-  const spread =
-    known === 1
-      ? `All nodes know of a leave ${time}`
-      : known === 0
-        ? `No leave became known to all nodes ${before}`
-        : `Only ${percentText(known)} of the leaves became known to all nodes ${before}, ${time}`;
-  const failure =
-    mistaken === 0
-      ? 'no node took a leave for a failure'
-      : `some node took ${percentText(mistaken)} of the leaves for a failure`;
-  return `${spread}, and ${failure}.`;
+  if (mistaken > 0) return `Some node took ${percentText(mistaken)} of the leaves for a failure.`;
+  const none = 'No leave was taken for a failure';
+  if (known < 1)
+    return `${none}, but ${known === 0 ? 'none' : `only ${percentText(known)}`} became known to all nodes ${untilText(row)}.`;
+  return hasRollout(row)
+    ? `${none}.`
+    : `${none}, and all nodes knew of it after ${meanText(row, 'all_left_ms')} on average.`;
 }
 
 /**
@@ -139,64 +137,41 @@ function agreementText(row: OutcomeRow): string | null {
   const { runs } = knownMean(row, 'agreed_ms');
   if (runs === 0)
     return `In ${runsText(row.runs, row)}, ${endsAtRandom(row) ? 'no fault had ended yet, or ' : ''}views had not agreed by the end.`;
-  const when = hasFault(row, 'join') ? 'join or end of a fault' : 'fault has ended';
-  const part = runs < row.runs ? `, but only in ${runsText(runs, row)}` : '';
-  return `After the last ${when}, all nodes agree on who is alive after a mean time of ${meanText(row, 'agreed_ms')}${part}.`;
+  if (runs < row.runs) return `Views agreed again in only ${runsText(runs, row)}.`;
+  const when = hasFault(row, 'join') ? 'join or end of a fault' : 'fault ends';
+  return `On average, views agree ${meanText(row, 'agreed_ms')} after the last ${when}.`;
 }
 
 function runsText(count: number, { runs }: Pick<OutcomeRow, 'runs'>): string {
   return runs === 1 ? 'the only run' : `${count} of ${runs} runs`;
 }
 
-function pluralize(digits: string, noun: string): string {
-  return noun === '' ? digits : `${digits} ${noun}${digits === '1' ? '' : 's'}`;
+function pluralize(count: number, noun: string): string {
+  const digits = rateDigits(count);
+  return `${digits} ${noun}${digits === '1' ? '' : 's'}`;
 }
 
-/** Returns sentences on all false deaths, the false deaths of healthy nodes, and failed probes. */
-function alarmsTexts(row: OutcomeRow): (string | false)[] {
-  const { false_deaths: deaths, false_suspicions: probes } = row.estimates;
-  const healthyName = preferredOutcome([row], 'healthy_deaths');
-  const healthy = row.estimates[healthyName];
-  if (!deaths?.interval) return [];
-  const nodes = row.conditions.nodes!;
-  const describeEvents = ({ events = 0 }: Estimate, state: string, what: string) =>
-    events === 1
-      ? `A ${state} node was ${what} once`
-      : `${capitalized(state)} nodes were ${what} ${formatCount(events, 'time')}`;
-  function formatRate({ value, interval, events }: Estimate, what = ''): string {
-    const [prefix, rate] = events ? ['', value!] : ['at most ', interval!.high];
-    // If the fault is transient, report the false alarms per run, because extrapolating them to a whole day would be
-    // misleading.
-    const whole = !isSteady(row)
-      ? `${rateDigits((rate * deaths!.nodeHours!) / row.runs, !events)} in a run`
-      : `${rateDigits(24 * nodes * rate, !events)} a day among ${nodes.toLocaleString('en-US')} nodes`;
-    return `${prefix}${pluralize(rateDigits(rate, !events), what)} per node and hour, or ${whole}`;
-  }
-  const hours = `in ${pluralize(rateDigits(deaths.nodeHours!), 'node-hour')}`;
-  const troubles = listUnhealthyStates(row);
-  const hasUnhealthy = healthy!.events !== deaths.events;
-  const including = hasUnhealthy
-    ? `, including nodes that were ${troubles.join(' or ')} at some point in the run, and what those believed`
-    : '';
-  const byWhom = healthyName === 'healthy_deaths' ? 'by any node' : 'by healthy nodes';
-  return [
-    `${deaths.events ? describeEvents(deaths, 'running', 'marked failed') : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
-    differsFromFalseDeaths([row], healthyName) &&
-      `${healthy!.events ? describeEvents(healthy!, 'healthy', `marked failed ${byWhom}`) : `Healthy nodes were never marked failed ${byWhom}`}: ${formatRate(healthy!)}.`,
-    isMeaningful(row, 'false_suspicions') &&
-      (probes!.events
-        ? `${describeEvents(probes!, 'running', 'suspected after a failed probe')}: ${formatRate(probes!, 'false suspicion')}.`
-        : 'No probe of a running node failed.'),
-  ];
+function falseDeathsText(row: OutcomeRow): string | null {
+  const { value, interval, events, nodeHours } = row.estimates.false_deaths ?? {};
+  if (!interval) return null;
+  const per = chooseAlarmUnit([row]);
+  const isRate = per === 'node and hour';
+  if (!events)
+    return `No running node was declared dead in ${isRate ? pluralize(nodeHours!, 'node-hour') : formatCount(row.runs, per)}.`;
+  const healthy = preferredOutcome([row], 'healthy_deaths');
+  const isContained =
+    differsFromFalseDeaths([row], healthy) && row.estimates[healthy]!.events === 0;
+  const howOften = isRate
+    ? `at a rate of ${rateDigits(24 * row.conditions.nodes! * value!)} a day in the whole cluster`
+    : `${pluralize(events / row.runs, 'time')} per ${per}`;
+  return `Running nodes were declared dead ${howOften}${isContained ? ', but never among healthy nodes' : ''}.`;
 }
 
 function overlayText(row: OutcomeRow): string {
   const { value: part } = knownMean(row, 'largest_part');
-  const state =
-    part === 1
-      ? 'the overlay connects all nodes that are up'
-      : `the largest connected component of the overlay has only ${percentText(part!)} of the nodes that are up, on average`;
-  return `At the end, a node has ${meanText(row, 'view_size')} neighbors, and ${state}.`;
+  return part === 1
+    ? 'At the end, the overlay connects all nodes that are up.'
+    : `At the end, the overlay connects only ${percentText(part!)} of the nodes that are up, on average.`;
 }
 
 function deliveryText(row: OutcomeRow): string | null {
@@ -209,7 +184,9 @@ function deliveryText(row: OutcomeRow): string | null {
   return `${subject} reach ${percentText(row.unpublished?.delivered ?? delivered)} of the ${findSurvivorGap(row) === 0 ? 'surviving nodes' : 'nodes that are up'}${time ? `, in a mean time of ${time}` : ''}.`;
 }
 
-function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] {
+/** Says what the traffic of a membership protocol consists of, which no table shows. */
+export function describeTrafficKinds(row: OutcomeRow): string | false {
+  if (!row.timedKind!.views) return false;
   const bytesForKind = (kind: string) => row.estimates[`bytes_per_s_${kind}`]?.value ?? 0;
   const labels = new Map(Object.entries(row.timedKind!.description?.kindLabels ?? {}));
   const kinds = [...Map.groupBy(row.timedKind!.kinds, (kind) => labels.get(kind) ?? kind)]
@@ -220,14 +197,8 @@ function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] 
     .filter(({ bytes }) => bytes > 0)
     .sort((a, b) => b.bytes - a.bytes)
     .map(({ purpose, bytes }) => `${purpose} ${formatValue(bytes, OUTCOME.bytes_per_s)}`);
-  const across = meanText(row, 'cross_region_bytes_per_s');
-  const load = !row.timedKind!.isWithoutItems && meanText(row, 'load_bytes_per_s');
-  const whole = `${meanText(row, 'bytes_per_s')}${row.timedKind!.isWithoutItems ? '' : ' over the whole run'}`;
-  return [
-    `Each node sends ${load ? `${load} while items are published, and ` : ''}${whole}${across ? `, of which ${across} go to other regions` : ''}.`,
-    kinds.length > 1 &&
-      `Traffic by kind${load ? ', over the whole run' : ''}: ${kinds.join(', ')}.`,
-  ];
+  const span = row.timedKind!.isWithoutItems ? '' : ', over the whole run';
+  return kinds.length > 1 && `Traffic by kind${span}: ${kinds.join(', ')}.`;
 }
 
 /**

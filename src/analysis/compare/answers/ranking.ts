@@ -6,6 +6,7 @@ import type { Message } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
+  about,
   type ColumnSpec,
   createTable,
   explanations,
@@ -25,6 +26,7 @@ import {
   rankText,
   SAME_RUNS,
   textCell,
+  uncapitalized,
 } from '../../answer/format.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compared-series.ts';
@@ -197,15 +199,8 @@ export function namedRows(
 /**
  * Returns the conclusions of a ranking. Conclusions about each series of graphs come first. Conclusions about
  * individual tables follow if there are only a few tables.
- *
- * @param range the sentence that states the lowest and highest value in the merged table, if single-row tables were
- * merged into one
  */
-export function rankingConclusions(
-  comparison: Comparison,
-  names: Names,
-  range: readonly Note[],
-): Note[] {
+export function rankingConclusions(comparison: Comparison, names: Names): Note[] {
   const { graphs, series, trend } = comparison;
   const isInTrend = trendNamesLeaders(comparison);
   const over = series.flatMap((graphSeries) =>
@@ -214,21 +209,19 @@ export function rankingConclusions(
   const common = series.length === 0 && !isInTrend ? findCommonLeader(graphs, names) : null;
   const isStated = isInTrend || common?.isEverywhere === true;
   const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
-  const tables = isFew
-    ? graphs.flatMap((_, index) => tableConclusions(comparison, index, names, isStated) ?? [])
-    : [];
+  const isMerged = graphs.length > 1 && graphs.every(({ rows }) => rows.length === 1);
+  const tables =
+    isFew && !isMerged
+      ? graphs.flatMap((_, index) => tableConclusions(comparison, index, names, isStated) ?? [])
+      : [];
   const slowdowns = isFew && !trend ? slowdownConclusions(comparison, names) : [];
-  const others = [
-    ...range,
+  return [
     ...over,
     ...findings('leader', common?.text),
-    ...tables.flatMap(({ leads }) => leads.slice(0, 1)),
-    ...tables.flatMap(({ leads }) => leads.slice(1)),
+    ...tables.flatMap(({ leads }) => leads),
     ...mergeRemarks(tables, graphs.length),
+    ...slowdowns,
   ];
-  // If the same configuration ran with and without faults, the slowdown is the main result, so put it first.
-  const isPair = graphs.length === 2 && graphs.every(({ rows }) => rows.length === 1);
-  return isPair ? [...slowdowns, ...others] : [...others, ...slowdowns];
 }
 
 /** Checks whether the findings of the trend already say which row of each table is the best. */
@@ -245,30 +238,21 @@ interface TableConclusions {
   readonly place: string;
   /** Sentences that name the table. */
   readonly leads: readonly Note[];
-  /** Sentences that do not name the table. Each is a claim, which a colon and its numbers may follow. */
+  /** Sentences that do not name the table. */
   readonly remarks: readonly Note[];
 }
 
-/** Returns the remarks about all tables. Each claim is made once, and names the tables for which it holds. */
+/** Returns the remarks about all tables. Each is made once, and names the tables for which it holds. */
 function mergeRemarks(tables: readonly TableConclusions[], tableCount: number): Note[] {
   if (tableCount === 1) return tables.flatMap(({ remarks }) => remarks);
-  const all = tables.flatMap(({ place, remarks }) =>
-    remarks.map((note) => {
-      const [claim, ...numbers] = note.text.slice(0, -1).split(': ');
-      return { note, place, claim, numbers: numbers.join(': ') };
-    }),
-  );
-  return [...Map.groupBy(all, ({ claim }) => claim).values()].map((same) => {
-    const [{ note, claim, numbers }] = same;
-    if (same.some((other) => other.numbers !== numbers)) {
-      const cases = same.map((remark) => `on ${remark.place}, ${remark.numbers}`);
-      return { ...note, text: `${claim}: ${cases.join('; ')}.` };
-    }
+  const all = tables.flatMap(({ place, remarks }) => remarks.map((note) => ({ note, place })));
+  return [...Map.groupBy(all, ({ note }) => note.text).values()].map((same) => {
+    const [{ note }] = same;
     const where =
       same.length === tableCount
         ? 'In each table'
         : `On ${same.map(({ place }) => place).join(' and on ')}`;
-    return { ...note, text: `${where}, ${note.text[0].toLowerCase()}${note.text.slice(1)}` };
+    return { ...note, text: `${where}, ${uncapitalized(note.text)}` };
   });
 }
 
@@ -336,7 +320,7 @@ function tableConclusions(
   }
   if (hasRumors(table)) {
     const [lead, ...remarks] = reachConclusions(rows, place, names);
-    return { place, leads: [lead], remarks };
+    return { place, leads: about('residue', [lead]), remarks };
   }
 
   const by = rankedStatistic(table);
@@ -351,7 +335,7 @@ function tableConclusions(
   };
   if (meanIn(rows[0]) === null) {
     const text = `On ${place}, nothing is ranked: in each row, some runs ${by.missing?.reason ?? 'have no value'}.`;
-    return { place, leads: findings('leader', text), remarks: [] };
+    return { place, leads: findings('leader', text), remarks: wording.tradeOffs(table, [], names) };
   }
   const { fastest, runsForDifference } = table;
   const leaders = fastest.length === 0 ? [rows[0]] : fastest.map((at) => rows[at]);
@@ -370,19 +354,24 @@ function tableConclusions(
       : `${by.name === 'mean_ms' ? 'a mean time of ' : ''}${ends.join(' to ')}${per}`;
   const ratio = first.contrast && formatValue(first.contrast.ratio, PLAIN, first.contrast.interval);
   const verdict =
-    leaders.length > 1
-      ? `${listText(leaders.map(names.rowName))} may each ${may}: ${value}, with no significant difference in ${runs} runs`
-      : fastest.length === 0
-        ? `${names.rowName(first)} ${is} in these runs, which are too few for a significance test: ${value}`
-        : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
+    leaders.length === rows.length && is === 'is fastest'
+      ? `${listText(leaders.map(names.rowName))} do not differ significantly in ${runs} runs: ${value}`
+      : leaders.length > 1
+        ? `${listText(leaders.map(names.rowName))} may each ${may}: ${value}, with no significant difference in ${runs} runs`
+        : fastest.length === 0
+          ? `${names.rowName(first)} ${is} in these runs, which are too few for a significance test: ${value}`
+          : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
   const caveat = wording.qualify(leaders, by, names);
   const leads = findings(
     'leader',
     (!isStated || caveat !== '') && `On ${place}, ${isAmong ? among : ''}${verdict}${caveat}.`,
   );
   const remarks = [
-    ...wording.tradeOffs(table, leaders, names),
-    ...findings(
+    // A finding would seem to cover the rows that were left out.
+    ...wording
+      .tradeOffs(table, leaders, names)
+      .filter(({ level }) => !isPart || level === 'warning'),
+    ...explanations(
       'power',
       runsForDifference !== null &&
         (runsForDifference <= runs
@@ -390,7 +379,7 @@ function tableConclusions(
           : `Detecting a difference of 5 % takes ${formatApproximateCount(runsForDifference)} runs per row.`),
     ),
   ];
-  return { place, leads, remarks };
+  return { place, leads: about(by.name, leads), remarks };
 }
 
 /** States which row reaches the most nodes, and which row sends the fewest messages. */

@@ -4,7 +4,7 @@ import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/stati
 import { hasFault } from '../../../simulation/evidence/faults.ts';
 import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { context, type DraftNote, warnings } from '../../answer/answer.ts';
+import { context, type DraftNote, explanations, type Note, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
@@ -41,7 +41,8 @@ export function readingAids(rows: Rows, statistics: readonly Statistic[]): Draft
         statistics.some(poolsRuns) &&
         'Except in "delivered" and the mean, a superseded update counts as delivered when the newer one arrives.',
     ),
-    ...context('units', unitsText(rows, statistics), ...fewItems(rows, statistics)),
+    ...unitNotes(rows, statistics),
+    ...explanations('intervals', ...fewItems(rows, statistics)),
   ];
 }
 
@@ -68,20 +69,18 @@ function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
   ];
 }
 
-function unitsText(rows: Rows, statistics: readonly Statistic[]): string | false {
+function unitNotes(rows: Rows, statistics: readonly Statistic[]): Note[] {
   const shows = (name: OutcomeName) => statistics.some(({ outcome }) => outcome === name);
   const node = rows.some((row) => hasFault(row, 'crash', 'leave')) ? 'surviving node' : 'node';
   const hasAlarms = statistics.some(({ subject }) => subject === 'alarms');
-  const units = [
+  const traffic =
     statistics.some(({ dimension }) => dimension === 'bytes' || dimension === 'byte rate') &&
-      `bytes ${shows('messages_per_item') ? 'and messages ' : ''}are sent per ${node}`,
-    shows('load_bytes_per_s') && loadSpan(rows),
-    hasAlarms && 'false alarms are per node and hour',
-    hasAlarms &&
-      shows('false_deaths') &&
-      'a false death counts once, however many nodes believe it',
-  ].filter(Boolean);
-  return units.length > 0 && `${capitalized(units.join('; '))}.`;
+    `bytes ${shows('messages_per_item') ? 'and messages ' : ''}are sent per ${node}`;
+  const alarms = hasAlarms && 'false alarms are per node and hour';
+  const span = shows('load_bytes_per_s') && loadSpan(rows);
+  const join = (...clauses: (string | false)[]) =>
+    clauses.some(Boolean) && `${capitalized(clauses.filter(Boolean).join('; '))}.`;
+  return [...context('units', join(traffic, alarms)), ...explanations('load', join(span))];
 }
 
 function loadSpan(rows: Rows): string | false {

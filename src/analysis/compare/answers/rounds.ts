@@ -3,7 +3,14 @@ import { msg, setting } from '../../../base/errors/index.ts';
 import { shareInterval } from '../../../base/statistics/index.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
-import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
+import {
+  about,
+  context,
+  explanations,
+  findings,
+  type Note,
+  warnings,
+} from '../../answer/answer.ts';
 import {
   ALL_EQUAL_TEXT,
   capitalized,
@@ -160,7 +167,7 @@ export const ROUNDS_WORDING: Wording = {
   describeRow(row, place, name) {
     const { meanRounds, interval, runs, converged, rumor, estimates } = row;
     if (rumor !== undefined)
-      return findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`);
+      return about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`));
     const result =
       meanRounds === null
         ? shareText(runs - converged, runs, `runs of ${name} did not converge`)
@@ -178,10 +185,16 @@ export const ROUNDS_WORDING: Wording = {
     return `${includedClause(leaders)}${share < 1 ? reach : ''}`;
   },
   tradeOffs({ rows, fastest, fastestKnowingNothing: simple }, leaders, { rowName }) {
+    const knows = leaders.length === 1 && leaders[0].knows;
     const best = simple.map((index) => rows[index]);
     const needsNothing = simple.length === 0 || fastest.some((index) => simple.includes(index));
     return [
-      ...findings('knowledge', leaders.length === 1 && costText(leaders[0], rowName(leaders[0]))),
+      ...findings(
+        'knowledge',
+        knows &&
+          knows !== 'nothing' &&
+          `With ${rowName(leaders[0])}, each node must know ${knows}.`,
+      ),
       ...findings(
         'knowledge',
         !needsNothing &&
@@ -234,12 +247,12 @@ export const ROUNDS_WORDING: Wording = {
         rows.some(({ reachedAll }) => reachedAll === null) &&
           `${capitalized(explainUnknownReach())}.`,
       ),
-      ...warnings(
+      ...explanations(
         'alike',
         constantRows.length > 0 &&
           `${ALL_EQUAL_TEXT}: all runs had this value, so it has no interval. After ${runs} equal runs, up to ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs may still differ.`,
       ),
-      ...context(
+      ...explanations(
         'units',
         shows('max_load') &&
           shows('messages_per_node') &&
@@ -257,16 +270,6 @@ export const ROUNDS_WORDING: Wording = {
 /** Returns a p-value as a cell. */
 export function probabilityCell(probability: number | null) {
   return textCell(probabilityText(probability), [], probability);
-}
-
-/** States the costs of an algorithm: the knowledge of the graph that it requires, and the load on the busiest node. */
-function costText({ knows, maxLoad }: ComparedRow, name: string): string | false {
-  const clauses = [
-    knows === 'nothing' && 'nodes need no knowledge of the graph',
-    knows !== null && knows !== 'nothing' && `each node must know ${knows}`,
-    maxLoad !== null && `the busiest node takes part in ${maxLoad.toFixed(1)} exchanges per round`,
-  ].filter((clause) => clause !== false);
-  return clauses.length > 0 && `With ${name}, ${clauses.join('; ')}.`;
 }
 
 /** Describes the reach of a row and its cost, such as "97.1 % of the nodes with 3.2 messages per node". */

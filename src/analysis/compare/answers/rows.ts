@@ -9,21 +9,16 @@ import {
   createTable,
   type DraftNote,
   explanations,
-  findings,
-  type Note,
+  MAX_HEADLINE_SENTENCES,
   type Table,
   warnings,
 } from '../../answer/answer.ts';
-import { capitalized, formatValue, textCell } from '../../answer/format.ts';
+import { textCell } from '../../answer/format.ts';
 import { subjectOf } from '../combination.ts';
 import { settingSentences, settingsLine } from '../distinguish/settings.ts';
-import { type Design, type Levels, nameText, variableColumn } from '../distinguish/variables.ts';
+import { type Design, type Levels, variableColumn } from '../distinguish/variables.ts';
 import { kindOf } from '../kinds/index.ts';
-import { isLive } from '../late-runs.ts';
-import { poolsRuns } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
-import { deliveredShare } from '../summarize.ts';
-import { MISS_TOLERANCE } from '../support/claim.ts';
 import type { OutcomeRow } from './columns.ts';
 import { ROUNDS_WORDING } from './rounds.ts';
 import { TIMED_WORDING } from './timed.ts';
@@ -40,7 +35,7 @@ export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
 export interface AnswerParts {
   /** The reasons why some runs do not support a conclusion, one sentence each. */
   readonly objections: readonly Message[];
-  /** One sentence each. The first sentence answers the question. */
+  /** The sentences that may go into the headline. The first one answers the question. */
   readonly conclusions: readonly DraftNote[];
   readonly tables: readonly Table[];
   /** The statistics shown in the tables. */
@@ -71,6 +66,10 @@ export function assembleAnswer(
     ...further.filter(isWarning),
     ...further.filter((note) => !isWarning(note)),
   ];
+  const deciding = parts.conclusions
+    .slice(0, MAX_HEADLINE_SENTENCES)
+    .flatMap(({ about }) => parts.statistics.find(({ name }) => name === about) ?? []);
+  const tables = parts.tables.map((table) => withDeciding(table, deciding, parts.statistics));
   const notes = [
     ...context(
       'settings',
@@ -81,10 +80,26 @@ export function assembleAnswer(
     ),
     ...explanations('settings', ...settingSentences(design)),
     ...parts.notes,
-    ...wording.notes(rows, parts.statistics),
+    ...wording.notes(rows, parts.statistics, deciding.length > 0 ? deciding : undefined),
     ...intervalNotes(rows, parts.tables),
   ];
-  return createAnswer(conclusions, parts.tables, notes, spell);
+  return createAnswer(conclusions, tables, notes, spell);
+}
+
+/** Marks the columns of the deciding statistics. Each brings those on the same subject along, as a mean does its quantiles. */
+function withDeciding(
+  table: Table,
+  deciding: readonly Statistic[],
+  all: readonly Statistic[],
+): Table {
+  const ids = deciding
+    .flatMap((statistic) => [
+      statistic,
+      ...all.filter(({ subject }) => subject === statistic.subject),
+    ])
+    .flatMap(({ name }) => [`${name}_per_run`, `${name}_per_node`, name])
+    .filter((id) => table.columns.some((column) => column.id === id));
+  return { ...table, deciding: table.deciding ?? [...new Set(ids)] };
 }
 
 function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): DraftNote[] {
@@ -92,18 +107,13 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): D
   const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
   const scope = hasIntervals && `95 % intervals generalize to ${[...populations].join(', or ')}.`;
-  // Readers may wrongly generalize a result from one graph or one set of start values, so state which runs the
-  // intervals generalize to. A simulated network of a given size needs no such reminder, because the question concerns
-  // only that network.
-  const isObvious = rows.every((row) => row.conditions.isNetwork && !isLive(row));
   return [
     ...warnings(
       'few-runs',
       rows.some(({ runs }) => runs < MIN_VALUES_FOR_INTERVAL) &&
         `${hasRates ? 'For outcomes other than false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; values from fewer runs describe only those runs.`,
     ),
-    ...context('confidence', scope && (isObvious ? 'Intervals have 95 % confidence.' : scope)),
-    ...explanations('confidence', isObvious && scope),
+    ...explanations('confidence', scope),
   ];
 }
 
@@ -139,29 +149,3 @@ export const RUNS_COLUMN: ColumnSpec<Pick<OutcomeRow, 'runs'>> = {
   priority: 2,
   cell: ({ runs }) => textCell(`${runs}`, [], runs),
 };
-
-/**
- * States the lowest and highest value among rows that are not ranked. Returns an empty list if the values are not
- * comparable: if a row has no value or only a lower bound, or if the rows reached different shares of the nodes.
- */
-export function describeRange(
-  rows: readonly PlacedRow[],
-  { variables }: Design,
-  statistic: Statistic,
-): Note[] {
-  const finalValue = ({ estimates }: OutcomeRow) => {
-    const { value = null, isLowerBound } = estimates[statistic.name] ?? {};
-    return isLowerBound ? null : value;
-  };
-  const reach = rows.map((row) => deliveredShare(row) * (row.reached ?? 1)).sort((a, b) => a - b);
-  const isUnequal = !poolsRuns(statistic) && reach.at(-1)! - reach[0] > MISS_TOLERANCE;
-  if (isUnequal || rows.some((row) => finalValue(row) === null)) return [];
-  const sorted = rows.toSorted((a, b) => finalValue(a)! - finalValue(b)!);
-  const [lowest, highest] = [sorted[0], sorted.at(-1)!];
-  const [low, high] = [lowest, highest].map((row) => formatValue(finalValue(row)!, statistic));
-  const range = `from ${low} with ${nameText(lowest.levels, variables)} to ${high} with ${nameText(highest.levels, variables)}`;
-  return findings(
-    'range',
-    `${capitalized(statistic.label)} in these runs: ${low === high ? `${low} in all rows` : range}.`,
-  );
-}

@@ -2,7 +2,7 @@
 import type { Spelling } from '../../../base/errors/index.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
 import { connectionSentences } from '../../../simulation/networks/connection.ts';
-import { hasOutcome, OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
   type Answer,
   type ColumnSpec,
@@ -25,19 +25,18 @@ import { type Design, nameText } from '../distinguish/variables.ts';
 import { countStoppedAtLimit } from '../ends.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
-import { defaultStatistic, parseStatistic, type Statistic } from '../statistic.ts';
-import { hasRumors } from '../summarize.ts';
+import { defaultStatistic, type Statistic } from '../statistic.ts';
 import type { SummaryRow } from '../summary-rows.ts';
 import type { Objection } from '../support/claim.ts';
 import { objectionSentences } from '../support/texts.ts';
 import type { TimedRow } from '../timed-rows.ts';
 import { columnNotes } from './columns.ts';
+import { compareRows } from './headline.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import { MEDIAN_COLUMN } from './rounds.ts';
 import {
   type AnswerParts,
   assembleAnswer,
-  describeRange,
   type PlacedRow,
   variablesTable,
   wordingOf,
@@ -90,8 +89,6 @@ function summarize<Row extends Line>(
       ]
     : [];
   const [first] = rows;
-  const hasDeadline = rows.every((row) => hasOutcome(row, 'delivered_in_time'));
-  const asked = hasDeadline ? defaultStatistic(OUTCOME.delivered_in_time) : speed;
   const parts: AnswerParts = {
     objections,
     conclusions:
@@ -104,7 +101,7 @@ function summarize<Row extends Line>(
           )
         : objections.length > 0
           ? []
-          : describeRange(rows, design, hasRumors({ rows }) ? parseStatistic('residue') : asked),
+          : compareRows(design),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),
     notes: [

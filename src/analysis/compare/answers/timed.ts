@@ -4,10 +4,16 @@ import { EXAMPLE_FAULTS, hasAnyFault, isSteady } from '../../../simulation/evide
 import {
   OUTCOME,
   type OutcomeName,
-  preferredOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
-import { explanations, findings, type Note, warnings } from '../../answer/answer.ts';
+import {
+  about,
+  explanations,
+  findings,
+  MAX_HEADLINE_SENTENCES,
+  type Note,
+  warnings,
+} from '../../answer/answer.ts';
 import {
   capitalized,
   EMPTY_CELL,
@@ -17,9 +23,8 @@ import {
   percentText,
   settingAmount,
   textCell,
+  uncapitalized,
 } from '../../answer/format.ts';
-import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
-import type { Names } from '../distinguish/names.ts';
 import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import { poolsRuns } from '../pooled.ts';
@@ -29,6 +34,7 @@ import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
 import {
   caveatSentences,
   describeSurvivors,
+  fairnessSentences,
   findSurvivorGap,
   supersededSentences,
 } from './caveats.ts';
@@ -42,9 +48,11 @@ import {
   outcomeColumns,
   rowsWithGaps,
 } from './columns.ts';
+import { describeTradeOff } from './headline.ts';
 import {
   configSentences,
   describeMembership,
+  describeTrafficKinds,
   explainMissingTimes,
   wrongViewsText,
 } from './membership.ts';
@@ -54,7 +62,7 @@ import {
   PARTIAL_MEANS_NOTE,
   readingAids,
 } from './reading-aids.ts';
-import type { RankedRow, RankedTable, Wording } from './wording.ts';
+import type { Wording } from './wording.ts';
 
 type Rows = readonly OutcomeRow[];
 
@@ -99,18 +107,20 @@ export const TIMED_WORDING: Wording = {
   needsColumns: [],
   describeRow(row, place, name, isAlone) {
     const inTime = inTimeText(row);
-    if (!row.timedKind!.views)
-      return findings(
-        'delivery',
-        inTime && `On ${place}, with ${name}, ${inTime}.`,
-        `On ${place}, ${name} ${deliveryText(row)}.`,
-      );
-    return [
-      ...findings('delivery', inTime && `${capitalized(inTime)}.`),
+    const deadline = (text: string) => about('delivered_in_time', findings('delivery', text));
+    if (!row.timedKind!.views) {
+      return inTime
+        ? deadline(`On ${place}, with ${name}, ${inTime}.`)
+        : findings('delivery', `On ${place}, ${name} ${deliveryText(row)}.`);
+    }
+    const all = [
+      ...(inTime ? deadline(`${capitalized(inTime)}.`) : []),
       ...describeMembership(row),
-    ].map((note) =>
-      isAlone ? note : { ...note, text: `On ${place}, with ${name}: ${note.text}` },
-    );
+    ];
+    if (isAlone) return all.slice(0, MAX_HEADLINE_SENTENCES);
+    return all
+      .slice(0, 1)
+      .map((note) => ({ ...note, text: `On ${place}, with ${name}, ${uncapitalized(note.text)}` }));
   },
   qualify(leaders, rankedBy, { rowName }) {
     const isOfLeaves = rankedBy.outcome === 'all_left_ms';
@@ -125,14 +135,14 @@ export const TIMED_WORDING: Wording = {
     });
     return shares.length === 0 ? '' : `, but ${listText(shares)}`;
   },
-  tradeOffs: (table, leaders, names) => [
-    ...falseDeaths(table, leaders, names),
-    ...warnings('overlay', brokenOverlay(table, names)),
-    ...findings('bytes', table.rankedBy === 'mean_ms' && describeLowestTraffic(table, names)),
-  ],
+  tradeOffs: ({ rows, rankedBy }, _, { rowName }) =>
+    describeTradeOff(
+      rows.map((row) => ({ name: `with ${rowName(row)}`, samples: [row.sample] })),
+      defaultStatistic(OUTCOME[rankedBy]),
+    ),
   restrictions: (rows) => warnings('caveat', describeSurvivors(rows), ...supersededSentences(rows)),
   caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
-  notes(rows, statistics) {
+  notes(rows, statistics, deciding) {
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
     const estimates = rows.flatMap((row) =>
       outcomes.flatMap((name) => estimateIn(row, name) ?? []),
@@ -142,13 +152,23 @@ export const TIMED_WORDING: Wording = {
     );
     const isMixed = new Set(rows.map(({ timedKind }) => timedKind!.isBroadcast)).size > 1;
     return [
-      ...warnings('protocol', ...generalCaveats(rows), ...outcomeCaveats(rows, outcomes)),
+      ...warnings('caveat', ...fairnessSentences(rows)),
       ...warnings(
+        'protocol',
+        ...generalCaveats(rows),
+        ...outcomeCaveats(
+          rows,
+          (deciding ?? statistics).map(({ outcome }) => outcome),
+        ),
+      ),
+      ...explanations('protocol', ...outcomeCaveats(rows, outcomes)),
+      ...explanations(
         'bursts',
         estimates.some(({ events }) => events === 0) &&
           'Rates marked "at most" are upper bounds. They assume that false alarms do not come in rare bursts.',
       ),
-      ...warnings('duration', ...durationSentences(statistics, rows)),
+      // A headline that chooses its statistic counts the events of a passing fault per run, whatever the duration.
+      ...(deciding ? explanations : warnings)('duration', ...durationSentences(statistics, rows)),
       ...warnings(
         'exchanges',
         isMixed &&
@@ -185,17 +205,14 @@ export const TIMED_WORDING: Wording = {
       ...warnings(
         'partial',
         isPartial('delivered') && !rows.every(isCompleteIfPublished) && PARTIAL_MEANS_NOTE,
+      ),
+      ...explanations(
+        'partial',
         columns.some(
           (column) => poolsRuns(column.statistic) && rowsWithGaps(rows, column).length > 0,
         ) && NOT_REACHED_NOTE,
       ),
-      ...warnings(
-        'partial',
-        isPartial('detected') &&
-          'The time for each detection stage covers only the crashes that reached that stage.',
-        isPartial('leaves_known') &&
-          'The time until all know of a leave covers only the leaves that became known to all.',
-      ),
+      ...findings('traffic', rows.length === 1 && describeTrafficKinds(rows[0])),
       ...warnings('partial', ...explainMissingTimes(gaps('detection'), gaps('agreement'))),
       ...warnings('wrong-views', ...wrongViewsText(rows)),
       ...warnings(
@@ -276,70 +293,6 @@ function deliveryText(row: OutcomeRow): string {
       ? ''
       : ` to the nodes that are up (${percentText(knownMean(row, 'delivered_to_survivors').value!)} to all survivors),`;
   return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
-}
-
-/**
- * States the false death rates of the top-ranked rows and of the row with the lowest rate. These matter because faster
- * failure detection comes at the cost of more false deaths.
- */
-function falseDeaths(
-  table: RankedTable,
-  leaders: readonly RankedRow[],
-  { rowName }: Names,
-): Note[] {
-  const rows = table.rows.filter((row) => estimateIn(row, 'false_deaths'));
-  if (rows.length === 0 || table.rankedBy === 'false_deaths') return [];
-  if (rows.every(({ estimates }) => estimates.false_deaths!.events === 0)) {
-    const subject =
-      rows.length < table.rows.length ? `With ${listText(rows.map(rowName))}, no` : 'No';
-    return findings('alarms', `${subject} running node was marked failed in any run.`);
-  }
-  const healthy = preferredOutcome(rows, 'healthy_deaths');
-  const hasOthers = differsFromFalseDeaths(rows, healthy);
-  const outcome = OUTCOME[hasOthers ? healthy : 'false_deaths'];
-  const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
-  const lowest = rows.reduce((best, row) =>
-    rateOf(row).value! < rateOf(best).value! ? row : best,
-  );
-  const named = new Set([...leaders.filter((row) => rows.includes(row)).slice(0, 3), lowest]);
-  const rates = Array.from(
-    named,
-    (row) =>
-      `${formatValue(rateOf(row).value!, outcome, rateOf(row).interval)} with ${rowName(row)}`,
-  );
-  return warnings(
-    'alarms',
-    `Per node and hour, ${outcome.label ?? outcome.heading} are ${listText(rates)}.`,
-  );
-}
-
-/**
- * Warns about the row whose overlay is most fragmented, because the times and byte counts do not reveal that an overlay
- * has split.
- */
-function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | null {
-  const largestComponentShare = (row: ComparedRow) => knownMean(row, 'largest_part').value ?? 1;
-  const [worst, ...others] = rows
-    .filter((row) => largestComponentShare(row) < 1)
-    .sort((a, b) => largestComponentShare(a) - largestComponentShare(b));
-  if (worst === undefined) return null;
-  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, the overlay's largest connected component at the end of a run contains on average ${percentText(largestComponentShare(worst))} of the nodes that are up.`;
-}
-
-function describeLowestTraffic({ rows }: ComparedGraph, { rowName }: Names): string | null {
-  const timed = rows.filter(({ estimates }) => typeof estimates.mean_ms?.value === 'number');
-  // An exchange protocol's bytes are counted only until its run ends, so they are not comparable with a broadcast
-  // protocol's bytes.
-  const broadcasts = timed.filter(({ timedKind }) => timedKind!.isBroadcast);
-  const rivals = broadcasts.length > 0 ? broadcasts : timed;
-  if (rivals.length < 2) return null;
-  const bytesOf = ({ estimates }: ComparedRow) => estimates.bytes_per_item!;
-  const cheapest = rivals.reduce((best, row) =>
-    bytesOf(row).value! < bytesOf(best).value! ? row : best,
-  );
-  if (bytesOf(cheapest).isLowerBound) return null;
-  const share = deliveredShare(cheapest);
-  return `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${formatValue(bytesOf(cheapest).value!, OUTCOME.bytes_per_item)} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`;
 }
 
 /** Warns if nodes agree on a wrong mean. Such runs count as delivered, and may even be the fastest. */

@@ -22,7 +22,7 @@ export interface Wording {
   /** The columns that show what a row's algorithm requires. They also appear in rankings over several graphs. */
   readonly needsColumns: readonly ColumnSpec<Pick<ComparedRow, 'knows'>>[];
   /**
-   * Returns the conclusions for a row that is not compared with any other row.
+   * Returns the headline for a row that is not compared with any other row.
    *
    * @param isAlone whether this is the only row in the answer, so that sentences need not name it
    */
@@ -38,8 +38,16 @@ export interface Wording {
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
   /** Returns the caveats without which the first conclusion would mislead. They follow it at once. */
   restrictions?(rows: readonly OutcomeRow[]): Note[];
-  /** Returns the notes needed by any table that shows these statistics for these rows. */
-  notes(rows: readonly OutcomeRow[], statistics: readonly Statistic[]): DraftNote[];
+  /**
+   * Returns the notes needed by any table that shows these statistics for these rows.
+   *
+   * @param deciding the statistics that the headline rests on (default: all). Caveats about others are only explanations.
+   */
+  notes(
+    rows: readonly OutcomeRow[],
+    statistics: readonly Statistic[],
+    deciding?: readonly Statistic[],
+  ): DraftNote[];
   /** Returns the notes that are specific to a table with these outcome columns. */
   tableNotes(rows: readonly OutcomeRow[], columns: readonly OutcomeColumn[]): DraftNote[];
 }

@@ -33,8 +33,7 @@ test('names the cheapest combination that meets the requirements, and nothing el
   const samples = [sample(3, around(10)), sample(1, around(30)), sample(2, around(15))];
   const comparison = compare(samples, { require: ['rounds <= 20'], minimize: 'messages' });
   assert.equal(conclusionsOf(comparison), [
-    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages among the combinations shown to qualify: 60.00 (58.76 to 61.24).',
-    'All cheaper combinations fail.',
+    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages of those shown to qualify.',
   ]);
   const [table, ...more] = tablesOf(comparison);
   assert.equal(more, []);
@@ -54,7 +53,7 @@ test('the number of runs that it names decides a cheaper combination', () => {
     .candidates;
   assert.match(
     answer(samples(30), 'rounds<=20'),
-    /Cheaper, but undecided: fan-out 1; about \d+ rep/,
+    /the cheaper fan-out 1 is undecided; about \d+ rep/,
   );
   assert.equal(verdicts(samples(runsToDecide + 3), 'rounds<=20'), ['meets', 'meets']);
   assert.equal(verdicts(samples(Math.floor(0.8 * runsToDecide)), 'rounds<=20'), [
@@ -125,7 +124,7 @@ test('chooses for each fault, and for all of them', () => {
   );
   assert.is(
     answer(samples, 'rounds<=20'),
-    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages among the combinations shown to qualify: 46.00 on average.\nAll cheaper combinations fail.\nThe choice for each individual case: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
+    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages of those shown to qualify.\nThe choice for each individual case: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
   );
 });
 

@@ -17,7 +17,7 @@ test('too few node-hours are named, with the repetitions and the duration that a
   const comparison = compare([members('swim')], SAFE);
   const answer = saidOf(comparison);
   assert.match(answer, '120 node-hours were observed, but about 3,000 are needed');
-  assert.match(answer, /about 300 repetitions would give a verdict.* --duration 25h\./);
+  assert.match(answer, /about 300 repetitions may give a verdict.* --duration 25h\./);
   assert.equal(verdictsOf([members('swim', { hours: 25 * 10 })], SAFE), ['meets']);
   assert.is(tablesOf(comparison)[0].rows[0][1], '0 (at most 0.031)');
 });
@@ -69,7 +69,7 @@ test('a setting whose cost is unknown is not called cheaper', () => {
   const blind = (name, hours) =>
     members(name, { hours, of: () => ({ detected: 0, all_dead_ms: null }) });
   const answer = saidOf(compare([blind('a', 1), blind('b', 1000)], SAFE));
-  assert.match(answer, /at an unknown cost\..* Undecided: a;/);
+  assert.match(answer, /at an unknown cost\..* But a is undecided;/);
 });
 
 test('runs without a crash have no time to detect one', () => {

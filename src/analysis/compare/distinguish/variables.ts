@@ -32,7 +32,7 @@ export interface Variable {
   readonly isNumeric: boolean;
   /** The unit of the numeric levels, if they have one. `name` ends with the unit, but `label` does not. */
   readonly unit?: Unit;
-  /** For the levels that identify tables or schedules, the names that people know them by. */
+  /** For the levels that stand for tables, schedules or defaults, the names that people know them by. */
   readonly texts?: Readonly<Record<string, string>>;
   /** Whether this variable is the node count of timed runs. */
   readonly isNetworkSize?: true;
@@ -209,6 +209,18 @@ export function placeText(levels: Levels, variables: readonly Variable[]): strin
 export function nameText(levels: Levels, variables: readonly Variable[]): string {
   const [first = '', ...rest] = levelTexts(levels, variables);
   return textCell(first, rest).text;
+}
+
+/** Formats levels as a phrase that can follow a value: "with flood", "without loss" or "on karate". */
+export function withText(levels: Levels, variables: readonly Variable[]): string {
+  const [variable, ...others] = variables.filter(({ name }) => Object.hasOwn(levels, name));
+  if (variable === undefined) return variables.map(({ label }) => `without ${label}`).join(', ');
+  const level = levels[variable.name];
+  if (others.length > 0) return `with ${nameText(levels, variables)}`;
+  if (level === 0 && variable.fault) return `without ${variable.fault.replaceAll('_', ' ')}`;
+  if (level !== 'true' && level !== 'false') return placeText(levels, variables);
+  const option = variable.name === 'rolling_restart_leave' ? 'leaves' : variable.label;
+  return `${level === 'true' ? 'with' : 'without'} ${option}`;
 }
 
 /**

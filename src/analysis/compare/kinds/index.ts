@@ -1,3 +1,4 @@
+import type { Sample } from '../samples.ts';
 import type { Kind } from './kind.ts';
 import { ROUNDS } from './rounds.ts';
 import { TIMED } from './timed.ts';
@@ -14,4 +15,12 @@ export function kindOfRows({
   readonly graphs: readonly { readonly rows: readonly { readonly timedKind?: unknown }[] }[];
 }): Kind {
   return kindOf(graphs[0].rows[0]);
+}
+
+/** Returns the outcome that a question about these samples has by default. */
+export function defaultOutcome(samples: readonly Sample[]): string {
+  const has = (setting: string) => samples.some(({ settings }) => setting in settings);
+  // Rounds are uninformative if runs end before all nodes have the value, or after a fixed number of rounds.
+  if (has('interest_k')) return 'residue';
+  return has('until_fixed') ? 'reached' : kindOf(samples[0]).speedOf(samples);
 }

@@ -1,6 +1,6 @@
 /** Selects the outcomes that are relevant to a set of timed runs. Tables, trends and reports all use this selection. */
 
-import { hasEndingFault } from '../../../simulation/evidence/faults.ts';
+import { hasEndingFault, hasRollout, readFaults } from '../../../simulation/evidence/faults.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
@@ -72,6 +72,21 @@ export function mainOutcomes(
       'bytes_per_s',
     ],
   };
+}
+
+/**
+ * Whether samples test rolling restarts on a failure detector, with no other crash to detect. A rollout should go
+ * unnoticed, so its answer is about false deaths, and not about speed.
+ */
+export function isAboutRollouts(
+  samples: readonly Pick<Sample, 'timedKind' | 'settings'>[],
+): boolean {
+  if (!samples.every(({ timedKind }) => timedKind?.views === 'full')) return false;
+  const others = samples.flatMap(readFaults).filter(({ isRolling }) => !isRolling);
+  return (
+    samples.some(hasRollout) &&
+    !others.some(({ kind }) => ['crash', 'churn', 'restart'].includes(kind))
+  );
 }
 
 /** Returns the speed and traffic outcomes for timed plans or samples, without looking at their runs. */

@@ -3,6 +3,7 @@
 import type { Message } from '../../../base/errors/index.ts';
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { formatValue, listText, PLAIN } from '../../answer/format.ts';
+import { MAX_LISTED } from '../answers/leaders.ts';
 import { bonferroniLevel, findLeaders } from '../contrast.ts';
 import {
   type Design,
@@ -21,7 +22,6 @@ import { parseStatistic, type Statistic } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { MAX_LISTED } from './findings.ts';
 
 /** The value of a statistic with a fault, divided by its value without the fault. */
 export interface Degradation extends Ratio {

@@ -52,7 +52,10 @@ test('draws rounds against a fault, and says which is fastest and which degrades
   ]);
   const [lead, values, robustness] = conclusionsOf(comparison);
   assert.is(lead, 'For both values of loss, pull is fastest.');
-  assert.match(values, 'The estimate of its mean rounds is 12.00 (');
+  assert.match(
+    values,
+    'With pull, the mean number of rounds rises from 12.00 without loss to 30.00',
+  );
   assert.match(
     robustness,
     'With loss 0.3, relative to the mean rounds without loss, push degrades least, with a ratio of 1.50 (',

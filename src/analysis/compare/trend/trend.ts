@@ -5,6 +5,7 @@
 
 import { inputError, type Message, msg, nearest, setting } from '../../../base/errors/index.ts';
 import { listText } from '../../answer/format.ts';
+import { leadSentences, type Objections } from '../answers/leaders.ts';
 import { combinationKey } from '../combination.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
 import { settingSentences } from '../distinguish/settings.ts';
@@ -24,7 +25,7 @@ import {
   type Variable,
 } from '../distinguish/variables.ts';
 import { type Estimate, estimate } from '../estimate.ts';
-import { kindOf } from '../kinds/index.ts';
+import { defaultOutcome } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { computeRatios, type Ratio, type TestName } from '../significance.ts';
 import {
@@ -35,7 +36,7 @@ import {
   type Statistic,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
-import { disputePoints, leadSentences, type Objections, trendCaveats } from './findings.ts';
+import { disputePoints, trendCaveats } from './findings.ts';
 import { analyzeRobustness, type Degradation, type WithheldRatio } from './robustness.ts';
 
 /** The user's question about a comparison. Absent fields get defaults based on which variables vary. */
@@ -403,14 +404,7 @@ function countLines(panels: readonly Split[], ofLines: readonly Variable[]): num
  * @throws GossipError `input` if the runs lack the outcome
  */
 export function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
-  const has = (setting: string) => samples.some(({ settings }) => setting in settings);
-  // Rounds are uninformative if runs end before all nodes have the value, or after a fixed number of rounds.
-  const defaultOutcome = has('interest_k')
-    ? 'residue'
-    : has('until_fixed')
-      ? 'reached'
-      : kindOf(samples[0]).speedOf(samples);
-  const statistic = parseStatistic(outcome ?? defaultOutcome, 'outcome', samples);
+  const statistic = parseStatistic(outcome ?? defaultOutcome(samples), 'outcome', samples);
   checkOutcome(samples, statistic, 'outcome');
   return statistic;
 }

@@ -6,6 +6,7 @@ import {
   listNoteTexts,
   type Table,
 } from '../../answer/answer.ts';
+import { sortTables } from '../../answer/arrange.ts';
 import { capitalized, textCell } from '../../answer/format.ts';
 import { describeSubjects } from '../../answer/subjects.ts';
 import { rankingTables, rowsIn } from '../../compare/answers/ranking.ts';
@@ -26,10 +27,10 @@ import { breakable, drawnFigure, type Html, html, renderHtmlTable } from './html
 import { describeMethods, liveMethods, rankingMethods } from './methods.ts';
 
 /**
- * Limits on how much a report shows at first. Paragraphs of the answer, limitations (`problems`) and tables are
+ * Limits on how much a report shows at first. Limitations (`problems`) and tables are
  * collapsed if they exceed their limit. A table with more than `rows` rows scrolls.
  */
-const DISPLAY_LIMITS = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
+const DISPLAY_LIMITS = { problems: 3, rows: 24, tables: 6 };
 /**
  * The size budget for the figures of all ranking tables, in rows. Once it is used up, the remaining tables are shown
  * without figures. A figure costs its number of rows, plus 10 for its axes and caption.
@@ -122,9 +123,9 @@ ${paragraphs(liveMethods(live, isAlone))}
 }
 
 function conclusionsIn(answer: Answer): Html {
-  const texts = [...answer.headline, ...listNoteTexts(answer, 'finding')];
-  return html`<div class="answer">${paragraphs(texts.slice(0, DISPLAY_LIMITS.paragraphs))}</div>
-${texts.length > DISPLAY_LIMITS.paragraphs ? fold('More of the answer', paragraphs(texts.slice(DISPLAY_LIMITS.paragraphs))) : null}`;
+  const more = listNoteTexts(answer, 'finding');
+  return html`<div class="answer">${paragraphs(answer.headline)}</div>
+${more.length > 0 ? fold('More of the answer', paragraphs(more)) : null}`;
 }
 
 /** Returns the figures and tables that are shown up front, and the collapsed details. */
@@ -144,15 +145,16 @@ function renderSections(
   const parts = (isAnswered ? rankings : folded).map(({ table, drawn, note }) =>
     fold(table.title, html`${renderHtmlTable(table)}${draw(drawn)}${note}`, 'ranking'),
   );
-  const tables = isAnswered ? answer.tables.slice(0, questions) : [shown.table];
+  const tables = sortTables(answer).slice(0, Math.max(1, questions));
   const columns = paragraphs(
     buildCaption(answer, [...tables, ...rankings.map(({ table }) => table)]),
   );
   const [first, ...more] = isAnswered ? [] : [...overviews.slice(0, 1), ...shown.drawn];
   return {
     shown: html`${draw(first ? [first] : answers)}
+${tables.map(shownTable)}
 ${problems.length > DISPLAY_LIMITS.problems ? fold(`${problems.length} limitations`, renderList(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${renderList(problems)}` : null}
-${tables.map(shownTable)}<p class="quiet">${listNoteTexts(answer, 'context').join(' ')}</p>
+<p class="quiet">${listNoteTexts(answer, 'context').join(' ')}</p>
 ${draw(overviews.filter((figure) => figure !== first))}`,
     details: html`${more.length === 0 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(more)}`, 'ranking')}
 ${

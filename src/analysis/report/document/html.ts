@@ -1,6 +1,7 @@
 import { visible } from '../../../base/errors/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
 import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
+import { arrangeTable } from '../../answer/arrange.ts';
 import { type Figure, svgText } from '../charts/canvas.ts';
 import { VARIABLES } from '../charts/palette.ts';
 
@@ -35,7 +36,8 @@ export function breakable(text: string): Html {
 const FEW_COLUMNS = 8;
 
 /** Returns a sortable table. */
-export function renderHtmlTable({ title, columns, rows }: Table): Html {
+export function renderHtmlTable(table: Table): Html {
+  const { title, columns, rows, transposed } = arrangeTable(table);
   // Treat a column as numeric if any of its cells is a number, such as a column of ranks, or one that mixes numbers
   // with "unlimited". The type becomes the CSS class, which also determines how the column is sorted.
   const kinds = columns.map(({ type }, index): Column['type'] =>
@@ -47,11 +49,18 @@ export function renderHtmlTable({ title, columns, rows }: Table): Html {
       : breakable(text);
   const renderCell = (cell: Cell, index: number) =>
     html`<td class="${kinds[index]}"${typeof cell.value === 'number' ? html` data-value="${cell.value}"` : null}>${content(cell)}</td>`;
+  // Different outcomes have no order to sort them in.
+  const renderHead = (column: Column, index: number) =>
+    html`<th scope="col" class="${kinds[index]}"${tooltip(column)}>${transposed ? headText(column) : html`<button type="button">${headText(column)}</button>`}</th>`;
   return html`<div class="scroll" role="region" aria-label="Table: ${title}" tabindex="0"><table>
-<thead><tr>${columns.map((column, index) => html`<th scope="col" class="${kinds[index]}"><button type="button">${headText(column)}</button></th>`)}</tr></thead>
+<thead><tr>${columns.map(renderHead)}</tr></thead>
 <tbody>
-${rows.map((cells) => html`<tr>${cells.map(renderCell)}</tr>\n`)}</tbody>
+${rows.map((cells, row) => html`<tr${tooltip(transposed?.[row])}>${cells.map(renderCell)}</tr>\n`)}</tbody>
 </table></div>`;
+}
+
+function tooltip(column?: Column): Html | null {
+  return column?.definition === undefined ? null : html` title="${column.definition}"`;
 }
 
 /**

@@ -45,7 +45,7 @@ test('a longer pause is slower, on the items that it needs', async () => {
   const { stdout, stderr } = await simulate(
     'compare --nodes 20 --protocol flood --pause 5@0s-55s,5@0s-65s --repetitions 10',
   );
-  assert.match(stdout, /5\.58 .* with pause until 55s and 7\.78 .* with pause until 65s/);
+  assert.match(stdout, /5\.58 .* with pause until 55s to 7\.78 .* with pause until 65s/);
   assert.is(stderr.match(/--items 42/g).length, 1);
 });
 

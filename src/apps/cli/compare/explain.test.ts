@@ -17,7 +17,11 @@ const tablesIn = (text: string) => text.split('\n\n').filter((part) => part.incl
 
 /** Command lines, with what their short caption must say, and what only --explain says. */
 const CASES = [
-  ['compare KARATE --algorithm default,default_memory', /same start values/, /^p: p-value/m],
+  [
+    'compare KARATE --algorithm default,default_memory',
+    /^karate; 5 runs each/m,
+    /same start values.*^p: p-value/ms,
+  ],
   ['compare KARATE --until fixed=3', /^Runs last until the fixed end/m, /^rounds: mean/m],
   [
     'run KARATE --crash 0,0.15@2 --loss 0,0.1',
@@ -30,7 +34,11 @@ const CASES = [
     /^rounds: mean/m,
   ],
   ['compare KARATE --loss 0,0.2', /5 runs each; seed 1\./, /Student's t/],
-  ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare outliers/, /Bonferroni/],
+  [
+    'compare KARATE --fan-out 1,2 --require rounds<=9',
+    /more runs are needed/,
+    /no rare outliers.*Bonferroni/s,
+  ],
   [
     `compare ${FLOOD} --partition 0.5@0s-60s`,
     /Means of delivery times leave out the missing/,
@@ -41,11 +49,7 @@ const CASES = [
     /Means of delivery times leave out the missing/,
     /^delivered: /m,
   ],
-  [
-    `run ${FLOOD}`,
-    /^Bytes and messages are sent per node; the load covers the time of 2 items, 3s apart\.$/m,
-    /transport headers/,
-  ],
+  [`run ${FLOOD}`, /^Bytes and messages are sent per node\.$/m, /transport headers/],
 ] as const;
 
 for (const [line, kept, defined] of CASES) {

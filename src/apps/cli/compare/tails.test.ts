@@ -125,7 +125,7 @@ test('a deadline is shown, ranked and required, also for stored runs', async () 
   // 20 of the 29 other nodes are peers of the source, and the others are two hops away.
   assert.match(
     await ask(`run ${flags} --deadline 221ms`),
-    /^Share delivered in time in these runs: .* 69 % with flood/,
+    /^The share delivered in time is 69 % with flood/,
   );
   await ask(`compare ${flags} --deadline 222ms`, async (output, compare) => {
     assert.match(output, /^Of 2 combinations, flood has the highest share delivered in time/);
@@ -155,12 +155,13 @@ test('rounds that end with a wrong mean or a lost rumor are not ranked, and the 
     /^No conclusion for default \(push-sum\): only 9.6 % .* right mean \(reached\)/,
   );
   assert.not.match(unequal, /fastest|^ *rank/m);
-  const crashes = await ask('compare KARATE --start source --crash 0,0.9@1');
-  assert.match(headline(crashes), /no ratio: only 3 % .* \(reached\)/);
+  const crashes = await ask('compare KARATE --start source --crash 0,0.9@1 --explain');
+  assert.match(headline(crashes), /^The mean share of nodes reached falls from 100 % .* to 3 %/);
+  assert.match(crashes, /no ratio: only 3 % .* \(reached\)/);
   assert.not.match(crashes, 'the ratio is');
   // Crashed nodes need not get the rumor.
   assert.match(
-    await ask('compare --nodes 100 --start source --sources 10 --crash 0,0.1@2'),
+    await ask('compare --nodes 100 --start source --sources 10 --crash 0,0.1@2 --explain'),
     'the ratio is',
   );
 });
@@ -170,10 +171,7 @@ test('the beliefs of an unplugged node are no deaths among healthy nodes', async
     '--nodes 10 --protocol swim --latency 2ms --partition name=0@0s-400s --duration 400s --repetitions 5';
   const { healthy_deaths, deaths_among_healthy } = await outcomes(flags);
   assert.equal([healthy_deaths.events, deaths_among_healthy.events], [45, 0]);
-  assert.match(
-    headline(await ask(`run ${flags}`)),
-    'Healthy nodes were never marked failed by healthy nodes',
-  );
+  assert.match(headline(await ask(`run ${flags}`)), 'but never among healthy nodes');
 });
 
 test('a rollout of all nodes reports its false deaths, and nothing about healthy nodes', async () => {
@@ -184,8 +182,8 @@ test('a rollout of all nodes reports its false deaths, and nothing about healthy
   const names = Array.from({ length: 12 }, (_, node) => node).join('+');
   for (const selection of ['all', '12', `name=${names}`]) {
     const all = await roll(selection);
-    assert.match(all, /Running nodes were marked failed \d+ times/);
-    assert.not.match(all, /among healthy|Healthy nodes were/, selection);
+    assert.match(all, /Running nodes were declared dead 3 times per rollout/);
+    assert.not.match(all, /among healthy/, selection);
   }
   assert.match(await roll('8'), 'deaths among healthy');
 });
@@ -220,8 +218,8 @@ test('a share in time is shown beside the delivered share of the same, published
 
 test('answers say what a heading alone leaves open', async () => {
   const cases = {
-    'run --nodes 10 --protocol flood --repetitions 5': [
-      'the load covers the time of 20 items, 3s apart.',
+    'run --nodes 10 --protocol flood --repetitions 5 --explain': [
+      'The load covers the time of 20 items, 3s apart.',
       'An interval needs at least 26 runs for p99.',
     ],
     'run --nodes 10 --protocol flood --items 3 --item-interval 20ms --repetitions 2': [
@@ -235,8 +233,8 @@ test('answers say what a heading alone leaves open', async () => {
       'a superseded update counts as delivered when the newer one arrives.',
     ],
     'compare --nodes 30 --protocol flood,plumtree --require load_bytes_per_s<=1kB/s --repetitions 10':
-      ['All faster combinations fail.'],
-    'compare KARATE --protocol push,push-pull --start source --crash 0.6@2': [
+      ['with the lowest mean time to delivery of those shown to qualify.'],
+    'compare KARATE --protocol push,push-pull --start source --crash 0.6@2 --explain': [
       'the busiest node is in exchanges per round.',
     ],
   };

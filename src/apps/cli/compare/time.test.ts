@@ -20,23 +20,27 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
   inFolder({}, async (results) => {
     const run = ['run', ...SMALL, '--latency', '50ms', '--loss', '0,0.05'];
     run.push('--protocol', 'push-pull,flood,plumtree', '--results', results);
-    const [, table, caption] = (await printed(...run, '--explain')).split('\n\n');
+    const [, table, continued, caption] = (await printed(...run, '--explain')).split('\n\n');
     const lines = table.split('\n');
-    assert.equal(cellsOf(lines[0]), [
-      'protocol',
-      'loss',
-      'delivered',
-      'mean',
-      'p50',
-      'p99',
-      'max',
-      'bytes/item',
-      'messages/item',
-      'duplicates',
-    ]);
+    assert.equal(
+      [...cellsOf(lines[0]), ...cellsOf(continued.split('\n')[0]).slice(2)],
+      [
+        'protocol',
+        'loss',
+        'mean',
+        'p50',
+        'p99',
+        'max',
+        'delivered',
+        'bytes/item',
+        'messages/item',
+        'duplicates',
+      ],
+    );
     assert.is(lines.length, 2 + 6);
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
-    assert.match(table, /^flood +0 +100 % .* 50\.0 ms .* 100 ms +100 ms /m);
+    assert.match(table, /^flood +0 .* 50\.0 ms +100 ms +100 ms$/m);
+    assert.match(continued, /^flood +0 +100 % /m);
     assert.match(caption, 'With push-pull, each node knows all others');
     assert.match(caption, 'real nodes keep sending');
     assert.match(caption, 'each node has 20 peers, and a run of 13s has 1 item');
@@ -61,7 +65,7 @@ test('the duplicates of the first item are shown apart', () =>
     const flags = ['--protocol', 'plumtree', '--items', '4', '--results', results];
     assert.match(
       await printed('run', ...SMALL, ...flags),
-      /^plumtree .* later \(first item 18\.\d+\)$/m,
+      /^duplicates .* later \(first item 18\.\d+\)$/m,
     );
   }));
 

@@ -113,7 +113,7 @@ test('values that a backlog cuts short can fail an upper limit, but neither meet
   assert.not.ok((await candidates(`${flags} --minimize bytes_per_item`))[0].isChosen);
   assert.match(
     await output(`run ${flags} --repetitions 2`),
-    /^Warning: .* backlog of .*\n.* delivers at least .*\n\nprotocol .* backlog\n.*\nflood +≥/,
+    /^Warning: .* backlog of .*\n.* delivers at least .*\n\nprotocol +flood\n.*\ndelivered +≥(.*\n)+backlog /,
   );
   assert.match(
     await output(`compare ${flags} --repetitions 2 --format csv`),
@@ -133,7 +133,7 @@ test('a membership protocol without publish keeps its default of no items', asyn
   const flags = 'run --nodes 20 --crash 1@10s --repetitions 3 --protocol';
   assert.match(
     await output(`${flags} heartbeat --explain`, '--protocols', EXAMPLES),
-    'Each node sends 18.7 B/s',
+    / load\n.*\nheartbeat .* 18\.7 B\/s$/m,
   );
   assert.match(
     await output(`${flags} flood+heartbeat --explain`, '--protocols', EXAMPLES),

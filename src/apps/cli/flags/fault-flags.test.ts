@@ -67,7 +67,7 @@ test('with membership, shares and counts of a fault are one column, unless they 
     assert.match(stdout, /^ *crash(?! +crash)[^─]*─.*\n +0 .*\n(?: .*\n)? +1 .*\n(?: .*\n)? +6 /m);
     assert.not.match(stdout, 'crash share');
     const released = await run(folder, '--protocol flood --crash 0,1@1s,0.5@1s');
-    assert.match(released.stdout, /^crash +crash count +crash share +delivered/m);
+    assert.match(released.stdout, /^crash +no +yes +yes\n.*\ncrash count .*\ncrash share /m);
     assert.match((await run(folder, '--protocol swim --crash 6@1s,0.5@1s')).stdout, 'share');
   }));
 

@@ -23,14 +23,10 @@ test('one run of swim is answered in sentences, with the names that Consul has',
   played(
     '--protocol swim --preset consul-lan --latency regions --crash 1@10s --explain',
     async (text, compare) => {
-      assert.match(
-        text,
-        /^On average, a crashed node is suspected after .* considered dead by all nodes after/,
-      );
+      assert.match(text, /^On average, all nodes know of a crash after 6\.64 s/);
       // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
-      assert.match(text, 'in 1.1 node-hours: at most 3.5 false deaths per node and hour');
-      assert.match(text, 'or 981 a day among 12 nodes');
-      assert.match(text, /go to other regions\..*by kind: .*syncs of whole member lists \d/s);
+      assert.match(text, /dead in 1\.1 node-hours\..* 0 \(at most 3\.5\)/s);
+      assert.match(text, /between regions.*by kind: .*syncs of whole member lists \d/s);
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
       assert.match(text, 'With swim, the simulation counts the uncompressed size of member lists');
@@ -43,7 +39,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
 
 test('a short answer has the unit of false alarms, and only the parameters that are changed', async () => {
   await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
-    assert.match(text, 'false alarms are per node and hour; a false death counts once');
+    assert.match(text, 'false alarms are per node and hour.');
     assert.not.match(text, /Consul|probe interval|settings also differ/);
   });
   await played(
@@ -80,7 +76,7 @@ test('views that never agreed differ from a run without a fault that ends', () =
   played('--protocol swim --partition 0,0.5@1s-30s --duration 30010ms', (text) => {
     assert.match(text, /^ +0 +- /m);
     assert.match(text, /^ +0\.5 +- \(0 of 5 runs\) /m);
-    assert.match(text, 'leave out the runs that ended before views agreed');
+    assert.match(text, 'With partition share 0.5, 5 of 5 runs ended before views agreed.');
     assert.match(text, 'At the end of 5 of 10 runs, some node');
   }));
 
@@ -103,7 +99,7 @@ test('a trend of detection times has the false alarms beside it', () =>
   }));
 
 test('a restart that nobody marks is not blamed on the duration', () =>
-  played('--protocol swim --restart 1@1s-3s --duration 20s', (text) => {
+  played('--protocol swim --restart 1@1s-3s --duration 20s --explain', (text) => {
     assert.match(text, /or the node came back.*goes undetected if its node is back/s);
     assert.not.match(text, 'A longer --duration');
     assert.match(text, 'so rates depend on the duration');

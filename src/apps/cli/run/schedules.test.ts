@@ -103,12 +103,9 @@ test('a leave is neither a crash nor a false death, unless nobody hears of it', 
     const { stdout } = await run(folder, '--protocol swim --leave 1@1s-5s --repetitions 5');
     assert.match(
       stdout,
-      /^All nodes know of a leave after a mean time of \d+ ms, and no node took a leave for a failure/,
+      /^No leave was taken for a failure, and all nodes knew of it after \d+ ms/,
     );
-    assert.match(
-      (await run(folder, '--protocol swim --leave 1@1s-5s --explain')).stdout,
-      'No running node was marked failed',
-    );
+    assert.match(stdout, /false deaths +load\n.*\n.* 0 \(at most [\d.]+\) +\d+ B\/s$/m);
   }));
 
 test('a time until all know says so if it leaves out some leaves', () =>
@@ -116,9 +113,9 @@ test('a time until all know says so if it leaves out some leaves', () =>
     const flags =
       '--protocol swim --leave 1@1s --leave 1@9.95s --duration 10s --repetitions 5 --loss 0,0.01';
     const { stdout } = await run(folder, flags);
-    assert.match(stdout, 'covers only the leaves that became known to all');
+    assert.match(stdout, /^The mean share of leaves known to all is 60 %/);
     const trend = await gossip('compare', folder, '--outcome', 'all_left_ms', '--by', 'loss');
-    assert.match(trend.stdout, /\d ms \(\d+ % of leaves known\) with loss 0/);
+    assert.match(trend.stdout, /^In 2 cases, runs missed a leave.*\d ms \(60 % of leaves known\)/s);
   }));
 
 test('answers about a partition say whether swim reconnects, which decides whether it heals', () =>
@@ -236,7 +233,7 @@ test('a comparison names the entries in which schedules differ, and the others o
       folder,
       '--protocol swim --repetitions 2 --crash 0,1@5s --crash name=0@1s-2s',
     );
-    assert.match(stdout, /^no other faults .*^crash \(count 1, at 5s\) /ms);
+    assert.match(stdout, /^fault schedule +no other faults +crash \(count 1, at 5s\)$/m);
     assert.match(stdout, 'shared fault schedule crash (count 1, where name=0, at 1s, until 2s)');
   }));
 

@@ -73,6 +73,12 @@ const ENDS: readonly Sentence[] = ['agree', 'noSpreader', 'eachEnd', 'agreeUp', 
 /** The sentences that only --explain prints. */
 const DEFINITIONS: readonly Sentence[] = [
   ...ENDS,
+  'intervals',
+  'sameValues',
+  'newValues',
+  'sameNode',
+  'sameNodes',
+  'newNode',
   't99',
   'tolerance',
   'speedUp',

@@ -25,7 +25,7 @@ test('has a headline, a table, and one line with the settings that differ from t
       const [headline, table, notes] = (await said(folder, ...args, '--repetitions', '5')).split(
         '\n\n',
       );
-      assert.match(headline, /^Mean rounds in these runs: [^\n]*\.$/);
+      assert.match(headline, /^The mean number of rounds is [^\n]*\.$/);
       const lines = table.replace(/ {2,}/g, '|').split('\n');
       assert.is(
         lines[0],
@@ -35,19 +35,18 @@ test('has a headline, a table, and one line with the settings that differ from t
       assert.match(lines[3], /^default_memory\|.*\|\d\.\d\d \(\d\.\d\d to \d\.\d\d\)$/);
       assert.equal(notes.split('\n'), [
         `karate; ${schedule === 'ascending' ? '' : `schedule ${schedule}; `}5 runs each; seed 9.`,
-        '95 % intervals generalize to further runs on the same graph with the same start values.',
         'Use --explain for details.',
         '',
       ]);
     }
   }));
 
-test('time and t99 keep their columns if runs miss a node, and a warning says why', () =>
+test('time and t99 keep their columns if runs miss a node, and --explain says why', () =>
   inFolder({}, async (folder) => {
-    const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source'];
+    const rumor = [KARATE, '--schedule', 'asynchronous', '--start', 'source', '--explain'];
     const why = 'leave out the runs that did not get that far.';
     const crashed = await said(folder, ...rumor, '--crash', '0.05@3');
-    assert.match(crashed, /\) +t99 +time .*\n.*\n.*\d+ of 30 runs.*\d+ of 30 runs/);
+    assert.match(crashed, /^t99 .*\d+ of 30 runs\)\ntime .*\d+ of 30 runs/m);
     assert.match(crashed, `\nThe values of "t99" and "time" ${why}`);
     const lost = await said(
       folder,
@@ -57,7 +56,7 @@ test('time and t99 keep their columns if runs miss a node, and a warning says wh
       '--interest',
       'blind,counter,9',
     );
-    assert.match(lost, / time +residue/);
+    assert.match(lost, /^time .*\(1 of 30 runs\)$/m);
     assert.match(lost, why);
     assert.not.match(await said(folder, ...rumor), why);
   }));

@@ -46,14 +46,15 @@ test('prints two sentences and the warnings, and the rest only with --explain', 
   );
   assert.match(short, /^swim \(preset 100\)( +100 ±11 ms){4}$/m);
   const long = renderAnswers([ANSWER], { explain: true });
-  assert.match(long, /Second\.\nThird\.\n\n.*A warning\.\nA method\.\na: its definition/s);
+  assert.match(long, /Second\.\n\n.*A warning\.\nThird\.\nA method\.\na: its definition/s);
 });
 
-test('a narrow table first stacks its cells, then drops columns by priority, and then is split', () => {
+test('a narrow table is first transposed, then stacks its cells, then drops columns by priority, and then is split', () => {
   const at = (width) => renderAnswers([ANSWER], { width, explain: true });
   for (const width of [24, 30, 38, 46, 70]) assert.ok(widest(at(width)) <= width, at(width));
   assert.equal([70, 46, 38, 30, 24].map(at).map(headsOf), ['abcd', 'abcd', 'acd', 'ad', 'ad']);
-  assert.match(at(46), /^swim( +100 ms){4}\n {2}preset 100( +±11 ms){4}$/m);
+  assert.match(at(46), /^a time +100 ±11 ms +200 ±11 ms$/m);
+  assert.match(at(38), /^swim( +100 ms){3}\n {2}preset 100( +±11 ms){3}$/m);
   assert.not.match(at(46), 'wider terminal');
   assert.match(at(38), 'A wider terminal shows more columns.');
   assert.not.match(at(38), 'b: its definition');

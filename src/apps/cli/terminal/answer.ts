@@ -9,14 +9,15 @@ import {
   selectColumns,
   type Table,
 } from '../../../analysis/answer/answer.ts';
+import { arrangeTable, sortTables, TABLE_WIDTH } from '../../../analysis/answer/arrange.ts';
 import { wrap } from '../../../analysis/answer/format.ts';
 import { fits, plainTable } from './table.ts';
 
 /** How to print answers. */
 export interface TerminalOptions {
   /**
-   * The maximum length of a line, in characters. By default there is no limit, so each table row is printed on one
-   * line.
+   * The width of the terminal, in characters. Without one, as in a pipe, sentences are not wrapped, and tables keep all
+   * their columns within `TABLE_WIDTH`.
    */
   readonly width?: number;
   /** Whether to also print all findings, settings and definitions. */
@@ -26,34 +27,31 @@ export interface TerminalOptions {
 /** Renders answers one after the other. A sentence that appears in several answers is printed only once. */
 export function renderAnswers(
   answers: readonly Answer[],
-  { width = Number.POSITIVE_INFINITY, explain = false }: TerminalOptions = {},
+  { width, explain = false }: TerminalOptions = {},
 ): string {
+  const lineWidth = width ?? Number.POSITIVE_INFINITY;
   const printed = new Set<string>();
   const paragraph = (sentences: readonly string[]) =>
     sentences
       .filter((sentence) => !printed.has(sentence) && printed.add(sentence))
-      .flatMap((sentence) => wrap(sentence, width))
+      .flatMap((sentence) => wrap(sentence, lineWidth))
       .join('\n');
   let isCut = false;
   const blocks = answers.flatMap((answer) => {
-    const fitted = answer.tables.map((table) => fitTable(table, width));
-    isCut ||= fitted.some(
-      ({ table }, index) => table.columns.length < answer.tables[index].columns.length,
-    );
+    const tables = sortTables(answer);
+    const fitted = tables.map((table) => fitTable(table, width));
+    const shown = fitted.map(({ table }) => table);
+    isCut ||= shown.some((table, index) => table.columns.length < tables[index].columns.length);
     return [
-      paragraph([...answer.headline, ...(explain ? listNoteTexts(answer, 'finding') : [])]),
+      paragraph(answer.headline),
       ...fitted.map(({ table: { title }, text }) =>
-        title === '' ? text : `${wrap(title, width).join('\n')}\n\n${text}`,
+        title === '' ? text : `${wrap(title, lineWidth).join('\n')}\n\n${text}`,
       ),
-      paragraph([
-        ...listNoteTexts(answer, 'warning'),
-        ...(explain
-          ? buildCaption(
-              answer,
-              fitted.map(({ table }) => table),
-            )
-          : listNoteTexts(answer, 'context')),
-      ]),
+      paragraph(
+        explain
+          ? [...listNoteTexts(answer, 'warning', 'finding'), ...buildCaption(answer, shown)]
+          : listNoteTexts(answer, 'warning', 'context'),
+      ),
     ];
   });
   const pointers = [
@@ -65,36 +63,37 @@ export function renderAnswers(
 }
 
 /**
- * Fits a table into a width, in three steps. First it wraps cells and headers onto several lines, then it drops the
- * least important columns, and finally it splits the remaining columns across several tables.
+ * Lays out a table, and returns it with the columns that it kept. If it fits a terminal neither way around, its cells are
+ * wrapped, then the least important columns are dropped, and finally the rest are split across several tables.
  */
-function fitTable(whole: Table, width: number): { table: Table; text: string } {
-  const wide = layOut(whole, false);
-  if (fits(wide, width)) return { table: whole, text: wide };
-  let table = whole;
-  const dispensable = whole.columns
+function fitTable(whole: Table, terminalWidth?: number): { table: Table; text: string } {
+  const width = terminalWidth ?? TABLE_WIDTH;
+  let table = arrangeTable(whole, Math.min(width, TABLE_WIDTH));
+  // The reader of a pipe cannot widen it, and may filter its lines, so it loses no column and keeps cells on one line.
+  if (terminalWidth === undefined || table.transposed || fits(layOut(table, false), width))
+    return { table: whole, text: split(table, width, false).join('\n\n') };
+  const dispensable = table.columns
     .filter(({ priority }) => priority > 1)
     .sort((a, b) => a.priority - b.priority);
   while (!fits(layOut(table, true), width) && dispensable.length > 0) {
     const dropped = dispensable.pop();
     table = selectColumns(table, (column) => column !== dropped);
   }
-  return { table, text: split(table, width).join('\n\n') };
+  return { table, text: split(table, width, true).join('\n\n') };
 }
 
-/**
- * Lays out a table with wrapped cells and headers. If it is still too wide, splits its columns across several tables,
- * and repeats the row names in each.
- */
-function split(table: Table, width: number): string[] {
-  const text = layOut(table, true);
+/** Lays out a table. If it is too wide, splits its columns across several tables, and repeats the row names in each. */
+function split(table: Table, width: number, isNarrow: boolean): string[] {
+  const text = layOut(table, isNarrow);
+  if (fits(text, width)) return [text];
   const values = table.columns.filter(({ type }) => type !== 'name');
-  if (fits(text, width) || values.length < 2) return [text];
+  if (values.length < 2) return [layOut(table, true)];
   const half = Math.ceil(values.length / 2);
   return [values.slice(0, half), values.slice(half)].flatMap((some) =>
     split(
       selectColumns(table, (column) => column.type === 'name' || some.includes(column)),
       width,
+      isNarrow,
     ),
   );
 }

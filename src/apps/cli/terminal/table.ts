@@ -9,9 +9,7 @@ export function plainTable(
   colAligns: ('left' | 'right')[],
 ): string {
   // Escaping control characters makes a cell longer, so do it before computing the layout.
-  const cells = [head, ...rows.map((row) => row.map(visible))].map((row) =>
-    row.map((cell) => cell.split('\n')),
-  );
+  const cells = [head, ...rows].map((row) => row.map((cell) => visible(cell).split('\n')));
   const widths: number[] = [];
   for (const row of cells) {
     for (const [at, lines] of row.entries())

@@ -18,10 +18,10 @@ async function ask(question: Question, query: string, repetitions = 5) {
 test('protocols get the headline of compare, under the names on the page', async () => {
   const { options, headline, cells } = await ask(broadcast, 'nodes=12');
   const answer = await compare({ ...options, protocol: ['flood', 'gossipsub', 'plumtree'] });
-  assert.match(headline, /flooding is fastest.*\n.* Plumtree sends the fewest bytes/);
+  assert.match(headline, /flooding is fastest.*\n.* bytes with flooding as with Plumtree/);
   assert.is(
     headline,
-    answer.headline.join('\n').replace('flood', 'flooding').replace('plumtree', 'Plumtree'),
+    answer.headline.join('\n').replaceAll('flood', 'flooding').replace('plumtree', 'Plumtree'),
   );
   // The fourth side, push-pull, is only in the charts.
   const [{ columns, rows }] = answer.tables;
@@ -33,8 +33,8 @@ test('protocols get the headline of compare, under the names on the page', async
 });
 
 test('a crash gets the conclusions of compare', async () => {
-  const { options, headline, details } = await ask(crash, 'nodes=8');
-  assert.equal([headline, details[0]], (await compare(options)).headline);
+  const { options, headline } = await ask(crash, 'nodes=8');
+  assert.equal(headline.split('\n'), (await compare(options)).headline);
 });
 
 test('two values get the estimates of compare in one sentence, and then its conclusions', async () => {

@@ -1,0 +1,230 @@
+/** Chooses the outcomes on which a headline compares rows: the main one, what went wrong, and what it costs. */
+
+import { hasAnyFault } from '../../../simulation/evidence/faults.ts';
+import {
+  hasOutcome,
+  OUTCOME,
+  type OutcomeName,
+  preferredOutcome,
+} from '../../../simulation/record/outcomes.ts';
+import { about, type DraftNote, findings, warnings } from '../../answer/answer.ts';
+import { capitalized } from '../../answer/format.ts';
+import { type Design, type Split, splitBy } from '../distinguish/variables.ts';
+import { defaultOutcome, kindOf } from '../kinds/index.ts';
+import { isAboutRollouts } from '../kinds/main-outcomes.ts';
+import type { Sample } from '../samples.ts';
+import { defaultStatistic, parseStatistic, type Statistic } from '../statistic.ts';
+import { MISS_TOLERANCE } from '../support/claim.ts';
+import {
+  chooseAlarmUnit,
+  type Difference,
+  describeUnfinished,
+  findDifference,
+  GREAT_RATIO,
+  listSides,
+  ratioOf,
+  type Side,
+} from './difference.ts';
+import { leadSentences } from './leaders.ts';
+
+/** The outcomes that show that something went wrong, the gravest first. Each is 0 or 100 % if nothing did. */
+const FAILURES: readonly OutcomeName[] = [
+  'delivered',
+  'reached',
+  'largest_part',
+  'false_deaths',
+  'mistaken_leaves',
+  'detected',
+  'leaves_known',
+];
+/** The outcomes that may tell rows apart if neither the main outcome nor the cost does. */
+const TIE_BREAKERS: readonly OutcomeName[] = ['delivery_p99_ms', 'agreed_ms', 'false_suspicions'];
+/** Values count as a tie up to this ratio, even if a test can tell them apart. */
+const SIMILAR_RATIO = 1.1;
+
+/** Finding the best under each condition takes pairwise tests, which large sweeps cannot afford. */
+const MAX_CANDIDATES = 30;
+
+type Conclusion = DraftNote<string>;
+
+const samplesOf = (sides: readonly Side[]) => sides.flatMap(({ samples }) => samples);
+const isTie = (difference: Difference) =>
+  !difference.isSignificant || ratioOf(difference) <= SIMILAR_RATIO;
+const isGreat = (difference: Difference) =>
+  difference.isSignificant && ratioOf(difference) >= GREAT_RATIO;
+
+/** Returns the statistic that answers the question behind these samples, if the user named none. */
+function chooseMainStatistic(samples: readonly Sample[]): Statistic {
+  if (samples.every((sample) => hasOutcome(sample, 'delivered_in_time')))
+    return defaultStatistic(OUTCOME.delivered_in_time);
+  if (isAboutRollouts(samples)) return defaultStatistic(OUTCOME.false_deaths);
+  return parseStatistic(preferredOutcome(samples, defaultOutcome(samples) as OutcomeName));
+}
+
+/** Returns a headline that compares the rows of a design, of which there must be several. */
+export function compareRows(design: Design): Conclusion[] {
+  const sides = listSides(design);
+  const statistic = chooseMainStatistic(samplesOf(sides));
+  const main = compareOn(sides, statistic);
+  const conclude = (...texts: string[]) => about(statistic.name, findings('range', ...texts));
+  const failure = describeFailure(sides, statistic, main);
+  if (main === null)
+    return failure?.notes ?? conclude(`No row has a comparable value for the ${statistic.label}.`);
+
+  const isPerCondition = main.isComplete && statistic.kind !== 'rate' && isCrossed(design);
+  const texts = isPerCondition
+    ? leadSentences(design, statistic, null, new Set(), new Map())
+    : [main.sentence];
+  const [first, ...more] = conclude(...texts);
+  if (failure === null) {
+    const cost = isPerCondition ? describeTie(design, statistic) : describeCost(sides, main);
+    return [first, ...cost, ...more];
+  }
+  const isDecisive = !main.isComplete || (failure.isSignificant && !main.isSignificant);
+  return isDecisive ? [...failure.notes, first] : [first, ...failure.notes];
+}
+
+/** Whether a few candidates ran under several conditions. They are then compared under each, and not across them. */
+function isCrossed(design: Design): boolean {
+  const conditions = splitByConditions(design);
+  return (
+    conditions.length > 1 &&
+    conditions.every(({ placed: { length } }) => length > 1 && length <= MAX_CANDIDATES)
+  );
+}
+
+function splitByConditions({ placed, variables }: Design): Split[] {
+  return splitBy(
+    placed,
+    variables.filter(({ role }) => role !== 'compared'),
+  );
+}
+
+/** If the candidates tie on a statistic under every condition, and differ greatly in their overall cost, says so. */
+export function describeTie(design: Design, statistic: Statistic): Conclusion[] {
+  const variables = design.variables.filter(({ role }) => role === 'compared');
+  const sides = listSides({ ...design, variables });
+  const isEverywhere =
+    sides.length > 1 &&
+    splitByConditions(design).every(({ placed }) => {
+      const here = listSides({ placed, variables });
+      const main = here.length === sides.length ? compareOn(here, statistic) : null;
+      return main?.isComplete && isTie(main);
+    });
+  const cost = isEverywhere ? compareCosts(sides, statistic) : null;
+  return findings('bytes', cost && `Overall, ${costText(cost)}.`);
+}
+
+/** Returns the one thing, if any, that a reader must know besides how the sides compare on the main statistic. */
+export function describeTradeOff(sides: readonly Side[], statistic: Statistic): Conclusion[] {
+  const main = compareOn(sides, statistic);
+  return describeFailure(sides, statistic, main)?.notes ?? (main ? describeCost(sides, main) : []);
+}
+
+/** Returns a warning about the gravest failure, and whether it tells the sides apart. Null if nothing went wrong. */
+function describeFailure(
+  sides: readonly Side[],
+  statistic: Statistic,
+  main: Difference | null,
+): { notes: Conclusion[]; isSignificant: boolean } | null {
+  // The share of the crashes or leaves that became known says more than the number of runs that missed one.
+  const unfinished =
+    !main?.isComplete &&
+    !['detection', 'leaves'].includes(statistic.subject) &&
+    describeUnfinished(sides, statistic);
+  const [failure] = unfinished
+    ? [{ statistic, sentence: unfinished, isSignificant: false }]
+    : listFailures(sides, statistic, main);
+  if (failure === undefined) return null;
+  const { name, subject } = failure.statistic;
+  const notes = about(name, warnings(subject, failure.sentence));
+  return { notes, isSignificant: failure.isSignificant };
+}
+
+/** Says what the winner costs, or what tells the sides apart if there is no clear winner. */
+function describeCost(sides: readonly Side[], main: Difference): Conclusion[] {
+  if (!main.isComplete) return [];
+  const { statistic } = main;
+  const samples = samplesOf(sides);
+  const isUnharmed =
+    samples.some(hasAnyFault) &&
+    samples.every(({ runs }) => runs.every(({ delivered }) => delivered === 1));
+  // If there is a winner, only its own cost speaks against it.
+  const cost = compareCosts(sides, statistic, isTie(main) ? undefined : main.best);
+  if (cost) {
+    const text = costText(cost);
+    return about(
+      cost.statistic.name,
+      findings('bytes', isUnharmed ? `All deliver 100 %, but ${text}.` : `${capitalized(text)}.`),
+    );
+  }
+  const other = (isTie(main) ? TIE_BREAKERS : [])
+    .flatMap((name) => (name !== statistic.name && compareOutcome(sides, name)) || [])
+    .find(isGreat);
+  if (other) return about(other.statistic.name, findings('range', other.sentence));
+  return findings('delivery', isUnharmed && 'All deliver 100 %.');
+}
+
+function compareOn(sides: readonly Side[], statistic: Statistic): Difference | null {
+  return findDifference(sides, statistic, chooseAlarmUnit(samplesOf(sides)));
+}
+
+/** Returns null if no run has the outcome. */
+function compareOutcome(
+  sides: readonly Side[],
+  name: OutcomeName,
+  statistic = defaultStatistic(OUTCOME[name]),
+): Difference | null {
+  const isMeasured = (sample: Sample) =>
+    hasOutcome(sample, name) && sample.runs[0][name] !== undefined;
+  return samplesOf(sides).some(isMeasured) ? compareOn(sides, statistic) : null;
+}
+
+/** Returns the failures that the main sentence leaves unsaid, first those in which the sides differ. */
+function listFailures(
+  sides: readonly Side[],
+  statistic: Statistic,
+  main: Difference | null,
+): Difference[] {
+  const isRollout = isAboutRollouts(samplesOf(sides));
+  return FAILURES.filter((name) => name !== statistic.name)
+    .flatMap((name) => {
+      if (name !== 'detected' || !isRollout) return compareOutcome(sides, name) ?? [];
+      const label = 'share of restarts that all peers took for a failure';
+      const noticed = { ...defaultStatistic(OUTCOME.detected), label, lessIsBetter: true };
+      const difference = compareOutcome(sides, name, noticed);
+      const isNews = !main?.isSignificant || difference?.worst.name !== main.worst.name;
+      return (isNews && difference) || [];
+    })
+    .filter(({ statistic: { name, lessIsBetter }, worst }) => {
+      if (lessIsBetter) return worst.value > 0;
+      // The values in the main sentence already come with their delivered share.
+      return worst.value < (name === 'delivered' ? 1 - MISS_TOLERANCE : 1);
+    })
+    .sort((a, b) => Number(b.isSignificant) - Number(a.isSignificant));
+}
+
+function costText(cost: Difference): string {
+  const factor = Number(ratioOf(cost).toPrecision(2));
+  const sent = cost.statistic.dimension === 'messages' ? 'messages' : 'bytes';
+  return `nodes send ${factor} times as many ${sent} ${cost.worst.name} as ${cost.best.name}`;
+}
+
+/**
+ * Compares the traffic of the cheapest side with that of `winner`, or else with that of the most expensive side. Returns
+ * null unless the difference is great, and is not the one that `main` is about.
+ */
+function compareCosts(sides: readonly Side[], main: Statistic, winner?: Side): Difference | null {
+  const samples = samplesOf(sides);
+  // Exchange protocols stop counting when the nodes agree, and larger graphs need more messages in any case.
+  const kinds = samples.map(
+    ({ timedKind, conditions }) => `${timedKind?.isBroadcast} ${conditions.nodes}`,
+  );
+  if (new Set(kinds).size > 1) return null;
+  const [, traffic] = kindOf(samples[0]).typicalOutcomes(samples);
+  const all = compareOutcome(sides, preferredOutcome(samples, traffic as OutcomeName));
+  if (!all?.isComplete || all.best.value === 0 || all.statistic.subject === main.subject)
+    return null;
+  const cost = winner ? compareOn([all.best, winner], all.statistic) : all;
+  return cost && isGreat(cost) ? cost : null;
+}
