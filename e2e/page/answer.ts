@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
 import type { Page } from 'playwright-core';
 import { type Answer, headText } from '../../src/analysis/answer/answer.ts';
+import { arrangeTable, sortTables } from '../../src/analysis/answer/arrange.ts';
 import { gist } from './gist.ts';
 import { gossip } from './stage.ts';
 
@@ -11,17 +12,19 @@ export async function answerDiffers(page: Page, ...args: string[]): Promise<stri
   const { answer }: { answer: Answer } = JSON.parse(
     await gossip('compare', ...args, '--format', 'json'),
   );
-  await page.locator('.compare[aria-busy=false] .answer-tables').waitFor();
+  await page.locator('.compare[aria-busy=false] .answer-tables').first().waitFor();
   const sentences = await page.getByRole('region', { name: 'Answer' }).locator('p').allInnerTexts();
   const rows = await page.locator('.answer-tables tr').allInnerTexts();
   const shown = [...sentences.slice(0, answer.headline.length), ...rows];
   const printed = [
     ...answer.headline,
-    ...answer.tables.flatMap(({ columns, rows }) =>
-      [columns.map(headText), ...rows.map((cells) => cells.map(({ text }) => text))].map((texts) =>
-        texts.join(' '),
+    ...sortTables(answer)
+      .map((table) => arrangeTable(table))
+      .flatMap(({ columns, rows }) =>
+        [columns.map(headText), ...rows.map((cells) => cells.map(({ text }) => text))].map(
+          (texts) => texts.join(' '),
+        ),
       ),
-    ),
   ];
   if (shown.length !== printed.length || rows.length === 0)
     return [`the page has ${shown}, gossip compare ${printed}`];

@@ -27,6 +27,7 @@ import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
+import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
 import { timedBeliefs, timedFaults, timedItems, timedLive, timedMiss } from './flows/time.ts';
@@ -62,6 +63,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'words: titles, rumors, the axis of a ranking and the form are for people': words,
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
   'trend: one click shows what a study asks, as gossip compare does, also in an export': trend,
+  'rollout answer: the headline and the table are on the first screen': rolloutAnswer,
   'link to a run, round, exchange and node: another browser shows the same': runLinked,
   'link to a comparison: another browser shows the same': comparisonLinked,
   'downloads of a run: SVG, PNG, and CSV with the numbers stored': runDownloads,

@@ -55,12 +55,16 @@ function tableOf(output: string): Record<string, string>[] {
   const columns = [...lines[rule].matchAll(/─+/g)];
   const cellsOf = (line: string) =>
     columns.map(({ index, 0: { length } }) => line.slice(index, index + length).trim());
-  const heads = cellsOf(lines[rule - 1]);
+  const grid = [lines[rule - 1], ...lines.slice(rule + 1, lines.indexOf('', rule))].map(cellsOf);
+  const isTransposed = grid.some(
+    ([first]) => first === OUTCOME.load_bytes_per_s.heading || first === 'delivered',
+  );
+  const [heads, ...rows] = isTransposed
+    ? columns.map((_, at) => grid.map((cells) => cells[at]))
+    : grid;
   const amountIn = (cell: string) =>
     cell.replace(/ \((all alike|\d+ of \d+ runs)\)$|, \d+ of \d+ runs/, '');
-  return lines
-    .slice(rule + 1, lines.indexOf('', rule))
-    .map((line) =>
-      Object.fromEntries(cellsOf(line).map((cell, at) => [heads[at], amountIn(cell)])),
-    );
+  return rows.map((cells) =>
+    Object.fromEntries(cells.map((cell, at) => [heads[at], amountIn(cell)])),
+  );
 }

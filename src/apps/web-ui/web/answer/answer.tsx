@@ -8,31 +8,54 @@ import {
   numericColumns,
   type Table,
 } from '../../../../analysis/answer/answer.ts';
+import { arrangeTable, sortTables } from '../../../../analysis/answer/arrange.ts';
 import { humanizeText } from '../simulation-titles.ts';
 import { Scroll } from '../table.tsx';
 import './answer.css';
 
 /** An answer with more characters than this is set in a smaller font. */
 const LONG_ANSWER_LENGTH = 40;
+const MAX_UNSCROLLED_ROWS = 24;
 
-/** Shows the conclusions of an answer, and the warnings without which they would mislead. */
-export function Conclusions({ answer }: { answer: Answer }) {
-  const [first, ...others] = [...answer.headline, ...listNoteTexts(answer, 'finding')];
+/** Shows an answer: its headline, its main table, and the notes that could change a decision. The rest is folded. */
+export function AnswerView({ answer }: { answer: Answer }) {
+  const [first, second] = answer.headline;
   const warnings = listNoteTexts(answer, 'warning');
   return (
-    <section class="answer" aria-label="Answer">
-      {first !== undefined && <AnswerLine text={first} />}
-      {others.map((text) => (
-        <p key={text}>{humanizeText(text)}</p>
-      ))}
-      {warnings.length > 0 && (
-        <ul class="quiet">
-          {warnings.map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-        </ul>
-      )}
-    </section>
+    <>
+      <section class="answer" aria-label="Answer">
+        {first !== undefined && <AnswerLine text={first} />}
+        {second !== undefined && <p>{humanizeText(second)}</p>}
+      </section>
+      <div class="answer-tables">
+        <AnswerTable table={sortTables(answer)[0]} />
+        {warnings.length > 0 && (
+          <ul aria-label="Warnings">
+            {warnings.map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ul>
+        )}
+        <p class="quiet small">{listNoteTexts(answer, 'context').join(' ')}</p>
+        <details class="quiet small">
+          <summary>Settings, definitions and methods</summary>
+          {[...listNoteTexts(answer, 'finding'), ...buildCaption(answer)].join(' ')}
+        </details>
+      </div>
+    </>
+  );
+}
+
+/** Shows the tables that `AnswerView` leaves out. There can be dozens, so they go below the figures. */
+export function FurtherTables({ answer }: { answer: Answer }) {
+  return (
+    <div class="answer-tables">
+      {sortTables(answer)
+        .slice(1)
+        .map((table, index) => (
+          <AnswerTable key={index} table={table} />
+        ))}
+    </div>
   );
 }
 
@@ -47,40 +70,38 @@ export function AnswerLine({ text }: { text: string }) {
   );
 }
 
-/** Shows the tables of an answer, and the caption that defines their numbers. */
-export function Tables({ answer }: { answer: Answer }) {
+function AnswerTable({ table: given }: { table: Table }) {
+  const table = arrangeTable(given);
+  const title = humanizeText(table.title) || 'Outcomes';
+  const isNumber = numericColumns(table);
   return (
-    <div class="answer-tables">
-      {answer.tables.map((table, index) => {
-        const title = humanizeText(table.title) || 'Outcomes';
-        const isNumber = numericColumns(table);
-        return (
-          <div key={index}>
-            <h2>{title}</h2>
-            <Scroll label={title}>
-              <table>
-                <thead>
-                  <tr>
-                    <AnswerHeads table={table} />
-                  </tr>
-                </thead>
-                <tbody>
-                  {table.rows.map((cells, row) => (
-                    <tr key={row}>
-                      <AnswerCells cells={cells} isNumber={isNumber} />
-                    </tr>
-                  ))}
-                </tbody>
-              </table>
-            </Scroll>
-          </div>
-        );
-      })}
-      <p class="quiet small">{listNoteTexts(answer, 'context').join(' ')}</p>
-      <details class="quiet small">
-        <summary>Settings, definitions and methods</summary>
-        {buildCaption(answer).join(' ')}
-      </details>
+    <div>
+      <h2>{title}</h2>
+      <Scroll label={title} isTall={table.rows.length > MAX_UNSCROLLED_ROWS}>
+        <table class={table.transposed && 'transposed'}>
+          <thead>
+            <tr>
+              <AnswerHeads table={table} />
+            </tr>
+          </thead>
+          <tbody>
+            {table.rows.map((cells, row) =>
+              table.transposed ? (
+                <tr key={row}>
+                  <th scope="row" title={table.transposed[row].definition}>
+                    {humanizeText(cells[0].text)}
+                  </th>
+                  <AnswerCells cells={cells.slice(1)} />
+                </tr>
+              ) : (
+                <tr key={row}>
+                  <AnswerCells cells={cells} isNumber={isNumber} />
+                </tr>
+              ),
+            )}
+          </tbody>
+        </table>
+      </Scroll>
     </div>
   );
 }
@@ -99,7 +120,12 @@ export function AnswerHeads({ table }: { table: Table }) {
 export function AnswerCells({ cells, isNumber }: { cells: readonly Cell[]; isNumber?: boolean[] }) {
   return cells.map(({ text }, index) => (
     <td key={index} class={isNumber?.[index] === false ? '' : 'number'}>
-      {humanizeText(text)}
+      {/* On a small screen, the interval or remark gets its own line. */}
+      {humanizeText(text)
+        .split(/(?= \()/)
+        .map((part) => (
+          <span key={part}>{part}</span>
+        ))}
     </td>
   ));
 }

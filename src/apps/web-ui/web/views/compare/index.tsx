@@ -1,7 +1,7 @@
 import './compare.css';
 import { useMemo, useRef } from 'preact/hooks';
 import type { Answer } from '../../../../../analysis/answer/answer.ts';
-import { Conclusions, Tables } from '../../answer/answer.tsx';
+import { AnswerView, FurtherTables } from '../../answer/answer.tsx';
 import { useClient } from '../../calls/client.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
@@ -17,7 +17,7 @@ import { changeWith, hasQuestion, parseRequest } from './request.ts';
 import { Requirements } from './requirements.tsx';
 import { RunByRun } from './run-by-run.tsx';
 import { Suggestions } from './suggestions.tsx';
-import { listDistinctGraphs, listSharedSettings } from './words.ts';
+import { listDistinctGraphs } from './words.ts';
 
 /** Compares any simulations. `parseRequest` describes its URL parameters; `run` and `round` select a moment. */
 const Compare: PageView = ({ params }) => {
@@ -76,8 +76,6 @@ function Answered({ request, response, params }: AnsweredProps) {
     (): Answer[] => response.answers.map((text) => JSON.parse(text)),
     [response],
   );
-  const shared = useMemo(() => listSharedSettings(executions).join(' · '), [executions]);
-  const [figure, ...otherFigures] = figures;
   const names = new Set([...listDistinctGraphs(executions), ...executions.map(formatSubject)]);
   const title = `compare-${[...names].slice(0, 4).join('-')}`;
   const places = request.contestants.map((place) =>
@@ -86,31 +84,25 @@ function Answered({ request, response, params }: AnsweredProps) {
   const isRanked = executions.length <= MAX_RANKED && !executions.some(({ isTimed }) => isTimed);
   return (
     <>
-      {shared !== '' && <p class="quiet">In all runs: {shared}</p>}
-      <div class="finding">
-        <div>
-          {answers.map((answer, index) => (
-            <Conclusions key={index} answer={answer} />
-          ))}
-          <p class="row">
-            <Report title={title} request={request} />
-            <CsvButton
-              label="Download all runs as CSV"
-              title={`${title}-runs`}
-              fetchText={() => runsCsv(client, places)}
-            />
-          </p>
-        </div>
-        {figure && <ServerFigure figure={figure} />}
-      </div>
+      {answers.map((answer, index) => (
+        <AnswerView key={index} answer={answer} />
+      ))}
+      <p class="row">
+        <Report title={title} request={request} />
+        <CsvButton
+          label="Download all runs as CSV"
+          title={`${title}-runs`}
+          fetchText={() => runsCsv(client, places)}
+        />
+      </p>
+      {figures.map((figure) => (
+        <ServerFigure key={figure.title} figure={figure} />
+      ))}
       {isRanked && !hasQuestion(request) && (
         <RunByRun executions={executions} params={params} title={title} />
       )}
       {answers.map((answer, index) => (
-        <Tables key={index} answer={answer} />
-      ))}
-      {otherFigures.map((other) => (
-        <ServerFigure key={other.title} figure={other} />
+        <FurtherTables key={index} answer={answer} />
       ))}
       <ReportFigures key={JSON.stringify(request)} request={request} response={response} />
       <ExecutionList executions={executions} params={params} />

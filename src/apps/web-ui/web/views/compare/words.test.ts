@@ -1,13 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import {
-  createExecutionLabels,
-  findRunResult,
-  holdingText,
-  listSharedSettings,
-  pairingText,
-} from './words.ts';
+import { createExecutionLabels, findRunResult, holdingText, pairingText } from './words.ts';
 
 interface Given {
   algorithm?: string;
@@ -54,15 +48,6 @@ test('labels name differing settings also if the algorithms differ, but no unuse
     'Default strategy · push-pull · no faults',
     'B · push · 10 % loss',
   ]);
-});
-
-test('faults that all executions share are said once', () => {
-  const faults = ['10 % loss'];
-  const all = [
-    contestant({ fields: { faults: 'loss 0.1' }, faults }),
-    contestant({ fields: { faults: 'loss 0.1', fan_out: '2' }, faults }),
-  ];
-  assert.equal(listSharedSettings(all), ['10 % loss']);
 });
 
 test('labels are as short as uniqueness allows', () => {

@@ -11,7 +11,6 @@ import { count } from '../../format.ts';
 import { isRumor } from '../../graph/paint.ts';
 import {
   createContrastingTitles,
-  createTitles,
   type Titled,
   titleText,
   withParameters,
@@ -28,17 +27,6 @@ export function createExecutionLabels(all: readonly Named[]): string[] {
   return createContrastingTitles(all.map(toTitled)).map((title, index) =>
     titleText(title, hasGraphs ? all[index].contestant?.graph : ''),
   );
-}
-
-/**
- * Returns descriptions of the faults and other non-default settings that all executions share. The labels of the
- * individual executions do not mention these settings.
- */
-export function listSharedSettings(all: readonly Named[]): string[] {
-  const [first = [], ...others] = all.map(
-    (execution) => createTitles([toTitled(execution)])[0].details,
-  );
-  return first.filter((detail) => others.every((details) => details.includes(detail)));
 }
 
 function toTitled(compared: Named): Titled {

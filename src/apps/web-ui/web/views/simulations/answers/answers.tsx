@@ -1,5 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { type Answer, listNoteTexts } from '../../../../../../analysis/answer/answer.ts';
+import { sortTables } from '../../../../../../analysis/answer/arrange.ts';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type {
   Compared,
@@ -81,7 +82,11 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
       const { answers, question, outcomes } = await client.getAnswer(request, { signal });
       const answer: Answer = JSON.parse(answers[0]);
       const outcome = outcomes.find(({ name }) => name === question!.outcome);
-      return { answer, outcome, rows: listDotRows(answer.tables, question!.outcome, question!.by) };
+      return {
+        answer,
+        outcome,
+        rows: listDotRows(sortTables(answer), question!.outcome, question!.by),
+      };
     },
     [client, toGroupKey(group)],
   );
