@@ -34,16 +34,19 @@ export function withFormerSharedWork<T extends Row>(rows: readonly T[]): T[] {
     if (!work || work.isExchange) return work;
     return { ...work, items: resolveItemCount(work.spec, defaultsOf(row), MAX_ITEMS_BEFORE_FAULT) };
   });
-  return rows.map((row, index) => {
-    const work = works[index];
-    if (!work) return row;
-    const sweep = works.flatMap((other, at) =>
-      other && rows[at].simulation!.place === row.simulation!.place ? other : [],
-    );
-    const { itemSize = amountText(Math.max(...sweep.map(({ itemBytes }) => itemBytes)), 'size') } =
-      work.spec;
-    return replan(row, { ...work.spec, ...shareWork(sweep)(work), itemSize }, defaultsOf(row));
-  });
+  const former = [...rows];
+  const withWork = works.flatMap((work, index) => (work ? { ...work, index } : []));
+  const sweeps = Map.groupBy(withWork, ({ index }) => rows[index].simulation!.place);
+  for (const sweep of sweeps.values()) {
+    const share = shareWork(sweep);
+    const maxSize = amountText(Math.max(...sweep.map(({ itemBytes }) => itemBytes)), 'size');
+    for (const work of sweep) {
+      const row = rows[work.index];
+      const spec = { ...work.spec, ...share(work), itemSize: work.spec.itemSize ?? maxSize };
+      former[work.index] = replan(row, spec, defaultsOf(row));
+    }
+  }
+  return former;
 }
 
 /** Like `withFormerSharedWork`, for the versions before those, in which each row derived its own number of items. */
