@@ -80,24 +80,20 @@ interface Source extends Omit<OutcomeDeclaration, 'type'> {
 }
 
 function createSource(outcome: RunOutcome): Source {
-  const { name, subject, implied } = outcome;
+  const { name, subject, implied, derive } = outcome;
   return {
     ...outcome,
     read(run, experiment) {
-      if (subject !== 'counter' && !hasOutcome(experiment, name))
-        return name === 'delivered_to_survivors' ? deriveOwedShare(experiment, run) : undefined;
+      if (subject !== 'counter' && !hasOutcome(experiment, name)) {
+        const expected = derive && countExpected(experiment, run);
+        const { isBroadcast = false } = experiment.timedKind ?? {};
+        return expected && derive(expected, isBroadcast && hasReturns(experiment));
+      }
       return run[name] === undefined && !isTimedRow(run)
         ? (implied?.(run) ?? undefined)
         : run[name];
     },
   };
-}
-
-/** Runs do not store this share if the owed deliveries are the expected ones: without returns, or in exchanges. */
-function deriveOwedShare(experiment: Experiment, run: ComparedRun): number | null | undefined {
-  if (experiment.timedKind?.isBroadcast && hasReturns(experiment)) return undefined;
-  const count = countExpected(experiment, run);
-  return count && (count.total === 0 ? null : 1 - count.late / count.total);
 }
 
 /** Returns the name that statistics use for an outcome. */
@@ -462,15 +458,14 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
       ? msg`these runs are round-based, but this outcome needs a timed simulation: run them with ${setting({ latency: '50ms' })}, or use an outcome such as "rounds"`
       : `these runs are timed, but this outcome exists only in round-based runs: use an outcome such as ${hasItems ? '"mean_ms", "delivered" or "bytes_per_item"' : '"false_deaths" or "bytes_per_s"'}`;
   }
-  const { exists, isAdded } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
-  const isOwedShare = outcome === 'delivered_to_survivors';
+  const { exists, isAdded, derive } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
   const applicable = kinds.filter(
-    ({ timedKind }) => timedKind && (isOwedShare ? hasItems : (exists?.(timedKind) ?? isAdded)),
+    ({ timedKind }) => timedKind && (derive ? hasItems : (exists?.(timedKind) ?? isAdded)),
   );
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))
       return msg`these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
-    if (isOwedShare || isPooled(OUTCOME[outcome as OutcomeName]))
+    if (derive || isPooled(OUTCOME[outcome as OutcomeName]))
       return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
     if (outcome === 'load_bytes_per_s')
       return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;

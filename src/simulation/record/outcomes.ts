@@ -340,7 +340,10 @@ export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> } & 
 };
 
 /** A round-based or timed outcome, with its name. */
-export interface RunOutcome extends OutcomeDeclaration, Pick<RoundsOutcomeDeclaration, 'implied'> {
+export interface RunOutcome
+  extends OutcomeDeclaration,
+    Pick<RoundsOutcomeDeclaration, 'implied'>,
+    Pick<TimedOutcomeDeclaration, 'derive'> {
   readonly name: OutcomeName;
   /**
    * Computes the outcome from a run's measurements: `Measurements` for a round-based outcome, or `TimedMeasurements`

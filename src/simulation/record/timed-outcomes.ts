@@ -1,6 +1,7 @@
 /** Declares each outcome of a timed run once. As in outcomes.ts, imports must stay small. */
 import { msg, setting } from '../../base/errors/index.ts';
 import { countDelays, delayQuantile } from '../../base/statistics/delays.ts';
+import type { LateCount } from '../../base/statistics/index.ts';
 import type {
   Membership,
   Spread,
@@ -63,6 +64,13 @@ export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
    */
   readonly isAdded?: true;
   of(run: TimedMeasurements): number | null;
+  /**
+   * Derives the outcome for a run with items that does not store it. Undefined if that is impossible.
+   *
+   * @param expected the run's expected deliveries, and as `late` those that never happened
+   * @param hasReturns whether nodes of a timed protocol come back or join
+   */
+  derive?(expected: LateCount, hasReturns: boolean): number | null | undefined;
 }
 
 const AMOUNT = {
@@ -794,6 +802,11 @@ export const TIMED_OUTCOMES = {
     existsWith: msg`${WITH_ITEMS.existsWith}; it is stored only if the nodes of a timed protocol come back or join`,
     isNullable: true,
     of: ({ spread: { owed } }) => (owed!.pairs === 0 ? null : owed!.delivered / owed!.pairs),
+    derive({ late, total }, hasReturns) {
+      // Only a node that returns is owed more than was expected.
+      if (hasReturns) return undefined;
+      return total === 0 ? null : 1 - late / total;
+    },
     summary: interval(1),
   },
   owed_deliveries: {

@@ -100,7 +100,6 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
   const { by, panels, outcome, minimize, require = [] } = flags;
   checkQuestion(flags, plans);
   const available = new Set(plans.flatMap(listRunOutcomes).map(({ name }) => name));
-  if (available.has('delivered')) available.add('delivered_to_survivors');
   const hasRounds = available.has('num_rounds');
   for (const [field, text] of [
     ['outcome', outcome],
@@ -113,7 +112,9 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
     const name = statistic.outcome as OutcomeName;
     // Outcomes that are not in the `OUTCOME` table are derived from the outcomes of round-based runs.
     const isImplied = hasRounds && (!Object.hasOwn(OUTCOME, name) || OUTCOME[name].implied);
-    const isAvailable = available.has(name) || isImplied || statistic.outcome === 'converged';
+    const isDerived = available.has('delivered') && OUTCOME[name]?.derive;
+    const isAvailable =
+      available.has(name) || isImplied || isDerived || statistic.outcome === 'converged';
     if (!isAvailable || !hasFaultsFor(statistic, () => plans.flatMap(buildPlannedSamples)))
       throw questionError(field!, text!, explainMissingOutcome(statistic, plans));
   }
