@@ -51,9 +51,8 @@ interface Unfinished {
   missing: number;
 }
 
-/** An item's source, if it has one, and the number of nodes that should receive the item. */
-interface Origin {
-  readonly source: number | undefined;
+/** An item, even if its source was down, and the number of nodes that should receive it. */
+interface Origin extends Publication {
   readonly pairs: number;
 }
 
@@ -157,7 +156,7 @@ export function createDeliveries(
         if (hops[node] === 0 && isCounted(node, published)) pairs++;
       }
       counts.pairs += pairs;
-      origins.push({ source: sources[0], pairs });
+      origins.push({ item: items.length, source: sources[0], pairs });
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
       if (sources.some((source) => !hasOutages || !faults.isAbsent(source, published))) {
         deliveryTimes.publish(items.length, sources[0], pairs, published);
@@ -257,6 +256,15 @@ function addToCurve(steps: number[], times: readonly number[]): void {
   }
 }
 
+/** Returns the `readCopies` of `listOwed`. A finished item has reached all nodes that matter. */
+function createCopyReader(
+  items: readonly (Unfinished | null)[],
+  nodeCount: number,
+): (item: number) => Uint32Array {
+  const everywhere = new Uint32Array(nodeCount).fill(1);
+  return (item) => items[item]?.hops ?? everywhere;
+}
+
 function countOwed(
   publications: readonly Publication[],
   items: readonly (Unfinished | null)[],
@@ -264,8 +272,7 @@ function countOwed(
   nodeCount: number,
   supersedes: boolean,
 ): Spread['owed'] {
-  const everywhere = new Uint32Array(nodeCount).fill(1);
-  const readCopies = (item: number) => items[item]?.hops ?? everywhere;
+  const readCopies = createCopyReader(items, nodeCount);
   const owed = { pairs: 0, delivered: 0 };
   for (const [{ source }, copies] of listOwed(publications, supersedes, readCopies)) {
     for (const node of recipients) {
@@ -277,10 +284,7 @@ function countOwed(
   return owed;
 }
 
-/**
- * Computes the delivery counts for a protocol in which newer items supersede older items from the same source. For each
- * source, walks from its newest item to its oldest, and counts the nodes that lack an item but have a newer item.
- */
+/** Computes the delivery counts for a protocol in which newer items supersede older items from the same source. */
 function countUpdates(
   origins: readonly Origin[],
   items: readonly (Unfinished | null)[],
@@ -288,19 +292,16 @@ function countUpdates(
   isCounted: (node: number, published: number) => boolean,
 ): Updates {
   const updates = { superseded: 0, newestPairs: 0, newestDelivered: 0 };
-  for (const sourceItems of Map.groupBy(origins.keys(), (item) => origins[item].source).values()) {
-    const newest = sourceItems.at(-1)!;
-    const hasNewer = new Uint8Array(nodeCount);
-    updates.newestPairs += origins[newest].pairs;
-    updates.newestDelivered += origins[newest].pairs;
-    for (const item of sourceItems.reverse()) {
-      const state = items[item];
-      for (let node = 0; node < nodeCount; node++) {
-        if (state === null || state.hops[node] !== 0) hasNewer[node] = 1;
-        else if (!isCounted(node, state.published)) continue;
-        else if (item === newest) updates.newestDelivered--;
-        else updates.superseded += hasNewer[node];
-      }
+  const newest = new Map(origins.map((origin) => [origin.source, origin]));
+  for (const { pairs } of newest.values()) updates.newestPairs += pairs;
+  updates.newestDelivered = updates.newestPairs;
+  for (const [origin, copies] of listOwed(origins, true, createCopyReader(items, nodeCount))) {
+    const state = items[origin.item];
+    if (state === null) continue;
+    for (let node = 0; node < nodeCount; node++) {
+      if (state.hops[node] !== 0 || !isCounted(node, state.published)) continue;
+      if (origin === newest.get(origin.source)) updates.newestDelivered--;
+      else if (copies[node] > 0) updates.superseded++;
     }
   }
   return updates;
