@@ -7,7 +7,7 @@ import {
   NODE_FAULTS,
 } from '../../model/faults/fault-list.ts';
 import type { ScheduleEntry } from '../../model/faults/fault-spec.ts';
-import { timeRollout } from '../../model/faults/rollout.ts';
+import { type RolloutTimes, timeRollout } from '../../model/faults/rollout.ts';
 import { faultValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
@@ -62,12 +62,17 @@ function toFault(kind: FaultKind, path: string, values: Fault['values']): Fault 
  *
  * @param nodes how many nodes of a rolling restart to wait for
  */
-export function endOf({ kind, values, isRolling }: Fault, nodes = 1): number {
-  if (!isRolling) return Number(values.until_ms ?? Infinity);
+export function endOf(fault: Fault, nodes = 1): number {
+  if (!fault.isRolling) return Number(fault.values.until_ms ?? Infinity);
+  return readRolloutTimes(fault, nodes).end / 1000;
+}
+
+/** Returns the times of a rolling restart of this many nodes. */
+export function readRolloutTimes({ kind, values }: Fault, nodes = 1): RolloutTimes {
   const [at, down, wait] = ['at', 'down', 'wait'].map((name) => `${values[`${name}_ms`]}ms`);
   const grace = 'grace_ms' in values ? `${values.grace_ms}ms` : undefined;
   const rollout = { at, down, wait, grace, batch: Number(values.batch), leave: kind === 'leave' };
-  return timeRollout(rollout, nodes).end / 1000;
+  return timeRollout(rollout, nodes);
 }
 
 /** Checks whether a simulation has a fault of one of these kinds. */

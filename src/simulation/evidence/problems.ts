@@ -14,6 +14,7 @@ import {
   readWorkload,
   startEarlyText,
   timeText,
+  unfinishedText,
 } from './timeline.ts';
 import type { Problem } from './verdict.ts';
 
@@ -136,7 +137,7 @@ export function describeIdleFault(window: FaultWindow): Problem {
 /** Describes a fault whose nodes would only come back after the runs. */
 export function describeUnreturned(observation: Observation, window: FaultWindow): Problem {
   return {
-    problem: `runs ended at ${timeText(readWorkload(observation).duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
+    problem: unfinishedText(observation, window),
     fix: outlastFaults(observation),
   };
 }

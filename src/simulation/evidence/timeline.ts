@@ -14,6 +14,7 @@ import {
   isRecovering,
   losesState,
   readFaults,
+  readRolloutTimes,
   SCHEDULE,
   STOPS,
 } from './faults.ts';
@@ -91,7 +92,7 @@ export function listOccurrences(window: FaultWindow): Occurrence[] {
   const batch = Number(values.batch ?? 1);
   const firstEnd = endOf(window);
   const step = isRolling
-    ? firstEnd - from + Number(values.wait_ms)
+    ? readRolloutTimes(window).interval / 1000
     : Number(values.over_ms) / Math.max(1, nodes - 1);
   return Array.from({ length: Math.ceil(nodes / batch) }, (_, index) => ({
     from: from + index * step,
@@ -163,4 +164,9 @@ export function startEarlyText(
     timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
   );
   return msg`start the fault at the beginning of the run, by changing ${path === SCHEDULE ? 'its' : 'the'} time in ${setting(path)} to ${moments.join('-')}`;
+}
+
+/** Says that a fault outlasts the runs. */
+export function unfinishedText(scenario: Scenario, window: FaultWindow): string {
+  return `runs ended at ${timeText(readWorkload(scenario).duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`;
 }

@@ -15,12 +15,12 @@ import {
   isRecovering,
 } from '../../../simulation/evidence/faults.ts';
 import {
-  faultName,
   faultWindows,
   findLastChange,
   minutesText,
   readWorkload,
   timeText,
+  unfinishedText,
 } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
@@ -322,7 +322,7 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
   const window = faultWindows(experiment).find(({ until }) => until > duration && until < Infinity);
   if (window === undefined) return null;
   return {
-    problem: `runs ended at ${timeText(duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`,
+    problem: unfinishedText(experiment, window),
     fix: msg`use ${setting({ duration: minutesText(window.until) })}`,
   };
 }
