@@ -118,7 +118,8 @@ export function countExpected(experiment: Experiment, run: ComparedRun): LateCou
 
 /** Returns the time of a run's fastest delivery, in milliseconds. Undefined if none is recorded. */
 export function findFastest(experiment: Experiment, run: ComparedRun): number | undefined {
-  return countExpected(experiment, run)?.total ? delaysOf(run).arrived[0]?.[0] : undefined;
+  const isRecorded = hasOutcome(experiment, 'delivery_max_ms') && run.delivery_histogram;
+  return isRecorded ? delaysOf(run).arrived[0]?.[0] : undefined;
 }
 
 /** Returns the share of all these deliveries that were not late. */
