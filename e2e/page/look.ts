@@ -42,6 +42,21 @@ export async function lookAt({ page }: Tab, name: string): Promise<string[]> {
   return wrong;
 }
 
+/** Returns the tables, and their cells, that are cut off at 1280 pixels. The tab is wide again afterwards. */
+export async function findClipped({ page }: Tab): Promise<string[]> {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.waitForTimeout(REST);
+  const clipped = await page
+    .locator('.scroll, .scroll td')
+    .evaluateAll((boxes) =>
+      boxes
+        .filter((box) => box.scrollWidth > box.clientWidth)
+        .map((box) => `clipped at 1280 pixels: ${box.ariaLabel ?? box.textContent}`),
+    );
+  await page.setViewportSize(WIDE);
+  return clipped;
+}
+
 async function objections({ page }: Pick<Tab, 'page'>): Promise<AxeResults['violations']> {
   // The debugger evaluates this, because the Content-Security-Policy of the page does not apply to it.
   await page.evaluate(AXE);

@@ -91,7 +91,9 @@ export function Row({
         {count(finished)}
         {runs !== undefined && runs !== finished && <span class="quiet"> of {count(runs)}</span>}
       </td>
-      <td class="number of-seed">{seed === undefined ? '–' : `${seed}`}</td>
+      <td class="number of-seed" title={seed?.toString()}>
+        {seed === undefined ? '–' : `${seed}`}
+      </td>
       <td class="date of-began">{timestampText(timestamp)}</td>
     </tr>
   );
