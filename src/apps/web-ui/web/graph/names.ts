@@ -65,7 +65,8 @@ export function drawNames(
       continue;
     }
     context.font = `${FONT_SIZE}px ${family}`;
-    const middle = y + radius + FONT_SIZE / 2 + 3;
+    // Any closer, and the name could share a cell with its own node.
+    const middle = y + Math.max(radius + 3, 0.8 * radius + CELL) + FONT_SIZE / 2;
     const half = context.measureText(name).width / 2;
     const box = [x - half, middle - FONT_SIZE / 2, x + half, middle + FONT_SIZE / 2] as const;
     if (box[0] < 0 || box[2] > width || box[3] > height || !cells(...box, false)) continue;
