@@ -81,8 +81,9 @@ export async function followHost(
     try {
       await connect(address, identity, { ...events, answered }, signal).catch(followNode);
     } catch (error) {
+      if (signal.aborted) return;
       events.onNode(null);
-      if (!signal.aborted) events.onProblem(render(errorText(error), spellFlag));
+      events.onProblem(render(errorText(error), spellFlag));
     }
     await sleep(pause, undefined, { signal }).catch(() => {});
     pause = Math.min(2 * pause, MAX_BACKOFF_MS);

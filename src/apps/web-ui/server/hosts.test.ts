@@ -35,12 +35,12 @@ function watcher(addresses: readonly string[], token: string) {
 
   return {
     close: () => ending.abort(),
-    watch() {
+    watch(request = {}) {
       const stopping = new AbortController();
       const told: WatchHostsResponse[] = [];
       const decoder = createHistoryDecoder();
       const over = (async () => {
-        for await (const message of client.watchHosts({}, { signal: stopping.signal })) {
+        for await (const message of client.watchHosts(request, { signal: stopping.signal })) {
           told.push(message);
           if (message.part !== undefined) decoder.add(message.part);
         }
@@ -51,6 +51,7 @@ function watcher(addresses: readonly string[], token: string) {
         told,
         decoder,
         graphs: () => told.flatMap(({ graph }) => graph ?? []),
+        nodeServices: () => told.findLast(({ nodeServices }) => nodeServices)?.nodeServices,
         problems: () => told.at(-1)?.problems ?? [],
         lastRound: () => decoder.rounds.at(-1)?.round ?? null,
         async end() {
@@ -337,7 +338,7 @@ timedTest('hosts: follows node services, and drops one that stops', () => {
     withNode({ ...pair, HOSTNAME: 'b', NEIGHBORS: 'a' }, {}, async (b) => {
       const watching = watcher([`127.0.0.1:${b.port}`, `127.0.0.1:${a.port}`], '');
       const seen = watching.watch();
-      const latest = () => seen.told.findLast(({ nodeServices }) => nodeServices)?.nodeServices;
+      const latest = seen.nodeServices;
       try {
         await until('both answer', () => latest()?.nodes.length === 2);
         const { names, sources, targets } = latest().graph;
@@ -364,5 +365,25 @@ timedTest('hosts: follows node services, and drops one that stops', () => {
     }),
   );
 });
+
+timedTest('hosts: on request, keeps a node service that stopped while nobody watched', () =>
+  withNode({ HOSTNAME: 'a', NEIGHBORS: 'b' }, {}, async (a) => {
+    const watching = watcher([`127.0.0.1:${a.port}`], '');
+    let seen = watching.watch({ includesDownNodes: true });
+    try {
+      await until('it answers', () => seen.nodeServices()?.isDown[0] === false);
+      const before = seen.nodeServices();
+      await seen.end();
+      await a.stop();
+      seen = watching.watch({ includesDownNodes: true });
+      await until('the first report', () => seen.nodeServices() !== undefined);
+      assert.equal(seen.nodeServices(), { ...before, isDown: [true] });
+      assert.match(seen.problems()[0], `node a at 127.0.0.1:${a.port} does not answer`);
+    } finally {
+      await seen.end();
+      watching.close();
+    }
+  }),
+);
 
 test.run();

@@ -15,6 +15,7 @@ import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';
 import { createGraphWorker } from './stored/graph-analyzer.ts';
 import { createWatchedHosts, type HostsEvent } from './watched-hosts.ts';
+import { withoutDownNodes } from './watched-nodes.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
@@ -45,14 +46,14 @@ export function hosts({
   const draw = drawHosts(createGraphWorker(ending));
   const watched = createWatchedHosts({ addresses, identity, draw });
   return {
-    async *watchHosts(_, { signal }) {
+    async *watchHosts({ includesDownNodes }, { signal }) {
       if (addresses.length === 0) {
         throw new ConnectError(
           'no hosts are configured: run gossip serve --hosts with their addresses',
           Code.FailedPrecondition,
         );
       }
-      const write = createWriter();
+      const write = createWriter(includesDownNodes);
       for await (const event of slowReader(watched.watch, dropRound, signal)) yield write(event);
     },
   };
@@ -69,7 +70,7 @@ function dropRound(waiting: HostsEvent[]): void {
 }
 
 /** Converts events to messages for one watcher. Each message contains all current problems. */
-function createWriter(): (event: HostsEvent) => Message {
+function createWriter(includesDownNodes: boolean): (event: HostsEvent) => Message {
   let problems: string[] = [];
   let aggregate: Aggregate = Aggregate.UNSPECIFIED;
   let run: { encoder: HistoryEncoder; repetition: number } | null = null;
@@ -98,7 +99,10 @@ function createWriter(): (event: HostsEvent) => Message {
       problems = [...event.problems];
       return { problems };
     }
-    if ('nodeServices' in event) return { problems, ...event };
+    if ('nodeServices' in event) {
+      const all = event.nodeServices;
+      return { problems, nodeServices: includesDownNodes ? all : withoutDownNodes(all) };
+    }
     if ('picture' in event) {
       aggregate = event.aggregate;
       run = null;

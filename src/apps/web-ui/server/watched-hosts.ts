@@ -5,7 +5,7 @@ import type { Identity } from '../../../cluster/host/client/index.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import { buildHostsGraph, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
-import { collectNodes } from './watched-nodes.ts';
+import { collectNodes, type NodeCollector } from './watched-nodes.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
@@ -44,13 +44,23 @@ const MAX_EARLY_ROUNDS = 16;
 export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
   const watchers = new Set<(event: HostsEvent) => void>();
   let following: ReturnType<typeof followAll> | null = null;
+  function emitToAll(event: HostsEvent): void {
+    for (const watcher of watchers) watcher(event);
+  }
+  let nodeServices: WatchedNodes | null = null;
+  // The collector outlives the watchers, so that a node that is down is still known after the page is reloaded.
+  const collector = collectNodes(options.addresses, options.draw, (watched) => {
+    nodeServices = watched;
+    emitToAll({ nodeServices });
+  });
   return {
     watch(emit) {
       watchers.add(emit);
-      following ??= followAll(options, (event) => {
-        for (const watcher of watchers) watcher(event);
-      });
+      // Nobody has called the nodes since the last watcher left, so that report is out of date.
+      if (following === null) nodeServices = null;
+      following ??= followAll(options, collector, emitToAll);
       for (const event of following.known()) emit(event);
+      if (nodeServices !== null) emit({ nodeServices });
       return () => {
         watchers.delete(emit);
         if (watchers.size > 0) return;
@@ -61,9 +71,15 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
   };
 }
 
+/** Each address is first called as a host, so a problem speaks of a host even where a node service is known. */
+function nameNode(problem: string, name: string | undefined): string {
+  return name ? problem.replace(/^the (host|node) at/, () => `node ${name} at`) : problem;
+}
+
 /** Follows all hosts until `end` is called. */
 function followAll(
   { addresses, identity, draw }: WatchedHostsOptions,
+  collector: NodeCollector,
   emit: (event: HostsEvent) => void,
 ) {
   const controller = new AbortController();
@@ -71,11 +87,6 @@ function followAll(
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
   let simulation = createSimulationState(0n);
-  let nodeServices: WatchedNodes | null = null;
-  const onNode = collectNodes(addresses, draw, (watched) => {
-    nodeServices = watched;
-    if (!controller.signal.aborted) emit({ nodeServices });
-  });
 
   function createSimulationState(epoch: bigint) {
     return {
@@ -166,6 +177,7 @@ function followAll(
       identity,
       {
         onHeld(hostNodes) {
+          collector.forget(address);
           // A host that reconnects after an outage may hold different nodes even though its epoch is the same. In that
           // case, reset the state of the simulation.
           const hasReconnected = (nodesByHost.get(address)?.nodes.length ?? 0) > 0;
@@ -180,10 +192,10 @@ function followAll(
           if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
           else early.set(address, [...(early.get(address) ?? []), round].slice(-MAX_EARLY_ROUNDS));
         },
-        onNode: (state) => onNode(address, state),
+        onNode: (state) => collector.update(address, state),
         onProblem(text) {
           if (text === null) unreachable.delete(address);
-          else unreachable.set(address, text);
+          else unreachable.set(address, nameNode(text, collector.nameAt(address)));
           emitProblems();
         },
       },
@@ -198,7 +210,6 @@ function followAll(
         { problems },
         ...(drawn === null ? [] : [drawn]),
         ...(last === null ? [] : [{ round: last }]),
-        ...(nodeServices === null ? [] : [{ nodeServices }]),
       ];
     },
     end: () => controller.abort(),
