@@ -9,6 +9,7 @@ import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { lookAt } from '../page/look.ts';
+import { selectNode } from '../page/nodes-screen.ts';
 import { runLink, saidAt } from '../page/run-screen.ts';
 import { openTab } from '../page/tab.ts';
 
@@ -60,9 +61,8 @@ async function checkResults(): Promise<string[]> {
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await page.locator('.moment b', { hasText: '5 of 5 nodes hold' }).waitFor();
     wrong.push(...(await lookAt(tab, 'compose-run')));
-    await page.getByRole('link', { name: 'Hosts' }).click();
-    for (const node of 'abcde')
-      await page.getByRole('row', { name: `${node} default 30` }).waitFor();
+    await page.getByRole('link', { name: 'Nodes', exact: true }).click();
+    for (const node of 'abcde') await selectNode(page, node, 'default', 'History of run 30');
     return [...wrong, ...(await lookAt(tab, 'compose-hosts')), ...tab.complaints];
   } finally {
     await browser.close();
@@ -124,7 +124,7 @@ try {
     return answer.includes(ANSWER) ? [] : [answer];
   });
   await check(
-    'MinIO and the web UI have all four results; a run plays; Hosts has the nodes',
+    'MinIO and the web UI have all four results; a run plays; Nodes lists all five',
     checkResults,
   );
   await check("MinIO reads and writes a volume of the vendor's last image", checkOldVolume);

@@ -8,6 +8,7 @@ import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { selectNode } from '../page/nodes-screen.ts';
 import { openTab } from '../page/tab.ts';
 
 const DEADLINE = 600_000;
@@ -53,8 +54,8 @@ async function checkGenerated(algorithm, more) {
     assert.deepEqual(readTables(join(cwd, 'results')), readTables(inMemory));
     const { page, complaints } = await openTab(browser, 'http://localhost:8080/');
     await page.getByRole('row', { name: readdirSync(inMemory)[0] }).waitFor();
-    await page.getByRole('link', { name: 'Hosts' }).click();
-    await page.getByRole('row', { name: `Jean-Valjean-n0 ${algorithm}` }).waitFor();
+    await page.getByRole('link', { name: 'Nodes', exact: true }).click();
+    await selectNode(page, 'Jean-Valjean-n0', algorithm);
     return complaints;
   } finally {
     await browser.close();

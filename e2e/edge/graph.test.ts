@@ -16,6 +16,7 @@ import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { lookAt } from '../page/look.ts';
+import { selectNode } from '../page/nodes-screen.ts';
 import { openTab } from '../page/tab.ts';
 
 /** How long a server may take to start, in milliseconds. */
@@ -167,8 +168,7 @@ test('the web UI shows all four nodes', async () => {
   const browser = await launchChromium();
   try {
     const tab = await openTab(browser, `http://127.0.0.1:${ui}/#/hosts`);
-    for (const name of Object.keys(URLS))
-      await tab.page.getByRole('row', { name: RegExp(`^${name} ${SHARED.ALGORITHM}`) }).waitFor();
+    for (const name of Object.keys(URLS)) await selectNode(tab.page, name, SHARED.ALGORITHM);
     assert.equal([...(await lookAt(tab, 'edge-nodes')), ...tab.complaints], []);
   } finally {
     await browser.close();

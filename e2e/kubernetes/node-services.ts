@@ -26,6 +26,7 @@ import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { lookAt } from '../page/look.ts';
+import { selectNode } from '../page/nodes-screen.ts';
 import { inContext, WIDE } from '../page/tab.ts';
 
 const EXAMPLE = 'examples/kubernetes/node-services/kite.yaml';
@@ -117,9 +118,7 @@ async function checkAccess() {
     const context = await browser.newContext({ viewport: WIDE, ignoreHTTPSErrors: true });
     const tab = await inContext(context, `${url}#/hosts`);
     for (let node = 0; node < 10; node++)
-      await tab.page
-        .getByRole('row', { name: new RegExp(`^${node} betweenness_weighted factor=4.* 50 `) })
-        .waitFor();
+      await selectNode(tab.page, `${node}`, 'betweenness_weighted factor=4', 'History of run 50');
     return [...(await lookAt(tab, 'node-pods')), ...tab.complaints];
   } finally {
     process.kill(-shell.pid, 'SIGKILL');

@@ -56,7 +56,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'time: a node that missed an item has a sequence diagram': timedMiss,
   'time: a schedule from the form has its bands, also in an export': timedFaults,
   'time: a live run appears as it happens, and then beside its prediction': timedLive,
-  'node services: the Hosts view follows their values and weights, and says which has stopped':
+  'node services: the Nodes view follows their values and weights, and says which has stopped':
     nodeServices,
   'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
   'task: from a latency table to the cheapest failure detector, also in an export': crashTask,

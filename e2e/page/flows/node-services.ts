@@ -1,14 +1,16 @@
-/** The Hosts view follows three node services in a path. */
+/** The Nodes view follows three node services in a path. */
 import { serveNode } from '../../../src/cluster/node-service/index.ts';
 import { createMemoryTransport } from '../../../src/cluster/node-service/transport.ts';
-import { lookAt } from '../look.ts';
+import { findClipped, lookAt } from '../look.ts';
+import { selectNode } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
 
+const LONG_NAME = 'cid'.padEnd(253, 'd');
 const PATH = [
   { name: 'ann', neighbors: ['bob'], value: 70 },
-  { name: 'bob', neighbors: ['ann', 'cid'], value: 30 },
-  { name: 'cid', neighbors: ['bob'], value: 10 },
+  { name: 'bob', neighbors: ['ann', LONG_NAME], value: 30 },
+  { name: LONG_NAME, neighbors: ['bob'], value: 10 },
 ];
 
 export async function nodeServices(stage: Stage): Promise<string[]> {
@@ -25,26 +27,40 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       const { page } = tab;
       const showsRow = (name: string) => page.getByRole('row', { name, exact: true }).waitFor();
       for (const { name } of PATH) await page.getByRole('rowheader', { name }).waitFor();
-      await showsRow(
-        'bob default_memory priorPartnerFactor=0.5 1 30 30 ann: 1 (50.0 %) cid: 1 (50.0 %)',
-      );
+      const details = page.getByRole('region', { name: 'Selected node' });
+      const showsBob = (value: string) => showsRow(`bob 1 ${value}`);
+      await page.getByRole('heading', { name: 'Nodes' }).waitFor();
+      await selectNode(page, 'bob', 'default_memory priorPartnerFactor=0.5', 'History of run 1');
+      await showsBob('30');
+      await showsRow('ann 1 50.0 %');
       const canvas = await page.locator('.graph canvas').first().elementHandle();
       await cid.host.gossip();
-      await showsRow(
-        'bob default_memory priorPartnerFactor=0.5 1 10 30, 10 ann: 1 (66.7 %) cid: 0.5 (33.3 %)',
-      );
-      const wrong = await lookAt(tab, 'node-services');
-      if (!(await canvas!.evaluate((element) => element.isConnected)))
-        wrong.push('a new value has reset the graph, and with it the zoom');
+      await showsBob('10');
+      await details.getByText('30, 10').waitFor();
+      await showsRow('ann 1 66.7 %');
+      await showsRow(`${LONG_NAME} 0.5 33.3 %`);
+      const wrong = [...(await lookAt(tab, 'node-services')), ...(await findClipped(tab))];
 
-      await page.getByRole('button', { name: 'cid' }).click();
       await bob.stop();
+      await showsBob('down');
+      if (!(await canvas!.evaluate((element) => element.isConnected)))
+        wrong.push('a new value or a stop has reset the graph, and with it the zoom');
       await ann.host.gossip();
       await page.getByText('ann got no answer from bob').waitFor();
       await page.getByRole('status').getByText(`127.0.0.1:${bob.port}`).waitFor();
-      await page.getByRole('rowheader', { name: 'bob' }).waitFor({ state: 'detached' });
-      await page.getByRole('button', { name: 'cid', pressed: true }).waitFor();
-      return [...wrong, ...(await lookAt(tab, 'node-services-stopped'))];
+
+      await page.reload();
+      await showsBob('down');
+      await details.getByText('This node is down').waitFor();
+      await details.getByText('30, 10').waitFor();
+      await selectNode(page, LONG_NAME);
+      await showsRow('bob down 0.5 100.0 %');
+      wrong.push(...(await lookAt(tab, 'node-services-stopped')), ...(await findClipped(tab)));
+
+      nodes.push(await serveNode({ ...PATH[1], ...shared, port: bob.port }, '127.0.0.1'));
+      await showsBob('30');
+      await page.getByText('3 up, 0 down').waitFor();
+      return wrong;
     });
   } finally {
     await served.stop();

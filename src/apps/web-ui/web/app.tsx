@@ -35,7 +35,7 @@ const TITLES: Readonly<Record<ViewName, string>> = {
   time: 'Timed run',
   compare: 'Compare',
   start: 'New simulation',
-  hosts: 'Hosts',
+  hosts: 'Nodes',
   ask: 'Questions',
 };
 

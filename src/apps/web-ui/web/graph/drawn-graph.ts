@@ -65,7 +65,13 @@ export function drawGraph(
   let theme = resolveGraphTheme();
   const look: DiscLook = { paint, colors: theme.nodes, ground: theme.ground };
   const discs = createDiscProgram(look);
-  const marks: Marks = { selected: null, exchange: null, hovered: null, flight: null };
+  const marks: Marks = {
+    selected: null,
+    edgeLabels: null,
+    exchange: null,
+    hovered: null,
+    flight: null,
+  };
   let places: NodePositions = { x: picture.x, y: picture.y };
   let radii = computeRadii(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);

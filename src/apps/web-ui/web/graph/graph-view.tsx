@@ -26,6 +26,8 @@ export interface GraphViewProps {
   readonly communities?: ArrayLike<number> | null;
   /** The selected node, or null if there is no selection. */
   readonly selected?: number | null;
+  /** Texts on the edges of the selected node, by neighbor. */
+  readonly edgeLabels?: ReadonlyMap<number, string> | null;
   /** The exchange to highlight, as an arrow from its initiator to its partner. */
   readonly exchange?: { readonly initiator: number; readonly partner: number } | null;
   /** The height reserved for text above the graph, in pixels. */
@@ -48,7 +50,13 @@ export interface GraphViewProps {
 /** A drawn graph that the user can pan and zoom by mouse, touch and keyboard. */
 export function GraphView(props: GraphViewProps) {
   const { picture, paint, label, sizes = null, communities = null, link } = props;
-  const { selected = null, exchange = null, flight = null, places = null } = props;
+  const {
+    selected = null,
+    edgeLabels = null,
+    exchange = null,
+    flight = null,
+    places = null,
+  } = props;
   const box = useRef<HTMLDivElement>(null);
   // Holds the latest props, so that the drawing's event handlers never call stale callbacks.
   const latest = useRef(props);
@@ -105,7 +113,7 @@ export function GraphView(props: GraphViewProps) {
     () => drawn?.mark({ selected, exchange }),
     [drawn, selected, exchange?.initiator, exchange?.partner, ...texts],
   );
-  useLayoutEffect(() => drawn?.mark({ flight }), [drawn, flight]);
+  useLayoutEffect(() => drawn?.mark({ flight, edgeLabels }), [drawn, flight, edgeLabels]);
   useLayoutEffect(() => {
     if (places !== null) drawn?.place(places);
   }, [drawn, places]);

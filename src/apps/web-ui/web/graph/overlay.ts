@@ -7,6 +7,8 @@ import { getFontFamily } from './names.ts';
 /** The highlights above the nodes of a drawn graph. */
 export interface Marks {
   selected: number | null;
+  /** Texts on the edges of the selected node, by neighbor. */
+  edgeLabels: ReadonlyMap<number, string> | null;
   exchange: { readonly initiator: number; readonly partner: number } | null;
   hovered: number | null;
   flight: Flight | null;
@@ -16,7 +18,7 @@ export interface Marks {
 export function drawMarks(
   context: CanvasRenderingContext2D,
   renderer: Sigma,
-  { selected, exchange, hovered, flight }: Marks,
+  { selected, edgeLabels, exchange, hovered, flight }: Marks,
   theme: GraphTheme,
   colors: NodeColors,
   labelOf: (node: number) => string,
@@ -33,10 +35,18 @@ export function drawMarks(
   }
   if (selected !== null) {
     const at = place(selected);
+    for (const [neighbor, text] of edgeLabels ?? [])
+      drawEdgeLabel(context, at, place(neighbor), text, theme);
     drawCircle(context, at, at.radius + 5, 4, rgb(theme.ground));
     drawCircle(context, at, at.radius + 5, 2, rgb(theme.text));
   }
-  const named = new Set([exchange?.initiator, exchange?.partner, selected, hovered]);
+  // The label of the selected node would cover those of its edges.
+  const named = new Set([
+    exchange?.initiator,
+    exchange?.partner,
+    edgeLabels ? null : selected,
+    hovered,
+  ]);
   for (const node of named) {
     if (node !== null && node !== undefined) drawLabel(context, place(node), labelOf(node), theme);
   }
@@ -105,6 +115,25 @@ function drawArrow(
     context.lineTo(...at(end - head, 2 - head * 0.6 - width / 2));
     context.fill();
   }
+}
+
+/** Draws a text on an edge, nearer to `to`, because the edges of a node are farther apart there. */
+function drawEdgeLabel(
+  context: CanvasRenderingContext2D,
+  from: Coordinates,
+  to: Coordinates,
+  text: string,
+  { accent, ground }: GraphTheme,
+): void {
+  const [x, y] = [0.4 * from.x + 0.6 * to.x, 0.4 * from.y + 0.6 * to.y];
+  context.font = `600 12px ${getFontFamily(context)}`;
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  const { width } = context.measureText(text);
+  context.fillStyle = rgb(ground);
+  context.fillRect(x - width / 2, y - 7, width, 14);
+  context.fillStyle = rgb(accent);
+  context.fillText(text, x, y);
 }
 
 /** Draws a label beside a node. */

@@ -12,7 +12,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
     ['compare', 'Compare'],
   ];
   if (state !== 'none') links.push(['ask', 'Questions'], ['start', 'New simulation']);
-  if ((server?.hosts.length ?? 0) > 0) links.push(['hosts', 'Hosts']);
+  if ((server?.hosts.length ?? 0) > 0) links.push(['hosts', 'Nodes']);
   return (
     <header>
       <a class="brand" href={placeLink('simulations')}>

@@ -23,18 +23,22 @@ import { type HostsState, initialHostsState, roundText, withMessage } from './wa
 
 /**
  * The view that shows the nodes of the configured hosts in real time, while a runner executes a simulation on those
- * hosts, and the state of node services. The URL parameter `node` selects a node.
+ * hosts, and the state of node services. The URL parameter `node` selects a node of the hosts, and `address` a node
+ * service.
  */
-const Hosts: PageView = ({ params }) => {
+const Nodes: PageView = ({ params }) => {
   const { value: server } = useServer();
   const { watched, error } = useWatched();
   const { picture, decoder, problems, nodeServices } = watched;
-  const { nodes = [], graph } = nodeServices ?? {};
   const hosts = server?.hosts ?? [];
   return (
     <div class="hosts">
-      <h1>Hosts</h1>
-      <p class="quiet">{hosts.join(', ')}</p>
+      <h1>Nodes</h1>
+      {nodeServices?.graph ? (
+        <NodeServices watched={nodeServices} addressCount={hosts.length} params={params} />
+      ) : (
+        <p class="quiet">{hosts.join(', ')}</p>
+      )}
       <div role="status">
         {[...problems, ...(error === null ? [] : [error])].map((problem) => (
           <p class="wrong" key={problem}>
@@ -42,9 +46,8 @@ const Hosts: PageView = ({ params }) => {
           </p>
         ))}
       </div>
-      {nodes.length > 0 && <NodeServices nodes={nodes} picture={graph!} />}
       {picture !== null && <CurrentRun picture={picture} decoder={decoder} params={params} />}
-      {picture === null && nodeServices === undefined && (
+      {picture === null && !nodeServices?.graph && (
         <p class="quiet">
           The graph appears when a runner starts a run on hosts, or when a node service answers.
         </p>
@@ -163,7 +166,7 @@ function useWatched(): { watched: HostsState; error: string | null } {
         frame.current = null;
         setWatched(now);
       };
-      for await (const message of client.watchHosts({}, { signal })) {
+      for await (const message of client.watchHosts({ includesDownNodes: true }, { signal })) {
         answered();
         setError(null);
         now = withMessage(now, message);
@@ -177,7 +180,7 @@ function useWatched(): { watched: HostsState; error: string | null } {
   return { watched, error };
 }
 
-export default Hosts;
+export default Nodes;
 
 interface NodeTableProps {
   readonly picture: GraphPicture;
