@@ -11,7 +11,7 @@ import type { OverlaySummary } from './measurements.ts';
  * run without failures, the large array of beliefs is therefore never written, and uses no physical memory.
  */
 export const BELIEFS: readonly Belief[] = ['alive', 'suspect', 'dead', 'unknown', 'left'];
-export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = BELIEFS.keys();
+export const [ALIVE, SUSPECT, DEAD, UNKNOWN, LEFT] = BELIEFS.keys();
 
 /** What each node believes about each other node, as indexes into `BELIEFS`. */
 export interface Beliefs {

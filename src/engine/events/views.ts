@@ -28,6 +28,10 @@ export interface Views {
   accuse(node: number, peer: number, time: number): void;
   contact(node: number, time: number): number | undefined;
   isUp(node: number): boolean;
+  /** Returns how many nodes that are up hold a belief about a node. `belief` indexes `BELIEFS`, and is not `UNKNOWN`. */
+  count(node: number, belief: number): number;
+  /** Returns the number of false deaths so far. */
+  falseDeaths(): number;
   /** Records that a node may have stopped, left or recovered. Call this before the node's handlers are called. */
   change(node: number, time: number, forgets: boolean): void;
   /** Notes that the last fault has ended. */
@@ -120,6 +124,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     neighbors: beliefs.view,
     beliefOf: (node, peer) => BELIEFS[beliefs.get(node, checkPeer(node, peer))],
     isUp: (node) => up[node] === 1,
+    count: tally.count,
+    falseDeaths: () => alarms.falseDeaths,
     believe(node, peer, name, time) {
       const belief = BELIEFS.indexOf(name);
       if (belief === -1)
