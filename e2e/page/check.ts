@@ -30,7 +30,14 @@ import { restart } from './flows/restart.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
-import { timedBeliefs, timedFaults, timedItems, timedLive, timedMiss } from './flows/time.ts';
+import {
+  timedBeliefs,
+  timedFaults,
+  timedItems,
+  timedLive,
+  timedMembership,
+  timedMiss,
+} from './flows/time.ts';
 import { trend } from './flows/trend.ts';
 import { waiting } from './flows/waiting.ts';
 import { words } from './flows/words.ts';
@@ -53,6 +60,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
   'time: times and counts are those of the stored rows, and paths add up': timedItems,
   'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
+  'time: membership marks the false deaths of the stored row, also in an export': timedMembership,
   'time: a node that missed an item has a sequence diagram': timedMiss,
   'time: a schedule from the form has its bands, also in an export': timedFaults,
   'time: a live run appears as it happens, and then beside its prediction': timedLive,

@@ -59,7 +59,7 @@ try {
     await page.locator(`nav [href="#/${lesson}"][aria-current]`).waitFor();
     await page.getByRole('radio').first().press('ArrowRight');
     await page.locator('.result[aria-busy="false"]').waitFor();
-    await page.locator('.timed-stage canvas').first().waitFor();
+    await page.locator('.timed-stage :is(canvas, .membership)').first().waitFor();
     assert.deepEqual(await unprinted(page, gossip), []);
     assert.deepEqual(await lookAt(tab, `playground-${lesson}`), []);
   }

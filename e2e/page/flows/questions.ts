@@ -103,7 +103,7 @@ async function answer(page: Page, hasText: RegExp): Promise<string> {
   const text = await page
     .locator('.headline[aria-busy=false] .answer-text', { hasText })
     .innerText();
-  await page.locator('.timed-stage canvas').first().waitFor();
+  await page.locator('.timed-stage :is(canvas, .membership)').first().waitFor();
   return text;
 }
 

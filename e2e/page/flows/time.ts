@@ -181,12 +181,40 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
         ...differs(words, timeIn(await entry(words).locator('span').innerText()), row[column]),
       );
     }
+    await page.getByLabel('Arrange nodes').selectOption('disc');
     await press(page, entry('considered dead by all nodes').getByRole('button'));
     await page
       .getByText(new RegExp(`${NODES - 1} consider node \\d+ dead, 0 suspect it`))
       .waitFor();
     await page.keyboard.press('ArrowLeft');
     return [...wrong, ...(await lookAt(tab, 'time-beliefs'))];
+  });
+}
+
+export async function timedMembership(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-membership');
+  const flags =
+    '--nodes 24 --protocol swim --crash 1@5s --partition 3@10s-30s --duration 60s --repetitions 1 --seed 1';
+  await gossip('run', ...flags.split(' '), '--results', results);
+  const row = await rowOf(results, 'nodes');
+  const stored = Math.round(row.false_deaths * row.node_hours);
+  return served(stage, results, async (tab) => {
+    const { page } = tab;
+    async function checkMarks(where: string): Promise<string[]> {
+      await page.getByText(`${stored} false deaths`, { exact: true }).waitFor();
+      const marked = await page.locator('.members .false-death').count();
+      return marked === stored ? [] : [`${where} marks ${marked} false deaths, not ${stored}`];
+    }
+    await press(page, page.getByRole('row', { name: /SWIM/ }).getByRole('link'));
+    const wrong = await checkMarks('the web UI');
+    await press(page, page.locator('.members button').last());
+    await page.getByRole('heading', { name: 'Node 23' }).waitFor();
+    wrong.push(...(await lookAt(tab, 'time-membership')));
+
+    const file = join(stage.folder, 'membership.html');
+    await gossip('page', 'export', results, '--output', file);
+    await page.goto(pathToFileURL(file).href + new URL(page.url()).hash);
+    return [...wrong, ...(await checkMarks('the export'))];
   });
 }
 
@@ -260,6 +288,11 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
     const lanes = await page.locator('.lane > span').allInnerTexts();
     if (`${lanes}` !== 'partition,loss,rolling restart,leave') wrong.push(`the lanes are ${lanes}`);
     const entry = (words: string) => page.locator('.entries li', { hasText: words }).first();
+    await page
+      .locator('.members')
+      .getByRole('button', { name: /leaving/ })
+      .click();
+    await page.getByLabel('Arrange nodes').selectOption('disc');
     await press(page, entry('removed from all views').getByRole('button'));
     await page.getByText(/39 believe that node \d+ has left, 0 consider it dead/).waitFor();
     wrong.push(...(await lookAt(tab, 'time-leave')));

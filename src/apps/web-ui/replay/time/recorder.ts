@@ -4,6 +4,7 @@
  * a Recording uses.
  */
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { createLaneRecorder } from '../../../../analysis/membership/lanes.ts';
 import {
   MessageFate,
   type RecordedHopSchema,
@@ -114,6 +115,7 @@ export function createRecorder(
         ...recordFaults(faults, first, end),
         ...(beliefs && {
           beliefs: { hasFullViews: isFull, joiners, changes: beliefs.until(end, ms) },
+          membership: beliefs.lanesUntil(end),
         }),
       };
     },
@@ -297,6 +299,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
  */
 function createBeliefs(warmUp: number) {
   const changes = createChanges();
+  const lanes = createLaneRecorder();
   const early = new Map<string, Parameters<typeof changes.add>>();
 
   function add(...change: Parameters<typeof changes.add>): void {
@@ -312,7 +315,7 @@ function createBeliefs(warmUp: number) {
   }
 
   const recording: typeof createViews = (...given) => {
-    const views = createViews(...given);
+    const views = lanes.createViews(...given);
     return {
       ...watchBeliefs(views, (node, peer, _, time, isChange) => {
         if (isChange) add(time, node, peer, BELIEFS.indexOf(views.beliefOf(node, peer)));
@@ -327,5 +330,5 @@ function createBeliefs(warmUp: number) {
     endWarmUp();
     return changes.until(...given);
   };
-  return { createViews: recording, until };
+  return { createViews: recording, until, lanesUntil: lanes.until };
 }

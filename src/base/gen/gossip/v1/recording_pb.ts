@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/recording.proto.
  */
 export const file_gossip_v1_recording: GenFile = /*@__PURE__*/
-  fileDesc("Chlnb3NzaXAvdjEvcmVjb3JkaW5nLnByb3RvEglnb3NzaXAudjEizwYKCVJlY29yZGluZxIrCgduZXR3b3JrGAEgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkTmV0d29yaxImCgVpdGVtcxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZEl0ZW0SDAoEaXRlbRgDIAEoDRINCgViZWdpbhgEIAEoARIOCgZsZW5ndGgYBSABKAESLQoIbWVzc2FnZXMYBiABKAsyGy5nb3NzaXAudjEuUmVjb3JkZWRNZXNzYWdlcxIkCgRob3BzGAcgAygLMhYuZ29zc2lwLnYxLlJlY29yZGVkSG9wEhIKCmR1cGxpY2F0ZXMYCCADKAISEgoKZWRnZXNfbmFtZRgJIAEoCRIpCgVlZGdlcxgKIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHb3V0YWdlcxgLIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHYmVsaWVmcxgMIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZEJlbGllZnMSDwoHaXNfbGl2ZRgNIAEoCBI0CghvdXRjb21lcxgOIAMoCzIiLmdvc3NpcC52MS5SZWNvcmRpbmcuT3V0Y29tZXNFbnRyeRISCgppc19ydW5uaW5nGA8gASgIEhsKE2hhc191bmtub3duX3NlbmRlcnMYECABKAgSHgoWaGFzX3Vua25vd25fZHVwbGljYXRlcxgRIAEoCBIfChJkZWxpdmVyeV9oaXN0b2dyYW0YEiABKAlIAIgBARIoCgZmYXVsdHMYEyADKAsyGC5nb3NzaXAudjEuUmVjb3JkZWRGYXVsdBIaCg1mYXVsdHNfY3V0X2F0GBQgASgBSAGIAQESNAoIZGlhZ3JhbXMYFSADKAsyIi5nb3NzaXAudjEuUmVjb3JkaW5nLkRpYWdyYW1zRW50cnkaLwoNT3V0Y29tZXNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAE6AjgBGi8KDURpYWdyYW1zRW50cnkSCwoDa2V5GAEgASgNEg0KBXZhbHVlGAIgASgJOgI4AUIVChNfZGVsaXZlcnlfaGlzdG9ncmFtQhAKDl9mYXVsdHNfY3V0X2F0IvQBCg1SZWNvcmRlZEZhdWx0EgwKBGtpbmQYASABKAkSDAoEZnJvbRgCIAEoARISCgV1bnRpbBgDIAEoAUgAiAEBEhIKCm5vZGVfY291bnQYBCABKA0SEwoLZmlyc3Rfbm9kZXMYBSADKA0SDAoEc2lkZRgGIAEoDBINCgVwZWVycxgHIAEoDBISCgppc19vbmVfd2F5GAggASgIEhIKCmlzX2luYm91bmQYCSABKAgSFwoPaXNfb2ZfZGF0YWdyYW1zGAogASgIEg0KBWRlbGF5GAsgASgBEhMKC3Byb2JhYmlsaXR5GAwgASgBQggKBl91bnRpbCKNAQoPUmVjb3JkZWROZXR3b3JrEg0KBW5hbWVzGAEgAygJEg8KB3NvdXJjZXMYAiADKA0SDwoHdGFyZ2V0cxgDIAMoDRIPCgdyZWdpb25zGAQgAygJEhEKCXJlZ2lvbl9vZhgFIAMoDRIRCglsYXRpdHVkZXMYBiADKAISEgoKbG9uZ2l0dWRlcxgHIAMoAiJACgxSZWNvcmRlZEl0ZW0SEQoJcmVjZWl2ZXJzGAEgASgNEg8KB3JlYWNoZWQYAiABKA0SDAoEbGFzdBgDIAEoASK/AQoQUmVjb3JkZWRNZXNzYWdlcxIPCgdzZW5kZXJzGAEgAygNEhEKCXJlY2VpdmVycxgCIAMoDRIMCgRsZWZ0GAMgAygCEg8KB2Fycml2ZWQYBCADKAISDQoFa2luZHMYBSADKA0SJQoFZmF0ZXMYBiADKA4yFi5nb3NzaXAudjEuTWVzc2FnZUZhdGUSEgoKa2luZF9uYW1lcxgHIAMoCRITCgZjdXRfYXQYCCABKAFIAIgBAUIJCgdfY3V0X2F0IpQBCgtSZWNvcmRlZEhvcBIMCgRub2RlGAEgASgNEgwKBHRpbWUYAiABKAESEwoGYmVmb3JlGAMgASgNSACIAQESEQoJaXNfc291cmNlGAQgASgIEg4KBmNvdW50cxgFIAEoCBImCgVzdGVwcxgGIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZFN0ZXBCCQoHX2JlZm9yZSJ8CgxSZWNvcmRlZFN0ZXASIQoEa2luZBgBIAEoDjITLmdvc3NpcC52MS5TdGVwS2luZBIQCghkdXJhdGlvbhgCIAEoARIMCgRub2RlGAMgASgNEgwKBHBlZXIYBCABKA0SDAoEbmFtZRgFIAEoCRINCgVjYXVzZRgGIAEoCSJuCg9SZWNvcmRlZENoYW5nZXMSDQoFdGltZXMYASADKAESDQoFbm9kZXMYAiADKA0SDQoFcGVlcnMYAyADKA0SDgoGdmFsdWVzGAQgAygNEhMKBmN1dF9hdBgFIAEoAUgAiAEBQgkKB19jdXRfYXQiZwoPUmVjb3JkZWRCZWxpZWZzEhYKDmhhc19mdWxsX3ZpZXdzGAEgASgIEg8KB2pvaW5lcnMYAiADKA0SKwoHY2hhbmdlcxgDIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMqewoLTWVzc2FnZUZhdGUSHAoYTUVTU0FHRV9GQVRFX1VOU1BFQ0lGSUVEEAASGgoWTUVTU0FHRV9GQVRFX0RVUExJQ0FURRABEhsKF01FU1NBR0VfRkFURV9GSVJTVF9DT1BZEAISFQoRTUVTU0FHRV9GQVRFX0xPU1QQAyrDAQoIU3RlcEtpbmQSGQoVU1RFUF9LSU5EX1VOU1BFQ0lGSUVEEAASEgoOU1RFUF9LSU5EX0xJTksQARIUChBTVEVQX0tJTkRfVVBMSU5LEAISEwoPU1RFUF9LSU5EX1RJTUVSEAMSEwoPU1RFUF9LSU5EX0RFTEFZEAQSFAoQU1RFUF9LSU5EX09VVEFHRRAFEhQKEFNURVBfS0lORF9XSU5ET1cQBhIcChhTVEVQX0tJTkRfUkVUUkFOU01JU1NJT04QB2IGcHJvdG8z");
+  fileDesc("Chlnb3NzaXAvdjEvcmVjb3JkaW5nLnByb3RvEglnb3NzaXAudjEiggcKCVJlY29yZGluZxIrCgduZXR3b3JrGAEgASgLMhouZ29zc2lwLnYxLlJlY29yZGVkTmV0d29yaxImCgVpdGVtcxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZEl0ZW0SDAoEaXRlbRgDIAEoDRINCgViZWdpbhgEIAEoARIOCgZsZW5ndGgYBSABKAESLQoIbWVzc2FnZXMYBiABKAsyGy5nb3NzaXAudjEuUmVjb3JkZWRNZXNzYWdlcxIkCgRob3BzGAcgAygLMhYuZ29zc2lwLnYxLlJlY29yZGVkSG9wEhIKCmR1cGxpY2F0ZXMYCCADKAISEgoKZWRnZXNfbmFtZRgJIAEoCRIpCgVlZGdlcxgKIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHb3V0YWdlcxgLIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMSKwoHYmVsaWVmcxgMIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZEJlbGllZnMSDwoHaXNfbGl2ZRgNIAEoCBI0CghvdXRjb21lcxgOIAMoCzIiLmdvc3NpcC52MS5SZWNvcmRpbmcuT3V0Y29tZXNFbnRyeRISCgppc19ydW5uaW5nGA8gASgIEhsKE2hhc191bmtub3duX3NlbmRlcnMYECABKAgSHgoWaGFzX3Vua25vd25fZHVwbGljYXRlcxgRIAEoCBIfChJkZWxpdmVyeV9oaXN0b2dyYW0YEiABKAlIAIgBARIoCgZmYXVsdHMYEyADKAsyGC5nb3NzaXAudjEuUmVjb3JkZWRGYXVsdBIaCg1mYXVsdHNfY3V0X2F0GBQgASgBSAGIAQESNAoIZGlhZ3JhbXMYFSADKAsyIi5nb3NzaXAudjEuUmVjb3JkaW5nLkRpYWdyYW1zRW50cnkSMQoKbWVtYmVyc2hpcBgWIAEoCzIdLmdvc3NpcC52MS5SZWNvcmRlZE1lbWJlcnNoaXAaLwoNT3V0Y29tZXNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAE6AjgBGi8KDURpYWdyYW1zRW50cnkSCwoDa2V5GAEgASgNEg0KBXZhbHVlGAIgASgJOgI4AUIVChNfZGVsaXZlcnlfaGlzdG9ncmFtQhAKDl9mYXVsdHNfY3V0X2F0IvQBCg1SZWNvcmRlZEZhdWx0EgwKBGtpbmQYASABKAkSDAoEZnJvbRgCIAEoARISCgV1bnRpbBgDIAEoAUgAiAEBEhIKCm5vZGVfY291bnQYBCABKA0SEwoLZmlyc3Rfbm9kZXMYBSADKA0SDAoEc2lkZRgGIAEoDBINCgVwZWVycxgHIAEoDBISCgppc19vbmVfd2F5GAggASgIEhIKCmlzX2luYm91bmQYCSABKAgSFwoPaXNfb2ZfZGF0YWdyYW1zGAogASgIEg0KBWRlbGF5GAsgASgBEhMKC3Byb2JhYmlsaXR5GAwgASgBQggKBl91bnRpbCKNAQoPUmVjb3JkZWROZXR3b3JrEg0KBW5hbWVzGAEgAygJEg8KB3NvdXJjZXMYAiADKA0SDwoHdGFyZ2V0cxgDIAMoDRIPCgdyZWdpb25zGAQgAygJEhEKCXJlZ2lvbl9vZhgFIAMoDRIRCglsYXRpdHVkZXMYBiADKAISEgoKbG9uZ2l0dWRlcxgHIAMoAiJACgxSZWNvcmRlZEl0ZW0SEQoJcmVjZWl2ZXJzGAEgASgNEg8KB3JlYWNoZWQYAiABKA0SDAoEbGFzdBgDIAEoASK/AQoQUmVjb3JkZWRNZXNzYWdlcxIPCgdzZW5kZXJzGAEgAygNEhEKCXJlY2VpdmVycxgCIAMoDRIMCgRsZWZ0GAMgAygCEg8KB2Fycml2ZWQYBCADKAISDQoFa2luZHMYBSADKA0SJQoFZmF0ZXMYBiADKA4yFi5nb3NzaXAudjEuTWVzc2FnZUZhdGUSEgoKa2luZF9uYW1lcxgHIAMoCRITCgZjdXRfYXQYCCABKAFIAIgBAUIJCgdfY3V0X2F0IpQBCgtSZWNvcmRlZEhvcBIMCgRub2RlGAEgASgNEgwKBHRpbWUYAiABKAESEwoGYmVmb3JlGAMgASgNSACIAQESEQoJaXNfc291cmNlGAQgASgIEg4KBmNvdW50cxgFIAEoCBImCgVzdGVwcxgGIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZFN0ZXBCCQoHX2JlZm9yZSJ8CgxSZWNvcmRlZFN0ZXASIQoEa2luZBgBIAEoDjITLmdvc3NpcC52MS5TdGVwS2luZBIQCghkdXJhdGlvbhgCIAEoARIMCgRub2RlGAMgASgNEgwKBHBlZXIYBCABKA0SDAoEbmFtZRgFIAEoCRINCgVjYXVzZRgGIAEoCSJuCg9SZWNvcmRlZENoYW5nZXMSDQoFdGltZXMYASADKAESDQoFbm9kZXMYAiADKA0SDQoFcGVlcnMYAyADKA0SDgoGdmFsdWVzGAQgAygNEhMKBmN1dF9hdBgFIAEoAUgAiAEBQgkKB19jdXRfYXQiZwoPUmVjb3JkZWRCZWxpZWZzEhYKDmhhc19mdWxsX3ZpZXdzGAEgASgIEg8KB2pvaW5lcnMYAiADKA0SKwoHY2hhbmdlcxgDIAEoCzIaLmdvc3NpcC52MS5SZWNvcmRlZENoYW5nZXMipwEKElJlY29yZGVkTWVtYmVyc2hpcBIOCgZsZW5ndGgYASABKAESJgoFbGFuZXMYAiADKAsyFy5nb3NzaXAudjEuUmVjb3JkZWRMYW5lEhIKCm5vZGVfY291bnQYAyABKA0SGQoRbm9kZXNfd2l0aF9ldmVudHMYBCABKA0SGQoMZmFsc2VfZGVhdGhzGAUgASgNSACIAQFCDwoNX2ZhbHNlX2RlYXRocyJaCgxSZWNvcmRlZExhbmUSDAoEbm9kZRgBIAEoDRImCgVzcGFucxgCIAMoCzIXLmdvc3NpcC52MS5SZWNvcmRlZFNwYW4SFAoMZmFsc2VfZGVhdGhzGAMgAygBIjoKDFJlY29yZGVkU3BhbhINCgVzdGF0ZRgBIAEoCRIMCgRmcm9tGAIgASgBEg0KBXVudGlsGAMgASgBKnsKC01lc3NhZ2VGYXRlEhwKGE1FU1NBR0VfRkFURV9VTlNQRUNJRklFRBAAEhoKFk1FU1NBR0VfRkFURV9EVVBMSUNBVEUQARIbChdNRVNTQUdFX0ZBVEVfRklSU1RfQ09QWRACEhUKEU1FU1NBR0VfRkFURV9MT1NUEAMqwwEKCFN0ZXBLaW5kEhkKFVNURVBfS0lORF9VTlNQRUNJRklFRBAAEhIKDlNURVBfS0lORF9MSU5LEAESFAoQU1RFUF9LSU5EX1VQTElOSxACEhMKD1NURVBfS0lORF9USU1FUhADEhMKD1NURVBfS0lORF9ERUxBWRAEEhQKEFNURVBfS0lORF9PVVRBR0UQBRIUChBTVEVQX0tJTkRfV0lORE9XEAYSHAoYU1RFUF9LSU5EX1JFVFJBTlNNSVNTSU9OEAdiBnByb3RvMw");
 
 /**
  * A part of a timed run: the spread of one item, or the whole run. Times are in milliseconds, and count from `begin`.
@@ -166,6 +166,13 @@ export type Recording = Message<"gossip.v1.Recording"> & {
    * @generated from field: map<uint32, string> diagrams = 21;
    */
   diagrams: { [key: number]: string };
+
+  /**
+   * Only for the whole run of a membership protocol. It is complete even if `beliefs` is cut.
+   *
+   * @generated from field: gossip.v1.RecordedMembership membership = 22;
+   */
+  membership?: RecordedMembership | undefined;
 };
 
 /**
@@ -590,6 +597,118 @@ export type RecordedBeliefs = Message<"gossip.v1.RecordedBeliefs"> & {
  */
 export const RecordedBeliefsSchema: GenMessage<RecordedBeliefs> = /*@__PURE__*/
   messageDesc(file_gossip_v1_recording, 8);
+
+/**
+ * What peers believe of each node over time, and when it is really down.
+ *
+ * @generated from message gossip.v1.RecordedMembership
+ */
+export type RecordedMembership = Message<"gossip.v1.RecordedMembership"> & {
+  /**
+   * The time that the lanes cover.
+   *
+   * @generated from field: double length = 1;
+   */
+  length: number;
+
+  /**
+   * At most 30, the most notable first. A larger cluster has lanes only for nodes with events.
+   *
+   * @generated from field: repeated gossip.v1.RecordedLane lanes = 2;
+   */
+  lanes: RecordedLane[];
+
+  /**
+   * @generated from field: uint32 node_count = 3;
+   */
+  nodeCount: number;
+
+  /**
+   * How many nodes have a false death, or any state but "alive".
+   *
+   * @generated from field: uint32 nodes_with_events = 4;
+   */
+  nodesWithEvents: number;
+
+  /**
+   * The number of false deaths, including those of nodes without a lane. Absent with partial views.
+   *
+   * @generated from field: optional uint32 false_deaths = 5;
+   */
+  falseDeaths?: number | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.RecordedMembership.
+ * Use `create(RecordedMembershipSchema)` to create a new message.
+ */
+export const RecordedMembershipSchema: GenMessage<RecordedMembership> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_recording, 9);
+
+/**
+ * The history of one node.
+ *
+ * @generated from message gossip.v1.RecordedLane
+ */
+export type RecordedLane = Message<"gossip.v1.RecordedLane"> & {
+  /**
+   * @generated from field: uint32 node = 1;
+   */
+  node: number;
+
+  /**
+   * Spans of the same state are merged if they are less than 0.1 % of the run apart.
+   *
+   * @generated from field: repeated gossip.v1.RecordedSpan spans = 2;
+   */
+  spans: RecordedSpan[];
+
+  /**
+   * The times of the events that the outcome false_deaths counts.
+   *
+   * @generated from field: repeated double false_deaths = 3;
+   */
+  falseDeaths: number[];
+};
+
+/**
+ * Describes the message gossip.v1.RecordedLane.
+ * Use `create(RecordedLaneSchema)` to create a new message.
+ */
+export const RecordedLaneSchema: GenMessage<RecordedLane> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_recording, 10);
+
+/**
+ * An interval in which a node has a state.
+ *
+ * @generated from message gossip.v1.RecordedSpan
+ */
+export type RecordedSpan = Message<"gossip.v1.RecordedSpan"> & {
+  /**
+   * What peers believe: "alive", "in no view", "left", "suspected", "dead for some" or "dead for all". Or what is true:
+   * "down", "paused" or "leaving".
+   *
+   * @generated from field: string state = 1;
+   */
+  state: string;
+
+  /**
+   * @generated from field: double from = 2;
+   */
+  from: number;
+
+  /**
+   * @generated from field: double until = 3;
+   */
+  until: number;
+};
+
+/**
+ * Describes the message gossip.v1.RecordedSpan.
+ * Use `create(RecordedSpanSchema)` to create a new message.
+ */
+export const RecordedSpanSchema: GenMessage<RecordedSpan> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_recording, 11);
 
 /**
  * What became of a message. Copies are those of the item that is followed, or of any in a whole run.

@@ -23,6 +23,7 @@ export interface Arrangement extends NodePositions {
 
 /** The labels of the available arrangements, keyed by their names in the URL. */
 export const ARRANGEMENTS = {
+  rows: 'in rows over time',
   regions: 'by region',
   map: 'by their coordinates',
   arrival: 'by time of arrival',
@@ -47,6 +48,7 @@ export function listArrangements(scenes: readonly Scene[]): ArrangementName[] {
     ({ sources, names }) => 2 * sources.length < DENSE_MEAN_DEGREE * names.length,
   );
   const names = [
+    scenes.every(({ recording }) => recording.membership) && 'rows',
     all(({ regions }) => regions.length > 0) && 'regions',
     all(({ latitudes }) => latitudes.length > 0) && 'map',
     hasLinks && isSparse && 'links',

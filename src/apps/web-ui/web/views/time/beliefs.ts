@@ -72,27 +72,6 @@ export function computeReputation({ recording, names }: Scene, subject: number):
   return { first, turns };
 }
 
-/**
- * Returns the nodes worth inspecting, in this order:
- * 1. nodes that go down or leave,
- * 2. nodes that are suspected or declared dead, sorted by how often that happens (most often first),
- * 3. nodes that join late.
- */
-export function notableNodes({ recording }: Scene): number[] {
-  const { changes, joiners } = recording.beliefs!;
-  const outages = recording.outages!;
-  const doubts = new Map<number, number>();
-  for (const [at, peer] of changes!.peers.entries()) {
-    const belief = changes!.values[at];
-    if (belief === SUSPECT || belief === DEAD) doubts.set(peer, (doubts.get(peer) ?? 0) + 1);
-  }
-  const down = outages.nodes.filter((_, at) => outages.values[at] > 0 && outages.times[at] >= 0);
-  const doubted = [...doubts]
-    .sort(([, doubtCount], [, other]) => other - doubtCount)
-    .map(([node]) => node);
-  return [...new Set([...down, ...doubted, ...joiners])];
-}
-
 /** A notable change in a subject's state, or in what other nodes believe about it. */
 export interface Milestone {
   readonly time: number;

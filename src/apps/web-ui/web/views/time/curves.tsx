@@ -13,6 +13,8 @@ interface CurvesProps {
 export const Curves = memo(({ sides, length }: CurvesProps) => {
   const [{ progress, end }] = sides;
   const doubts = sides.length === 1 && progress.doubts;
+  // A node may be considered dead in one run, and known to have left in the other.
+  const units = new Set(sides.map((side) => side.progress.unit));
   return (
     <>
       {sides.map((side, index) => (
@@ -25,7 +27,7 @@ export const Curves = memo(({ sides, length }: CurvesProps) => {
         </Curve>
       ))}
       <span class="unit">
-        {progress.unit}
+        {[...units].join(' / ')}
         {doubts && '; amber: suspect it'}
       </span>
     </>

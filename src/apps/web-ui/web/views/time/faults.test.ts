@@ -6,7 +6,7 @@ import { TIMED_OUTCOME_LIST } from '../../../../../simulation/record/outcomes.ts
 import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
 import { hasNode } from '../../../replay/affected.ts';
 import { recordRun } from '../../../replay/time/record.ts';
-import { computeReputation, findMilestones, notableNodes } from './beliefs.ts';
+import { computeReputation, findMilestones } from './beliefs.ts';
 import { effectText, faultText, layOutLanes, listActive } from './faults.ts';
 import { createSceneProgress } from './progress.ts';
 import { createScene } from './scene.ts';
@@ -150,7 +150,7 @@ test('the timeline of a lost item reaches a fault that begins after its last del
 test('a node that leaves is not called crashed or dead, and its times are those of the row', async () => {
   const faults = { leave: { count: 1, at: '5s', until: '20s', grace: '3s' } };
   const { scene, row } = await recorded({ protocol: 'swim', items: 0, duration: '40s', faults });
-  const [subject] = notableNodes(scene);
+  const subject = scene.recording.membership.lanes[0].node;
   const milestones = findMilestones(scene, subject, computeReputation(scene, subject));
   assert.equal(
     milestones.map(({ what }) => what),

@@ -8,16 +8,16 @@ import { TIME } from '../../playback/scales.ts';
 import { Timeline } from '../../playback/timeline.tsx';
 import { NodeSearch } from '../run/panel/node-search.tsx';
 import { ARRANGEMENTS, listArrangements } from './arrangement.ts';
-import { notableNodes } from './beliefs.ts';
 import { Menu } from './controls.tsx';
 import { Curves } from './curves.tsx';
 import { Entries, type Entry } from './entries.tsx';
 import { FaultLanes } from './fault-lanes.tsx';
 import { faultText } from './faults.ts';
+import { Membership } from './membership.tsx';
 import { type ExplanationProps, Path, Spread } from './path.tsx';
 import { FULL_VIEWPORT } from './picture.tsx';
 import { createSceneProgress } from './progress.ts';
-import { Beliefs, Notable } from './reputation.tsx';
+import { Beliefs } from './reputation.tsx';
 import { createScene, type Scene } from './scene.ts';
 import { Stage } from './stage.tsx';
 import { timeText } from './words.ts';
@@ -86,7 +86,7 @@ export function TimedFigure(props: TimedFigureProps) {
   }, [isPlaying ? null : time]);
 
   const subjects = useMemo(
-    () => scenes.map((scene) => resolveSubject(scene, choices.node)),
+    () => scenes.map((scene) => resolveSubject(scene, choices.node, scenes[0])),
     [scenes, choices.node],
   );
   const tracks = useMemo(
@@ -104,6 +104,7 @@ export function TimedFigure(props: TimedFigureProps) {
     [scenes, isGrowing],
   );
   const arrangement = offered.find((name) => name === choices.arrangement) ?? offered[0];
+  const View = arrangement === 'rows' ? Membership : Stage;
   const [section, onSection] = useState(FULL_VIEWPORT);
   const onSelect = (node: number | null) => onChoose({ node });
   const labels = sides.map(({ label }) => label);
@@ -138,10 +139,11 @@ export function TimedFigure(props: TimedFigureProps) {
       <div class={sides.length > 1 ? 'timed-screen two' : 'timed-screen'}>
         <div class="timed-stages">
           {scenes.map((scene, side) => (
-            <Stage
+            <View
               key={side}
               scene={scene}
               time={time}
+              length={length}
               arrangement={arrangement}
               latest={latest}
               section={section}
@@ -151,7 +153,7 @@ export function TimedFigure(props: TimedFigureProps) {
               selected={subjects[side]}
             >
               <h2>{labels[side]}</h2>
-            </Stage>
+            </View>
           ))}
         </div>
         <Timeline
@@ -203,11 +205,15 @@ function usePlayback(
 
 /**
  * Returns the node that a scene focuses on, which is normally the selected node. If no node is selected, returns the
- * first of `notableNodes` if the recording includes beliefs, and null otherwise.
+ * most notable node if the recording includes beliefs, and null otherwise. The first scene decides which node that is,
+ * because the curves of both scenes share one label.
  */
-function resolveSubject(scene: Scene, selected: number | null): number | null {
-  if (selected !== null && selected < scene.names.length) return selected;
-  return scene.recording.beliefs ? (notableNodes(scene)[0] ?? 0) : null;
+function resolveSubject(scene: Scene, selected: number | null, first: Scene): number | null {
+  const { names, recording } = scene;
+  if (selected !== null && selected < names.length) return selected;
+  if (!recording.membership) return null;
+  const { lanes } = first.recording.membership ?? recording.membership;
+  return lanes.find(({ node }) => node < names.length)?.node ?? 0;
 }
 
 interface ExplanationsProps extends Pick<ExplanationProps, 'onTime'> {
@@ -258,7 +264,6 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
             {item > 0 &&
               (subject === null ? <Spread {...given} /> : <Path {...given} node={subject} />)}
             {beliefs && <Beliefs {...given} node={subject!} />}
-            {beliefs && <Notable {...given} />}
             {item === 0 && !beliefs && subject !== null && scene.recording.items.length > 0 && (
               <p class="quiet">Select an item to see the path that it took to reach this node.</p>
             )}

@@ -1,33 +1,7 @@
-import { useMemo } from 'preact/hooks';
-import { LEAVING } from '../../../replay/time/statuses.ts';
-import { count } from '../../format.ts';
-import { Name } from '../../name.tsx';
-import { computeReputation, findMilestones, type Milestone, notableNodes } from './beliefs.ts';
+import { computeReputation, findMilestones, type Milestone } from './beliefs.ts';
 import { Entries, type Entry } from './entries.tsx';
 import type { ExplanationProps } from './path.tsx';
 import { timeText } from './words.ts';
-
-const MAX_NOTABLE = 12;
-
-/** Shows a button for each node that is down, leaving or suspected at some point. */
-export function Notable({ scene, onSelect }: ExplanationProps) {
-  const nodes = useMemo(() => notableNodes(scene), [scene]);
-  if (nodes.length === 0)
-    return <p class="finding">No node is ever down or reported as suspect.</p>;
-  return (
-    <p class="row">
-      {scene.recording.outages!.values.includes(LEAVING)
-        ? 'Leaving, down or suspected:'
-        : 'Down or suspected:'}
-      {nodes.slice(0, MAX_NOTABLE).map((node) => (
-        <button key={node} type="button" onClick={() => onSelect(node)}>
-          <Name text={scene.names[node]} />
-        </button>
-      ))}
-      {nodes.length > MAX_NOTABLE && `and ${count(nodes.length - MAX_NOTABLE)} more`}
-    </p>
-  );
-}
 
 /**
  * Shows two histories for the given node: what the other nodes believe about it, and what it believes about the other

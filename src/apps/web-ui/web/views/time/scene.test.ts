@@ -8,7 +8,7 @@ import { floodModule } from '../../../../../simulation/programs/programs.fixture
 import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
 import { recordRun } from '../../../replay/time/record.ts';
 import { arrange, listArrangements } from './arrangement.ts';
-import { computeReputation, findMilestones, notableNodes } from './beliefs.ts';
+import { computeReputation, findMilestones } from './beliefs.ts';
 import { createSceneProgress } from './progress.ts';
 import { createScene, pathTo } from './scene.ts';
 import { roundPath } from './words.ts';
@@ -95,7 +95,7 @@ test('puts each node inside the circle of its region', async () => {
 test('tells the story of a crash with the times of the row, and of the return', async () => {
   const faults = { restart: { count: 1, from: '5s', until: '35s' } };
   const { scene, row } = await played({ protocol: 'swim', faults });
-  const [subject] = notableNodes(scene);
+  const subject = scene.recording.membership.lanes[0].node;
   const milestones = findMilestones(scene, subject, computeReputation(scene, subject));
   assert.equal(
     milestones.map(({ what, since }) => [what, since && Number(since.toFixed(4))]),
