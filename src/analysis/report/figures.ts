@@ -33,17 +33,21 @@ import {
   selectVaryingMeasures,
 } from './charts/measures.ts';
 import { detectedShare, membershipFigures } from './charts/membership.ts';
+import { lanesFigure } from './charts/membership-lanes.ts';
 import { type FigurePalette, LIGHT_DARK, VARIABLES } from './charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
 import { bytesFigure, deliveryFigure, MAX_CURVES } from './charts/timed.ts';
 import { trendFigure } from './charts/trend.ts';
 import type { ComparedMeasure } from './measured.ts';
+import type { ReplayedRun } from './replayed-runs.ts';
 import type { Spread } from './spread.ts';
 
 /** Data that figures show in addition to the comparison. */
 export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
+  /** The runs whose membership is shown over time. */
+  readonly replayed?: readonly ReplayedRun[];
   /** The data for the timed runs (`Comparison.inTime`), if the comparison has both round-based and timed runs. */
   readonly inTime?: FigureData;
   /** Live runs with their predictions. Absent if there are no live runs. */
@@ -58,8 +62,8 @@ export interface Figures {
   /** The figures for the choice of a combination, and for the trend of an outcome over a variable. */
   readonly answers: readonly Figure[];
   /**
-   * For timed runs: the figures with one panel per table. Empty if there are too many tables or combinations for one
-   * figure.
+   * For timed runs: the figures with one panel per table, unless there are too many tables or combinations for one
+   * figure. Also membership over time.
    */
   readonly overviews: readonly Figure[];
   /**
@@ -71,10 +75,7 @@ export interface Figures {
   readonly main: readonly Figure[];
 }
 
-/**
- * The maximum number of main figures. Each is written as SVG and PDF, so with the two caption files there are at most
- * 12 files.
- */
+/** The maximum number of main figures, besides that of membership over time. */
 const MAX_MAIN = 5;
 /** Maximum number of tables that share a figure. */
 const MAX_PANELS = 9;
@@ -124,7 +125,7 @@ export function answerFigures({ choice, trend }: Comparison, spell: Spelling): F
 /** Returns the figures of a comparison. Figures without data are omitted. */
 export function createFigures(
   compared: Comparison,
-  { spreads, measures }: FigureData,
+  { spreads, measures, replayed = [] }: FigureData,
   spell: Spelling,
 ): Figures {
   // SVG files must not contain control characters.
@@ -153,7 +154,16 @@ export function createFigures(
     .sort(([position], [other]) => position - other)
     .map(([, figure]) => figure);
   const main = [...answers, ...overviews, ...(isRanked ? ranked : [])].slice(0, MAX_MAIN);
-  return { answers, overviews, rankings: [...series, ...graphs], main };
+  const lanes = isTimed
+    ? captioned(comparison.graphs, spell, [lanesFigure(comparison.graphs, replayed)])
+    : [];
+  return {
+    answers,
+    // A report leads with the first overview, which should stand for all runs.
+    overviews: overviews.toSpliced(1, 0, ...lanes),
+    rankings: [...series, ...graphs],
+    main: [...main, ...lanes],
+  };
 }
 
 /** Returns sentences that describe the runs, graphs and settings of the given tables. */

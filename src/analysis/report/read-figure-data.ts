@@ -1,25 +1,26 @@
-import type { Message } from '../../base/errors/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import { type Comparison, parametersText } from '../compare/index.ts';
-import { readRecords } from '../results/index.ts';
+import { type RebuildOptions, readRecords, rebuildSimulation } from '../results/index.ts';
 import type { FigureData } from './figures.ts';
 import { measureCompared } from './measured.ts';
+import { replayRuns } from './replayed-runs.ts';
 import { createSpreadCollector, type Spread, type SpreadCollector } from './spread.ts';
 import { type FoundSimulation, findFolders, measureStored } from './stored-measures.ts';
 
 /**
- * Reads the data that figures need in addition to the comparison: the progress curves of the runs and, if there are
- * several graphs, the measures of those graphs.
+ * Reads the data that figures need in addition to the comparison: the progress curves of the runs, a few replayed
+ * runs of membership protocols and, if there are several graphs, the measures of those graphs.
  *
  * @param storages the storages that contain the runs
- * @param notice receives notes about missing data and estimated values
+ * @param options its `notice` receives notes about missing data and estimated values
  * @throws GossipError `input` if a stored run does not match its storage key
  */
 export async function readFigureData(
   comparison: Comparison,
   storages: readonly Storage[],
-  notice: (text: Message) => void,
+  options: RebuildOptions,
 ): Promise<FigureData> {
+  const { notice } = options;
   const found = await findFolders(
     comparison.graphs.flatMap(({ rows }) => rows.map(({ folder }) => folder)),
     storages,
@@ -34,8 +35,19 @@ export async function readFigureData(
   const measures = await measureCompared(comparison, ({ conditions, rows }, names) =>
     measureStored(found.get(rows[0].folder)!, conditions, names, notice),
   );
-  const inTime = comparison.inTime && (await readFigureData(comparison.inTime, storages, notice));
-  return { spreads, measures, inTime };
+  const replayed = await replayRuns(comparison, {
+    ...options,
+    async rebuild({ folder, graph, execution }) {
+      const { storage, simulation } = found.get(folder)!;
+      const manifest = simulation.manifest!;
+      const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
+      const index = manifest.graphs.findIndex(({ name }) => name === graph);
+      const { setup } = await executionOf(index, execution);
+      return { storage, simulation, host: setup.host, graph: plan.graphs[index].source.graph };
+    },
+  });
+  const inTime = comparison.inTime && (await readFigureData(comparison.inTime, storages, options));
+  return { spreads, measures, replayed, inTime };
 }
 
 async function readSpreads(

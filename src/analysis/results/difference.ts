@@ -167,3 +167,13 @@ function truncate(text: string | undefined): string {
   if (text === undefined) return 'nothing';
   return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
 }
+
+/**
+ * Checks whether an outcome of a replayed run matches the value in the stored row. The tolerance allows for rounding,
+ * since rows store at least 4 decimal places. An outcome that is missing from the row counts as a match, because
+ * earlier releases stored fewer outcomes.
+ */
+export function matchesStored(row: object, name: string, replayed?: number | null): boolean {
+  const stored = (row as Readonly<Record<string, number | null>>)[name] ?? null;
+  return stored === null || Math.abs((replayed ?? Number.NaN) - stored) <= 1e-4;
+}

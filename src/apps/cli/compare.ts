@@ -126,7 +126,7 @@ export function compareCommand(done: (code: number) => void): Command {
         const storages = results.map(({ storage }) => storage);
         const comparison = isAllLate ? null : await answerQuestion(samples, flags, storages);
         printComparison(comparison, flags, spellFlag, live);
-        await writeOutputFiles(comparison, flags, storages, spellFlag, [], live);
+        await writeOutputFiles(comparison, flags, storages, spellFlag, [], live, signal);
         await writeLatency(flags.saveLatency, liveSamples);
         return failed === 0 ? toExitCode(comparison, flags) : 1;
       }),

@@ -25,9 +25,11 @@ export interface GridPanel {
 }
 
 /** An entry of a legend. */
-interface KeyEntry {
+export interface KeyEntry {
   readonly name: string;
-  readonly style: LineStyle;
+  readonly style?: LineStyle;
+  /** Draws a sample that is not a line, to the left of a point. */
+  readonly swatch?: (x: number, y: number) => Markish;
 }
 
 interface Grid {
@@ -226,7 +228,9 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
     if (typeof y !== 'number') return yTicks.map((tick) => across(frame, toY(tick)));
     return [
       ...xTicks.map((tick) => down(toX(tick), y1, y2)),
-      ...(key.length === 0 ? [] : rows.slice(1)).map((_, at) => across(frame, toY(at + 0.5))),
+      ...(key.some(({ style }) => style) ? rows.slice(1) : []).map((_, at) =>
+        across(frame, toY(at + 0.5)),
+      ),
     ];
   });
   const axes = frames.flatMap((frame) => [
@@ -298,13 +302,14 @@ function layOutLegend(canvas: Canvas, entries: readonly KeyEntry[], margin: numb
   const names = entries.map(({ name }) => wrapped(name, FONT_SIZE, room));
   const height = 3 + LINE_HEIGHT * linesIn(names);
   const rows = Math.ceil(entries.length / columns) || 0;
-  const placed = entries.map(({ style }, index) => ({
-    style,
+  const placed = entries.map((entry, index) => ({
+    ...entry,
     text: names[index],
     y: 2 + ((index % rows) + 0.5) * height,
     x: SWATCH_WIDTH + (isOneLine ? margin + before(index) : 2 + Math.floor(index / rows) * step),
   }));
   const samples = placed.flatMap(({ style, x, y }) => {
+    if (style === undefined) return [];
     const spots = (...offsets: number[]) =>
       offsets.map((offset) => withoutInterval({ x: x - offset, y }));
     return [
@@ -319,6 +324,7 @@ function layOutLegend(canvas: Canvas, entries: readonly KeyEntry[], margin: numb
     height: rows === 0 ? 0 : rows * height + 8,
     marks: [
       ...lineMarks(samples, canvas.palette),
+      ...placed.map(({ swatch, x, y }) => swatch?.(x - 6, y)),
       labels('key', placed, { fill: canvas.palette.ink, textAnchor: 'start' }),
     ],
   };

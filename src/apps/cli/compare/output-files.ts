@@ -10,6 +10,8 @@ import {
   type Storage,
   writeAtomically,
 } from '../../../simulation/storage/index.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openCustomCode } from '../flags/named-code.ts';
 import { notice } from '../terminal/print.ts';
 import { formatComparison } from './print.ts';
 
@@ -72,12 +74,14 @@ export function checkOutputFiles({ report, figures, allFigures, table }: OutputF
  */
 export async function writeOutputFiles(
   comparison: Comparison | null,
-  { report, figures, allFigures = false, table }: OutputFileFlags,
+  flags: OutputFileFlags & CodeFlags,
   storages: readonly Storage[],
   spell: Spelling,
   more: readonly string[] = [],
   live?: LiveSummary,
+  signal = new AbortController().signal,
 ): Promise<void> {
+  const { report, figures, allFigures = false, table } = flags;
   if (table !== undefined) {
     const format = ({ '.tex': 'latex', '.md': 'markdown', '.csv': 'csv' } as const)[
       extname(table)
@@ -93,9 +97,10 @@ export async function writeOutputFiles(
   );
   // Only the figures of rankings and of timed runs need the progress curves and graph measures.
   const isNeeded = splitByKind(comparison).some((part) => part.isRanked || hasOverviews(part));
+  const options = { strategies: openCustomCode(flags), paths: [], jobs: 1, signal, notice };
   const read =
     comparison !== null && (report !== undefined || allFigures || isNeeded)
-      ? await readFigureData(comparison, storages, notice)
+      ? await readFigureData(comparison, storages, options)
       : { spreads: [], measures: [] };
   const figureData = { ...read, live };
   if (report !== undefined) {

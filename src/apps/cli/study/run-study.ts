@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { buildCompletedSamples, type Comparison } from '../../../analysis/compare/index.ts';
 import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
+import { isModuleFile } from '../../../base/plugins/registry.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
@@ -102,7 +103,16 @@ export async function runStudy(
       { baseline, measures, storage, spell },
       settingsWithFlags,
     );
-    await writeOutputFiles(comparison, settingsWithFlags, [storage], spell);
+    // A study names its programs itself, and a figure may replay them.
+    const programs = new Set(
+      plans.flatMap(({ protocol }) => protocol.file ?? []).filter(isModuleFile),
+    );
+    await writeOutputFiles(
+      comparison,
+      { ...settingsWithFlags, programs: [...programs] },
+      [storage],
+      spell,
+    );
     if (until !== undefined) notice(describeAccuracy(until, repetitions, comparison));
     return toExitCode(comparison, flags);
   };

@@ -1,7 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { clusterOf } from '../../../engine/events/membership.fixture.ts';
 import { broadcastOf } from '../../../engine/events/run.fixture.ts';
 import { complete } from '../../../graph/generators/index.ts';
+import { findBuiltIn } from '../../../model/protocols/protocols.ts';
 import { executeTimedRun } from './execute-run.ts';
 
 test('a run with slow events notices an abort after a few of them', async () => {
@@ -20,6 +22,12 @@ test('a run with slow events notices an abort after a few of them', async () => 
   const error = await executeTimedRun(host, 1, controller).catch((thrown) => thrown);
   assert.is(error, controller.signal.reason);
   assert.ok(starts <= 4, `${starts} events`);
+});
+
+test('a timed run fails at its limit of events', async () => {
+  const host = clusterOf(findBuiltIn('swim'), 4);
+  const error = await executeTimedRun(host, 1, { maxEvents: 100 }).catch((thrown) => thrown);
+  assert.match(error.message, 'exceeds the limit of 100 events');
 });
 
 test.run();

@@ -1,3 +1,4 @@
+import { inputError } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/registry.ts';
 import { collectGarbage } from '../../../base/runtime/memory.ts';
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
@@ -7,6 +8,7 @@ import type {
   TimedRun,
   TracedMessage,
 } from '../../../engine/events/measurements.ts';
+import type { Observer } from '../../../engine/events/run.ts';
 import type { TraceEvent } from '../../../engine/events/tracing/trace.ts';
 import type { Host, Lanes } from '../../../engine/index.ts';
 import type { TraceSoFar } from '../../../engine/live/trace.ts';
@@ -214,6 +216,9 @@ export interface TimedListeners {
   readonly onEnd?: (run: TimedRun) => void;
   /** The real time in milliseconds after which a handler of a custom script fails the run. Default: no limit. */
   readonly handlerLimit?: number;
+  /** The number of events after which the run fails. Default: no limit. */
+  readonly maxEvents?: number;
+  readonly meters?: Observer['meters'];
 }
 
 /**
@@ -229,10 +234,10 @@ const [MAX_SLICE_EVENTS, SLICE_MS] = [4096, 0.25];
 export async function startTimedRun(
   host: HostConfiguration,
   repetition: number,
-  { onMessage, onLog, onEvent }: TimedListeners = {},
+  { onMessage, onLog, onEvent, meters }: TimedListeners = {},
 ): Promise<TimedRun> {
   const { createTimedRun } = await import('../../../engine/events/run.ts');
-  return createTimedRun(host, repetition, onMessage, { onLog, onEvent });
+  return createTimedRun(host, repetition, onMessage, { onLog, onEvent, meters });
 }
 
 /**
@@ -261,19 +266,23 @@ async function runToEnd(
   repetition: number,
   listeners: TimedListeners,
 ): Promise<TimedMeasurements> {
-  const { signal, onProgress, onEnd, handlerLimit } = listeners;
+  const { signal, onProgress, onEnd, handlerLimit, maxEvents = Infinity } = listeners;
   const { workload } = host.time!;
   const file = workload.kind === 'broadcast' ? workload.protocol.file : null;
   // A module needs no watchdog, because its fuel runs out.
   const isWatched = handlerLimit !== undefined && file !== null && !isModuleFile(file);
   const run = await startTimedRun(host, repetition, listeners);
   let slice = 1;
+  let events = 0;
 
   function advanceUntilYield(): TimedMeasurements | null {
     for (;;) {
       const begin = performance.now();
       // In a long slice, many slow handlers would look like one that is stuck.
-      const measured = run.advance(isWatched ? 1 : slice);
+      const count = Math.min(isWatched ? 1 : slice, maxEvents - events);
+      if (count === 0) throw inputError(`the run exceeds the limit of ${maxEvents} events`);
+      const measured = run.advance(count);
+      events += count;
       const factor = performance.now() - begin < SLICE_MS ? 2 : 0.5;
       slice = Math.min(Math.ceil(slice * factor), MAX_SLICE_EVENTS);
       if (measured !== null || isYieldDue()) return measured;

@@ -96,7 +96,7 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       compareSimulations: compareSimulations(candidateLoader),
       getAnswer: getAnswer(candidateLoader, measure),
       getTrend: getTrend(candidateLoader, measure),
-      getReport: getReport(storage, candidateLoader, measure, signal),
+      getReport: getReport(storage, candidateLoader, measure, loadGraph, prepareRuns, signal),
       getGraph: getGraph(find, loadGraph, analyzer),
       getMeasure: getMeasure(find, loadGraph, analyzer),
       measureGraph: measureGraph(find, loadGraph, analyzer),

@@ -6,7 +6,7 @@ import pLimit from 'p-limit';
 import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, type Sample } from '../../../../analysis/compare/index.ts';
 import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
-import type { StoredSimulation } from '../../../../analysis/results/index.ts';
+import { matchesStored, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import type {
@@ -186,7 +186,7 @@ export function getRecording(
         ? createTraceRecorder(possible, requested.run, trace.hosts, options)(trace)
         : recordRun(possible, requested.run, options));
       other = outcomes.find(
-        ({ name }) => !matchesStored(recording.outcomes[name], getCell(row ?? {}, name)),
+        ({ name }) => !matchesStored(row ?? {}, name, recording.outcomes[name]),
       );
       if (other === undefined) return recording;
     }
@@ -235,19 +235,6 @@ export function getRecording(
 function outcomesIn({ manifest }: StoredSimulation, predicted = false): RunOutcome[] {
   const timedKind = { ...timedKindOf(manifest)!, ...(predicted && { isLive: undefined }) };
   return listRunOutcomes({ spec: manifest!.spec, timedKind });
-}
-
-function getCell(row: object, name: string): number | undefined {
-  return (row as Readonly<Record<string, number | null>>)[name] ?? undefined;
-}
-
-/**
- * Checks whether an outcome of a replayed run matches the value in the stored row. The tolerance allows for rounding,
- * since rows store at least 4 decimal places. An outcome that is missing from the row counts as a match, because
- * earlier releases stored fewer outcomes.
- */
-function matchesStored(replayed: number | undefined, stored: number | undefined): boolean {
-  return stored === undefined || Math.abs((replayed ?? Number.NaN) - stored) <= 1e-4;
 }
 
 /**

@@ -44,6 +44,15 @@ test('the delivery curves of a report pool the runs', () =>
     assert.match(figures[0].caption, 'Lines: the deliveries of all runs together.');
   }));
 
+test('a report shows membership over time', () =>
+  inResults(async (storage) => {
+    const faults = { crash: { count: 1, at: '1s' } };
+    const spec = { protocol: 'swim', duration: '20s', faults, randomInitialization: undefined };
+    const { folder } = (await playInto(storage, 'default', { spec })).plan;
+    const { html } = await reader(storage).getReport({ answerTo: { contestants: [{ folder }] } });
+    assert.match(html, 'The picture leaves out 33 nodes without events.');
+  }));
+
 test('reports of the published system have no curves', async () => {
   const folder = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
   const client = reader(memoryStorage(publishedObjects(folder)).storage);

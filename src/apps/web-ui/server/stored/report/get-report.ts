@@ -4,9 +4,10 @@ import { type Comparison, comparisonMessage } from '../../../../../analysis/comp
 import { hasDetails } from '../../../../../analysis/compare/message.ts';
 import type { PageFigure, ReportData, Spread } from '../../../../../analysis/report/index.ts';
 import { measureCompared } from '../../../../../analysis/report/measured.ts';
+import { replayRuns } from '../../../../../analysis/report/replayed-runs.ts';
 import type { CollectedRun } from '../../../../../analysis/report/spread.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
-import { shellWord } from '../../../../../base/errors/index.ts';
+import { inputError, shellWord } from '../../../../../base/errors/index.ts';
 import type {
   Contestant,
   GetReportRequest,
@@ -17,11 +18,13 @@ import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
 import { spellLabel } from '../../../web/labels.ts';
 import type { CandidateLoader, LoadedCandidate } from '../compare.ts';
+import type { PrepareRuns } from '../prepared-runs.ts';
 import { tooLarge } from '../rpc-errors.ts';
+import type { LoadGraph } from '../stored-graphs.ts';
 import { computeAnswer, computeTrend, figureMessage, type MeasureCandidate } from './get-answer.ts';
 
 /** The input of the thread that writes a report. */
-export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
+export interface ReportWork extends Pick<ReportData, 'measures' | 'replayed' | 'command'> {
   readonly comparison: Comparison;
   readonly curves: readonly Curves[];
 }
@@ -50,6 +53,8 @@ export function getReport(
   storage: Storage,
   candidateLoader: CandidateLoader,
   measure: MeasureCandidate,
+  loadGraph: LoadGraph,
+  prepareRuns: PrepareRuns,
   signal: AbortSignal,
 ) {
   const enqueue = pLimit(1);
@@ -74,6 +79,17 @@ export function getReport(
       measures: await measureCompared(comparison, ({ conditions: { sha256 } }, names) =>
         measure(loaded.find(({ sample }) => sample.conditions.sha256 === sha256)!, names),
       ),
+      replayed: await replayRuns(comparison.inTime ?? comparison, {
+        signal,
+        notice: () => {},
+        async rebuild(row) {
+          const { simulation } = loaded.find(({ sample }) => sample.folder === row.folder)!;
+          const graph = await loadGraph(simulation, row.graph);
+          const setup = await prepareRuns(simulation, graph, row.execution);
+          if ('problem' in setup) throw inputError(setup.problem);
+          return { storage, simulation, host: setup.host, graph: graph.source.graph };
+        },
+      }),
       command: formatReproduceCommand(request, comparison, loaded.length),
     };
     const worker = 'src/apps/web-ui/server/stored/report/report.worker';

@@ -9,7 +9,7 @@ import { spellLabel } from '../../../web/labels.ts';
 import type { ReportWork, ReportWorkResult } from './get-report.ts';
 
 await answerWork(async (): Promise<ReportWorkResult> => {
-  const { comparison, curves, measures, command } = workerData as ReportWork;
+  const { comparison, curves, measures, replayed, command } = workerData as ReportWork;
   const spreads = curves.flatMap(({ runs, ...whose }) => {
     const collector = createSpreadCollector();
     for (const run of runs) collector.add(run);
@@ -17,7 +17,7 @@ await answerWork(async (): Promise<ReportWorkResult> => {
     return spread === null ? [] : [{ ...whose, ...spread }];
   });
   return {
-    html: await reportText(comparison, { spreads, measures, command, spell: spellLabel }),
+    html: await reportText(comparison, { spreads, measures, replayed, command, spell: spellLabel }),
     figures: pageFigures(comparison, { spreads, measures }, spellLabel),
   };
 });
