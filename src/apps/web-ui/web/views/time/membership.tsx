@@ -123,6 +123,7 @@ const Legend = memo(({ membership: { lanes, falseDeaths } }: { membership: Membe
         {mark.state}
       </span>
     ));
+  const downtime = explain(DOWNTIME);
   return (
     <div class="timed-legend">
       <p>
@@ -131,7 +132,7 @@ const Legend = memo(({ membership: { lanes, falseDeaths } }: { membership: Membe
       </p>
       <p>
         <b>In truth</b>
-        {explain(DOWNTIME)}
+        {downtime.length > 0 ? downtime : <span>no node goes down</span>}
         {Boolean(falseDeaths) && (
           <span title={FALSE_DEATH_TEXT}>
             <svg viewBox="-10 -5 20 20" aria-hidden="true">
