@@ -9,6 +9,7 @@ import {
   selectColumns,
   type Table,
 } from './answer.ts';
+import { arrangeTable, sortTables } from './arrange.ts';
 import { wrap } from './format.ts';
 
 /** Columns whose `priority` is greater than this are omitted, because they would not fit on the page. */
@@ -24,8 +25,11 @@ const MAX_LABEL_LENGTH = 14;
  */
 export function renderLatex(answer: Answer): string {
   const conclusions = [...answer.headline, ...listNoteTexts(answer, 'finding')];
-  const floats = answer.tables.flatMap((whole) => {
-    const table = selectColumns(whole, ({ priority }) => priority <= LOWEST_PRIORITY);
+  const floats = sortTables(answer).flatMap((whole) => {
+    const table = selectColumns(
+      arrangeTable(whole, Infinity),
+      ({ priority }) => priority <= LOWEST_PRIORITY,
+    );
     return renderFloats(table, [
       ...buildCaption(answer, [table]),
       ...listNoteTexts(answer, 'warning'),

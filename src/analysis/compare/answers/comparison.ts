@@ -12,6 +12,7 @@ import { distinguish, distinguishRows, withoutContained } from '../distinguish/d
 import { describeDifferingNetworks } from '../distinguish/inputs.ts';
 import { createNames, type Names, samplesInTables } from '../distinguish/names.ts';
 import { byLevels } from '../distinguish/variables.ts';
+import { defaultOutcome } from '../kinds/index.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { EXCESS_LOAD } from '../support/scope.ts';
 import { objectionSentences } from '../support/texts.ts';
@@ -107,7 +108,11 @@ function withHeadline(parts: AnswerParts, comparison: Comparison, names: Names):
       ),
     };
   }
-  if (!trend?.isAsked && graphs.length === samples.length)
+  // Runs with a fixed end all take the same number of rounds.
+  const hasNoRanks =
+    graphs.length === samples.length ||
+    (!trend?.findings.length && defaultOutcome(samples) === 'reached');
+  if (!trend?.isAsked && hasNoRanks)
     return {
       ...parts,
       conclusions: compareRows(design),

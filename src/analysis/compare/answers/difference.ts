@@ -3,6 +3,7 @@
 import { formatCount } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, separateMeans } from '../../../base/statistics/index.ts';
 import { hasRollout, isSteady } from '../../../simulation/evidence/faults.ts';
+import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText } from '../../answer/format.ts';
 import { bonferroniLevel, differenceProbability } from '../contrast.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import { type Estimate, estimate, estimateText, eventsIn } from '../estimate.ts';
 import type { Sample } from '../samples.ts';
 import { differs, minRunsForTest } from '../significance.ts';
-import type { Statistic } from '../statistic.ts';
+import { defaultStatistic, type Statistic } from '../statistic.ts';
 import { findObjections } from '../support/support.ts';
 
 /** One of the things that a sentence compares. */
@@ -42,6 +43,8 @@ export interface Difference {
   readonly worst: MeasuredSide;
   /** Whether all sides have a comparable value. */
   readonly isComplete: boolean;
+  /** Whether there are enough runs for a test. */
+  readonly isTested: boolean;
   /** Whether a test finds some side worse than the best. */
   readonly isSignificant: boolean;
   readonly sentence: string;
@@ -53,6 +56,11 @@ export const GREAT_RATIO = 1.5;
 /** Returns the larger of the two extreme values divided by the smaller. */
 export function ratioOf({ best, worst }: Pick<Difference, 'best' | 'worst'>): number {
   return Math.max(best.value, worst.value) / Math.min(best.value, worst.value);
+}
+
+/** Returns the samples of all sides. */
+export function samplesOf(sides: readonly Side[]): Sample[] {
+  return sides.flatMap(({ samples }) => samples);
 }
 
 /** Returns a side for each combination of the variables. */
@@ -92,11 +100,7 @@ export function findDifference(
   const level = bonferroniLevel(others.length);
   const minRuns = isCounted
     ? MIN_VALUES_FOR_INTERVAL
-    : minRunsForTest(
-        statistic,
-        level,
-        measured.flatMap(({ samples }) => samples),
-      );
+    : minRunsForTest(statistic, level, samplesOf(measured));
   const isTested = measured.every(
     ({ samples }) => samples.flatMap(({ runs }) => runs).length >= minRuns,
   );
@@ -109,10 +113,27 @@ export function findDifference(
     best,
     worst,
     isComplete: measured.length === sides.length,
+    isTested,
     isSignificant: rivals.length < others.length,
   };
-  const text = describe({ ...found, sides, measured, rivals, isTested }, per);
+  const text = describe({ ...found, sides, measured, rivals }, per);
   return { ...found, sentence: `${capitalized(text.trim())}.` };
+}
+
+/** Like `findDifference`, but counts false alarms in the unit that suits the faults. */
+export function compareOn(sides: readonly Side[], statistic: Statistic): Difference | null {
+  return findDifference(sides, statistic, chooseAlarmUnit(samplesOf(sides)));
+}
+
+/** Like `compareOn`, for an outcome. Returns null if no run has the outcome. */
+export function compareOutcome(
+  sides: readonly Side[],
+  name: OutcomeName,
+  statistic = defaultStatistic(OUTCOME[name]),
+): Difference | null {
+  const isMeasured = (sample: Sample) =>
+    hasOutcome(sample, name) && sample.runs[0][name] !== undefined;
+  return samplesOf(sides).some(isMeasured) ? compareOn(sides, statistic) : null;
 }
 
 /** What the sentence about a difference is made of. */
@@ -121,8 +142,6 @@ interface Tested extends Omit<Difference, 'sentence'> {
   readonly measured: readonly MeasuredSide[];
   /** The sides that are not significantly worse than the best. */
   readonly rivals: readonly MeasuredSide[];
-  /** Whether there are enough runs for a test. */
-  readonly isTested: boolean;
 }
 
 function describe(tested: Tested, per: AlarmUnit): string {
@@ -194,7 +213,11 @@ export function describeUnfinished(sides: readonly Side[], statistic: Statistic)
 
 /** Formats an estimate without its interval, but with remarks such as "97 % delivered". */
 export function briefText(estimated: Estimate, statistic: Statistic): string {
-  return estimateText({ ...estimated, interval: null, isAlike: false }, statistic);
+  const dimension = statistic.outcome === 'residue' ? 'share' : statistic.dimension;
+  return estimateText(
+    { ...estimated, interval: null, isAlike: false },
+    { ...statistic, dimension },
+  );
 }
 
 function measureSides(

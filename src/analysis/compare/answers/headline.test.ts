@@ -106,4 +106,17 @@ test('a longer run does not win on the false deaths of a passing fault', () => {
   );
 });
 
+test('many graphs are compared together', () => {
+  const samples = [...'abcd'].flatMap((graph) =>
+    [timed('quick', { time: 100 }), timed('slow', { time: 400 })].map((sample) => ({
+      ...sample,
+      conditions: { ...sample.conditions, graph, sha256: graph },
+    })),
+  );
+  assert.match(
+    headline(...samples)[0],
+    /^Over all 4 graphs, .* 103 ms with quick and 411 ms with slow/,
+  );
+});
+
 test.run();

@@ -8,35 +8,25 @@ import {
   preferredOutcome,
 } from '../../../simulation/record/outcomes.ts';
 import { about, type DraftNote, findings, warnings } from '../../answer/answer.ts';
-import { capitalized } from '../../answer/format.ts';
+import { capitalized, uncapitalized } from '../../answer/format.ts';
 import { type Design, type Split, splitBy } from '../distinguish/variables.ts';
 import { defaultOutcome, kindOf } from '../kinds/index.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import type { Sample } from '../samples.ts';
 import { defaultStatistic, parseStatistic, type Statistic } from '../statistic.ts';
-import { MISS_TOLERANCE } from '../support/claim.ts';
 import {
-  chooseAlarmUnit,
+  compareOn,
+  compareOutcome,
   type Difference,
-  describeUnfinished,
-  findDifference,
   GREAT_RATIO,
   listSides,
   ratioOf,
   type Side,
+  samplesOf,
 } from './difference.ts';
-import { leadSentences } from './leaders.ts';
+import { type Failure, findFailure } from './failures.ts';
+import { leadSentences, MAX_LISTED } from './leaders.ts';
 
-/** The outcomes that show that something went wrong, the gravest first. Each is 0 or 100 % if nothing did. */
-const FAILURES: readonly OutcomeName[] = [
-  'delivered',
-  'reached',
-  'largest_part',
-  'false_deaths',
-  'mistaken_leaves',
-  'detected',
-  'leaves_known',
-];
 /** The outcomes that may tell rows apart if neither the main outcome nor the cost does. */
 const TIE_BREAKERS: readonly OutcomeName[] = ['delivery_p99_ms', 'agreed_ms', 'false_suspicions'];
 /** Values count as a tie up to this ratio, even if a test can tell them apart. */
@@ -47,7 +37,6 @@ const MAX_CANDIDATES = 30;
 
 type Conclusion = DraftNote<string>;
 
-const samplesOf = (sides: readonly Side[]) => sides.flatMap(({ samples }) => samples);
 const isTie = (difference: Difference) =>
   !difference.isSignificant || ratioOf(difference) <= SIMILAR_RATIO;
 const isGreat = (difference: Difference) =>
@@ -63,25 +52,40 @@ function chooseMainStatistic(samples: readonly Sample[]): Statistic {
 
 /** Returns a headline that compares the rows of a design, of which there must be several. */
 export function compareRows(design: Design): Conclusion[] {
+  const graph = design.variables.find(({ name }) => name === 'graph');
+  if (graph && graph.levels.length > MAX_LISTED && isCrossed(design)) {
+    // A difference that no single graph shows can be clear over all of them.
+    const variables = design.variables.filter((variable) => variable !== graph);
+    const [first, ...more] = compareRows({ ...design, variables });
+    const text = `Over all ${graph.levels.length} graphs, ${uncapitalized(first.text)}`;
+    return [{ ...first, text }, ...more];
+  }
   const sides = listSides(design);
   const statistic = chooseMainStatistic(samplesOf(sides));
   const main = compareOn(sides, statistic);
   const conclude = (...texts: string[]) => about(statistic.name, findings('range', ...texts));
-  const failure = describeFailure(sides, statistic, main);
+  const failure = findFailure(sides, statistic, main);
   if (main === null)
-    return failure?.notes ?? conclude(`No row has a comparable value for the ${statistic.label}.`);
+    return failure
+      ? warn(failure)
+      : conclude(`No row has a comparable value for the ${statistic.label}.`);
 
-  const isPerCondition = main.isComplete && statistic.kind !== 'rate' && isCrossed(design);
+  const isPerCondition =
+    main.isComplete && main.isTested && statistic.kind !== 'rate' && isCrossed(design);
   const texts = isPerCondition
     ? leadSentences(design, statistic, null, new Set(), new Map())
     : [main.sentence];
   const [first, ...more] = conclude(...texts);
-  if (failure === null) {
+  if (failure === undefined) {
     const cost = isPerCondition ? describeTie(design, statistic) : describeCost(sides, main);
     return [first, ...cost, ...more];
   }
-  const isDecisive = !main.isComplete || (failure.isSignificant && !main.isSignificant);
-  return isDecisive ? [...failure.notes, first] : [first, ...failure.notes];
+  const isDecisive = !main.isComplete || (failure.isUnequal && !main.isSignificant);
+  return isDecisive ? [...warn(failure), first] : [first, ...warn(failure)];
+}
+
+function warn({ statistic, sentence }: Failure): Conclusion[] {
+  return about(statistic.name, warnings(statistic.subject, sentence));
 }
 
 /** Whether a few candidates ran under several conditions. They are then compared under each, and not across them. */
@@ -89,7 +93,9 @@ function isCrossed(design: Design): boolean {
   const conditions = splitByConditions(design);
   return (
     conditions.length > 1 &&
-    conditions.every(({ placed: { length } }) => length > 1 && length <= MAX_CANDIDATES)
+    conditions
+      .map(({ placed }) => splitBy(placed, design.variables).length)
+      .every((count) => count > 1 && count <= MAX_CANDIDATES)
   );
 }
 
@@ -118,27 +124,9 @@ export function describeTie(design: Design, statistic: Statistic): Conclusion[] 
 /** Returns the one thing, if any, that a reader must know besides how the sides compare on the main statistic. */
 export function describeTradeOff(sides: readonly Side[], statistic: Statistic): Conclusion[] {
   const main = compareOn(sides, statistic);
-  return describeFailure(sides, statistic, main)?.notes ?? (main ? describeCost(sides, main) : []);
-}
-
-/** Returns a warning about the gravest failure, and whether it tells the sides apart. Null if nothing went wrong. */
-function describeFailure(
-  sides: readonly Side[],
-  statistic: Statistic,
-  main: Difference | null,
-): { notes: Conclusion[]; isSignificant: boolean } | null {
-  // The share of the crashes or leaves that became known says more than the number of runs that missed one.
-  const unfinished =
-    !main?.isComplete &&
-    !['detection', 'leaves'].includes(statistic.subject) &&
-    describeUnfinished(sides, statistic);
-  const [failure] = unfinished
-    ? [{ statistic, sentence: unfinished, isSignificant: false }]
-    : listFailures(sides, statistic, main);
-  if (failure === undefined) return null;
-  const { name, subject } = failure.statistic;
-  const notes = about(name, warnings(subject, failure.sentence));
-  return { notes, isSignificant: failure.isSignificant };
+  const failure = findFailure(sides, statistic, main);
+  if (failure) return warn(failure);
+  return main ? describeCost(sides, main) : [];
 }
 
 /** Says what the winner costs, or what tells the sides apart if there is no clear winner. */
@@ -163,45 +151,6 @@ function describeCost(sides: readonly Side[], main: Difference): Conclusion[] {
     .find(isGreat);
   if (other) return about(other.statistic.name, findings('range', other.sentence));
   return findings('delivery', isUnharmed && 'All deliver 100 %.');
-}
-
-function compareOn(sides: readonly Side[], statistic: Statistic): Difference | null {
-  return findDifference(sides, statistic, chooseAlarmUnit(samplesOf(sides)));
-}
-
-/** Returns null if no run has the outcome. */
-function compareOutcome(
-  sides: readonly Side[],
-  name: OutcomeName,
-  statistic = defaultStatistic(OUTCOME[name]),
-): Difference | null {
-  const isMeasured = (sample: Sample) =>
-    hasOutcome(sample, name) && sample.runs[0][name] !== undefined;
-  return samplesOf(sides).some(isMeasured) ? compareOn(sides, statistic) : null;
-}
-
-/** Returns the failures that the main sentence leaves unsaid, first those in which the sides differ. */
-function listFailures(
-  sides: readonly Side[],
-  statistic: Statistic,
-  main: Difference | null,
-): Difference[] {
-  const isRollout = isAboutRollouts(samplesOf(sides));
-  return FAILURES.filter((name) => name !== statistic.name)
-    .flatMap((name) => {
-      if (name !== 'detected' || !isRollout) return compareOutcome(sides, name) ?? [];
-      const label = 'share of restarts that all peers took for a failure';
-      const noticed = { ...defaultStatistic(OUTCOME.detected), label, lessIsBetter: true };
-      const difference = compareOutcome(sides, name, noticed);
-      const isNews = !main?.isSignificant || difference?.worst.name !== main.worst.name;
-      return (isNews && difference) || [];
-    })
-    .filter(({ statistic: { name, lessIsBetter }, worst }) => {
-      if (lessIsBetter) return worst.value > 0;
-      // The values in the main sentence already come with their delivered share.
-      return worst.value < (name === 'delivered' ? 1 - MISS_TOLERANCE : 1);
-    })
-    .sort((a, b) => Number(b.isSignificant) - Number(a.isSignificant));
 }
 
 function costText(cost: Difference): string {

@@ -56,15 +56,21 @@ export function leadSentences(
   );
   if (places.length === 0) return describeValues(design, statistic);
   const [is, may] = superlativePhrases(statistic);
-  const cases = `${ofPlaces.length > 1 ? 'combinations' : 'values'} of ${listText(ofPlaces.map(({ label }) => label))}`;
+  const varied = listText(ofPlaces.map(({ label }) => label));
+  const cases =
+    varied === 'graph'
+      ? 'graphs'
+      : `${ofPlaces.length > 1 ? 'combinations' : 'values'} of ${varied}`;
   const groups = [
     ...Map.groupBy(places, ({ names, known, count, needed }) =>
       JSON.stringify([names.toSorted(), known === 1, known < count, needed]),
     ).values(),
   ].sort((a, b) => b.length - a.length);
   const value = objections.size > 0 ? 'a comparable value' : 'a value';
+  const hasUnit = statistic.kind === 'rate' || statistic.dimension === 'rounds';
+  const unit = hasUnit ? ` ${statistic.unit}` : '';
   const texts = groups.slice(0, MAX_LISTED).map((group) => {
-    const [{ names, known, count, needed, text }] = group;
+    const [{ names, known, count, needed }] = group;
     const [groupSize, total] = [group.length, all.length];
     const where =
       total === 1
@@ -77,23 +83,26 @@ export function leadSentences(
                 .map(({ levels }) => placeText(levels, ofPlaces))
                 .join(ofPlaces.length > 1 ? '; and ' : ' and ');
     if (known === 1) return `${capitalized(where)}, only ${names[0]} has ${value}.`;
+    const sorted = group.map(({ best }) => best).sort((a, b) => a.value! - b.value!);
+    const ends = new Set([sorted[0], sorted.at(-1)!].map((best) => briefText(best, statistic)));
+    const range = `${[...ends].join(' to ')}${unit}`;
     const who =
       needed > 0
-        ? `${names.length > 1 ? 'each of ' : ''}${listText(names)} ${is} in these runs${needed < Infinity ? `, but a significance test needs at least ${needed} runs` : ''}`
+        ? `${names.length > 1 ? 'each of ' : ''}${listText(names)} ${is} in these runs, at ${range}${needed < Infinity ? `, but a significance test needs at least ${needed} runs` : ''}`
         : names.length === 1
-          ? `${names[0]} ${is}${total === 1 ? `: ${text}` : ''}`
-          : `${listText(names)} may each ${may}: these runs show no significant difference`;
+          ? `${names[0]} ${is}${total === 1 || groups.length > 1 ? `: ${range}` : ''}`
+          : `${listText(names)} may each ${may}, at about ${range}: these runs show no significant difference`;
     return `${capitalized(where)}, ${known < count ? `among those that have ${value}, ` : ''}${who}.`;
   });
   const more = groups.slice(MAX_LISTED).flat().length;
   if (more > 0) texts.push(`The table shows the other ${more}.`);
-  const [{ names, leader }] = places;
+  const [{ names, best }] = places;
   if (groups.length > 1 || names.length > 1 || all.length === 1) return texts;
   const leading = placed.filter(({ levels }) =>
-    Object.entries(leader).every(([name, level]) => (levels[name] ?? level) === level),
+    Object.entries(best.levels).every(([name, level]) => (levels[name] ?? level) === level),
   );
   const values = describeValues({ placed: leading, variables: ofPlaces }, statistic);
-  return [...texts, ...values.map((text) => `With ${names[0]}, ${uncapitalized(text)}`)];
+  return [...texts, ...values.slice(-1).map((text) => `With ${names[0]}, ${uncapitalized(text)}`)];
 }
 
 function describeValues(
@@ -137,8 +146,7 @@ function compareInPlace(
     count: all.length,
     known: ranked.length,
     needed: isTested ? 0 : minRuns,
-    leader: ranked[0].levels,
-    text: `${briefText(ranked[0], statistic)}${statistic.kind === 'rate' || statistic.dimension === 'rounds' ? ` ${statistic.unit}` : ''}`,
+    best: ranked[0],
     names: leaders.map((index) => nameText(ranked[index].levels, compared)),
   };
 }

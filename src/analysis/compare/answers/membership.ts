@@ -11,6 +11,7 @@ import {
   endsAtRandom,
   hasEndingFault,
   hasFault,
+  hasFaultOnAllNodes,
   hasLastingFault,
   hasRecoveries,
   hasRollout,
@@ -89,6 +90,17 @@ function restartsText(row: OutcomeRow): string | null {
   return runs === 0
     ? 'No restart was reported as a failure.'
     : `Some peers reported restarts as failures in ${runsText(runs, row)}.`;
+}
+
+/** Warns about a rollout that raises no alarm only because no node is left to raise one. */
+export function describeBlackout(rows: readonly OutcomeRow[]): string | null {
+  for (const row of isAboutRollouts(rows) ? rows : []) {
+    const { nodes } = row.conditions;
+    const rollout = readFaults(row).find(({ values }) => Number(values.batch) >= nodes!);
+    if (rollout && hasFaultOnAllNodes(row, nodes))
+      return `But a batch of ${rollout.values.batch} takes all ${nodes} nodes down at once.`;
+  }
+  return null;
 }
 
 function leavesText(row: OutcomeRow): string | null {

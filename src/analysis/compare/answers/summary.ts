@@ -99,9 +99,7 @@ function summarize<Row extends Line>(
             subjectOf(first, kind.rowSubject),
             true,
           )
-        : objections.length > 0
-          ? []
-          : compareRows(design),
+        : compareRows(design).filter(({ level }) => objections.length === 0 || level === 'warning'),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),
     notes: [

@@ -51,6 +51,7 @@ import {
 import { describeTradeOff } from './headline.ts';
 import {
   configSentences,
+  describeBlackout,
   describeMembership,
   describeTrafficKinds,
   explainMissingTimes,
@@ -140,7 +141,13 @@ export const TIMED_WORDING: Wording = {
       rows.map((row) => ({ name: `with ${rowName(row)}`, samples: [row.sample] })),
       defaultStatistic(OUTCOME[rankedBy]),
     ),
-  restrictions: (rows) => warnings('caveat', describeSurvivors(rows), ...supersededSentences(rows)),
+  restrictions: (rows) =>
+    warnings(
+      'caveat',
+      describeBlackout(rows),
+      describeSurvivors(rows),
+      ...supersededSentences(rows),
+    ),
   caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
   notes(rows, statistics, deciding) {
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);

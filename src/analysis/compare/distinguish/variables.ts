@@ -216,7 +216,15 @@ export function withText(levels: Levels, variables: readonly Variable[]): string
   const [variable, ...others] = variables.filter(({ name }) => Object.hasOwn(levels, name));
   if (variable === undefined) return variables.map(({ label }) => `without ${label}`).join(', ');
   const level = levels[variable.name];
-  if (others.length > 0) return `with ${nameText(levels, variables)}`;
+  if (others.length > 0) {
+    if (UNLABELED_VARIABLES.includes(variable.name)) return `with ${nameText(levels, variables)}`;
+    // The fields of one fault name it once: "with rolling restart down 5s and wait 10s".
+    const [first, ...more] = levelTexts(levels, variables);
+    const fault = FAULT_COLUMNS.map((name) => `${name.replaceAll('_', ' ')} `).find((name) =>
+      first.startsWith(name),
+    );
+    return `with ${[first, ...more.map((text) => text.replace(fault ?? '', ''))].join(' and ')}`;
+  }
   if (level === 0 && variable.fault) return `without ${variable.fault.replaceAll('_', ' ')}`;
   if (level !== 'true' && level !== 'false') return placeText(levels, variables);
   const option = variable.name === 'rolling_restart_leave' ? 'leaves' : variable.label;

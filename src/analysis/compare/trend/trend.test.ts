@@ -127,7 +127,7 @@ test('says that runs are too few for a test, and how many it needs', () => {
   // 0.9 ** 36 is the first power below 0.025.
   assert.match(
     lead,
-    'pull is fastest in these runs, but a significance test needs at least 36 runs.',
+    'pull is fastest in these runs, at 14.35 to 35.50 rounds, but a significance test needs at least 36 runs.',
   );
 });
 

@@ -34,10 +34,12 @@ export function breakable(text: string): Html {
  * page.
  */
 const FEW_COLUMNS = 8;
+/** In characters. Cells wrap, so more fit than in a terminal. */
+const MAX_TABLE_WIDTH = 160;
 
 /** Returns a sortable table. */
 export function renderHtmlTable(table: Table): Html {
-  const { title, columns, rows, transposed } = arrangeTable(table);
+  const { title, columns, rows, transposed } = arrangeTable(table, MAX_TABLE_WIDTH);
   // Treat a column as numeric if any of its cells is a number, such as a column of ranks, or one that mixes numbers
   // with "unlimited". The type becomes the CSS class, which also determines how the column is sorted.
   const kinds = columns.map(({ type }, index): Column['type'] =>

@@ -76,4 +76,33 @@ test('a pipe gets every column of a long table, within 120 characters', () =>
     }
   }));
 
+/** Flags, and what the headline must say lest its reader draw the wrong conclusion. */
+const PITFALLS = [
+  [
+    `${SWIM} all@10s:batch=4:down=30s:leave=true,all@10s:batch=4:down=30s`,
+    /^Some peer took 1\.7 % .* with leaves, and all peers took 100 % without leaves/,
+  ],
+  [`${SWIM} ${SHORT},all@1s:batch=12:wait=5s`, /takes all 12 nodes down at once/],
+  [
+    '--nodes 8 --protocol swim --preset lan,memberlist --partition 0.5@20s-90s --crash 1@1s',
+    /memberlist\)?, 10 of 10 runs ended before views agreed/,
+  ],
+  [
+    '--nodes 50 --start source --until fixed=4 --protocol push,push-pull',
+    /^The mean share of nodes reached is [\d.]+ % with push-pull and/,
+  ],
+  ['--nodes 8 --protocol flood,plumtree --deadline 10ms --items 3', /in time.* 0 %/],
+  ['--nodes 30 --aggregate mean --loss 0,0.3', /end with the right mean/],
+];
+
+for (const [flags, expected] of PITFALLS) {
+  test(`the headline of ${flags} hides nothing`, () =>
+    inFolder({}, async (results) => {
+      for (const command of ['run', 'compare']) {
+        const [headline] = await print(`${command} ${flags}`, results, 10);
+        assert.match(headline, expected);
+      }
+    }));
+}
+
 test.run();
