@@ -53,7 +53,7 @@ test('deno check covers the source', () => {
 });
 
 test('deno task start simulates', () => {
-  assert.match(deno(['task', 'start']), 'Mean rounds in these runs');
+  assert.match(deno(['task', 'start']), 'The mean number of rounds');
   assert.is(readdirSync(join(cwd, 'results')).length, 3);
 });
 

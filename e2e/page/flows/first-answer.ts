@@ -32,7 +32,7 @@ export async function firstAnswer(stage: Stage): Promise<string[]> {
       await page.getByText('What if messages are lost?').click();
       await page.locator('.jobs-to-be li').nth(1).waitFor();
       await page.getByRole('button', { name: 'Start', exact: true }).click();
-      await page.getByText(/times as many rounds with loss 0.2 as without faults/).waitFor();
+      await page.getByText(/rounds rises from .* without loss to .* with loss 0.2/).waitFor();
       await page.screenshot({ path: join(PICTURES, 'loss.png') });
       return wrong;
     });

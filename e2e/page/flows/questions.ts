@@ -9,7 +9,7 @@ import { gossip, inTab, type Stage } from '../stage.ts';
 /** Maximum number of bytes of the worker, with compression. */
 const MAX_WORKER = 250_000;
 
-const CRASH = /^On average, a crashed node is suspected after/;
+const CRASH = /^On average, all nodes know of a crash after/;
 
 /** By keyboard alone, and without the token that starting a simulation needs. */
 export async function crashQuestion(stage: Stage): Promise<string[]> {
@@ -66,7 +66,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
       one.url().includes('ask.worker'),
     );
     await page.getByRole('link', { name: /Which broadcast protocol/ }).click();
-    await answer(page, /flooding is fastest.* Plumtree sends the fewest bytes/s);
+    await answer(page, /flooding is fastest.* bytes with flooding as with Plumtree/s);
     const wrong = [
       ...(await differences(stage, page)),
       ...(await lookAt(tab, 'question-broadcast')),
