@@ -122,7 +122,7 @@ test('times that never vary are still ranked', () => {
   const tied = compare([alike[1], timed('another', { time: 100 })]);
   assert.match(
     conclusionsOf(tied)[0],
-    'do not differ significantly in 12 runs: a mean time of 100 ms',
+    'do not differ significantly in speed over 12 runs: a mean time of 100 ms',
   );
 });
 

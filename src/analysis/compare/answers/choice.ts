@@ -465,6 +465,7 @@ function choiceTable(choice: Choice): Table {
     unit: statistic.unit,
     type: 'number',
     priority: 1,
+    definition: listDefinitions(statistic).at(0),
     cell: (row) => estimateCell({ ...of(row), delivered: undefined }, statistic),
   });
   const columns: ColumnSpec<Candidate>[] = [

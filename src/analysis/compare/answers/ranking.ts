@@ -355,7 +355,7 @@ function tableConclusions(
   const ratio = first.contrast && formatValue(first.contrast.ratio, PLAIN, first.contrast.interval);
   const verdict =
     leaders.length === rows.length && is === 'is fastest'
-      ? `${listText(leaders.map(names.rowName))} do not differ significantly in ${runs} runs: ${value}`
+      ? `${listText(leaders.map(names.rowName))} do not differ significantly in speed over ${runs} runs: ${value}`
       : leaders.length > 1
         ? `${listText(leaders.map(names.rowName))} may each ${may}: ${value}, with no significant difference in ${runs} runs`
         : fastest.length === 0

@@ -135,6 +135,7 @@ function trendTable(trend: Trend): Table {
     unit: statistic.unit,
     type: 'number',
     priority: 1,
+    definition: listDefinitions(statistic).at(0),
     cell: (row) => pointCell(find(row), statistic),
   });
   const columns: ColumnSpec<TrendRow>[] = [
