@@ -21,7 +21,7 @@ export async function insecureOrigin(stage: Stage): Promise<string[]> {
   try {
     const problems = await inTab(stage, `${url}#/ask?nodes=5`, async ({ page }) => {
       if (await page.evaluate('isSecureContext')) return [`${url} is a secure context`];
-      await page.getByText(/among 5 nodes/).waitFor();
+      await page.getByText(/in 1\.6 node-hours/).waitFor();
       const pasted = await copyAndPaste(page);
 
       await page.route('**/playground.html', (route) => route.fulfill({ path: playground }));

@@ -33,12 +33,13 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await page.keyboard.press('Backspace');
       await page.getByText(/^From \d+ of 20 runs so far/).waitFor();
       await answer(page, CRASH);
-      await page.getByText(/among 500 nodes/).waitFor();
+      // 20 runs of 70 s on 500 nodes.
+      await page.getByText(/in 194 node-hours/).waitFor();
       await page.waitForURL(/nodes=500$/);
       wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-crash')));
       await page.keyboard.press('Shift+Tab');
       await page.keyboard.press('Home');
-      await page.getByText(/among 5 nodes/).waitFor();
+      await page.getByText(/in 1\.6 node-hours/).waitFor();
       await page.goto(`${served.url}#/ask?nodes=20&loss=30&preset=local&suspicionMult=4,1`);
       await answer(page, /^With a suspicion multiplier of 1 instead of 4/);
       wrong.push(...(await differences(stage, page)));
