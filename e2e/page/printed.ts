@@ -18,7 +18,13 @@ export async function unprinted(
 ): Promise<string[]> {
   const rows: Record<string, string>[] = [];
   for (const command of await page.locator('pre.command').allTextContents()) {
-    rows.push(...tableOf(await gossip(...command.split(' ').slice(1))));
+    const output = await gossip(...command.split(' ').slice(1));
+    // A wide table continues in further ones.
+    const parts = output
+      .split('\n\n')
+      .filter((part) => part.includes('─'))
+      .map(tableOf);
+    rows.push(...parts[0].map((_, row) => Object.assign({}, ...parts.map((part) => part[row]))));
   }
   const wrong: string[] = [];
   let compared = 0;
@@ -49,13 +55,13 @@ export async function unprinted(
 }
 
 /** Returns the cells of each row by their heads, without the remarks that the page has below them. */
-function tableOf(output: string): Record<string, string>[] {
-  const lines = output.split('\n');
+function tableOf(table: string): Record<string, string>[] {
+  const lines = table.split('\n');
   const rule = lines.findIndex((line) => line.startsWith('─'));
   const columns = [...lines[rule].matchAll(/─+/g)];
   const cellsOf = (line: string) =>
     columns.map(({ index, 0: { length } }) => line.slice(index, index + length).trim());
-  const grid = [lines[rule - 1], ...lines.slice(rule + 1, lines.indexOf('', rule))].map(cellsOf);
+  const grid = [lines[rule - 1], ...lines.slice(rule + 1)].map(cellsOf);
   const isTransposed = grid.some(
     ([first]) => first === OUTCOME.load_bytes_per_s.heading || first === 'delivered',
   );
