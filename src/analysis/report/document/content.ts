@@ -151,10 +151,10 @@ function renderSections(
   );
   const [first, ...more] = isAnswered ? [] : [...overviews.slice(0, 1), ...shown.drawn];
   return {
-    shown: html`${draw(first ? [first] : answers)}
-${tables.map(shownTable)}
+    shown: html`${tables.map(shownTable)}
 ${problems.length > DISPLAY_LIMITS.problems ? fold(`${problems.length} limitations`, renderList(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${renderList(problems)}` : null}
 <p class="quiet">${listNoteTexts(answer, 'context').join(' ')}</p>
+${draw(first ? [first] : answers)}
 ${draw(overviews.filter((figure) => figure !== first))}`,
     details: html`${more.length === 0 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(more)}`, 'ranking')}
 ${
