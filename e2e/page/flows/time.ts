@@ -201,7 +201,7 @@ export async function timedMembership(stage: Stage): Promise<string[]> {
   return served(stage, results, async (tab) => {
     const { page } = tab;
     async function checkMarks(where: string): Promise<string[]> {
-      await page.getByText(`${stored} false deaths`, { exact: true }).waitFor();
+      await page.getByText(`${stored} false deaths in this run`, { exact: true }).waitFor();
       const marked = await page.locator('.members .false-death').count();
       return marked === stored ? [] : [`${where} marks ${marked} false deaths, not ${stored}`];
     }

@@ -44,7 +44,9 @@ export function Membership({ scene, time, length, selected, onSelect, children }
       <div class="timed-head">
         {children}
         <p class="moment membership-summary">
-          {falseDeaths !== undefined && <b>{formatCount(falseDeaths, 'false death')}</b>}
+          {falseDeaths !== undefined && (
+            <b>{formatCount(falseDeaths, 'false death')} in this run</b>
+          )}
           <span>Select a node’s row for its history. {describeLanes(membership)}</span>
         </p>
       </div>
