@@ -29,7 +29,7 @@ async function reportOf(comparison: Comparison, reported: Parameters<typeof writ
   return { text, document: parseHTML(text).document };
 }
 
-test('a report has the answer first, then figures, tables and the command', async () => {
+test('a report has the answer first, then its table, figures and the command', async () => {
   const comparison = compare([sampleOf('default', SLOW), sampleOf('quick', FAST)]);
   const { text, document } = await reportOf(comparison, { ...NOTHING, command: 'gossip x < y' });
   const first = document.querySelector('p')!.textContent!;
@@ -37,8 +37,8 @@ test('a report has the answer first, then figures, tables and the command', asyn
   assert.is(document.querySelector('pre')!.textContent, 'gossip x < y');
   const titles = [...document.querySelectorAll('h3')].map(({ textContent }) => textContent);
   assert.equal(titles.slice(0, 4), [
-    'Rounds on ring',
     'ring',
+    'Rounds on ring',
     'Speed-up over default on ring',
     'Load of the busiest node on ring',
   ]);
