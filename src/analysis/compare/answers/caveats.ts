@@ -40,20 +40,25 @@ export function findSurvivorGap(row: Row): number {
   return expected === null || owed === null ? 0 : expected - owed;
 }
 
-/** Gives both delivered shares of the row in which they differ most. Null if they differ in no row. */
+/** Gives both delivered shares of the row in which they differ most, beside the best row. Null if they differ in no row. */
 export function describeSurvivors(rows: readonly Row[]): string | null {
   const [worst, ...others] = rows
     .filter(findSurvivorGap)
     .sort((a, b) => findSurvivorGap(b) - findSurvivorGap(a));
   if (worst === undefined) return null;
   const share = (name: OutcomeName) => percentText(knownMean(worst, name).value!);
+  const owedShare = (row: Row) => knownMean(row, 'delivered_to_survivors').value ?? 0;
+  const best = rows.reduce((most, row) => (owedShare(row) > owedShare(most) ? row : most), worst);
+  // Rows that differ in their conditions share names, and do not compete.
+  const isRival = best !== worst && new Set(rows.map(({ name }) => name)).size === rows.length;
+  const rival = isRival ? `, against ${percentText(owedShare(best))} with ${best.name}` : '';
   const where =
     rows.length === 1
       ? 'Surviving'
-      : `With ${worst.name}${others.length > 0 ? ', for example' : ''}, surviving`;
+      : `With ${worst.name}${others.length > 0 && !isRival ? ', for example' : ''}, surviving`;
   const absence = hasFault(worst, 'join') ? 'was down or had not joined' : 'was down';
   const owed = knownMean(worst, 'owed_deliveries');
-  const got = Number((owed.value! * knownMean(worst, 'delivered_to_survivors').value!).toFixed(2));
+  const got = Number((owed.value! * owedShare(worst)).toFixed(2));
   // A mean of shares is the share of the totals only if all runs were owed the same.
   const count =
     owed.isAlike || owed.runs === 1
@@ -66,7 +71,7 @@ export function describeSurvivors(rows: readonly Row[]): string | null {
     unowed && findSurvivorGap(worst) < 0
       ? `counts ${unowed} items as missing`
       : `leaves out those published while a node ${absence}`;
-  return `${where} nodes got ${share('delivered_to_survivors')} of all published items${count}; "delivered" is ${share('delivered')}, and ${difference}.`;
+  return `${where} nodes got ${share('delivered_to_survivors')} of all published items${count}${rival}; "delivered" is ${share('delivered')}${isRival ? ` with ${worst.name}` : ''}, and ${difference}.`;
 }
 
 /** Warns that delivered items were lost again. The number comes from the row that lost the most. */

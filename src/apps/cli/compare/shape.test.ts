@@ -92,6 +92,10 @@ const PITFALLS = [
     /^The mean share of nodes reached is [\d.]+ % with push-pull and/,
   ],
   ['--nodes 8 --protocol flood,plumtree --deadline 10ms --items 3', /in time.* 0 %/],
+  [
+    '--nodes 12 --protocol plumtree,gossipsub --churn 0.3:10s/20s',
+    /With plumtree, surviving nodes got 95\.7 % .*, against 99\.15 % with gossipsub/,
+  ],
   ['--nodes 30 --aggregate mean --loss 0,0.3', /end with the right mean/],
 ];
 
