@@ -143,7 +143,8 @@ async function look(browser: Browser, file: string, name: string): Promise<void>
     wrong.push(...objected.map((text) => `${view}: axe: ${text}`));
     if (view === '1440-light') {
       await page.pdf({ path: join(PICTURES, `${name}.pdf`), preferCSSPageSize: true });
-      await sortTables(page, name === 'timed' ? 'p99' : 'rounds (95 % CI)');
+      // The timed rankings have their outcomes in rows, so only the trend can be sorted.
+      await sortTables(page, name === 'timed' ? 'loss 0.05' : 'rounds (95 % CI)');
       await downloadFigures(page);
     }
     assert.match(await page.title(), /^Gossip: /);
@@ -187,7 +188,7 @@ function cutTexts(page: Page): Promise<string[]> {
 /** Checks that a click on a column sorts by its numbers, and that a second click reverses the order. */
 async function sortTables(page: Page, name: string): Promise<void> {
   const table = page.locator('table', { hasText: name }).first();
-  const head = table.getByRole('button', { name });
+  const head = table.getByRole('button', { name, exact: true });
   const column = await head.evaluate((button) => button.closest('th')!.cellIndex);
   const means = async () => {
     const cells = await table.locator(`tbody td:nth-child(${column + 1})`).allTextContents();
