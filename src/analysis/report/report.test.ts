@@ -122,7 +122,7 @@ test('writes all figures as SVG and PDF in two widths with their font', () =>
 slow(test)('draws 150,000 runs', async () => {
   const rounds = Array.from({ length: 150_000 }, (_, run) => 4 + (run % 5));
   const { document } = await reportOf(compare([sampleOf('default', rounds)]), NOTHING);
-  assert.match(document.querySelector('h3')!.textContent!, 'Rounds on ring');
+  assert.match(document.querySelectorAll('h3')[1].textContent!, 'Rounds on ring');
 });
 
 test('a report without converged runs has no figure of rounds', async () => {

@@ -27,7 +27,7 @@ const FLAGS = '--nodes 30 --latency regions --repetitions 10 --seed 1 --jobs 1';
 slow(test)('a new outcome reaches the table, requirements, the report and CSV', () =>
   inFolder({}, async (folder) => {
     const table = ask(`run ${FLAGS} --protocol flood,gossipsub --results`, folder);
-    assert.match(table, /^protocol .* tail /m);
+    assert.match(table, /^tail +\d/m);
     const report = join(folder, 'report.html');
     const choice = ask('compare --require tail_ms<=1s --report', report, folder);
     assert.match(choice, 'gossipsub meets tail_ms<=1000');

@@ -68,7 +68,7 @@ slow(test)('gossip/protocols can be imported outside a project, also by worker t
     const places = ['--protocols', join(folder, 'p'), '--results', join(folder, 'results')];
     const { code, stdout, stderr } = await startGossip(...flags, ...places).ended;
     assert.is(code, 0, stderr);
-    assert.match(stdout, /^protocol +false suspicions /m);
+    assert.match(stdout, /^protocol +false deaths +false suspicions /m);
   }),
 );
 
