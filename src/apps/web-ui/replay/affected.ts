@@ -32,7 +32,8 @@ export function countNodes(set: Uint8Array | undefined): number {
   return count;
 }
 
-function createSet(isMember: (node: number) => boolean, nodeCount: number): Uint8Array {
+/** Returns a set of nodes as a bitset, which has no bytes if it is empty. */
+export function createSet(isMember: (node: number) => boolean, nodeCount: number): Uint8Array {
   const set = new Uint8Array(Math.ceil(nodeCount / 8));
   for (let node = 0; node < nodeCount; node++) {
     if (isMember(node)) set[node >> 3] |= 1 << (node & 7);

@@ -2,6 +2,7 @@
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { pickProbabilities } from '../../../../../cluster/node-service/state.ts';
+import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import { computePaint, type Paint, type ValueRange } from '../../graph/paint.ts';
 
@@ -47,8 +48,7 @@ export function paintNodes({ nodes, isDown }: WatchedNodes): { scale: ValueRange
     high: seen.reduce((a, b) => Math.max(a, b)),
   };
   const values = nodes.map(({ value }) => value);
-  const down = new Uint8Array(Math.ceil(nodes.length / 8));
-  for (const node of nodes.keys()) if (isDown[node]) down[node >> 3] |= 1 << (node & 7);
+  const down = createSet((node) => isDown[node], nodes.length);
   const none = new Uint8Array();
   const affected = isDown.includes(true) ? { down, cutOff: none, restarted: none } : undefined;
   return { scale, paint: { ...computePaint(values, scale, null), affected } };
