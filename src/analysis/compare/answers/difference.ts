@@ -187,7 +187,8 @@ function nameSides(some: readonly Side[], all: readonly Side[]): string {
   const names = some.map(({ name }) => name);
   if (some.length <= 2) return listText(names);
   if (some.length === all.length) return `in all ${all.length} cases`;
-  const others = all.filter(({ name }) => !names.includes(name));
+  const named = new Set(names);
+  const others = all.filter(({ name }) => !named.has(name));
   for (const variable of all[0].position?.variables.filter(({ isNumeric }) => isNumeric) ?? []) {
     const levelOf = ({ position }: Side) => Number(position!.levels[variable.name]);
     const limit = Math.min(...others.map(levelOf));

@@ -73,8 +73,9 @@ function findDisagreement(sides: readonly Side[]): Failure[] {
     samples.every((sample) => hasEndingFault(sample) && !endsAtRandom(sample)),
   );
   const sentence = describeUnfinished(ending, statistic);
+  if (sentence === null) return [];
   const isUnequal = ending.some((side) => describeUnfinished([side], statistic) === null);
-  return sentence === null ? [] : [{ statistic, sentence, isUnequal }];
+  return [{ statistic, sentence, isUnequal }];
 }
 
 /** Finds the restarts that peers took for failures: mistaken leaves and, in rollouts without leaves, detected crashes. */

@@ -9,7 +9,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { about, type DraftNote, findings, warnings } from '../../answer/answer.ts';
 import { capitalized, uncapitalized } from '../../answer/format.ts';
-import { type Design, type Split, splitBy } from '../distinguish/variables.ts';
+import { type Design, splitBy } from '../distinguish/variables.ts';
 import { defaultOutcome, kindOf } from '../kinds/index.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import type { Sample } from '../samples.ts';
@@ -25,7 +25,7 @@ import {
   samplesOf,
 } from './difference.ts';
 import { type Failure, findFailure } from './failures.ts';
-import { leadSentences, MAX_LISTED } from './leaders.ts';
+import { leadSentences, MAX_LISTED, splitRoles } from './leaders.ts';
 
 /** The outcomes that may tell rows apart if neither the main outcome nor the cost does. */
 const TIE_BREAKERS: readonly OutcomeName[] = ['delivery_p99_ms', 'agreed_ms', 'false_suspicions'];
@@ -90,7 +90,7 @@ function warn({ statistic, sentence }: Failure): Conclusion[] {
 
 /** Whether a few candidates ran under several conditions. They are then compared under each, and not across them. */
 function isCrossed(design: Design): boolean {
-  const conditions = splitByConditions(design);
+  const conditions = splitBy(design.placed, splitRoles(design, null).ofPlaces);
   return (
     conditions.length > 1 &&
     conditions
@@ -99,20 +99,13 @@ function isCrossed(design: Design): boolean {
   );
 }
 
-function splitByConditions({ placed, variables }: Design): Split[] {
-  return splitBy(
-    placed,
-    variables.filter(({ role }) => role !== 'compared'),
-  );
-}
-
 /** If the candidates tie on a statistic under every condition, and differ greatly in their overall cost, says so. */
 export function describeTie(design: Design, statistic: Statistic): Conclusion[] {
-  const variables = design.variables.filter(({ role }) => role === 'compared');
+  const { compared: variables, ofPlaces } = splitRoles(design, null);
   const sides = listSides({ ...design, variables });
   const isEverywhere =
     sides.length > 1 &&
-    splitByConditions(design).every(({ placed }) => {
+    splitBy(design.placed, ofPlaces).every(({ placed }) => {
       const here = listSides({ placed, variables });
       const main = here.length === sides.length ? compareOn(here, statistic) : null;
       return main?.isComplete && isTie(main);
