@@ -9,3 +9,11 @@ export class NodeFailure extends GossipError {
     super('input', text, options);
   }
 }
+
+/** The cause of the error of a run whose node was stopped, because it worked for too long without letting time pass. */
+export class StuckHandler extends Error {}
+
+/** Checks whether an error or one of its causes is a `StuckHandler`. */
+export function isStuck(error: unknown): boolean {
+  return error instanceof StuckHandler || (error instanceof Error && isStuck(error.cause));
+}

@@ -2,6 +2,7 @@
 import { GossipError, render, spellOption, withPlace } from '../../base/errors/index.ts';
 import type { TimedRun } from '../../engine/events/measurements.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { isStuck } from '../../model/protocols/node-failure.ts';
 import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
 import { settingValues } from '../../model/setting-values.ts';
 import { OUTAGES, readFaults } from '../evidence/faults.ts';
@@ -9,7 +10,7 @@ import type { Observation, ObservedRun } from '../evidence/observation.ts';
 import { readWorkload, type Scenario } from '../evidence/timeline.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { executeTimedRun, type TimedListeners } from '../run/executors/execute-run.ts';
-import { HANDLER_LIMIT_MS, StuckHandler } from '../run/executors/watchdog.ts';
+import { HANDLER_LIMIT_MS } from '../run/executors/watchdog.ts';
 import { reliesOnEngineMemory } from './engine-memory.ts';
 import { findFates, type NodeFates } from './fates.ts';
 import { createItemCheck } from './items.ts';
@@ -36,7 +37,7 @@ export interface RunCheck {
   readonly violations: readonly Violation[];
   /** What the run has tested. */
   readonly observed: ObservedRun;
-  /** Whether the violation is a handler that did not return. */
+  /** Whether the violation is a handler that did not return, or a program that did not wait. */
   readonly isStuck?: boolean;
 }
 
@@ -98,7 +99,7 @@ export async function checkRun(
     return {
       violations: [{ kind: 'error', text: render(withPlace(error), spellOption), ...failure }],
       observed: { ...faults, deliveries: 0 },
-      isStuck: error.cause instanceof StuckHandler,
+      isStuck: isStuck(error),
     };
   }
   if (property === 'views') {

@@ -17,19 +17,19 @@ export function createLineSplitter(onLine: (line: string) => void): LineSplitter
   let unfinishedBytes = 0;
 
   function finish(last: Buffer): void {
-    const line = unfinished.length === 0 ? last : Buffer.concat([...unfinished, last]);
+    const lines = unfinished.length === 0 ? last : Buffer.concat([...unfinished, last]);
     unfinished = [];
     unfinishedBytes = 0;
-    onLine(line.toString());
+    // Decoding each line on its own would take minutes for millions of short lines.
+    for (const line of lines.toString().split('\n')) onLine(line);
   }
 
   return {
     write(bytes) {
-      let rest = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-      for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
-        finish(rest.subarray(0, end));
-        rest = rest.subarray(end + 1);
-      }
+      const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+      const end = buffer.lastIndexOf(NEWLINE);
+      if (end >= 0) finish(buffer.subarray(0, end));
+      const rest = buffer.subarray(end + 1);
       if (rest.length === 0) return;
       unfinishedBytes += rest.length;
       if (unfinishedBytes > PROGRAM_LIMITS.outputBytes) {

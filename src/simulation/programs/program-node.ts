@@ -1,5 +1,5 @@
 import { formatCount, msg, quoted, setting } from '../../base/errors/index.ts';
-import { NodeFailure } from '../../model/protocols/node-failure.ts';
+import { NodeFailure, StuckHandler } from '../../model/protocols/node-failure.ts';
 import { createLogTail } from './log-tail.ts';
 import {
   type Declaration,
@@ -11,7 +11,7 @@ import {
   parseMessage,
   withId,
 } from './messages.ts';
-import type { Instance, Launch } from './program.ts';
+import { type Instance, type Launch, PROGRAM_LIMITS } from './program.ts';
 import { type Node, recordItems, route, type Timer } from './route.ts';
 
 /** The state of a node. Its methods take the node object of the current handler, and throw if the program fails. */
@@ -31,8 +31,6 @@ export interface ProgramNode {
 export const INIT_TIMEOUT_MS = 10_000;
 /** The error for a program that has not answered `init`. */
 export const NO_INIT_OK = `the program did not answer init with init_ok within ${INIT_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
-/** Limits the messages that a node sends to itself at one instant. They take no time, so a loop would never end. */
-const MAX_SELF_MESSAGES = 10_000;
 /** Maelstrom's error code for a request that the node does not support. */
 const NOT_SUPPORTED = 10;
 
@@ -128,9 +126,9 @@ export function createProgramNode(
 
   function receiveOwn(line: string): void {
     receive(line);
-    if (++selfMessages <= MAX_SELF_MESSAGES) return;
-    throw new Error(
-      `the program sent more than ${formatCount(MAX_SELF_MESSAGES, 'message')} to itself at one instant: sleep between them`,
+    if (++selfMessages <= PROGRAM_LIMITS.selfMessages) return;
+    throw new StuckHandler(
+      `the program sent more than ${formatCount(PROGRAM_LIMITS.selfMessages, 'message')} to itself at one instant: sleep between them`,
     );
   }
 

@@ -44,8 +44,13 @@ export type Launch = (environment: Environment) => Instance;
 /** The limits of one instance. A step lasts from an input or a deadline until the program waits again. */
 export const PROGRAM_LIMITS = {
   memoryBytes: 2 ** 28,
-  /** The work of one step, which takes a few seconds at this limit. A function call or a loop iteration uses one unit. */
-  fuel: 2 ** 29,
-  /** The bytes in a line, and those that wait on a stream of an executable. */
+  /** The computation of one step, which takes a few seconds at this limit. A function call or a loop iteration uses one unit. */
+  fuel: 2 ** 30,
+  systemCalls: 2 ** 20,
+  /** The bytes that one step writes, those in a line, and those that wait on a stream of an executable. */
   outputBytes: 2 ** 25,
+  /** The other bytes that the system calls of one step fill or scan: random bytes, and lists of buffers and events. */
+  callBytes: 2 ** 28,
+  /** The messages that a node sends to itself at one instant. They take no time, so a loop would never end. */
+  selfMessages: 100_000,
 } as const;

@@ -232,13 +232,11 @@ const FAILURES = [
   ['log("failed to spawn thread"); unreachable()', /\nA module cannot start threads/],
 ];
 const RUNAWAYS = [
-  ...[
-    'while (true) {}',
-    'while (true) memory.fill(input, 0, INPUT_BYTES)',
-    'while (true) now()',
-    'while (true) random_get(input, INPUT_BYTES)',
-    '{ const text = "x".repeat(60000); while (true) write(1, text); }',
-  ].map((code) => [code, /more than 536,870,912 units of fuel without waiting/]),
+  ['while (true) {}', /more than 1,073,741,824 units of fuel without waiting/],
+  ['while (true) memory.fill(input, 0, INPUT_BYTES)', /units of fuel without waiting/],
+  ['while (true) now()', /more than 1,048,576 system calls without waiting/],
+  ['while (true) random_get(input, INPUT_BYTES)', /more than 256 MiB to system calls/],
+  ['{ const text = "x".repeat(60000); while (true) write(1, text); }', /wrote more than 32 MiB/],
   ['while (memory.grow(16) > 0) {} proc_exit(2)', /status 2, using 25\d of at most 256 MiB/],
 ];
 
@@ -271,8 +269,23 @@ slow(withModules)('a program that runs away is stopped', () => assertFailures(RU
 withModules('a program that keeps sending to itself is stopped', async () => {
   const again = `send(id, '"type":"broadcast","message":0,"ttl":0'); if (item != "") return`;
   const configuration = broadcastOf(loadWasmProtocol(await floodModule(again)));
-  assert.throws(() => playTraced(configuration), /more than 10,000 messages to itself/);
+  assert.throws(() => playTraced(configuration), /more than 100,000 messages to itself/);
 });
+
+withModules(
+  'one step may come close to the limits on fuel, system calls and output at once',
+  async () => {
+    const work = `if (id == "n0") {
+    for (let i = 0; i < 1_000_000; i++) now();
+    const text = "\\n".repeat(1000) + " ".repeat(29_000);
+    for (let i = 0; i < 1000; i++) write(1, text);
+    for (let i = 0; i < 230_000; i++) memory.fill(input, 0, INPUT_BYTES);
+  }`;
+    const graph = buildFromEdges(2, Uint32Array.of(0), Uint32Array.of(1)).graph;
+    const protocol = loadWasmProtocol(await floodModule(work));
+    assert.is(playTraced(broadcastOf(protocol, { graph })).spread.delivered, 1);
+  },
+);
 
 withModules(
   'only a program that asks is told to leave, and how much of the warm-up remains',

@@ -18,7 +18,7 @@ export interface System {
   /** Returns a view of the instance's current memory. */
   memory(): DataView;
   random(): number;
-  /** Accounts for a call that is about to process this many bytes. Throws if the instance has worked for too long. */
+  /** Accounts for bytes other than output that a call is about to process. Throws if that exceeds a limit. */
   charge(bytes: number): void;
   /** Takes bytes for a file descriptor. They are valid only during the call. */
   write(fd: number, bytes: Uint8Array): void;
@@ -183,7 +183,6 @@ function createStreamCalls(system: System): Record<string, SystemCall> {
       let written = 0;
       for (let index = 0; index < count; index++) {
         const buffer = bufferAt(iovecs, index);
-        system.charge(buffer.length);
         system.write(fd, buffer);
         written += buffer.length;
       }

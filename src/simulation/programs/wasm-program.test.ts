@@ -158,12 +158,12 @@ withModules('joining data segments keeps the content of the memory', async () =>
 });
 
 slow(withModules)(
-  'loops of random bytes, of empty lines and in a start function run out of fuel',
+  'loops of random bytes, of empty lines and in a start function are stopped',
   async () => {
     for (const name of ['rand', 'nl', 'startloop']) {
       const file = new URL(`../../../testing/programs/${name}.wat`, import.meta.url);
       const bytes = await moduleFromText(readFileSync(file, 'utf8'));
-      assert.throws(() => loadWasmProtocol(bytes), /units of fuel without waiting/, name);
+      assert.throws(() => loadWasmProtocol(bytes), /without waiting/, name);
     }
   },
 );

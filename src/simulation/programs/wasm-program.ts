@@ -2,6 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { formatCount, quoted } from '../../base/errors/index.ts';
 import { getMemoryLimits } from '../../base/runtime/memory.ts';
+import { StuckHandler } from '../../model/protocols/node-failure.ts';
 import { canSuspend, createCoroutine, SUSPEND } from './coroutine.ts';
 import { FUEL_EXPORT, limitModule, START_EXPORT } from './limit-module.ts';
 import { mergeData } from './merge-data.ts';
@@ -12,9 +13,13 @@ import { BLOCKING_CALLS, type Blocked, createSystemCalls, type System } from './
 const WASI = 'wasi_snapshot_preview1';
 const BUILD_HINT =
   'build it for WASI preview 1, with GOOS=wasip1 GOARCH=wasm for Go or cargo build --target wasm32-wasip1 for Rust';
-const OUT_OF_FUEL = `the program used more than ${formatCount(PROGRAM_LIMITS.fuel, 'unit')} of fuel without waiting: virtual time passes only while a program sleeps or waits for input, so look for a busy loop`;
-/** The fuel for a system call, for each byte that it writes or draws, and for each line of output. */
-const FUEL = { call: 512, byte: 16, line: 1024 };
+/** What a program has done if one of its steps exceeds a limit. */
+const EXCESSES = {
+  fuel: (limit: number) => `used more than ${formatCount(limit, 'unit')} of fuel`,
+  systemCalls: (limit: number) => `made more than ${formatCount(limit, 'system call')}`,
+  outputBytes: (limit: number) => `wrote more than ${limit / 2 ** 20} MiB`,
+  callBytes: (limit: number) => `passed more than ${limit / 2 ** 20} MiB to system calls`,
+};
 /** The advice for a Rust program that has panicked in `thread::spawn`. */
 const NO_THREADS =
   'A module cannot start threads: use one loop, or build an executable and use gossip run --live --on processes.';
@@ -73,27 +78,27 @@ function createInstance(
 ): Instance {
   let lines: string[] = [];
   const stdout = createLineSplitter((line) => {
-    useFuel(FUEL.line);
-    lines.push(line);
+    if (line !== '') lines.push(line);
   });
   let hint = '';
   const stderr = createLineSplitter((line) => {
     if (line.includes('failed to spawn thread')) hint = `\n${NO_THREADS}`;
     onLog(line);
-    useFuel(FUEL.line);
   });
   let view: DataView = new DataView(new ArrayBuffer(0));
   let buffer = new Uint8Array(0);
   let blocked: Blocked | null = null;
   let isClosed = false;
   let countedBytes = 0;
+  /** What the current step has used, besides fuel. */
+  const used = { systemCalls: 0, outputBytes: 0, callBytes: 0 };
 
   const system: System = {
     now: 0,
     input: [],
     isNonBlocking,
     random,
-    charge: (bytes) => useFuel(FUEL.byte * bytes),
+    charge: (bytes) => charge('callBytes', bytes),
     memory() {
       // Growing the memory detaches its buffer, and the length of `buffer` then becomes 0.
       if (buffer.length === 0) {
@@ -103,6 +108,7 @@ function createInstance(
       return view;
     },
     write(fd, bytes) {
+      charge('outputBytes', bytes.length);
       if (fd <= 2) (fd === 1 ? stdout : stderr).write(bytes);
     },
   };
@@ -110,7 +116,7 @@ function createInstance(
     name,
     (...parameters: never[]) => {
       if (isClosed) throw new Error('the node has stopped');
-      useFuel(FUEL.call);
+      charge('systemCalls', 1);
       const result = call(...parameters);
       if (typeof result === 'number') return result;
       blocked = result;
@@ -121,10 +127,9 @@ function createInstance(
   const memory = coroutine.exports.memory as WebAssembly.Memory;
   const fuel = coroutine.exports[FUEL_EXPORT] as WebAssembly.Global;
 
-  function useFuel(amount: number): void {
-    const left = Math.max(-1, fuel.value - amount);
-    fuel.value = left;
-    if (left < 0) throw new Error(OUT_OF_FUEL);
+  function charge(limit: keyof typeof used, amount: number): void {
+    used[limit] += amount;
+    if (used[limit] > PROGRAM_LIMITS[limit]) throw createExcessError(limit);
   }
 
   function run(): void {
@@ -141,15 +146,16 @@ function createInstance(
       if (line !== undefined) system.input.push(Buffer.from(`${line}\n`));
       lines = [];
       fuel.value = PROGRAM_LIMITS.fuel;
+      used.systemCalls = used.outputBytes = used.callBytes = 0;
       try {
         run();
       } catch (cause) {
-        const problem =
-          fuel.value < 0 ? OUT_OF_FUEL : describeFailure(cause as Error, memory.buffer.byteLength);
-        // The unfinished line needs fuel too.
-        fuel.value = FUEL.line;
         stderr.flush();
-        throw new Error(problem + hint, { cause });
+        if (fuel.value < 0) throw createExcessError('fuel');
+        if (cause instanceof StuckHandler) throw cause;
+        throw new Error(describeFailure(cause as Error, memory.buffer.byteLength) + hint, {
+          cause,
+        });
       }
       const growth = system.memory().byteLength - countedBytes;
       countedBytes += growth;
@@ -163,6 +169,12 @@ function createInstance(
       coroutine.close();
     },
   };
+}
+
+function createExcessError(limit: keyof typeof EXCESSES): StuckHandler {
+  return new StuckHandler(
+    `the program ${EXCESSES[limit](PROGRAM_LIMITS[limit])} without waiting: virtual time passes only while a program sleeps or waits for input, so look for a busy loop`,
+  );
 }
 
 function describeFailure(cause: Error, memoryBytes: number): string {

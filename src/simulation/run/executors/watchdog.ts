@@ -2,12 +2,10 @@
 import type { Context, Script } from 'node:vm';
 import { durationText } from '../../../base/schema/units.ts';
 import type { TimedRun } from '../../../engine/events/measurements.ts';
+import { StuckHandler } from '../../../model/protocols/node-failure.ts';
 
 /** How long a handler of a checked run may take, in milliseconds of real time. Most take microseconds. */
 export const HANDLER_LIMIT_MS = 5000;
-
-/** The cause of the error of a run whose handler was stopped. */
-export class StuckHandler extends Error {}
 
 let caller: { readonly script: Script; readonly context: Context } | undefined;
 
