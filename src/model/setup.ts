@@ -290,6 +290,7 @@ const time = z.strictObject({
   deadline: delay.optional(),
   readInterval: delay.optional(),
   isLive: z.literal(true).optional(),
+  hasFormerPrograms: z.literal(true).optional(),
   hasLateResets: z.literal(true).optional(),
 });
 

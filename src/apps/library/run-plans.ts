@@ -67,7 +67,7 @@ export async function runPlans(
   const notice = (text: Message) => void warnings.push(text);
   const context = { measurer: createMeasurer(options, notice), notice };
   const rounds: Float64Array[][] = [];
-  const executors = [createExecutor(options, rounds)];
+  const executors = [createExecutor(options, rounds, notice)];
   const played: Played[] = [];
   for (const plan of plans) {
     const manifest = createUnstoredManifest(plan, options.sample ?? null);
@@ -126,6 +126,7 @@ function checkRounds(plans: readonly SimulationPlan[]): void {
 function createExecutor(
   { rounds, signal, onSetup }: RunOptions,
   kept: Float64Array[][],
+  notice: (text: Message) => void,
 ): SimulatePlanOptions['executors'][number] {
   const host = createHost();
   return {
@@ -140,6 +141,7 @@ function createExecutor(
         const outcome = await (setup.host.time === undefined
           ? executeRun(host, setup.run, run, signal, rounds ? keep : undefined)
           : executeTimedRun(setup.host, run, { signal }));
+        if ('warnings' in outcome) for (const warning of outcome.warnings!) notice(warning);
         await done(run, outcome);
       }
     },

@@ -7,7 +7,7 @@ import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners } from '../../model/partners/partners.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
-import type { Broadcast } from '../../model/time/settings.ts';
+import { type Broadcast, hasOnlyFinalReads } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
 import type { Program } from './node.ts';
@@ -41,13 +41,23 @@ export function createBroadcast(
   const reading: ReadContext = {
     nodeCount,
     readInterval,
+    isFinalOnly: hasOnlyFinalReads(time),
     mayForget: faults.hasOutages,
     published,
     has,
     deliver,
     driver: () => driver,
-    onLastRead(node, listed) {
-      run.onEvent?.({ event: 'read', time: time.duration / 1000, node, items: listed });
+    onLastRead(node, listed, unanswered) {
+      // A paused node cannot answer.
+      const isSilent =
+        unanswered !== undefined && !faults.isPaused(node, time.warmUp + time.duration - 1);
+      run.onEvent?.({
+        event: 'read',
+        time: time.duration / 1000,
+        node,
+        items: listed,
+        ...(isSilent && { unansweredSince: unanswered - time.warmUp / 1000 }),
+      });
       const held = new Set(listed);
       for (const item of published.keys())
         if (!held.has(item) && !unpublished.has(item) && has(node, item)) forgotten++;

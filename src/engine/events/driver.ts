@@ -62,7 +62,10 @@ export interface Driver {
   receive(time: number, node: number, from: number, message: unknown): void;
   isStopped(): boolean;
   /** Calls the `end` handler of each surviving node, and returns the driver's measurements. Throws like `advance`. */
-  end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
+  end(): Pick<
+    TimedMeasurements,
+    'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events' | 'warnings'
+  >;
   /** See `TimedRun.checkLate`. */
   checkLate(): void;
   /** See `TimedRun.fail`. */
@@ -216,7 +219,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler, la
   const latest = { type: ACTION, id: 0, events: 0 };
 
   const post = createPost(run, protocol, scheduler, incarnations);
-  const { node, enter, exit, counters } = createNodeView(
+  const { node, enter, exit, report } = createNodeView(
     run,
     program,
     post,
@@ -325,7 +328,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler, la
     latest.type = ACTION;
     for (const id of states.keys()) disposeState(protocol, states, id);
     const { events } = latest;
-    return { liveNodes, duration: duration / 1000, traffic, counters: counters(), events };
+    return { liveNodes, duration: duration / 1000, traffic, ...report(), events };
   }
 
   return {

@@ -35,6 +35,8 @@ export interface TimedMeasurements {
   readonly timekeeping?: Timekeeping;
   /** Number of handler calls, including those in the warm-up. 0 in a live run. */
   readonly events: number;
+  /** What the user should know about a program's behavior. Results do not store this. */
+  readonly warnings?: readonly string[];
 }
 
 /** How closely the hosts of a live run kept to their schedule. */

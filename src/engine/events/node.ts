@@ -2,13 +2,15 @@
  * The node object that handlers receive. A single object is reused for all nodes, so that an event need not load a
  * separate object from memory for each node.
  */
-import { deriveStreamKey, Purpose, pairWord } from '../../base/random/index.ts';
+import { deriveStreamKey, Purpose, pairWord, unit } from '../../base/random/index.ts';
+import type { ProgramContext, WithProgramContext } from '../../model/protocols/program-context.ts';
 import type {
   MembershipNode,
   TimedProtocol,
   TimedValues,
 } from '../../model/protocols/timed-protocol.ts';
 import { createDraws } from '../../model/time/network.ts';
+import type { TimedMeasurements } from './measurements.ts';
 import type { Post } from './post.ts';
 import type { RunContext } from './run-context.ts';
 import type { Views } from './views.ts';
@@ -28,7 +30,7 @@ export interface Program {
   flush?(): void;
 }
 
-type Node = MembershipNode<undefined, unknown, unknown, TimedValues>;
+type Node = MembershipNode<undefined, unknown, unknown, TimedValues> & WithProgramContext;
 
 /** The shared node object, and the method that selects which node it represents. */
 export interface NodeView {
@@ -37,8 +39,8 @@ export interface NodeView {
   enter(id: number, time: number, state: unknown): void;
   /** Notes that no handler is running, until the next `enter`. */
   exit(): void;
-  /** Returns the totals of the protocol's counters. */
-  counters(): Record<string, number>;
+  /** Returns the totals of the protocol's counters, and its warnings. */
+  report(): Pick<TimedMeasurements, 'counters' | 'warnings'>;
 }
 
 /**
@@ -48,12 +50,13 @@ export interface NodeView {
  * @param addTimer schedules a node's `timeout` handler at a given time
  */
 export function createNodeView(
-  { configuration, time, repetition, faults, onLog }: RunContext,
+  run: RunContext,
   { protocol, parameters, views, has, deliver, pick }: Program,
   { send, backlog }: Post,
   onLate: (error: Error) => void,
   addTimer: (time: number, node: number, timer: unknown) => void,
 ): NodeView {
+  const { configuration, time, repetition, faults, onLog } = run;
   const { nodeCount, offsets, neighbors } = configuration.graph;
   const random = createDraws(
     deriveStreamKey(configuration, Purpose.protocol, repetition),
@@ -61,6 +64,7 @@ export function createNodeView(
   );
   const dialers = deriveStreamKey(configuration, Purpose.dialer, repetition);
   const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
+  const warnings = new Set<string>();
   // Keep a private copy of the id and time, because a protocol could overwrite the fields of `node`.
   const current = { id: 0, time: 0, isInHandler: false };
   let topology: ReturnType<Node['topology']> | undefined;
@@ -87,6 +91,7 @@ export function createNodeView(
     itemBytes: time.itemBytes,
     streamTimeout: time.network.streamTimeout / 1000,
     warmUp: time.warmUp / 1000,
+    programContext: createProgramContext(run, warnings),
     neighbors() {
       if (views !== undefined) return views.neighbors(current.id);
       const first = offsets[current.id];
@@ -189,7 +194,27 @@ export function createNodeView(
     exit() {
       current.isInHandler = false;
     },
-    counters: () => Object.fromEntries(counters),
+    report: () => ({
+      counters: Object.fromEntries(counters),
+      ...(warnings.size > 0 && { warnings: [...warnings] }),
+    }),
+  };
+}
+
+function createProgramContext(
+  { configuration, time, repetition, limitShare = 1 }: RunContext,
+  warnings: Set<string>,
+): ProgramContext {
+  const { k0, k1 } = deriveStreamKey(configuration, Purpose.protocol, repetition);
+  // No node has this index, so the draw is independent of theirs.
+  const draw = unit(k0, k1, configuration.graph.nodeCount, 0);
+  const half = time.warmUp / 1000 / 2;
+  return {
+    isFormer: time.hasFormerPrograms === true,
+    // All nodes have started by the second half. At a fixed time, their timers would be in step with the items.
+    topologyTime: half + draw * half,
+    limitShare,
+    warn: (text) => void warnings.add(text),
   };
 }
 

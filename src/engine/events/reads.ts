@@ -6,6 +6,8 @@
  * previous read. Most programs store an item when they receive its number, so the first message that names the item
  * tells which event that was. If a run shows that this does not hold, the mean time of the events stands in, and reads
  * become frequent enough to keep its error small.
+ *
+ * Final reads happen only when a node stops or resumes, and at the end. They tell what was delivered, but hardly when.
  */
 import type { PolledProtocol } from '../../model/protocols/polled-protocol.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
@@ -18,14 +20,15 @@ export interface ReadContext extends Pick<Deliveries, 'has' | 'deliver'> {
   readonly nodeCount: number;
   /** The longest time from an event until its node is read; 0 for exact reads. */
   readonly readInterval: number;
+  readonly isFinalOnly: boolean;
   /** Whether nodes may lose their state, and so lack items that they have had. */
   readonly mayForget: boolean;
   /** The publication time of each item so far. */
   readonly published: readonly number[];
   /** Returns the run's driver, which does not exist until the program does. */
   driver(): Pick<Driver, 'now' | 'at' | 'read'>;
-  /** Receives the items of each surviving node when the run ends. */
-  onLastRead(node: number, items: readonly number[]): void;
+  /** Receives the items of each surviving node when the run ends, and the result of `findUnanswered`. */
+  onLastRead(node: number, items: readonly number[], unanswered?: number): void;
 }
 
 interface NodeEvent {
@@ -48,7 +51,11 @@ export function createReads(
 ): Pick<Program, 'protocol'> & Partial<Program> {
   const end: TimedProtocol['end'] = (node) => {
     protocol.end?.(node);
-    context.onLastRead(node.id, protocol.listItems(node.state));
+    context.onLastRead(
+      node.id,
+      protocol.listItems(node.state),
+      protocol.findUnanswered?.(node.state),
+    );
   };
   const ending: PolledProtocol = Object.setPrototypeOf({ end }, protocol);
   if (context.readInterval > 0) return createSparseReads(ending, context);
@@ -57,7 +64,7 @@ export function createReads(
 
 function createSparseReads(
   protocol: PolledProtocol,
-  { nodeCount, readInterval, mayForget, published, driver, has, deliver }: ReadContext,
+  { nodeCount, readInterval, isFinalOnly, mayForget, published, driver, has, deliver }: ReadContext,
 ): Pick<Program, 'protocol' | 'has' | 'deliver' | 'flush'> {
   /** The events of each node since it was last read, and the new items that it has reported since then. */
   const unread = new Map<number, { events: NodeEvent[]; items: Set<number> }>();
@@ -83,7 +90,7 @@ function createSparseReads(
   }
 
   function markUnread(node: number) {
-    if (!isScheduled) driver().at(driver().now() + chooseWait(), onDue, 0);
+    if (!isScheduled && !isFinalOnly) driver().at(driver().now() + chooseWait(), onDue, 0);
     isScheduled = true;
     if (!unread.has(node)) unread.set(node, { events: [], items: new Set() });
     return unread.get(node)!;
@@ -100,9 +107,12 @@ function createSparseReads(
     return times;
   }
 
-  function meanTime(events: readonly NodeEvent[], item: number): number {
+  function estimateTime(events: readonly NodeEvent[], item: number, named?: number): number {
+    if (named !== undefined && (seen.areNamed || isFinalOnly)) return named;
     const times = events.map(({ time }) => time).filter((time) => time >= published[item]);
     if (times.length === 0) return driver().now();
+    // With the mean of a whole run, a check would count faults as tested that began long after the delivery.
+    if (isFinalOnly) return times[0];
     return Math.round(times.reduce((sum, time) => sum + time) / times.length);
   }
 
@@ -114,7 +124,7 @@ function createSparseReads(
       const named = findNamed(events, items);
       if (named.size < items.size) seen.areNamed = false;
       for (const item of items)
-        found.push({ node, item, time: seen.areNamed ? named.get(item)! : meanTime(events, item) });
+        found.push({ node, item, time: estimateTime(events, item, named.get(item)) });
     }
     unread.clear();
     for (const { node, item, time } of found.sort((a, b) => a.time - b.time)) {
@@ -132,7 +142,9 @@ function createSparseReads(
     deliver(node, item) {
       if (has(node, item)) return false;
       const { items } = markUnread(node);
-      return items.size < items.add(item).size;
+      const isNew = !items.has(item);
+      items.add(item);
+      return isNew;
     },
     flush,
   };

@@ -20,6 +20,8 @@ export interface RunContext {
   readonly onWaits?: (listWaits: () => Wait[]) => void;
   readonly onLog?: (entry: LogEntry) => void;
   readonly onEvent?: (event: TraceEvent) => void;
+  /** See `ProgramContext`. Default: 1. */
+  readonly limitShare?: number;
   /** Only in a live run. */
   readonly hosting?: Hosting;
 }

@@ -25,6 +25,8 @@ export interface Observer {
   readonly onLog?: (entry: LogEntry) => void;
   /** Receives the run's trace. With `meters`, or with an exchange protocol, that has only faults and messages. */
   readonly onEvent?: (event: TraceEvent) => void;
+  /** See `ProgramContext`. */
+  readonly limitShare?: number;
 }
 
 /**
@@ -38,11 +40,11 @@ export function createTimedRun(
   configuration: HostConfiguration,
   repetition: number,
   onMessage?: (message: TracedMessage) => void,
-  { meters, instrument, onLog, onEvent }: Partial<Observer> = {},
+  { meters, onEvent, ...observer }: Partial<Observer> = {},
 ): TimedRun {
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
-  const run = { configuration, time, repetition, faults, onMessage, onLog, onEvent, instrument };
+  const run = { configuration, time, repetition, faults, onMessage, onEvent, ...observer };
   if (onEvent) for (const fault of listFaultEvents(faults, time.warmUp)) onEvent(fault);
   const { workload } = time;
   const { driver, end, views } =

@@ -5,6 +5,7 @@
  */
 import { toRecord } from '../../base/schema/record.ts';
 import { joinCosts, joinDescriptions } from './join-declarations.ts';
+import { isProgram } from './program-context.ts';
 import { findDescription } from './stored-description.ts';
 import type {
   Belief,
@@ -115,6 +116,7 @@ export function onMembership(
     kinds: [...upperKinds, ...prefixed.values()],
     counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
     membership: { views, bytesPerMember },
+    ...(isProgram(lower) && { runsProgram: true }),
     reportsDuplicates: upper.reportsDuplicates,
     immutableMessages: upper.immutableMessages && lower.immutableMessages,
     libraryLimits: upper.libraryLimits,

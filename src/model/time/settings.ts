@@ -149,6 +149,20 @@ export interface TimeSettings {
    * restart then resumes before it loses its state.
    */
   readonly hasLateResets?: true;
+  /**
+   * Set only to repeat results of programs that were stored before revision 9 of the rules. Each node then gets its topology
+   * as soon as it has started, messages arrive as they were written, and the first deliveries are always read at once.
+   */
+  readonly hasFormerPrograms?: true;
+}
+
+/** Checks whether a program's nodes are read only when a node stops or resumes, and at the end of the run. */
+export function hasOnlyFinalReads({
+  readInterval = 0,
+  duration,
+  hasFormerPrograms,
+}: TimeSettings): boolean {
+  return readInterval >= duration && !hasFormerPrograms;
 }
 
 /**

@@ -197,7 +197,7 @@ export async function planOn(
         () => 'spec.protocol',
       )
     : undefined;
-  const rules = currentRules({ spec: full, timedKind });
+  const rules = currentRules({ spec: full, timedKind, protocol });
   const id = simulationId(full, combinations, { algorithm, protocol, rules }, planned);
   return {
     name,

@@ -8,10 +8,14 @@
  * A simulation that no correction affects therefore keeps its id, while an affected simulation gets a new folder.
  * Stored simulations are verified, resumed and repeated with the revision in their manifest.
  */
+
+import { isModuleFile } from '../../base/plugins/registry.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { mayCoincideWithReset } from '../../model/faults/coinciding.ts';
 import { isReturning, listFaults } from '../../model/faults/fault-list.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { isProgram } from '../../model/protocols/program-context.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -24,6 +28,8 @@ import type { TimedKind } from '../record/timed-outcomes.ts';
 interface Simulation {
   readonly spec: SimulationSpec;
   readonly timedKind?: TimedKind;
+  /** A manifest has only the file of a protocol, and code that is passed to the library has no file. */
+  readonly protocol?: Pick<LoadedProtocol, 'file'> & Partial<LoadedProtocol>;
 }
 
 /** A change in the results that a given spec produces. */
@@ -97,6 +103,14 @@ export const CORRECTIONS = {
     problem: 'its runs lack the outcome delivered_to_survivors',
     onlyAdds: true,
     affects: ({ spec }) => spec.items! > 0 && listFaults(spec.faults).some(isReturning),
+  },
+  programs: {
+    revision: 9,
+    problem:
+      'its program got its topology at different times on different nodes, and messages as their senders wrote them, unlike in Maelstrom',
+    affects: ({ protocol: loaded }) =>
+      loaded !== undefined &&
+      (isProgram(loaded.protocol) || isModuleFile(loaded.file) || loaded.isExecutable === true),
   },
 } as const satisfies Record<string, Correction>;
 

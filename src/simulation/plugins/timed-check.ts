@@ -7,6 +7,7 @@ import { type Graph, graphFromEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { FaultSettings, Outage } from '../../model/faults/settings.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
+import { isProgram } from '../../model/protocols/program-context.ts';
 import { withFlooding } from '../../model/protocols/protocols.ts';
 import {
   isMembership,
@@ -52,7 +53,8 @@ const knownFieldNames = (protocol: TimedProtocol): string[] => [
   ...HANDLERS,
   ...FIELDS,
   ...(isMembership(protocol) ? MEMBERSHIP_FIELDS : []),
-  ...(isPolled(protocol) ? ['readItems', 'listItems', 'findItems'] : []),
+  ...(isPolled(protocol) ? ['readItems', 'listItems', 'findUnanswered', 'findItems'] : []),
+  ...(isProgram(protocol) ? ['runsProgram'] : []),
 ];
 
 const SECOND = 1e6;

@@ -6,6 +6,7 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { isObject } from '../../base/schema/record.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
+import type { WithProgramContext } from '../../model/protocols/program-context.ts';
 import {
   isMembership,
   type MembershipNode,
@@ -141,10 +142,20 @@ export function watchProtocol(
 
   function handle(handler: Handler, node: MembershipNode, given: unknown[]): unknown {
     const { id, nodeCount, parameters, itemBytes, streamTimeout, warmUp } = node;
+    const { programContext } = node as typeof node & WithProgramContext;
     if (!admits(handler, node.now)) return;
     countCall();
     const now = Math.min(node.now, clocksStopAt);
-    const facts = { id, nodeCount, now, parameters, itemBytes, streamTimeout, warmUp };
+    const facts = {
+      id,
+      nodeCount,
+      now,
+      parameters,
+      itemBytes,
+      streamTimeout,
+      warmUp,
+      programContext,
+    };
     const isRecorded = calls.length < RECORDED_CALLS;
     const call: Call = { handler, facts, given: isRecorded ? clone(given) : [], requests: [] };
     if (isRecorded) calls.push(call);

@@ -46,6 +46,21 @@ export function formatRequest(node: number, id: number, body: object | string): 
   return `{"src":"c${node + 1}","dest":"${nodeAddress(node)}","body":{${fields},"msg_id":${id}},"id":${id}}`;
 }
 
+/**
+ * Writes a message again, as Maelstrom's network does: without blanks and needless escapes, and with only the last value
+ * of a repeated key.
+ *
+ * @param message what `parseMessage` returned for the line
+ */
+export function rewriteMessage(line: string, message: Message): string {
+  if (JSON.stringify(message) === line) return line;
+  // Numbers keep their text, because a double would round a 64-bit hash, and turn 1.0 into an integer.
+  const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
+  const keepNumber = (_key: string, value: unknown, context?: { source: string }) =>
+    typeof value === 'number' ? rawJSON(context!.source) : value;
+  return JSON.stringify(JSON.parse(line, keepNumber));
+}
+
 /** Adds the field `id` to a message that lacks it. Maelstrom's network does so too, and some programs require it. */
 export function withId(line: string, id: number): string {
   const hasId = line.includes('"id"') && Object.hasOwn(JSON.parse(line), 'id');

@@ -1,5 +1,7 @@
 import { formatCount, msg, quoted, setting } from '../../base/errors/index.ts';
 import { NodeFailure, StuckHandler } from '../../model/protocols/node-failure.ts';
+import { REPLY_TIMEOUT_MS } from '../../model/protocols/polled-protocol.ts';
+import { createAlarm } from './alarm.ts';
 import { createLogTail } from './log-tail.ts';
 import {
   type Declaration,
@@ -23,14 +25,13 @@ export interface ProgramNode {
   notify(node: Node, body: Message['body']): void;
   readItems(node: Node): void;
   listItems(): readonly number[];
+  findUnanswered(): number | undefined;
   end(node: Node): void;
   close(): void;
 }
 
-/** How long a program may take to answer `init` or `read`, in milliseconds, as in Maelstrom. */
-export const INIT_TIMEOUT_MS = 10_000;
 /** The error for a program that has not answered `init`. */
-export const NO_INIT_OK = `the program did not answer init with init_ok within ${INIT_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
+export const NO_INIT_OK = `the program did not answer init with init_ok within ${REPLY_TIMEOUT_MS / 1000} s: write the reply as one line to stdout, and flush it`;
 /** Maelstrom's error code for a request that the node does not support. */
 const NOT_SUPPORTED = 10;
 
@@ -65,16 +66,19 @@ export function createProgramNode(
   const isInitial = node.now === 0;
   // Only at time 0 do the contacts of the initial nodes form one tree.
   const contact = declaration?.membership === undefined ? undefined : node.contact();
+  const { isFormer, topologyTime, limitShare, warn } = node.programContext;
   const log = createLogTail();
   const { arm, isDue } = createAlarm();
   let instance: Instance | undefined;
   /** The lines that wait for `init_ok`; null afterward. */
   let held: string[] | null = [];
+  let lacksTopology = declaration?.membership === undefined;
   let inputs = 0;
   /** The time of the program's latest step, in microseconds, and whether it may have new items since it was last read. */
   let [clock, isUnread] = [0, false];
   let selfMessages = 0;
   let items: readonly number[] = [];
+  let unansweredSince: number | undefined;
   const request = (body: object | string) => formatRequest(node.id, ++inputs, body);
   const receive = (line: string) => handle(withId(line, ++inputs));
 
@@ -95,16 +99,19 @@ export function createProgramNode(
       const { dest, body } = message;
       if (!isClient(dest)) route(node, message, line, declaration);
       else if (body.type === 'init_ok') isInitialized = true;
-      else if (body.type === 'read_ok' && isPolled) items = recordItems(node, body.messages);
-      else checkReply(body, isInitialized);
+      else if (body.type === 'read_ok' && isPolled) {
+        items = recordItems(node, body.messages);
+        unansweredSince = undefined;
+      } else checkReply(body, isInitialized);
     }
-    if (isInitialized && held !== null) release(held);
+    if (isInitialized && held !== null) release(held, deadline);
   }
 
   function handle(line?: string): void {
     if (held !== null && line !== undefined) return void held.push(line);
+    if (line !== undefined) sendTopology();
     step(line);
-    if (!isPolled || held !== null) return;
+    if (!isPolled || held !== null || lacksTopology) return;
     if (instance!.isReadDue?.(clock, line !== undefined) ?? true) isUnread = true;
   }
 
@@ -112,21 +119,35 @@ export function createProgramNode(
   function readItems(): void {
     if (!isUnread) return;
     isUnread = false;
+    unansweredSince ??= node.now;
     step(request({ type: 'read' }), clock);
   }
 
-  function release(lines: readonly string[]): void {
+  /**
+   * Maelstrom sends all nodes their topology at once, which aligns the timers that they start then. But it does so soon
+   * after `init`, so programs rely on having it before their first timer or message, and get it sooner if need be.
+   */
+  function release(lines: readonly string[], deadline: number): void {
     held = null;
-    const hasTopology = declaration?.membership === undefined;
-    for (const line of hasTopology ? [request(formatTopology(node.topology())), ...lines] : lines) {
+    const canWait = topologyTime > node.now && deadline / 1000 > topologyTime;
+    if (isFormer || !canWait || declaration?.warmUp !== undefined) sendTopology();
+    else if (lacksTopology) node.setTimer(topologyTime - node.now, 'topology');
+    for (const line of lines) {
       handle(line);
-      readItems();
+      if (isFormer) readItems();
     }
+  }
+
+  function sendTopology(): void {
+    if (!lacksTopology) return;
+    lacksTopology = false;
+    handle(request(formatTopology(node.topology())));
+    if (isFormer) readItems();
   }
 
   function receiveOwn(line: string): void {
     receive(line);
-    if (++selfMessages <= PROGRAM_LIMITS.selfMessages) return;
+    if (++selfMessages <= limitShare * PROGRAM_LIMITS.selfMessages) return;
     throw new StuckHandler(
       `the program sent more than ${formatCount(PROGRAM_LIMITS.selfMessages, 'message')} to itself at one instant: sleep between them`,
     );
@@ -134,19 +155,22 @@ export function createProgramNode(
 
   function timeout(timer: Timer): void {
     if (typeof timer === 'object') receiveOwn(timer.line);
+    else if (timer === 'topology') sendTopology();
     else if (typeof timer === 'number') {
       if (isDue(node, timer)) handle();
     } else if (timer === 'check') {
       if (held !== null) throw new Error(NO_INIT_OK);
     } else {
-      instance = launch({ random: () => node.random(), onLog });
-      node.setTimer(INIT_TIMEOUT_MS, 'check');
+      instance = launch({ random: () => node.random(), onLog, warn, limitShare });
+      node.setTimer(REPLY_TIMEOUT_MS, 'check');
       step(request(createInit(node, declaration, contact)));
     }
   }
 
   /** A short run ends before the timer `check`. A node that restarts or joins may have had no time to answer. */
   function end(): void {
+    // A program that has dropped one read may still answer the next.
+    isUnread ||= unansweredSince !== undefined && !isFormer;
     readItems();
     if (!isInitial || instance === undefined || held === null) return;
     throw new NodeFailure(
@@ -174,6 +198,7 @@ export function createProgramNode(
     notify: enter((body: Message['body']) => handle(request(body))),
     readItems: enter(readItems),
     listItems: () => items,
+    findUnanswered: () => unansweredSince,
     end: enter(end),
     close: () => instance?.close(),
   };
@@ -191,35 +216,6 @@ function createInit(node: Node, declaration: Declaration | undefined, contact?: 
       warmUp: declaration.receives?.includes('warmUp')
         ? Math.max(0, node.warmUp - node.now)
         : undefined,
-    },
-  };
-}
-
-/**
- * Wakes a node at its program's deadline. Timers cannot be canceled, and most steps change the deadline, so a new timer
- * is set only if the deadline moves before the pending timer.
- */
-function createAlarm(): {
-  arm(node: Node, deadline: number): void;
-  isDue(node: Node, timer: number): boolean;
-} {
-  let [wanted, pending] = [Infinity, Infinity];
-
-  function arm(node: Node, deadline: number): void {
-    wanted = deadline;
-    if (deadline >= pending) return;
-    pending = deadline;
-    node.setTimer(Math.max(0, deadline / 1000 - node.now), deadline);
-  }
-
-  return {
-    arm,
-    isDue(node, timer) {
-      if (timer !== pending) return false;
-      pending = Infinity;
-      if (wanted <= Math.round(node.now * 1000)) return true;
-      arm(node, wanted);
-      return false;
     },
   };
 }

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { toRecord } from '../../base/schema/record.ts';
 import type { Caveat, ProtocolDescription } from '../../model/protocols/description.ts';
+import { REPLY_TIMEOUT_MS } from '../../model/protocols/polled-protocol.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { createLogTail } from './log-tail.ts';
 import {
@@ -22,7 +23,6 @@ import {
   broadcasts,
   checkReply,
   createProgramNode,
-  INIT_TIMEOUT_MS,
   NO_INIT_OK,
   needsReads,
   type ProgramNode,
@@ -34,7 +34,7 @@ const WARM_UP_MS = 2000;
 /** The size of the cluster that a program is told of when it is asked for its declaration. */
 const PROBE_NODES = 5;
 
-const NO_READ_OK = `the program did not answer read with read_ok within ${INIT_TIMEOUT_MS / 1000} s, so its deliveries would be unknown: answer from the node's own state, without asking other nodes`;
+const NO_READ_OK = `the program did not answer read with read_ok within ${REPLY_TIMEOUT_MS / 1000} s, so its deliveries would be unknown: answer from the node's own state, without asking other nodes`;
 
 /**
  * Starts one instance to learn how the program describes itself. Returns undefined for a plain Maelstrom program.
@@ -77,7 +77,7 @@ function* probe(launch: Launch): Generator<number, Declaration | undefined> {
     instance.step(now, body === undefined ? undefined : formatRequest(0, ++requests, body));
 
   function* ask(body: Message['body'], unanswered: string): Generator<number, Message['body']> {
-    const limit = now + INIT_TIMEOUT_MS * 1000;
+    const limit = now + REPLY_TIMEOUT_MS * 1000;
     for (let { lines, deadline } = step(body); ; { lines, deadline } = step()) {
       for (const line of lines.filter((text) => text.trim())) {
         const { dest, body: reply } = parseMessage(line);
@@ -165,11 +165,13 @@ export function createProgramProtocol(
     reportsDuplicates: false,
     readItems: (node: Node & { state: ProgramNode }) => node.state.readItems(node),
     listItems: (state: ProgramNode) => state.listItems(),
+    findUnanswered: (state: ProgramNode) => state.findUnanswered(),
     findItems: (payload: unknown) => findItems(`${toRecord(payload).line ?? ''}`),
   };
   return {
     ...protocol,
     ...declared,
+    runsProgram: true,
     ...(needsReads(declaration) && polling),
     ...(defaults && { defaults: () => defaults }),
     ...(broadcasts(declaration) && { publish }),

@@ -6,6 +6,9 @@ export interface Environment {
   random(): number;
   /** Called for each line that the instance writes to stderr. */
   onLog(line: string): void;
+  /** See `ProgramContext`. */
+  warn?(text: string): void;
+  readonly limitShare?: number;
 }
 
 /** What an instance did in one step. */

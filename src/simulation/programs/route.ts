@@ -1,6 +1,7 @@
 /** Acts on the messages that a program writes: sends them to other nodes, or records what they report. */
 import { Buffer } from 'node:buffer';
 import { quoted, visibleLine } from '../../base/errors/index.ts';
+import type { WithProgramContext } from '../../model/protocols/program-context.ts';
 import type { MembershipNode, TimedValues } from '../../model/protocols/timed-protocol.ts';
 import {
   BROADCAST_ONLY,
@@ -12,43 +13,50 @@ import {
   parseField,
   REPORT_ADDRESS,
   reportSchema,
+  rewriteMessage,
   sendOptionsSchema,
 } from './messages.ts';
 
-/** A line on its way to another node. It is exactly what the program wrote. */
+/** A line on its way to another node. */
 export interface Packet {
   readonly line: string;
   readonly kind?: string;
 }
 
 /**
- * Why a node wakes up: to start, to check that it has started, for a message to itself, or for the program's deadline,
- * in microseconds since the nodes started.
+ * Why a node wakes up: to start, to check that it has started, for its topology, for a message to itself, or for the
+ * program's deadline, in microseconds since the nodes started.
  */
-export type Timer = 'start' | 'check' | Packet | number;
+export type Timer = 'start' | 'check' | 'topology' | Packet | number;
 
 /** The node object of a program's handlers. */
-export type Node = MembershipNode<unknown, Packet, Timer, TimedValues>;
+export type Node = MembershipNode<unknown, Packet, Timer, TimedValues> & WithProgramContext;
 
 /** Sends a program's message to a node, or records the report that it contains. */
 export function route(
   node: Node,
-  { dest, body }: Message,
+  message: Message,
   line: string,
   { reports }: Declaration = {},
 ): void {
+  const { dest, body } = message;
   if (dest === REPORT_ADDRESS) recordReport(node, body);
-  else if (dest === nodeAddress(node.id)) node.setTimer(0, { line });
-  else send(node, requireNode(node, dest), body, line, reports?.includes('bytes') === true);
+  else if (dest === nodeAddress(node.id)) node.setTimer(0, toPacket(node, message, line));
+  else send(node, requireNode(node, dest), message, line, reports?.includes('bytes') === true);
+}
+
+function toPacket({ programContext }: Node, message: Message, line: string): Packet {
+  return { line: programContext.isFormer ? line : rewriteMessage(line, message) };
 }
 
 function send(
   node: Node,
   peer: number,
-  body: Message['body'],
+  message: Message,
   line: string,
   statesBytes: boolean,
 ): void {
+  const { body } = message;
   const options =
     body.gossip === undefined ? {} : parseField(sendOptionsSchema, body.gossip, 'body.gossip');
   if (statesBytes && options.bytes === undefined) {
@@ -56,7 +64,7 @@ function send(
       `the program wrote ${quoted(line)} without body.gossip.bytes: state the size of every message, or remove "bytes" from gossip.reports`,
     );
   }
-  const packet = { line, kind: options.kind ?? String(body.type) };
+  const packet = { ...toPacket(node, message, line), kind: options.kind ?? String(body.type) };
   const bytes = options.bytes ?? Buffer.byteLength(line);
   if (options.transport === 'stream') node.send(peer, packet, bytes);
   else if (options.transport === 'dialed') node.dial(peer, packet, bytes);

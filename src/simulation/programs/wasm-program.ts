@@ -20,6 +20,8 @@ const EXCESSES = {
   outputBytes: (limit: number) => `wrote more than ${limit / 2 ** 20} MiB`,
   callBytes: (limit: number) => `passed more than ${limit / 2 ** 20} MiB to system calls`,
 };
+const DISCARDED_FILE =
+  'the program writes to a file, which Gossip discards, so a node cannot read it back, even after a restart; to keep a log, write to stderr';
 /** The advice for a Rust program that has panicked in `thread::spawn`. */
 const NO_THREADS =
   'A module cannot start threads: use one loop, or build an executable and use gossip run --live --on processes.';
@@ -74,7 +76,7 @@ function checkInterface(module: WebAssembly.Module): void {
 function createInstance(
   module: WebAssembly.Module,
   isNonBlocking: boolean,
-  { random, onLog }: Environment,
+  { random, onLog, warn, limitShare = 1 }: Environment,
 ): Instance {
   let lines: string[] = [];
   const stdout = createLineSplitter((line) => {
@@ -110,6 +112,7 @@ function createInstance(
     write(fd, bytes) {
       charge('outputBytes', bytes.length);
       if (fd <= 2) (fd === 1 ? stdout : stderr).write(bytes);
+      else warn?.(DISCARDED_FILE);
     },
   };
   const imports = Object.entries(createSystemCalls(system)).map(([name, call]) => [
@@ -129,7 +132,7 @@ function createInstance(
 
   function charge(limit: keyof typeof used, amount: number): void {
     used[limit] += amount;
-    if (used[limit] > PROGRAM_LIMITS[limit]) throw createExcessError(limit);
+    if (used[limit] > limitShare * PROGRAM_LIMITS[limit]) throw createExcessError(limit);
   }
 
   function run(): void {
@@ -145,7 +148,7 @@ function createInstance(
       system.now = now;
       if (line !== undefined) system.input.push(Buffer.from(`${line}\n`));
       lines = [];
-      fuel.value = PROGRAM_LIMITS.fuel;
+      fuel.value = limitShare * PROGRAM_LIMITS.fuel;
       used.systemCalls = used.outputBytes = used.callBytes = 0;
       try {
         run();

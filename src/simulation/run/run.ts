@@ -101,6 +101,7 @@ export async function runSimulations(
   const writing = createBackground();
   const feed = createLiveFeed(options.storage);
   const executors: RecordingExecutor[] = [];
+  const reportWarnings = createWarningReporter(options.notice);
   const close = () => Promise.all(executors.map((executor) => executor.close()));
   const abort = () => void close();
   options.signal.addEventListener('abort', abort);
@@ -140,6 +141,7 @@ export async function runSimulations(
             for (const row of stored) await task.done(row);
           };
           const onResult = async (run: number, result: CompletedRun) => {
+            reportWarnings(place.simulation, result);
             if (isTimed) {
               waiting++;
               onProgress(0);
@@ -185,6 +187,20 @@ export async function runSimulations(
     await timings.flush();
   }
   return finished;
+}
+
+/** Returns a function that reports the warnings of a run, unless an earlier run had them too. */
+function createWarningReporter(
+  notice: RunOptions['notice'],
+): (simulation: string, result: CompletedRun) => void {
+  const reported = new Set<string>();
+  return (simulation, result) => {
+    if (!('warnings' in result)) return;
+    for (const warning of result.warnings!) {
+      if (!reported.has(warning)) notice(`${simulation}: ${warning}`);
+      reported.add(warning);
+    }
+  };
 }
 
 /** Executes the last run of a simulation without storing it. */

@@ -205,6 +205,10 @@ function toTraceLine(event: TraceEvent, graph: Graph): object {
       probability,
     };
   }
+  if (event.event === 'read') {
+    const { time, node, items, unansweredSince } = event;
+    return { time_ms: time, node: nameOf(node), items, unanswered_since_ms: unansweredSince };
+  }
   const { time, node, event: _, ...fields } = event;
   return {
     time_ms: time,

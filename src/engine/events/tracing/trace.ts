@@ -35,8 +35,8 @@ export type NodeEvent = { readonly time: number; readonly node: number } & (
   | { readonly event: 'believe'; readonly peer: number; readonly belief: Belief }
   /** A handler has thrown, which ends the run. */
   | { readonly event: 'fail' }
-  /** The items that a polled node lists at the end of the run. */
-  | { readonly event: 'read'; readonly items: readonly number[] }
+  /** The items that a polled node lists at the end of the run. If it has not answered reads since some time, the list is older. */
+  | { readonly event: 'read'; readonly items: readonly number[]; readonly unansweredSince?: number }
 );
 
 /** An entry of a trace. */

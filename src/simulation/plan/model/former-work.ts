@@ -88,7 +88,7 @@ function replan<T extends Row>(row: T, given: SimulationSpec, defaults: TimedDef
     };
     if (items === plan.spec.items && spec.itemSize === plan.spec.itemSize) return row;
     const timedKind = inferTimedKind(spec, plan.protocol);
-    const rules = currentRules({ spec, timedKind });
+    const rules = currentRules({ ...plan, spec, timedKind });
     const id = simulationId(spec, plan.executions, { ...plan, rules }, plan.graphs);
     return {
       ...row,

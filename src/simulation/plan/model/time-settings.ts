@@ -10,6 +10,7 @@ import { checkFault, isAmnesia, isLeave, listFaults } from '../../../model/fault
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { isPolled } from '../../../model/protocols/polled-protocol.ts';
+import { isProgram } from '../../../model/protocols/program-context.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { storeDescription } from '../../../model/protocols/stored-description.ts';
 import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
@@ -296,6 +297,8 @@ export function createTimeSettings(
     ...(spec.readInterval && { readInterval: time(spec.readInterval) }),
     ...(spec.live && { isLive: true }),
     ...(hasLateResets({ spec, timedKind }, rules) && { hasLateResets: true }),
+    ...(isProgram(protocol) &&
+      rules < CORRECTIONS.programs.revision && { hasFormerPrograms: true }),
   };
 }
 

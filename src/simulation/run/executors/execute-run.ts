@@ -1,5 +1,4 @@
 import { inputError } from '../../../base/errors/index.ts';
-import { isModuleFile } from '../../../base/plugins/registry.ts';
 import { collectGarbage } from '../../../base/runtime/memory.ts';
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import type {
@@ -22,6 +21,7 @@ import {
 } from '../../../model/index.ts';
 import { addCounts, type Counts, ZERO_COUNTS } from '../../../model/node/counters.ts';
 import type { CutOff } from '../../../model/node/cut-off.ts';
+import { isProgram } from '../../../model/protocols/program-context.ts';
 import { hasFullViews } from '../../../model/protocols/timed-protocol.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
 import { watchRun } from './watchdog.ts';
@@ -216,6 +216,8 @@ export interface TimedListeners {
   readonly onEnd?: (run: TimedRun) => void;
   /** The real time in milliseconds after which a handler of a custom script fails the run. Default: no limit. */
   readonly handlerLimit?: number;
+  /** The share of `handlerLimit`, and of the limits on one step of a program, that applies. Default: 1. */
+  readonly limitShare?: number;
   /** The number of events after which the run fails. Default: no limit. */
   readonly maxEvents?: number;
   readonly meters?: Observer['meters'];
@@ -234,10 +236,10 @@ const [MAX_SLICE_EVENTS, SLICE_MS] = [4096, 0.25];
 export async function startTimedRun(
   host: HostConfiguration,
   repetition: number,
-  { onMessage, onLog, onEvent, meters }: TimedListeners = {},
+  { onMessage, onLog, onEvent, meters, limitShare }: TimedListeners = {},
 ): Promise<TimedRun> {
   const { createTimedRun } = await import('../../../engine/events/run.ts');
-  return createTimedRun(host, repetition, onMessage, { onLog, onEvent, meters });
+  return createTimedRun(host, repetition, onMessage, { onLog, onEvent, meters, limitShare });
 }
 
 /**
@@ -266,11 +268,18 @@ async function runToEnd(
   repetition: number,
   listeners: TimedListeners,
 ): Promise<TimedMeasurements> {
-  const { signal, onProgress, onEnd, handlerLimit, maxEvents = Infinity } = listeners;
+  const {
+    signal,
+    onProgress,
+    onEnd,
+    handlerLimit,
+    limitShare = 1,
+    maxEvents = Infinity,
+  } = listeners;
   const { workload } = host.time!;
   const file = workload.kind === 'broadcast' ? workload.protocol.file : null;
   // A module needs no watchdog, because its fuel runs out.
-  const isWatched = handlerLimit !== undefined && file !== null && !isModuleFile(file);
+  const isWatched = handlerLimit !== undefined && file !== null && !isProgram(host.timedProtocol);
   const run = await startTimedRun(host, repetition, listeners);
   let slice = 1;
   let events = 0;
@@ -296,7 +305,7 @@ async function runToEnd(
         await yieldNow(signal);
       }
       const measured = isWatched
-        ? watchRun(run, handlerLimit, advanceUntilYield)
+        ? watchRun(run, Math.ceil(limitShare * handlerLimit), advanceUntilYield)
         : advanceUntilYield();
       if (measured === null) continue;
       if (file !== null) await nextTurn();
