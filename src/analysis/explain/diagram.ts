@@ -5,7 +5,8 @@
 import { visibleLine } from '../../base/errors/index.ts';
 import type { FaultEvent } from '../../engine/events/tracing/trace.ts';
 import { xmlText } from '../../simulation/pictures/xml.ts';
-import type { Explanation, Repeated } from './explanation.ts';
+import type { Repeated } from './collector.ts';
+import type { Explanation } from './explanation.ts';
 import { formatSeconds, listSteps, type Step } from './steps.ts';
 
 /** Every diagram begins like this, which tells it from a user's own SVG files. */

@@ -1,7 +1,8 @@
 /** Puts the events of an explanation into words, in the order of time. */
 import { formatCount, visibleLine } from '../../base/errors/index.ts';
 import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/tracing/trace.ts';
-import type { Explanation, Repeated } from './explanation.ts';
+import type { Repeated } from './collector.ts';
+import type { Explanation } from './explanation.ts';
 
 /** One line of an explanation. */
 export interface Step {
@@ -45,10 +46,11 @@ export function listSteps({
   });
   // An arrival is a step of its own only if its receiver has changed since the sending.
   const arrivals = messages
+    .filter(({ arrives }) => arrives !== null && arrives <= end)
     .filter(({ to, sent, arrives }) =>
       changes.some(
         ({ time, subject }) =>
-          subject.forgets && subject.nodes.includes(to) && sent < time && time <= (arrives ?? sent),
+          subject.forgets && subject.nodes.includes(to) && sent < time && time <= arrives!,
       ),
     )
     .map((subject) => ({
@@ -67,7 +69,7 @@ export function listSteps({
     })),
     ...messages.map((subject) => ({
       time: subject.sent,
-      text: describeMessage(subject, nameOf),
+      text: describeMessage(subject, nameOf, end),
       subject,
     })),
   ];
@@ -82,21 +84,33 @@ export function formatSteps(explanation: Explanation): string[] {
   const lines = steps.map(
     ({ time, text }) => `${formatSeconds(time).padStart(width)}  ${visibleLine(text)}`,
   );
-  const { omitted, lastSent, end } = explanation;
-  const remarks = [
-    ...(lastSent !== null && lastSent < end / 2
-      ? [`No node sent anything after ${formatSeconds(lastSent)}.`]
-      : []),
-    ...(omitted > 0 ? [`Not shown: ${formatCount(omitted, 'other message')}.`] : []),
-  ];
-  return [...lines, ...remarks];
+  const { omitted } = explanation;
+  lines.push(...describeSilence(explanation).map((remark) => visibleLine(remark)));
+  if (omitted > 0) lines.push(`Not shown: ${formatCount(omitted, 'other message')}.`);
+  return lines;
+}
+
+/** Says what was never sent, which no step can show. */
+function describeSilence(explanation: Explanation): string[] {
+  const { violation, publication, lastSent, lastSentToNode, end, nameOf } = explanation;
+  // Silence causes neither of these, and the trace lacks what a program wrote in the step that failed.
+  if (violation.kind === 'error' || violation.kind === 'unpublished') return [];
+  if (lastSent === null) return ['No node sent anything.'];
+  const toNode = `No node sent anything to node ${nameOf(violation.node!)}`;
+  if (lastSentToNode === null) return [`${toNode}.`];
+  if (publication !== undefined && lastSentToNode < publication.time)
+    return [`${toNode} after item ${violation.item} was published.`];
+  if (lastSent < end / 2) return [`No node sent anything after ${formatSeconds(lastSent)}.`];
+  return lastSentToNode < end / 2 ? [`${toNode} after ${formatSeconds(lastSentToNode)}.`] : [];
 }
 
 function describeMessage(
   { from, to, content, dropped, arrives, count, lastSent }: Repeated,
   nameOf: Explanation['nameOf'],
+  end: number,
 ): string {
-  const fate = dropped === null ? `arrives at ${formatSeconds(arrives!)}` : DROPS[dropped];
+  const verb = arrives !== null && arrives > end ? 'would arrive' : 'arrives';
+  const fate = dropped === null ? `${verb} at ${formatSeconds(arrives!)}` : DROPS[dropped];
   const repeats = count > 1 ? ` (the same ${count} times, until ${formatSeconds(lastSent)})` : '';
   return `${nameOf(from)} → ${nameOf(to)}: ${content}, ${fate}${repeats}`;
 }
@@ -138,11 +152,9 @@ function describeFault(fault: FaultEvent, nameOf: Explanation['nameOf']): [strin
     ];
   if (kind === 'partition') {
     const others = peers === undefined ? 'the others' : list(peers);
-    const cut = fault.isOneWay
-      ? `from ${who} to ${others}`
-      : fault.isInbound
-        ? `from ${others} to ${who}`
-        : `between ${who} and ${others}`;
+    let cut = `between ${who} and ${others}`;
+    if (fault.isOneWay) cut = `from ${who} to ${others}`;
+    else if (fault.isInbound) cut = `from ${others} to ${who}`;
     return [
       `a partition blocks ${fault.isOfDatagrams ? 'datagrams' : 'messages'} ${cut}`,
       `the partition of ${who} ends`,
