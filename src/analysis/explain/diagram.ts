@@ -12,7 +12,17 @@ import { formatSeconds, listSteps, type Step } from './steps.ts';
 /** Every diagram begins like this, which tells it from a user's own SVG files. */
 export const DIAGRAM_BEGINNING = '<svg class="gossip-sequence"';
 
-const [ROW, COLUMN, LEFT, TOP, CHARACTER_WIDTH] = [22, 90, 120, 48, 7.3];
+// Lengths are in pixels.
+const ROW = 22;
+const MIN_COLUMN = 90;
+const TIMES_WIDTH = 75;
+const CHARACTER_WIDTH = 7.3;
+const HEADING_LINE = 14;
+const HEADING_PADDING = 16;
+/** The space above the headings, and between the start of the nodes' lines and the first row. */
+const MARGIN = 18;
+/** A long heading wraps after 24 characters. It is never cut, because names may differ anywhere. */
+const WRAPPED_LINE = /.{1,24}/gu;
 const COLORS = {
   text: '#1f2328',
   faint: '#59636e',
@@ -23,7 +33,7 @@ const COLORS = {
 const BANDS = {
   down: { fill: '#8c959f', opacity: 0.6, width: 18 },
   held: { fill: '#d4a72c', opacity: 0.6, width: 18 },
-  network: { fill: '#fb8f44', opacity: 0.2, width: COLUMN - 20 },
+  network: { fill: '#fb8f44', opacity: 0.2, width: MIN_COLUMN - 20 },
 };
 
 /** Where things are drawn, in pixels. */
@@ -31,6 +41,8 @@ interface Layout {
   x(node: number): number;
   /** The row of a step. */
   y(step: Step): number;
+  /** Where the nodes' lines begin. */
+  readonly top: number;
   readonly steps: readonly Step[];
   readonly nodes: readonly number[];
 }
@@ -39,30 +51,34 @@ interface Layout {
 export function drawDiagram(explanation: Explanation): string {
   const { nodes, nameOf, violation, faults } = explanation;
   const steps = listSteps(explanation);
+  const headings = nodes.map((node) => visibleLine(`node ${nameOf(node)}`).match(WRAPPED_LINE)!);
+  const longest = Math.max(0, ...headings.flat().map((line) => line.length));
+  const column = Math.max(MIN_COLUMN, HEADING_PADDING + Math.ceil(CHARACTER_WIDTH * longest));
+  const top =
+    HEADING_PADDING + HEADING_LINE * Math.max(1, ...headings.map((lines) => lines.length));
   const layout: Layout = {
-    x: (node) => LEFT + COLUMN * nodes.indexOf(node),
-    y: (step) => TOP + ROW * steps.indexOf(step),
+    x: (node) => TIMES_WIDTH + column * (nodes.indexOf(node) + 0.5),
+    y: (step) => top + MARGIN + ROW * steps.indexOf(step),
+    top,
     steps,
     nodes,
   };
-  const textLeft = LEFT + COLUMN * (nodes.length - 0.5);
+  const textLeft = TIMES_WIDTH + column * nodes.length;
   const width = Math.ceil(
     textLeft + CHARACTER_WIDTH * Math.max(...steps.map(({ text }) => text.length)) + 12,
   );
   const bottom = layout.y(steps.at(-1)!);
-  const lifelines = nodes.flatMap((node) => {
-    const [x, color] = [layout.x(node), node === violation.node ? COLORS.problem : COLORS.text];
+  const lifelines = nodes.flatMap((node, at) => {
+    const x = layout.x(node);
+    const fill = node === violation.node ? COLORS.problem : COLORS.text;
+    const style = { fill, 'text-anchor': 'middle', 'font-weight': 'bold' };
     return [
-      element('path', { d: `M${x} ${TOP - 18}V${bottom}`, stroke: COLORS.line }),
-      label(x, TOP - 30, shorten(`node ${nameOf(node)}`), {
-        fill: color,
-        'text-anchor': 'middle',
-        'font-weight': 'bold',
-      }),
+      element('path', { d: `M${x} ${top}V${bottom}`, stroke: COLORS.line }),
+      ...headings[at].map((line, row) => label(x, MARGIN + HEADING_LINE * row, line, style)),
     ];
   });
   const rows = steps.flatMap((step) => [
-    label(LEFT - COLUMN / 2, layout.y(step), formatSeconds(step.time), {
+    label(TIMES_WIDTH, layout.y(step), formatSeconds(step.time), {
       fill: COLORS.faint,
       'text-anchor': 'end',
     }),
@@ -91,16 +107,20 @@ function chooseColor({ subject }: Step): string {
 }
 
 /** A burst of loss covers all lines, and any other fault those of its nodes. */
-function drawBand(fault: FaultEvent, { steps, nodes, x, y }: Layout): string[] {
+function drawBand(fault: FaultEvent, layout: Layout): string[] {
+  const { steps, nodes, x, y } = layout;
   const own = steps.filter(({ subject }) => subject === fault);
-  const top = fault.kind === 'join' ? TOP - 18 : y(own[0]);
+  const top = fault.kind === 'join' ? layout.top : y(own[0]);
   const height = y(own.find(({ time }) => time === fault.until) ?? steps.at(-1)!) - top;
-  const isNetwork = fault.kind === 'partition' || fault.kind === 'loss';
-  const isHeld = fault.kind === 'pause' || fault.kind === 'slow';
-  const band = isNetwork ? BANDS.network : isHeld ? BANDS.held : BANDS.down;
+  const band = chooseBand(fault);
   return nodes
     .filter((node) => fault.kind === 'loss' || fault.nodes.includes(node))
     .map((node) => element('rect', { ...band, x: x(node) - band.width / 2, y: top, height }));
+}
+
+function chooseBand({ kind }: FaultEvent): typeof BANDS.down {
+  if (kind === 'partition' || kind === 'loss') return BANDS.network;
+  return kind === 'pause' || kind === 'slow' ? BANDS.held : BANDS.down;
 }
 
 function drawMark(step: Step, layout: Layout, culprit: number | undefined): string[] {
@@ -157,9 +177,4 @@ function element(name: string, attributes: Attributes, text?: string): string {
 
 function label(x: number, y: number, text: string, attributes: Attributes): string {
   return element('text', { x, y: y + 4, ...attributes }, text);
-}
-
-function shorten(name: string): string {
-  const most = Math.floor(COLUMN / CHARACTER_WIDTH);
-  return name.length > most ? `${name.slice(0, most - 1)}…` : name;
 }
