@@ -53,10 +53,15 @@ export function isInvolved(
   return node === undefined || from === node || to === node || from === peer || to === peer;
 }
 
+/** Whether a violation is a node that stops working at some moment, so that what came just before explains it. */
+export function isBreakdown({ kind }: Violation): boolean {
+  return kind === 'error' || kind === 'unanswered';
+}
+
 /** Creates a collector. Unless `showsAllNodes`, it keeps only a sample of the messages between other nodes. */
 export function createCollector(violation: Violation, showsAllNodes: boolean): Collector {
-  const { node, peer, item } = violation;
-  const isError = violation.kind === 'error';
+  const { node, peer, item, time: end = Infinity } = violation;
+  const breaksDown = isBreakdown(violation);
   const trace: Collected = {
     faults: [],
     events: [],
@@ -72,6 +77,7 @@ export function createCollector(violation: Violation, showsAllNodes: boolean): C
 
   function addMessage(event: MessageEvent): void {
     trace.total++;
+    if (event.sent > end) return;
     trace.lastSent = later(trace.lastSent, event.sent);
     if (event.to === node) trace.lastSentToNode = later(trace.lastSentToNode, event.sent);
     if (!showsAllNodes && !isInvolved(violation, event)) {
@@ -99,7 +105,8 @@ export function createCollector(violation: Violation, showsAllNodes: boolean): C
       return;
     }
     // While the error or the item is still to come, the latest messages matter most. Afterwards, the first do.
-    const isEarly = isError || sent < 0 || (item !== undefined && trace.publication === undefined);
+    const isEarly =
+      breaksDown || sent < 0 || (item !== undefined && trace.publication === undefined);
     if (isEarly && trace.messages.size >= MAX_KEPT.messages / 2) dropOlderHalf(trace.messages);
     // The retries of a burst must not crowd out those of the item.
     const limit = namesItem ? 2 * MAX_KEPT.messages : MAX_KEPT.messages;
@@ -118,14 +125,14 @@ export function createCollector(violation: Violation, showsAllNodes: boolean): C
   }
 
   function matters(event: NodeEvent): boolean {
-    if (event.event === 'read' || event.event === 'fail') return false;
+    if (event.event === 'read' || event.event === 'fail' || event.time > end) return false;
     if (event.event === 'believe') {
       if (item !== undefined || event.time < 0) return false;
       return event.node === node ? event.peer === peer : event.peer === node;
     }
     if (event.item === item) return addHolder(event);
     if (event.event === 'deliver') return false;
-    return isError || Math.abs(event.item - (item ?? 0)) <= NEARBY_ITEMS;
+    return breaksDown || Math.abs(event.item - (item ?? 0)) <= NEARBY_ITEMS;
   }
 
   function addNodeEvent(event: NodeEvent): void {

@@ -9,7 +9,13 @@ import type { CheckedRun } from '../../simulation/checks/check-run.ts';
 import type { Violation } from '../../simulation/checks/properties.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import { HANDLER_LIMIT_MS } from '../../simulation/run/executors/watchdog.ts';
-import { type Collected, createCollector, isInvolved, type Repeated } from './collector.ts';
+import {
+  type Collected,
+  createCollector,
+  isBreakdown,
+  isInvolved,
+  type Repeated,
+} from './collector.ts';
 import { sortByRelevance } from './relevance.ts';
 
 /** The events that matter for a violation. Times are in milliseconds since the end of the warm-up. */
@@ -24,7 +30,9 @@ export interface Explanation
   readonly messages: readonly Repeated[];
   /** How many messages of the run are not among `messages`. */
   readonly omitted: number;
-  /** When the run ended or failed. */
+  /** Whether the times of deliveries are estimates, because a program was not read after every event. */
+  readonly isEstimated: boolean;
+  /** When the run ended, or its node broke down. */
   readonly end: number;
 }
 
@@ -62,7 +70,8 @@ function chooseEvents(
   trace: Collected,
 ): Explanation {
   const { publication, latest, lastSent, lastSentToNode } = trace;
-  const end = violation.kind === 'error' ? (latest ?? 0) : host.time!.duration / 1000;
+  const { duration, readInterval = 0 } = host.time!;
+  const end = violation.kind === 'error' ? (latest ?? 0) : (violation.time ?? duration / 1000);
   const nodes = chooseNodes(violation, trace, host, end);
   const isShown = (node: number) => nodes.includes(node);
   const events = keepEnds(
@@ -97,6 +106,7 @@ function chooseEvents(
     publication,
     lastSent,
     lastSentToNode,
+    isEstimated: readInterval > 0,
     end,
   };
 }
@@ -113,7 +123,7 @@ function chooseNodes(
   const context = { violation, publication, end, faults: [], events: [] };
   const sorted = sortByRelevance([...messages.values()], context);
   const listEnds = ({ from, to }: Repeated) => [from, to];
-  const since = violation.kind === 'error' ? -Infinity : (publication?.time ?? 0);
+  const since = isBreakdown(violation) ? -Infinity : (publication?.time ?? 0);
   const talks = sorted.filter(
     (message) => isInvolved(violation, message) && message.lastSent >= since,
   );

@@ -1,6 +1,6 @@
 /** Sorts messages by how much they are likely to say about a violation. */
 import type { Violation } from '../../simulation/checks/properties.ts';
-import { type Collected, isInvolved, type Repeated } from './collector.ts';
+import { type Collected, isBreakdown, isInvolved, type Repeated } from './collector.ts';
 
 /** What the messages should explain. */
 export interface Context extends Pick<Collected, 'faults' | 'events' | 'publication'> {
@@ -14,7 +14,7 @@ const SCORES = { causesEvent: 4, namesItem: 3, involved: 2, eventful: 1, early: 
 
 /** Returns the messages with the most relevant first. */
 export function sortByRelevance(messages: readonly Repeated[], context: Context): Repeated[] {
-  if (context.violation.kind === 'error')
+  if (isBreakdown(context.violation))
     return sortByScore(messages, (message) => scoreForError(message, context));
   const { violation, publication, faults, events } = context;
   const firstFault = faults.length > 0 ? Math.max(0, faults[0].from) : undefined;

@@ -1,7 +1,8 @@
 /** Puts the events of an explanation into words, in the order of time. */
 import { formatCount, visibleLine } from '../../base/errors/index.ts';
 import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/tracing/trace.ts';
-import type { Repeated } from './collector.ts';
+import type { Violation } from '../../simulation/checks/properties.ts';
+import { isBreakdown, type Repeated } from './collector.ts';
 import type { Explanation } from './explanation.ts';
 
 /** One line of an explanation. */
@@ -36,6 +37,7 @@ export function listSteps({
   violation,
   end,
   nameOf,
+  isEstimated,
 }: Explanation): Step[] {
   const changes = faults.flatMap((subject) => {
     const [begins, ends] = describeFault(subject, nameOf);
@@ -64,7 +66,9 @@ export function listSteps({
     ...arrivals,
     ...events.map((subject) => ({
       time: subject.time,
-      text: describeEvent(subject, nameOf),
+      text:
+        describeEvent(subject, nameOf) +
+        (isEstimated && subject.event === 'deliver' ? ' (estimated time)' : ''),
       subject,
     })),
     ...messages.map((subject) => ({
@@ -73,8 +77,16 @@ export function listSteps({
       subject,
     })),
   ];
-  const last = violation.kind === 'error' ? 'the run fails' : `the run ends: ${violation.text}`;
-  return [...steps.sort((a, b) => a.time - b.time), { time: end, text: last }];
+  return [
+    ...steps.sort((a, b) => a.time - b.time),
+    { time: end, text: describeEnd(violation, nameOf) },
+  ];
+}
+
+function describeEnd({ kind, node, text }: Violation, nameOf: Explanation['nameOf']): string {
+  if (kind === 'unanswered')
+    return `node ${nameOf(node!)} gets a read, and answers none from then on`;
+  return kind === 'error' ? 'the run fails' : `the run ends: ${text}`;
 }
 
 /** Returns the lines of an explanation for a terminal. */
@@ -94,7 +106,7 @@ export function formatSteps(explanation: Explanation): string[] {
 function describeSilence(explanation: Explanation): string[] {
   const { violation, publication, lastSent, lastSentToNode, end, nameOf } = explanation;
   // Silence causes neither of these, and the trace lacks what a program wrote in the step that failed.
-  if (violation.kind === 'error' || violation.kind === 'unpublished') return [];
+  if (isBreakdown(violation) || violation.kind === 'unpublished') return [];
   if (lastSent === null) return ['No node sent anything.'];
   const toNode = `No node sent anything to node ${nameOf(violation.node!)}`;
   if (lastSentToNode === null) return [`${toNode}.`];

@@ -1,11 +1,8 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
-import { formatCount, shellWord } from '../../base/errors/index.ts';
 import { parseAmount } from '../../base/schema/units.ts';
-import { describeEvidence } from '../../simulation/evidence/verdict.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
 import { FUZZ_SETTINGS, type FuzzResult } from '../../simulation/fuzz/public.ts';
-import { runSeries } from '../../simulation/fuzz/search.ts';
 import { resolveTarget } from '../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import { parseRequest, readTables } from '../../simulation/requests/index.ts';
@@ -17,11 +14,13 @@ import { createJobsOption } from './flags/jobs-flag.ts';
 import { openCustomCode } from './flags/named-code.ts';
 import { programOptions } from './flags/program-paths.ts';
 import { type SettingFlags, settingOptions, toSettings } from './flags/setting-flags.ts';
-import { formatViolations, writeDiagram } from './fuzz/report.ts';
-import { startSeriesThread } from './fuzz/threads.ts';
+import { writeDiagram } from './fuzz/report.ts';
+import { describeFound, describeResult } from './fuzz/summary.ts';
+import { startFuzzThread } from './fuzz/threads.ts';
 import { DocumentedCommand } from './help/command.ts';
 import { TOPICS } from './help/topics.ts';
-import { fileContext } from './terminal/print.ts';
+import { withInterruption } from './terminal/interruption.ts';
+import { fileContext, notice } from './terminal/print.ts';
 import { createProgress } from './terminal/progress.ts';
 
 interface FuzzFlags extends Omit<SettingFlags, 'faults' | 'seed'>, CodeFlags, CheckFlags {
@@ -47,6 +46,8 @@ const OWN_HELP: Readonly<Record<string, string>> = {
   '--jitter': `mean of the random extra delay added to each message ${DRAWN}`,
   '--items': `number of items that are published in a run ${DRAWN}`,
   '--item-interval': `the time between two items ${DRAWN}`,
+  '--read-interval':
+    'for a program, the longest time between an event of a node and its next read (default: the length of the run, so that nodes are read only at its end, and when a node stops or resumes)',
   '--duration':
     'the length of every run after the warm-up (default: until the faults and the quiet period are over)',
 };
@@ -111,7 +112,6 @@ export function fuzzCommand(done: (code: number) => void): Command {
     settingOptions(command, topic, [...FUZZ_SETTINGS, 'faults']);
   for (const option of command.options)
     option.description = OWN_HELP[option.long!] ?? option.description;
-  // A search stores nothing, so signals keep their default, which also ends a handler that never returns.
   return command.action(async (flags: FuzzFlags) => done(await fuzz(flags)));
 }
 
@@ -145,77 +145,40 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
     parseRequest(settings),
     fileContext((path) => path),
   );
-  const [request, code] = [
-    { settings, check, faults, quiet, tables },
-    { protocols, programs },
-  ];
+  const request = { settings, check, faults, quiet, tables };
+  const code = { protocols, programs };
   const target = await resolveTarget(request, openCustomCode(code));
-  const progress = await createProgress(runs);
-  const result = await findViolation(target, {
-    seed,
-    runs,
-    budget,
-    spell: spellFlag,
-    createWorkers: (limit) =>
-      jobs === 1
-        ? [(series) => runSeries(target, series, limit)]
-        : Array.from({ length: jobs }, () => startSeriesThread({ request, code }, limit)),
-    onProgress(added) {
-      for (let run = 0; run < added; run++) progress.step();
-    },
-    onFound(tried) {
-      progress.stop();
-      console.error(`gossip: run ${tried} found a violation; shrinking it`);
-    },
-  }).finally(progress.stop);
-  const { diagram, ...shown } = {
+  const withCode = (result: FuzzResult) => ({
     ...result,
     args: result.args && [...codeArguments(code), ...result.args],
-  };
-  console.log(
-    flags.format === 'json'
-      ? JSON.stringify(shown, null, 2)
-      : describeResult(shown, `${settings.protocol}`).join('\n'),
-  );
-  if (diagram !== null) writeDiagram(diagram, flags.diagram);
-  return EXIT_CODES[result.verdict];
-}
-
-function describeResult(result: Omit<FuzzResult, 'diagram'>, protocol: string): string[] {
-  const { check, faults, seed, runs, slowRuns, most, isOutOfTime, violations, explanation, args } =
-    result;
-  if (args !== null) {
-    return [
-      `${protocol} breaks "${check}". Run ${runs.toLocaleString('en-US')} of the search with --seed ${seed} found this, ${isOutOfTime ? 'and the time budget ended before the case was fully shrunk' : 'and it was shrunk'}:`,
-      ...formatViolations(violations, explanation!),
-      '',
-      'This command fails in the same way:',
-      `  gossip run ${args.map(shellWord).join(' ')}`,
-    ];
-  }
-  const { evidence, objection } = result;
-  if (objection !== null)
-    return [
-      `"${check}" is undecided for ${protocol} after ${formatCount(runs, 'run')} with --seed ${seed}: ${objection.problem}; to fix this, ${objection.fix}.`,
-    ];
-  const untested = faults.filter(
-    (kind) => !evidence.faults.some((applied) => applied.kind === kind),
-  );
-  const sizes = (['node', 'item', 'fault'] as const)
-    .filter((noun) => most[`${noun}s`] > 0)
-    .map((noun) => formatCount(most[`${noun}s`], noun));
-  return [
-    `No violation of "${check}" in ${formatCount(runs, 'run')} of ${protocol} with --seed ${seed}.${isOutOfTime ? ' The time budget ended the search; to go further, raise --budget.' : ''}`,
-    `${formatCount(evidence.runs, 'run')} had evidence: ${describeEvidence(evidence)}.`,
-    ...(untested.length > 0
-      ? [`No run with evidence applied these faults: ${untested.join(', ')}.`]
-      : []),
-    `The runs had up to ${new Intl.ListFormat('en').format(sizes)}.`,
-    ...(slowRuns > 0
-      ? [
-          `In ${formatCount(slowRuns, 'run')}, the protocol needed more than the quiet period to recover.`,
-        ]
-      : []),
-    'This is not a proof: other faults, times or larger networks may still break the protocol.',
-  ];
+  });
+  return withInterruption(async (signal) => {
+    notice(`searching with --seed ${seed}`);
+    const progress = await createProgress(runs);
+    const result = await findViolation(target, {
+      seed,
+      runs,
+      budget,
+      jobs,
+      signal,
+      spell: spellFlag,
+      // Even one job gets a thread, so that a stuck node cannot keep this one from handling a signal.
+      startWorker: (stopped) => startFuzzThread({ request, code }, stopped),
+      onRun: progress.step,
+      onFound(found) {
+        progress.stop();
+        console.error(describeFound(withCode(found)).join('\n'));
+      },
+    }).finally(progress.stop);
+    const { diagram, ...shown } = withCode(result);
+    for (const warning of result.warnings) notice(warning);
+    console.log(
+      flags.format === 'json'
+        ? JSON.stringify(shown, null, 2)
+        : describeResult(shown, `${settings.protocol}`).join('\n'),
+    );
+    if (diagram !== null) writeDiagram(diagram, flags.diagram);
+    signal.throwIfAborted();
+    return EXIT_CODES[result.verdict];
+  });
 }

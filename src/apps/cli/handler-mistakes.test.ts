@@ -50,7 +50,7 @@ for (const jobs of ['1', '2']) {
         const flags = ['--protocol=mine', `--protocols=${folder}`, '--seed=1', `--jobs=${jobs}`];
         const { code, stderr } = await startGossip('fuzz', ...flags).ended;
         assert.is(code, 2, stderr);
-        assert.match(stderr, /^gossip: mine\.ts, line 1: custom code failed in a promise/);
+        assert.match(stderr, /^gossip: mine\.ts, line 1: custom code failed in a promise/m);
       },
     ));
 }

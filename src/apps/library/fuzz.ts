@@ -1,12 +1,11 @@
 import * as z from 'zod';
-import { FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
+import { createFuzzWorker, FUZZ_DEFAULTS, findViolation } from '../../analysis/explain/finding.ts';
 import { inputError, spellOption } from '../../base/errors/index.ts';
 import { amountIn } from '../../base/schema/amount.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { PROPERTIES, type Property } from '../../simulation/checks/properties.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../simulation/fuzz/case.ts';
 import { FUZZ_SETTINGS, type FuzzResult, type FuzzSetting } from '../../simulation/fuzz/public.ts';
-import { runSeries } from '../../simulation/fuzz/search.ts';
 import { resolveTarget } from '../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import { checkOptions } from './check-options.ts';
@@ -64,7 +63,7 @@ export async function fuzz(options: FuzzOptions): Promise<FuzzResult> {
   checkOptions(options, OPTIONS);
   const {
     protocols,
-    signal,
+    signal = new AbortController().signal,
     check,
     faults,
     fixedFaults,
@@ -95,8 +94,10 @@ export async function fuzz(options: FuzzOptions): Promise<FuzzResult> {
     budget: ms(budget) ?? FUZZ_DEFAULTS.budget,
     signal,
     spell: spellOption,
-    createWorkers: (limit) => [(series) => runSeries(target, series, limit)],
+    jobs: 1,
+    startWorker: (stopped) => createFuzzWorker(target, stopped),
   });
+  signal.throwIfAborted();
   // Callers that read only `violations` rely on this error.
   if (result.runs === 0) throw inputError(`${result.objection!.problem}: ${result.objection!.fix}`);
   return result;

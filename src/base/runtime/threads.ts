@@ -65,7 +65,10 @@ export function reportUncaught(): void {
  * The reply of a worker thread. Errors are sent as messages, because an error object loses its class when it is posted
  * to another thread.
  */
-type Reply<Done> = { readonly done: Done } | { readonly refused: Message };
+type Reply<Done> =
+  | { readonly done: Done }
+  | { readonly progress: unknown }
+  | { readonly refused: Message };
 
 /** A thread that answers one task at a time with `answerWork`. */
 export interface WorkThread<Done> {
@@ -73,10 +76,11 @@ export interface WorkThread<Done> {
   /**
    * Waits for the next answer.
    *
+   * @param onProgress called with what the task reports until then
    * @throws GossipError `input` if the task throws such an error, or `failed` if the thread exits too early; the
    * signal's reason if it aborts
    */
-  answer(): Promise<Done>;
+  answer(onProgress?: (progress: never) => void): Promise<Done>;
 }
 
 /**
@@ -92,11 +96,13 @@ export function startWorkThread<Done>(
 ): WorkThread<Done> {
   signal.throwIfAborted();
   let pending: PromiseWithResolvers<Done> | undefined;
+  let onProgress: ((progress: never) => void) | undefined;
   let failure: { readonly error: unknown } | undefined;
 
   function receive(reply: Reply<Done>): void {
     if ('done' in reply) pending?.resolve(reply.done);
-    else pending?.reject(inputError(reply.refused));
+    else if ('refused' in reply) pending?.reject(inputError(reply.refused));
+    else if (failure === undefined) onProgress?.(reply.progress as never);
   }
 
   function fail(error: unknown): void {
@@ -114,8 +120,9 @@ export function startWorkThread<Done>(
   thread.on('exit', () => signal.removeEventListener('abort', abort));
   return {
     thread,
-    answer() {
+    answer(listener) {
       if (failure !== undefined) return Promise.reject(failure.error);
+      onProgress = listener;
       pending = Promise.withResolvers();
       return pending.promise;
     },
@@ -132,9 +139,11 @@ export async function workInThread<Done>(
   return answer().finally(() => thread.terminate());
 }
 
-/** The worker side of a `WorkThread`: runs the task, and posts its result or its `input` error. */
-export async function answerWork(work: () => Promise<unknown>): Promise<void> {
-  const reply = await work().then(
+/** The worker side of a `WorkThread`: runs the task, and posts its progress, and its result or its `input` error. */
+export async function answerWork(
+  work: (report: (progress: unknown) => void) => Promise<unknown>,
+): Promise<void> {
+  const reply = await work((progress) => parentPort!.postMessage({ progress })).then(
     (done): Reply<unknown> => ({ done }),
     (error): Reply<unknown> => {
       if (error instanceof GossipError && error.code === 'input')

@@ -56,7 +56,7 @@ export function createBroadcast(
         time: time.duration / 1000,
         node,
         items: listed,
-        ...(isSilent && { unansweredSince: unanswered - time.warmUp / 1000 }),
+        ...(isSilent && { unansweredSince: (Math.round(1000 * unanswered) - time.warmUp) / 1000 }),
       });
       const held = new Set(listed);
       for (const item of published.keys())

@@ -10,7 +10,7 @@ test('a handler that does not return is a violation at its node', async () => {
   const { default: spin } = await import(SPIN);
   const settings = { protocol: 'spin', nodes: 2, source: 0, seed: 1 };
   const { plan } = await resolveTarget({ settings }, strategiesWith({ protocols: { spin } }));
-  const { violations, isStuck } = await checkRun(await plan(settings), { handlerLimit: 1000 });
+  const { violations, isStuck } = await checkRun(await plan(settings), { limitShare: 0.2 });
   assert.equal([isStuck, violations[0].kind, violations[0].node], [true, 'error', 1]);
   assert.match(violations[0].text, 'receive of node 1 failed at 50ms in run 1: it did not return');
 });

@@ -15,6 +15,7 @@ import { reliesOnEngineMemory } from './engine-memory.ts';
 import { findFates, type NodeFates } from './fates.ts';
 import { createItemCheck } from './items.ts';
 import type { Property, Violation } from './properties.ts';
+import { checkReads, type LastRead } from './reads.ts';
 import { checkFullViews, checkPartialViews } from './views.ts';
 
 /** One run of a broadcast or membership protocol, and the property that it should have. */
@@ -39,6 +40,10 @@ export interface RunCheck {
   readonly observed: ObservedRun;
   /** Whether the violation is a handler that did not return, or a program that did not wait. */
   readonly isStuck?: boolean;
+  /** Whether a program had not answered a read when the run ended, so that its latest items are unknown. */
+  readonly hasOpenRead?: boolean;
+  /** See `TimedMeasurements`. */
+  readonly warnings?: readonly string[];
 }
 
 /** Returns what the runs of a plan on a graph have in common. */
@@ -58,6 +63,9 @@ export function observeChecks(
   };
 }
 
+/** How to follow and to limit a checked run. */
+export type CheckOptions = Pick<TimedListeners, 'signal' | 'onEvent' | 'limitShare'>;
+
 /**
  * Simulates and checks a run.
  *
@@ -65,11 +73,7 @@ export function observeChecks(
  */
 export async function checkRun(
   { host, repetition, property, scenario, nameOf }: CheckedRun,
-  {
-    signal,
-    onEvent,
-    handlerLimit = HANDLER_LIMIT_MS,
-  }: Pick<TimedListeners, 'signal' | 'onEvent' | 'handlerLimit'> = {},
+  { signal, onEvent, limitShare }: CheckOptions = {},
 ): Promise<RunCheck> {
   const {
     timedProtocol: protocol,
@@ -79,14 +83,18 @@ export async function checkRun(
   const supersedes = isMembership(protocol) && protocol.membership.supersedes === true;
   const items = createItemCheck(fates, supersedes, nameOf);
   const faults = { end: host.time!.duration / 1000, stops: assignStops(scenario, fates) };
+  const reads: LastRead[] = [];
   let run: TimedRun;
+  let warnings: RunCheck['warnings'];
   let failure: Pick<Violation, 'node'> = {};
   try {
-    await executeTimedRun(host, repetition, {
+    const measured = await executeTimedRun(host, repetition, {
       signal,
-      handlerLimit,
+      handlerLimit: HANDLER_LIMIT_MS,
+      limitShare,
       onEvent(event) {
         if (event.event === 'fail') failure = { node: event.node };
+        if (event.event === 'read') reads.push(event);
         items.add(event);
         onEvent?.(event);
       },
@@ -94,6 +102,7 @@ export async function checkRun(
         run = ended;
       },
     });
+    warnings = measured.warnings;
   } catch (error) {
     if (!(error instanceof GossipError) || signal?.aborted) throw error;
     return {
@@ -102,12 +111,16 @@ export async function checkRun(
       isStuck: isStuck(error),
     };
   }
+  const unanswered = checkReads(reads, fates, nameOf);
+  const hasOpenRead = reads.some(({ unansweredSince }) => unansweredSince !== undefined);
   if (property === 'views') {
     const check = hasFullViews(protocol) ? checkFullViews : checkPartialViews;
     const { length } = fates.survivors;
     return {
-      violations: take(items.listUnpublished(), check(run!, nodeCount, nameOf)),
+      violations: take(unanswered, items.listUnpublished(), check(run!, nodeCount, nameOf)),
       observed: { ...faults, views: length > 1 ? length : 0 },
+      hasOpenRead,
+      warnings,
     };
   }
   let isDurable: boolean | undefined;
@@ -117,9 +130,11 @@ export async function checkRun(
     () => (isDurable ??= reliesOnEngineMemory(host, repetition)),
   );
   return {
-    violations: take(items.listUnpublished(), lost),
+    violations: take(unanswered, items.listUnpublished(), lost),
     // `recovery` is about what faults leave behind, so no item has to meet them.
     observed: { ...faults, ...counts, ...(property === 'delivery' && { spreadsUntil }) },
+    hasOpenRead,
+    warnings,
   };
 }
 
@@ -133,8 +148,12 @@ function assignStops(scenario: Scenario, { stops }: NodeFates): ObservedRun['sto
 
 function take(...lists: Iterable<Violation>[]): Violation[] {
   const taken: Violation[] = [];
-  for (const list of lists)
-    for (const violation of list) if (taken.push(violation) === MAX_VIOLATIONS) return taken;
+  for (const list of lists) {
+    for (const violation of list) {
+      taken.push(violation);
+      if (taken.length === MAX_VIOLATIONS) return taken;
+    }
+  }
   return taken;
 }
 

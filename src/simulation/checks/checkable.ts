@@ -5,13 +5,18 @@ import type { Property } from './properties.ts';
 
 /** Throws GossipError `input` if the runs of a simulation cannot be checked for a property. */
 export function requireCheckable(
-  { spec, protocol: { name, protocol }, timedKind }: SimulationPlan,
+  { spec, protocol: { name, protocol, file, isExecutable }, timedKind }: SimulationPlan,
   property: Property,
 ): void {
   const check = setting({ check: property });
   if (!timedKind?.isBroadcast) {
     throw inputError(
       msg`${check} needs a broadcast or membership protocol, but ${name} is an exchange protocol: choose one that gossip protocols lists as such`,
+    );
+  }
+  if (isExecutable) {
+    throw inputError(
+      `${file} is an executable, so it runs only in real time, and its runs cannot be repeated or checked: build the program as a .wasm module`,
     );
   }
   if (spec.live)

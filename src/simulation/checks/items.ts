@@ -48,6 +48,8 @@ export function createItemCheck(
   const publications = new Map<number, Published>();
   /** For each item, its copy at each node. */
   const copies = new Map<number, Uint8Array>();
+  /** The nodes whose items at the end are unknown. */
+  const unread = new Set<number>();
 
   function addCopy(node: number, item: number, time: number): void {
     if (!copies.has(item)) copies.set(item, new Uint8Array(resetAt.length));
@@ -60,6 +62,10 @@ export function createItemCheck(
 
   function describeLoss(node: number, item: number, copy: number): Violation {
     const name = `node ${nameOf(node)}`;
+    if (unread.has(node)) {
+      const text = `${name} had not answered its last read, and did not list item ${item} before`;
+      return { kind: copy === NEVER ? 'missing' : 'forgotten', text, node, item };
+    }
     if (copy === NEVER)
       return { kind: 'missing', text: `${name} never got item ${item}`, node, item };
     const text =
@@ -78,6 +84,7 @@ export function createItemCheck(
       if (event.event === 'publish' || event.event === 'deliver')
         addCopy(event.node, event.item, event.time);
       if (event.event !== 'read') return;
+      if (event.unansweredSince !== undefined) unread.add(event.node);
       // A program's last read says what it holds, whenever it got it.
       for (const ofItem of copies.values())
         ofItem[event.node] = Math.min(ofItem[event.node], FORMER);
@@ -106,7 +113,7 @@ export function createItemCheck(
       );
       const countPairs = (items: typeof owed) =>
         items.reduce(
-          (sum, [{ source }]) => sum + survivors.length - +survivors.includes(source),
+          (sum, [{ source }]) => sum + survivors.length - (survivors.includes(source) ? 1 : 0),
           0,
         );
 

@@ -18,12 +18,23 @@ export interface Violation {
    * - `unpublished`: `node` delivered `item`, whose source was down.
    * - `stale`, `unlisted`: `node` lists `peer`, which is down, or does not list it although it is up.
    * - `split`: no path of views joins `node` and `peer`.
+   * - `unanswered`: the program of `node` has answered no `read` since `time`.
    * - `error`: a handler threw or did not return, or a program exited.
    */
-  readonly kind: 'missing' | 'forgotten' | 'unpublished' | 'stale' | 'unlisted' | 'split' | 'error';
+  readonly kind:
+    | 'missing'
+    | 'forgotten'
+    | 'unpublished'
+    | 'stale'
+    | 'unlisted'
+    | 'split'
+    | 'unanswered'
+    | 'error';
   /** A clause that names the nodes and the item, such as "node 2 never got item 0". */
   readonly text: string;
   readonly node?: number;
   readonly peer?: number;
   readonly item?: number;
+  /** In milliseconds since the end of the warm-up. */
+  readonly time?: number;
 }

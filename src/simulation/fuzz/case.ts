@@ -45,6 +45,8 @@ export interface Case {
   /** The nodes that publish items in turn, in ascending order. */
   readonly sources: readonly number[];
   readonly faults: readonly Fault[];
+  /** Whether a program is read after every event. By default, it gets only final reads, which is much faster. */
+  readonly hasExactReads?: boolean;
 }
 
 /** Formats milliseconds as the value of a setting. */

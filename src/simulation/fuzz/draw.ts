@@ -30,10 +30,8 @@ function drawSome<Entry>(random: Random, entries: readonly Entry[], share: numbe
 }
 
 /** Draws a case without faults, and the kinds of its faults. Half of the cases leave out kinds, so the others meet more often. */
-export function drawCase(
-  random: Random,
-  { given, property, kinds, hasViews }: Target,
-): { drawn: Case; kinds: FuzzedFault[] } {
+export function drawCase(random: Random, target: Target): { drawn: Case; kinds: FuzzedFault[] } {
+  const { given, kinds, hasViews } = target;
   const least = Number(given.peers ?? 0) + 1;
   const drawnNodes = random() < 0.75 ? pick(random, [2, 3, 3, 4]) : drawScale(random, 4, MAX_NODES);
   const nodes = Number(given.nodes ?? Math.max(least, drawnNodes));
@@ -45,14 +43,37 @@ export function drawCase(
     nodes,
     peers: isSparse ? pick(random, degrees) : undefined,
     latency: pick(random, [undefined, undefined, '5ms', '10ms..200ms']),
-    jitter: pick(random, [undefined, undefined, undefined, '50ms']),
-    items: property === 'views' ? 0 : drawScale(random, 1, random() < 0.9 ? 8 : 40),
-    // For `recovery`, items go on long after the faults.
-    interval: pick(random, property === 'recovery' ? [3000, 10_000] : [10, 100, 300, 1000, 3000]),
+    // A lasting jitter of 200 ms makes probes time out, so that no failure detector could keep its views right.
+    jitter: pick(random, [undefined, undefined, undefined, '50ms', hasViews ? undefined : '200ms']),
+    ...drawItems(random, target, nodes),
     sources: drawSome(random, range(nodes), pick(random, [0, 0.5])),
     faults: [],
   };
   return { drawn, kinds: drawSome(random, kinds, pick(random, [0.3, 1])) };
+}
+
+/** A burst fills queues and buffers. It needs only a few nodes, and would be slow on many. */
+const BURST = { share: 0.15, maxNodes: 5, minItems: 150, maxItems: 600, intervals: [1, 5, 20] };
+
+function drawItems(
+  random: Random,
+  { given, property }: Target,
+  nodes: number,
+): Pick<Case, 'items' | 'interval'> {
+  // A fixed duration may be too short to work off a burst.
+  const isFixed = (given.items ?? given.itemInterval ?? given.duration) !== undefined;
+  const allowsBurst = property === 'delivery' && !isFixed && nodes <= BURST.maxNodes;
+  if (allowsBurst && random() < BURST.share) {
+    return {
+      items: drawScale(random, BURST.minItems, BURST.maxItems),
+      interval: pick(random, BURST.intervals),
+    };
+  }
+  return {
+    items: property === 'views' ? 0 : drawScale(random, 1, random() < 0.9 ? 8 : 40),
+    // For `recovery`, items go on long after the faults.
+    interval: pick(random, property === 'recovery' ? [3000, 10_000] : [10, 100, 300, 1000, 3000]),
+  };
 }
 
 /** The longest delay of a fault after the moment that it is drawn near, in milliseconds. */

@@ -27,6 +27,7 @@ export const FUZZ_SETTINGS = [
   'itemInterval',
   'warmUp',
   'duration',
+  'readInterval',
 ] as const satisfies readonly SettingName[];
 
 /** One of those settings. */
@@ -53,12 +54,16 @@ export interface FuzzResult {
   readonly most: Readonly<Record<'nodes' | 'items' | 'faults', number>>;
   /** Whether the time budget ended the search or the shrinking. The result then depends on the machine's speed. */
   readonly isOutOfTime: boolean;
+  /** What the user should know about a program, such as that it writes to a file. */
+  readonly warnings: readonly string[];
   /** The violations of the shrunk case. Empty if no run broke the property, which is no proof that none can. */
   readonly violations: readonly Violation[];
   /** The shrunk case as options of `simulate`; null without a violation, like the fields below. */
   readonly options: Settings | null;
   /** The same case as flags of `gossip run`, with `--check`. */
   readonly args: readonly string[] | null;
+  /** If the shrunk case has no fault, a sentence that says so and names what it needs instead; otherwise null. */
+  readonly cause: string | null;
   /** The events that matter for the first violation, one per line. */
   readonly explanation: readonly string[] | null;
   /** The same events as a sequence diagram, in SVG. */

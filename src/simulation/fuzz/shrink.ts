@@ -1,57 +1,87 @@
-/** Shrinks a failing case: it tries simpler cases, and keeps each one that is fair and fails in the same way. */
-import type { Violation } from '../checks/properties.ts';
+import { isPanic } from '../programs/log-tail.ts';
 import { type Case, FAULT_KINDS, type Fault, type FuzzedFault, listChanges } from './case.ts';
 import type { Target } from './target.ts';
-import { CONFIRMATION, runCase, type Trial } from './trial.ts';
+import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
 
-const MAX_RUNS = 1000;
+/** Shrinking begins no further step after it has tried this many cases. */
+const MAX_CASES = 1000;
 /** Another graph or latency draws other times, so such a step is tried with these seeds too. */
 const SEEDS = [1, 2, 3];
-/** While shrinking a case whose handler is stuck, each step waits only this many milliseconds for it. */
-const BRIEF_HANDLER_LIMIT_MS = 200;
+/** A stuck node takes seconds to reach a limit, so variants of its case run with this share of the limits. */
+const BRIEF_LIMIT_SHARE = 0.04;
+
+/**
+ * Runs and confirms a variant of a finding's case. Returns like `runCase`. That a node is stuck in the variant is only
+ * likely, because it has tighter limits.
+ */
+export async function runVariant(
+  target: Target,
+  { isStuck }: Finding,
+  variant: Case,
+  signal?: AbortSignal,
+): Promise<Trial | null> {
+  const options = { signal, limitShare: isStuck ? BRIEF_LIMIT_SHARE : 1 };
+  return confirm(target, await runCase(target, variant, options), options);
+}
 
 /**
  * Returns the simplest failing case that it finds.
  *
  * @param signal ends the shrinking early
+ * @param onShrunk called with each simpler case that is known to fail under the limits of an ordinary run
  */
-export async function shrink(target: Target, failing: Trial, signal: AbortSignal): Promise<Trial> {
+export async function shrink(
+  target: Target,
+  failing: Finding,
+  signal?: AbortSignal,
+  onShrunk?: (finding: Finding) => void,
+): Promise<Finding> {
   const tried = new Set([JSON.stringify(failing.case)]);
-  const symptom = describeSymptom(failing.violations[0]);
-  const handlerLimit = failing.isStuck ? BRIEF_HANDLER_LIMIT_MS : undefined;
+  const symptom = describeSymptom(failing);
+  let best = failing;
 
-  async function simplify(best: Trial): Promise<Trial | null> {
-    for (const simpler of listSimpler(best.case, target)) {
-      if (tried.size > MAX_RUNS) return null;
-      if (tried.size === tried.add(JSON.stringify(simpler)).size) continue;
-      const trial = await runCase(target, simpler, { periods: CONFIRMATION, signal, handlerLimit });
-      const [violation] = trial?.violations ?? [];
-      if (violation !== undefined && describeSymptom(violation) === symptom) return trial;
+  /** Replaces `best` with the first of these cases that fails in the same way, and returns whether there is one. */
+  async function improve(candidates: Iterable<Case>): Promise<boolean> {
+    for (const candidate of candidates) {
+      const key = JSON.stringify(candidate);
+      if (tried.has(key)) continue;
+      tried.add(key);
+      const trial = await runVariant(target, failing, candidate, signal);
+      if (trial === null || describeSymptom(trial) !== symptom) continue;
+      best = toFinding(trial);
+      if (!failing.isStuck) onShrunk?.(best);
+      return true;
     }
-    return null;
+    return false;
   }
 
-  let best = failing;
-  for (;;) {
-    const simpler = await simplify(best).catch((error) =>
-      signal.aborted ? null : Promise.reject(error),
-    );
-    if (simpler === null) break;
-    best = simpler;
+  try {
+    while (tried.size < MAX_CASES) {
+      if (!(await improve(listSimpler(best.case, target)))) break;
+    }
+    // Only exact reads give an explanation the true times of deliveries.
+    if (target.choosesReads) await improve([{ ...best.case, hasExactReads: true }]);
+  } catch (error) {
+    if (!signal?.aborted) throw error;
   }
   if (!failing.isStuck || best === failing) return best;
-  const confirmed = await runCase(target, best.case, { periods: CONFIRMATION });
-  return confirmed?.isStuck ? confirmed : failing;
+  const confirmed = await confirm(target, await runCase(target, best.case));
+  return confirmed?.isStuck ? toFinding(confirmed) : failing;
 }
 
-/** Two errors count as the same if their first lines differ only in numbers. */
-function describeSymptom({ kind, text }: Violation): string {
-  return kind === 'error' ? text.split('\n')[0].replace(/\d[\d.,]*(m?s\b)?/g, '') : kind;
+/** Returns a text that is equal for cases that fail in the same way. Errors may differ in their numbers. */
+function describeSymptom({ violations: [first], isStuck }: Finding): string | undefined {
+  if (isStuck) return 'stuck';
+  if (first?.kind !== 'error') return first?.kind;
+  const [error, ...stderr] = first.text.split('\n');
+  // Every panic ends a program with the same status.
+  const panic = stderr.find((line) => isPanic(line.trim())) ?? '';
+  return `${error}${panic}`.replace(/0x[\da-f]+|\d[\d.,]*(m?s\b)?/g, '');
 }
 
 /** Lists the cases that are one step simpler, the largest steps first. */
 function* listSimpler(drawn: Case, { given, kinds, property }: Target): Iterable<Case> {
-  const { faults, items, interval, sources } = drawn;
+  const { faults, sources } = drawn;
   const withSeeds = (changed: Case) => [changed, ...SEEDS.map((seed) => ({ ...changed, seed }))];
   const withFault = (at: number, ...instead: Fault[]) => ({
     ...drawn,
@@ -60,26 +90,12 @@ function* listSimpler(drawn: Case, { given, kinds, property }: Target): Iterable
   for (const at of faults.keys()) yield withFault(at);
   for (const name of ['jitter', 'latency', 'peers'] as const)
     if (drawn[name] !== undefined) yield* withSeeds({ ...drawn, [name]: undefined });
-  for (
-    let node = drawn.nodes - 1;
-    node >= 0 && drawn.nodes > 2 && given.nodes === undefined;
-    node--
-  )
-    for (const smaller of withoutNode(drawn, node)) yield* withSeeds(smaller);
-  if (items > 1 && property === 'delivery' && given.items === undefined) {
-    for (const fewer of [1, items >> 1, items - 1]) yield { ...drawn, items: fewer };
-    // Drop the first items, and let the faults meet the others as before.
-    for (const dropped of new Set([items - 1, items >> 1, sources.length, 2, 1])) {
-      if (dropped >= items) continue;
-      const earlier = {
-        ...drawn,
-        items: items - dropped,
-        faults: faults.map((fault) => moveBack(fault, dropped * interval)),
-      };
-      for (const from of [sources, ...sources.map((source) => [source])])
-        yield { ...earlier, sources: from };
-    }
+  if (drawn.nodes > 2 && given.nodes === undefined) {
+    for (let node = drawn.nodes - 1; node >= 0; node--)
+      for (const smaller of withoutNode(drawn, node)) yield* withSeeds(smaller);
   }
+  if (drawn.items > 1 && property === 'delivery' && given.items === undefined)
+    yield* withFewerItems(drawn);
   if (sources.length > 1)
     for (const at of sources.keys()) yield { ...drawn, sources: sources.toSpliced(at, 1) };
   for (const [at, fault] of faults.entries()) {
@@ -92,12 +108,30 @@ function* listSimpler(drawn: Case, { given, kinds, property }: Target): Iterable
   if (drawn.seed > 1) yield { ...drawn, seed: 1 };
 }
 
+function* withFewerItems(drawn: Case): Iterable<Case> {
+  const { faults, items, interval, sources } = drawn;
+  yield { ...drawn, items: 1 };
+  for (let dropped = items >> 1; dropped > 0; dropped >>= 1)
+    yield { ...drawn, items: items - dropped };
+  // Drop the first items, and let the faults meet the others as before.
+  for (const dropped of new Set([items - 1, items >> 1, items >> 3, sources.length, 2, 1])) {
+    if (dropped === 0 || dropped >= items) continue;
+    const earlier = {
+      ...drawn,
+      items: items - dropped,
+      faults: faults.map((fault) => moveBack(fault, dropped * interval)),
+    };
+    for (const from of [sources, ...sources.map((source) => [source])])
+      yield { ...earlier, sources: from };
+  }
+}
+
 /** Removes a node, and renumbers those above it. A sparse graph becomes complete, or keeps its degree. */
 function withoutNode(drawn: Case, removed: number): Case[] {
   const renumber = (nodes: readonly number[]) =>
     nodes.filter((node) => node !== removed).map((node) => (node > removed ? node - 1 : node));
   const faults = drawn.faults
-    .filter(({ nodes, peer }) => peer !== removed && `${nodes}` !== `${removed}`)
+    .filter(({ nodes, peer }) => peer !== removed && !(nodes.length === 1 && nodes[0] === removed))
     .map((fault) => ({
       ...fault,
       nodes: renumber(fault.nodes),

@@ -4,6 +4,8 @@ import { labelOf } from '../../graph/index.ts';
 import { listFaults } from '../../model/faults/fault-list.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { isPolled } from '../../model/protocols/polled-protocol.ts';
+import type { Protocols } from '../../model/protocols/protocols.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
@@ -42,6 +44,8 @@ export interface Target {
   readonly kinds: readonly FuzzedFault[];
   readonly quiet: number;
   readonly hasViews: boolean;
+  /** Whether the protocol is a program that gets reads, and the user has not said how often. */
+  readonly choosesReads: boolean;
   /** Plans the run of a request. Throws GossipError `input` if it is invalid. */
   plan(settings: Settings): Promise<CheckedRun>;
 }
@@ -58,8 +62,10 @@ export const MAX_NODES = 16;
  */
 export async function resolveTarget(
   { settings, check, faults: kinds = FAULT_KINDS, quiet, tables }: FuzzRequest,
-  strategies: PlanInput['strategies'],
+  available: PlanInput['strategies'],
 ): Promise<Target> {
+  const strategies = { ...available, protocols: loadOnce(available.protocols) };
+
   async function planOne(request: Settings): Promise<SimulationPlan> {
     const { planned, problems } = await planResources({
       resources: { graphs: [], simulations: [plainSimulation('fuzz', '')] },
@@ -100,7 +106,20 @@ export async function resolveTarget(
     kinds: FAULT_KINDS.filter((kind) => kinds.includes(kind)),
     quiet: quiet ?? Math.max(DEFAULT_QUIET_MS, afterFaults),
     hasViews: isMembership(host.timedProtocol),
+    choosesReads: isPolled(host.timedProtocol!) && given.readInterval === undefined,
     plan: async (request) => toRun(await planOne(request), property),
+  };
+}
+
+/** Planning a case loads its protocol several times, and compiling a module takes longer than most runs. */
+function loadOnce(protocols: Protocols): Protocols {
+  const loaded = new Map<string, Promise<LoadedProtocol>>();
+  return {
+    ...protocols,
+    load(name) {
+      if (!loaded.has(name)) loaded.set(name, protocols.load(name));
+      return loaded.get(name)!;
+    },
   };
 }
 

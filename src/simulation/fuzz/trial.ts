@@ -1,9 +1,13 @@
 /** Turns a case into the settings of an ordinary simulation, and checks its one run. */
 import { GossipError, type Settings } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
-import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
-import { type CheckedRun, checkRun, type RunCheck } from '../checks/check-run.ts';
+import {
+  type CheckedRun,
+  type CheckOptions,
+  checkRun,
+  type RunCheck,
+} from '../checks/check-run.ts';
 import { findCutOff } from '../checks/connected.ts';
 import { findFates } from '../checks/fates.ts';
 import { readWorkload } from '../evidence/timeline.ts';
@@ -11,50 +15,73 @@ import { type Case, formatTime, listChanges, toEntry } from './case.ts';
 import type { Target } from './target.ts';
 
 /** A violation counts only if it is still there after this many quiet periods. Otherwise, the protocol is only slow. */
-export const CONFIRMATION = 5;
+const CONFIRMATION = 5;
+/** A protocol may limit its rate, so a burst gets that time for every so many items. */
+const ITEMS_PER_CONFIRMATION = 100;
 
-/** A case that has run. */
-export interface Trial extends RunCheck {
+/** A case and how it failed. It is plain data, so that threads can share it. */
+export interface Finding extends Pick<RunCheck, 'violations' | 'isStuck'> {
   readonly case: Case;
   /** The request of the simulation. */
   readonly settings: Settings;
+}
+
+/** A case that has run. */
+export interface Trial extends Finding, RunCheck {
   readonly run: CheckedRun;
 }
 
-/** How to run a case. */
-export interface TrialOptions {
-  /** How many quiet periods follow the faults. Default: 1. */
-  readonly periods?: number;
-  readonly signal?: AbortSignal;
-  /** See `TimedListeners`. */
-  readonly handlerLimit?: number;
-  onEvent?(event: TraceEvent): void;
+/** Returns the plain data of a trial. */
+export function toFinding({ case: drawn, settings, violations, isStuck }: Trial): Finding {
+  return { case: drawn, settings, violations, isStuck };
 }
 
 /**
  * Runs a case. Returns null instead if it is unfair, or does not fit the settings that the user has given.
  *
+ * @param periods how many quiet periods follow the faults
  * @throws the signal's reason if it aborts
  */
 export async function runCase(
   target: Target,
   drawn: Case,
-  options: TrialOptions = {},
+  options: CheckOptions = {},
+  periods = 1,
 ): Promise<Trial | null> {
   options.signal?.throwIfAborted();
-  const settings = toSettings(target, drawn, options.periods ?? 1);
+  const settings = toSettings(target, drawn, periods);
   try {
     const run = await target.plan(settings);
     if (!isFair(run, drawn)) return null;
-    return { case: drawn, settings, run, ...(await checkRun(run, options)) };
+    const check = await checkRun(run, options);
+    if (!check.hasOpenRead || !target.choosesReads || drawn.hasExactReads)
+      return { case: drawn, settings, run, ...check };
   } catch (error) {
     if (error instanceof GossipError && error.code === 'input') return null;
     throw error;
   }
+  // A final read has no time to wait for its reply. Exact reads tell a slow node from a deadlocked one.
+  return runCase(
+    target,
+    { ...drawn, hasExactReads: true },
+    { ...options, onEvent: undefined },
+    periods,
+  );
+}
+
+/** Runs the case of a trial again with a longer quiet period, if that may heal its violations. Returns like `runCase`. */
+export async function confirm(
+  target: Target,
+  trial: Trial | null,
+  options: CheckOptions = {},
+): Promise<Trial | null> {
+  if (trial === null || trial.violations.length === 0 || trial.isStuck) return trial;
+  const periods = CONFIRMATION * Math.max(1, trial.case.items / ITEMS_PER_CONFIRMATION);
+  return runCase(target, trial.case, options, periods);
 }
 
 function toSettings(
-  { given, property, quiet, fixedFaults }: Target,
+  { given, property, quiet, fixedFaults, choosesReads }: Target,
   drawn: Case,
   periods: number,
 ): Settings {
@@ -83,6 +110,7 @@ function toSettings(
     source: drawn.sources.join(),
   };
   const end = Math.max(faultsEnd, (items - 1) * interval) + rest;
+  const duration = given.duration ?? formatTime(1000 * Math.ceil(end / 1000));
   return {
     protocol: given.protocol,
     nodes,
@@ -90,8 +118,9 @@ function toSettings(
     latency,
     jitter,
     ...(workload || { items: 0 }),
-    duration: formatTime(1000 * Math.ceil(end / 1000)),
     ...given,
+    duration,
+    ...(choosesReads && { readInterval: drawn.hasExactReads ? '0ms' : duration }),
     faults: groupFaults([...fixedFaults.entries, ...faults.map(toEntry)], fixedFaults.loss),
     repetitions: 1,
     seed,
@@ -119,10 +148,13 @@ function groupFaults(entries: readonly Settings[], loss: unknown): Settings {
  */
 function isFair({ host, repetition, property, scenario }: CheckedRun, drawn: Case): boolean {
   const { survivors, resetAt, lastChange } = findFates(host, repetition);
-  // Only a duration that the user has given can be this short. `lastChange` omits the end of a fault that outlasts the run.
+  if (survivors.length < 2) return false;
+  // `lastChange` omits the end of a fault that outlasts the run.
   const faultsEnd = Math.max(lastChange, ...listChanges(drawn));
-  if (survivors.length < 2 || 2000 * faultsEnd > host.time!.duration) return false;
-  if (property === 'recovery' && readWorkload(scenario).lastItem < lastChange) return false;
+  const { duration, lastItem } = readWorkload(scenario);
+  // Only a duration that the user has given can be this short.
+  if (faultsEnd > duration / 2) return false;
+  if (property === 'recovery' && lastItem < lastChange) return false;
   if (isMembership(host.timedProtocol))
     return survivors.some((node) => resetAt[node] === -Infinity);
   const { offsets, neighbors } = host.graph;

@@ -4,8 +4,11 @@ import type { Environment } from './program.ts';
 
 /** How many lines of stderr an error shows, and how many characters of each. */
 const [LOG_LINES, LOG_LINE_LENGTH] = [10, 200];
-/** Matches the first line of a panic in Go or Rust. A long stack trace may follow it. */
-const PANIC = /^(panic: |fatal error: |thread '.*panicked at )/;
+
+/** Checks whether a line is the first of a panic in Go or Rust. A long stack trace may follow it. */
+export function isPanic(line: string): boolean {
+  return /^(panic: |fatal error: |thread '.*panicked at )/.test(line);
+}
 
 /** Keeps the last lines of an instance's stderr, and the first lines of its latest panic, for error messages. */
 export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: unknown): Error } {
@@ -15,7 +18,7 @@ export function createLogTail(): Pick<Environment, 'onLog'> & { explain(cause: u
   let hasGap = false;
 
   function drop(line: string): void {
-    if (PANIC.test(line)) [panic, hasGap] = [[], false];
+    if (isPanic(line)) [panic, hasGap] = [[], false];
     if (panic === undefined) return;
     if (panic.length < LOG_LINES) panic.push(line);
     else hasGap = true;

@@ -9,10 +9,10 @@ import { notice } from '../terminal/print.ts';
 
 const MAX_LISTED = 5;
 
-/** Returns the lines that list violations, followed by the explanation of the first. */
+/** Returns the lines that list violations, followed by the explanation of the first, if there is one. */
 export function formatViolations(
   violations: readonly Violation[],
-  explanation: readonly string[],
+  explanation: readonly string[] | null,
 ): string[] {
   const more = violations.length - MAX_LISTED;
   const listed = violations.slice(0, MAX_LISTED).flatMap(({ text }) => text.split('\n'));
@@ -21,6 +21,7 @@ export function formatViolations(
       `and ${violations.length === MAX_VIOLATIONS ? 'at least ' : ''}${formatCount(more, 'more violation')}`,
     );
   const indent = (line: string) => `  ${line}`;
+  if (explanation === null) return listed.map(indent);
   return [
     ...listed.map(indent),
     '',

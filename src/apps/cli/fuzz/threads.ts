@@ -1,5 +1,5 @@
+import type { FuzzWorker } from '../../../analysis/explain/finding.ts';
 import { startWorkThread } from '../../../base/runtime/threads.ts';
-import type { Tried, Worker } from '../../../simulation/fuzz/search.ts';
 import type { FuzzRequest } from '../../../simulation/fuzz/target.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 
@@ -9,15 +9,23 @@ export interface ThreadData {
   readonly code: CodeFlags;
 }
 
-/** Starts a thread that runs series. It ends when the signal aborts, even in the middle of a handler. */
-export function startSeriesThread(data: ThreadData, signal: AbortSignal): Worker {
-  const { thread, answer } = startWorkThread<Tried>(
-    'src/apps/cli/fuzz/series.worker',
+/** A call of a method of the thread's worker. */
+export interface ThreadCall {
+  readonly method: keyof FuzzWorker;
+  readonly argument: unknown;
+}
+
+/** Starts a worker in a new thread. It ends when the signal aborts, even in the middle of a handler. */
+export function startFuzzThread(data: ThreadData, signal: AbortSignal): FuzzWorker {
+  const { thread, answer } = startWorkThread<never>(
+    'src/apps/cli/fuzz/search.worker',
     data,
     signal,
   );
-  return (series) => {
-    thread.postMessage(series);
-    return answer();
-  };
+  const forward =
+    (method: keyof FuzzWorker) => (argument: unknown, onProgress: (progress: never) => void) => {
+      thread.postMessage({ method, argument } satisfies ThreadCall);
+      return answer(onProgress);
+    };
+  return { runSeries: forward('runSeries'), diagnose: forward('diagnose') };
 }

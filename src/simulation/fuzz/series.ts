@@ -1,0 +1,138 @@
+/**
+ * The runs of a search form series. The cases of a series share their network and their workload, and each keeps most
+ * faults of the one before, and adds a few. A series depends only on the seed and on its number.
+ */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
+import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
+import { observeChecks } from '../checks/check-run.ts';
+import { countEvidence, findMissingEvidence } from '../evidence/evidence.ts';
+import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.ts';
+import { type Aim, drawCase, redrawFaults } from './draw.ts';
+import type { Target } from './target.ts';
+import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
+
+/** The most runs of a series. */
+export const SERIES_RUNS = 6;
+/** How many cases a series may draw. The others are unfair, or do not fit the user's settings. */
+const SERIES_DRAWS = 10 * SERIES_RUNS;
+/** How many messages of a run a fault can aim at. */
+const MAX_AIMS = 5000;
+
+/** A series to run. */
+export interface Series {
+  readonly seed: number;
+  /** Counted from 0. */
+  readonly index: number;
+  /** The most runs that it may have. */
+  readonly runs: number;
+  /** No run begins after this time, in milliseconds since the epoch. */
+  readonly deadline: number;
+}
+
+/** What a search, or one series of it, has tried. */
+export interface Tried {
+  readonly runs: number;
+  /** The runs whose violation went away with a longer quiet period. */
+  readonly slow: number;
+  /** The largest number of nodes, of items and of faults in any run. */
+  readonly most: Readonly<Record<'nodes' | 'items' | 'faults', number>>;
+  /** The last run, if it breaks the property. */
+  readonly failing: Finding | null;
+  /** The total of the runs that would pass a check on their own. */
+  readonly evidence: Evidence;
+  /** Why the first of the other runs would not. */
+  readonly objection: Objection | null;
+  /** Whether the deadline prevented a run. */
+  readonly isOutOfTime: boolean;
+  /** How many runs were abandoned. */
+  readonly unfinished: number;
+  readonly warnings: readonly string[];
+}
+
+/** What has been tried before the first run. */
+export const NOTHING: Tried = {
+  runs: 0,
+  slow: 0,
+  most: { nodes: 0, items: 0, faults: 0 },
+  failing: null,
+  evidence: sumEvidence([]),
+  objection: null,
+  isOutOfTime: false,
+  unfinished: 0,
+  warnings: [],
+};
+
+/** Adds later runs to earlier ones. */
+export function addTried(before: Tried, next: Tried): Tried {
+  const max = (name: keyof Tried['most']) => Math.max(before.most[name], next.most[name]);
+  return {
+    runs: before.runs + next.runs,
+    slow: before.slow + next.slow,
+    most: { nodes: max('nodes'), items: max('items'), faults: max('faults') },
+    failing: next.failing,
+    evidence: sumEvidence([before.evidence, next.evidence]),
+    objection: before.objection ?? next.objection,
+    isOutOfTime: before.isOutOfTime || next.isOutOfTime,
+    unfinished: before.unfinished + next.unfinished,
+    warnings: [...new Set([...before.warnings, ...next.warnings])],
+  };
+}
+
+/**
+ * Runs a series until it finds a violation.
+ *
+ * @param onRun called with the total so far after each run that has passed
+ * @throws GossipError `input` if a violation cannot be confirmed; the signal's reason if it aborts
+ */
+export async function runSeries(
+  target: Target,
+  { seed, index, runs, deadline }: Series,
+  onRun: (tried: Tried) => void,
+  signal?: AbortSignal,
+): Promise<Tried> {
+  const random = sequence(deriveKey([...seedWords(seed), index]));
+  let { drawn, kinds } = drawCase(random, target);
+  let messages: Aim[] = [];
+  let tried = NOTHING;
+  for (let draws = 0; draws < SERIES_DRAWS && tried.runs < runs; draws++) {
+    if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
+    // The network itself may not fit the user's settings.
+    if (tried.runs === 0 && draws > 0) ({ drawn, kinds } = drawCase(random, target));
+    const next = redrawFaults(random, drawn, kinds, messages, target.hasViews);
+    const sent: Aim[] = [];
+    const onEvent = (event: TraceEvent) => {
+      if (event.event === 'message' && event.sent >= 0 && sent.length < MAX_AIMS) sent.push(event);
+    };
+    const trial = await runCase(target, next, { signal, onEvent });
+    if (trial === null) continue;
+    const final = await confirm(target, trial, { signal });
+    if (final === null) throw createUnconfirmedError(trial);
+    const most = {
+      nodes: next.nodes,
+      items: Number(trial.settings.items),
+      faults: next.faults.length,
+    };
+    const counted = { ...NOTHING, runs: 1, most, warnings: final.warnings ?? [] };
+    if (final.violations.length > 0)
+      return addTried(tried, { ...counted, failing: toFinding(final) });
+    const slow = trial.violations.length > 0 ? 1 : 0;
+    tried = addTried(tried, { ...counted, ...weigh(final), slow });
+    onRun(tried);
+    drawn = next;
+    messages = sent.sort((a, b) => a.sent - b.sent);
+  }
+  return tried;
+}
+
+function weigh(trial: Trial): Partial<Tried> {
+  const observation = observeChecks(trial.run, [trial]);
+  const objection = findMissingEvidence(observation);
+  return objection ? { objection } : { evidence: countEvidence(observation) };
+}
+
+function createUnconfirmedError({ violations }: Trial): Error {
+  return inputError(
+    msg`in one case, ${violations[0].text}, but this cannot be confirmed, because a longer run would exceed the limits on items or time: lower ${setting('quiet')}, or raise ${setting('itemInterval')}`,
+  );
+}
