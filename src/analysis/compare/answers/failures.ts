@@ -1,6 +1,6 @@
 /** Finds what went wrong in the runs that a headline compares, so that a good time cannot hide it. */
 import { endsAtRandom, hasEndingFault } from '../../../simulation/evidence/faults.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { defaultStatistic, type Statistic } from '../statistic.ts';
 import { MISS_TOLERANCE } from '../support/claim.ts';
@@ -39,20 +39,19 @@ export function findFailure(
   const reached = defaultStatistic(OUTCOME.reached);
   const isMean = samples.every(({ settings }) => settings.aggregate === 'mean');
   const label = isMean ? 'share of nodes that end with the right mean' : reached.label;
+  const compareOther = (name: OutcomeName, custom?: Statistic) =>
+    name === statistic.name ? null : compareOutcome(sides, name, custom);
   const failures = [
     // The values in the main sentence already come with their delivered share.
-    ...toFailure(compareOutcome(sides, 'delivered'), MISS_TOLERANCE),
-    ...toFailure(compareOutcome(sides, 'reached', { ...reached, label })),
-    ...toFailure(compareOutcome(sides, 'largest_part')),
-    ...toFailure(compareOutcome(sides, 'false_deaths')),
+    ...toFailure(compareOther('delivered'), MISS_TOLERANCE),
+    ...toFailure(compareOther('reached', { ...reached, label })),
+    ...toFailure(compareOther('largest_part')),
+    ...toFailure(compareOther('false_deaths')),
     ...(isAboutRollouts(samples)
       ? findNoticedRestarts(sides, main)
-      : [
-          ...toFailure(compareOutcome(sides, 'mistaken_leaves')),
-          ...toFailure(compareOutcome(sides, 'detected')),
-        ]),
+      : [...toFailure(compareOther('mistaken_leaves')), ...toFailure(compareOther('detected'))]),
     ...findDisagreement(sides),
-    ...toFailure(compareOutcome(sides, 'leaves_known')),
+    ...toFailure(compareOther('leaves_known')),
   ].filter((failure) => failure.statistic.name !== statistic.name);
   return failures.find(({ isUnequal }) => isUnequal) ?? failures[0];
 }
