@@ -135,19 +135,29 @@ async function compareCpu(
   return pairs.sort((a, b) => a.ratio - b.ratio)[PAIRS >> 1];
 }
 
-/** V8 would otherwise enlarge its young generation by about 60 MiB in a long command, which is no leak. */
-const V8_FLAGS = ['--expose-gc', '--max-semi-space-size=16'];
+/**
+ * Makes glibc return freed blocks of 16 KiB or more to the system. By default it keeps an amount that differs by 40 MiB
+ * between identical commands, which can look like a leak.
+ */
+const RETURN_FREED_MEMORY = 'MALLOC_MMAP_THRESHOLD_=16384';
 /** Prints the resident memory of a process that exits, in KiB: at its peak, and after a garbage collection. */
-const PRINT_MEMORY = `data:text/javascript,process.on('exit', () => {
-  gc(); gc(); console.log(process.resourceUsage().maxRSS, process.memoryUsage.rss() / 1024);
+const PRINT_MEMORY = `data:text/javascript,process.once('beforeExit', async () => {
+  const { collectGarbage } = await import("${import.meta.resolve('./collect-garbage.ts')}");
+  await collectGarbage();
+  console.log(process.resourceUsage().maxRSS, process.memoryUsage.rss() / 1024);
 })`;
 
 /** Returns the resident memory of `gossip run` on one thread, in MiB: at its peak, and after its last run. */
-function measureMemory(file: string, nodes: number, runs: number): { peak: number; after: number } {
+function measureMemory(
+  file: string,
+  nodes: number,
+  runs: number,
+  env: readonly string[] = [],
+): { peak: number; after: number } {
   const flags = `--nodes ${nodes} --peers 4 --items 2 --repetitions ${runs} --jobs 1 --seed 1`;
   const output = gossip(
     ['run', '--protocol', file, ...flags.split(' '), '--results', temporaryFolder()],
-    [process.execPath, ...V8_FLAGS, '--import', PRINT_MEMORY, 'bin/gossip.js'],
+    ['env', ...env, process.execPath, '--import', PRINT_MEMORY, 'bin/gossip.js'],
   );
   const figures = output.trimEnd().split('\n').at(-1)!.split(' ');
   const [peak, after] = figures.map((kib) => Math.round(Number(kib) / 1024));
@@ -168,7 +178,7 @@ report(
   `peak memory of 200 nodes: ${large} MiB`,
   large < MAX_MEMORY_MIB ? [] : [`the limit is ${MAX_MEMORY_MIB} MiB`],
 );
-const [few, many] = [10, 100].map((runs) => measureMemory(module, 10, runs));
+const [few, many] = [10, 100].map((runs) => measureMemory(module, 10, runs, [RETURN_FREED_MEMORY]));
 const growth = many.after / few.after;
 report(
   `memory of 10 nodes: ${few.after} MiB after 10 runs, ${many.after} MiB after 100, ratio ${growth.toFixed(2)}; peaks of ${few.peak} and ${many.peak} MiB`,
