@@ -190,6 +190,8 @@ export function createDriver(
         // First start any nodes that have not started yet. A stalled host may have missed its whole run, and the `end`
         // handler cannot be called on a node that has no state.
         while (hosting && starts > 0 && processDue(0, 0));
+        // The last reads happen at the end, which may be long after the last event.
+        if (program.flush && !time.hasFormerPrograms) event.time = scheduler.end;
         return end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration);
       }),
   };
