@@ -1,8 +1,8 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
-// schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns or survivors.
-// README.md says what the results prove, and when to add some.
+// schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
+// early-topology or common-topology. README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -48,6 +48,8 @@ try {
   else if (process.argv[4] === 'described') makeDescribed();
   else if (process.argv[4] === 'programs') await makePrograms();
   else if (process.argv[4]?.endsWith('-reads')) await makeModule(process.argv[4], 101);
+  else if (process.argv[4]?.endsWith('-topology'))
+    await makeModule(process.argv[4], 1, '--read-interval 1min', 'sleepy');
   else if (process.argv[4] === 'means') makeCorrected('means', WITHOUT_HISTOGRAMS);
   else if (process.argv[4] === 'sweeps') makeSweeps(UNEQUAL_SWEEPS);
   else if (process.argv[4] === 'former-sweeps') makeSweeps(FORMER_SWEEPS);
@@ -205,10 +207,10 @@ async function makePrograms(): Promise<void> {
   play('executable', ...`${common} programs/chain ${live}`.split(' '));
 }
 
-async function makeModule(name: string, items: number, faults = ''): Promise<void> {
-  const text = readFileSync(join(STUDY, 'programs/ring.wat'), 'utf8');
-  writeFileSync(join(STUDY, 'programs/ring.wasm'), await moduleFromText(text));
-  const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --protocol programs/ring.wasm ${faults}`;
+async function makeModule(name: string, items: number, more = '', module = 'ring'): Promise<void> {
+  const text = readFileSync(join(STUDY, `programs/${module}.wat`), 'utf8');
+  writeFileSync(join(STUDY, `programs/${module}.wasm`), await moduleFromText(text));
+  const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --protocol programs/${module}.wasm ${more}`;
   play(name, ...flags.trim().split(' '));
   const [simulation] = readdirSync(join(folder, name));
   rmSync(join(folder, name, simulation, '_gossip/_protocols'), { recursive: true });

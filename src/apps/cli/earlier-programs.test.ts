@@ -17,7 +17,6 @@ const [MODULE, EXECUTABLE] = ['module', 'executable'].map((kind) =>
   join(TESTING, 'programs', kind),
 );
 const INPUTS = join(TESTING, 'inputs/programs');
-const RING = await moduleFromText(readFileSync(join(INPUTS, 'ring.wat'), 'utf8'));
 
 async function output(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await gossip(...args);
@@ -30,21 +29,24 @@ function withModule(
   use: (file: string, results: string, simulation: string) => Promise<void>,
   stored = MODULE,
 ) {
-  return inFolder({}, (folder) => {
-    const [file, results] = [join(folder, 'ring.wasm'), join(folder, 'results')];
+  return inFolder({}, async (folder) => {
+    const name = stored.endsWith('-topology') ? 'sleepy' : 'ring';
+    const [file, results] = [join(folder, `${name}.wasm`), join(folder, 'results')];
     const [simulation] = readdirSync(stored);
-    writeFileSync(file, RING);
+    writeFileSync(file, await moduleFromText(readFileSync(join(INPUTS, `${name}.wat`), 'utf8')));
     cpSync(stored, results, { recursive: true });
-    cpSync(file, join(results, simulation, '_gossip/_protocols/ring.wasm'));
+    cpSync(file, join(results, simulation, `_gossip/_protocols/${name}.wasm`));
     return use(file, results, simulation);
   });
 }
 
-for (const [name, items, ...faults] of [
+for (const [name, items, ...more] of [
   ['module', 1],
   ['exact-reads', 101],
   ['sparse-reads', 101],
   ['forgotten', 1, '--restart', 'name=2@1s-2s'],
+  ['early-topology', 1, '--read-interval', '1min'],
+  ['common-topology', 1, '--read-interval', '1min'],
 ])
   needs(test, 'Node 24')(
     `lists, verifies, repeats and resumes the results in programs/${name}`,
@@ -67,7 +69,7 @@ for (const [name, items, ...faults] of [
           const resumed = output(
             'run',
             ...flags.split(' '),
-            ...faults,
+            ...more,
             '--protocol',
             file,
             '--results',

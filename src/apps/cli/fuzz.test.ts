@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
-import { gossip, inFolder } from './command.fixture.ts';
+import { gossip, inFolder, startGossip } from './command.fixture.ts';
 
 const PROTOCOLS = [
   '--protocols',
@@ -99,8 +99,44 @@ needs(test, 'Node 24')(
       assert.match(checked.stdout, 'node 1 did not get item 0 again after it lost its state');
       const found = await inside(folder, 'fuzz', '--faults restart --seed 1 --jobs 1', ...module);
       assert.equal([checked.code, found.code], [1, 1]);
+      for (const printed of [found.stderr, found.stdout]) {
+        const [, violation, args] = /^ {2}(node .*?)$.*gossip run .*? (--nodes .*?)$/ms.exec(
+          printed,
+        );
+        assert.match(args, '--read-interval');
+        assert.match((await inside(folder, 'run', args, ...module)).stdout, violation);
+      }
     }),
 );
+
+needs(test, 'Node 24')('a module that writes a file gets one warning', () =>
+  inFolder({}, async (folder) => {
+    const module = ['--protocol', join(folder, 'mine.wasm')];
+    writeFileSync(module[1], await floodModule('write(4, item)'));
+    for (const [command, flags] of [
+      ['run', '--nodes 3 --repetitions 3'],
+      ['fuzz', '--faults pause --runs 12'],
+    ]) {
+      const { stderr } = await inside(folder, command, `${flags} --seed 1 --jobs 2`, ...module);
+      assert.is(stderr.match(/writes to a file/g).length, 1, stderr);
+    }
+  }),
+);
+
+needs(test, 'POSIX')('an executable is refused', async () => {
+  const chain = join(PROTOCOLS[1], '../results/inputs/programs/chain');
+  const { code, stderr } = await gossip('fuzz', '--protocol', chain);
+  assert.equal([code, /is an executable.*\.wasm module/.test(stderr)], [2, true], stderr);
+});
+
+needs(test, 'POSIX')('the seed comes first, and a signal gets a summary', async () => {
+  const { child, ended } = startGossip('fuzz', '--protocol=flood', '--runs=1000000', '--jobs=1');
+  child.stderr.once('data', () => child.kill('SIGTERM'));
+  const { code, stdout, stderr } = await ended;
+  const [seed] = /--seed \d+/.exec(stderr);
+  assert.is(code, 143);
+  assert.match(stdout, `with ${seed}: the search was interrupted`);
+});
 
 test('views and recovery are checked in every run', () =>
   inFolder({}, async (folder) => {

@@ -3,8 +3,8 @@ import * as assert from 'uvu/assert';
 import { slow } from '../../base/slow.fixture.ts';
 import { fuzz, simulate } from './index.ts';
 
-const [keepsAcked, reliable, trustsSender] = await Promise.all(
-  ['keeps-acked', 'reliable', 'trusts-sender'].map(
+const [fullQueue, keepsAcked, reliable, trustsSender] = await Promise.all(
+  ['full-queue', 'keeps-acked', 'reliable', 'trusts-sender'].map(
     async (name) => (await import(`../../../testing/protocols/${name}.ts`)).default,
   ),
 );
@@ -37,6 +37,13 @@ test('finds and shrinks the bugs of a reliable broadcast, whose correct version 
       const { rows } = await simulate({ ...options, protocols: { mine: reliable } });
       assert.is(rows[0].delivered, 1);
     }
+  }
+});
+
+test('finds a bug that needs a full queue', async () => {
+  for (const seed of [1, 2, 3]) {
+    const { options } = await search(fullQueue, { seed });
+    assert.ok(options.items >= 100 && options.nodes <= 3, JSON.stringify(options));
   }
 });
 

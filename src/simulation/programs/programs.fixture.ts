@@ -63,8 +63,13 @@ function between(line: string, before: string, after: string): string {
  * @param onItem AssemblyScript that runs before a node forwards a new `item`, which it got `from` an address. It may
  * use `id`, and the functions of `RUNTIME`
  * @param declaration the `gossip` field of its `init_ok`
+ * @param onLine AssemblyScript that runs before a node handles a `line` of some `type`
  */
-export async function floodModule(onItem = '', declaration?: object): Promise<Uint8Array> {
+export async function floodModule(
+  onItem = '',
+  declaration?: object,
+  onLine = '',
+): Promise<Uint8Array> {
   const gossip = declaration === undefined ? '' : `,"gossip":${JSON.stringify(declaration)}`;
   const source = `${RUNTIME}
     let peers: string[] = [];
@@ -81,6 +86,7 @@ export async function floodModule(onItem = '', declaration?: object): Promise<Ui
       const line = readLine();
       const type = between(line, '"type":"', '"');
       const from = between(line, '"src":"', '"');
+      ${onLine};
       if (type == "init") {
         id = between(line, '"node_id":"', '"');
         send(from, ${JSON.stringify(`"type":"init_ok"${gossip}`)});

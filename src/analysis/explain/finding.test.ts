@@ -1,0 +1,86 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { spellOption } from '../../base/errors/index.ts';
+import { needs } from '../../base/needs.fixture.ts';
+import { createTarget, SEND_ONCE } from '../../simulation/fuzz/fuzz.fixture.ts';
+import { loadWasmProtocol } from '../../simulation/programs/index.ts';
+import { floodModule } from '../../simulation/programs/programs.fixture.ts';
+import { createFuzzWorker, findViolation } from './finding.ts';
+
+async function find(handlers, faults, options = {}) {
+  const target = await createTarget(handlers, { faults, settings: { nodes: 2 } });
+  return findViolation(target, {
+    seed: 1,
+    runs: 1000,
+    budget: 1e6,
+    jobs: 1,
+    signal: new AbortController().signal,
+    spell: spellOption,
+    startWorker: (signal) => createFuzzWorker(target, signal),
+    ...options,
+  });
+}
+
+test('an interrupted search counts the finished runs of its series, and does not pass', async () => {
+  const stop = new AbortController();
+  let finished = 0;
+  const onRun = () => ++finished === 4 && stop.abort();
+  const { verdict, runs, isOutOfTime, objection } = await find({}, ['pause'], {
+    signal: stop.signal,
+    onRun,
+  });
+  assert.equal([verdict, runs, isOutOfTime], ['undecided', 4, false]);
+  assert.is(objection.problem, 'the search was interrupted');
+});
+
+test('a finding is reported before it is shrunk, and outlasts an interruption', async () => {
+  const stop = new AbortController();
+  const onFound = (found) => stop.abort(found);
+  const result = await find({}, ['partition'], { signal: stop.signal, onFound });
+  assert.equal(result, stop.signal.reason);
+  assert.equal([result.verdict, result.explanation], ['fails', null]);
+  assert.ok(result.args.includes('--partition'));
+});
+
+test('a case without faults says what it needs instead', async () => {
+  const inOrder = {
+    start: () => ({ newest: -1 }),
+    receive(node, from, item) {
+      if (item > node.state.newest) node.deliver(item, from);
+      node.state.newest = Math.max(item, node.state.newest);
+    },
+  };
+  const impatient = {
+    publish: (node, item) => SEND_ONCE.publish(node, { item, expires: node.now + 3 }),
+    receive: (node, from, { item, expires }) => node.now < expires && node.deliver(item, from),
+  };
+  for (const [handlers, expected] of [
+    [{ publish() {} }, /^This case needs no fault\.$/],
+    [inOrder, /needs no fault, only jitter/],
+    [impatient, /needs no fault, only a high latency/],
+  ])
+    assert.match((await find(handlers, ['pause'])).cause, expected);
+  assert.is((await find({}, ['partition'])).cause, null);
+});
+
+needs(test, 'Node 24')(
+  'a burst finds a deadlock, whose explanation ends where the reads stop',
+  async () => {
+    const block = 'write(4, item); if (items.length == 100) sleep(100_000_000_000)';
+    const { violations, options, explanation, warnings } = await find(
+      loadWasmProtocol(await floodModule(block)),
+      ['pause'],
+    );
+    assert.equal([violations[0].kind, options.items], ['unanswered', 101]);
+    assert.match(
+      explanation.join('\n'),
+      /publishes item 100\n.*gets a read, and answers none from then on\nNot shown/,
+    );
+    assert.equal(
+      warnings.map((text) => text.split(',')[0]),
+      ['the program writes to a file'],
+    );
+  },
+);
+
+test.run();
