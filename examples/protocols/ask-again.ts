@@ -4,6 +4,8 @@ interface State {
   readonly items: Item[];
   /** For each item that the node is pulling, the announcers in the order in which it will ask them. */
   readonly pulling: Map<Item, number[]>;
+  /** The peers that have missed a message since the node last announced its items to them. */
+  readonly cutOff: Set<number>;
 }
 type Message = { kind: 'item' | 'have' | 'want'; item: Item };
 type Values = { k: number; patience: number };
@@ -18,7 +20,7 @@ export default {
     patience: { description: 'the wait for an answer', type: 'duration', default: 300, minimum: 1 },
   },
   kinds: ['item', 'have', 'want'],
-  start: () => ({ items: [], pulling: new Map() }),
+  start: () => ({ items: [], pulling: new Map(), cutOff: new Set() }),
   publish: (node, item) => tell(node, item, node.id),
   receive(node, from, { kind, item }) {
     if (kind === 'item' && node.deliver(item, from)) tell(node, item, from);
@@ -33,7 +35,10 @@ export default {
     if (node.has(item)) node.state.pulling.delete(item);
     else ask(node, item, announcers);
   },
+  unreachable: (node, peer) => node.state.cutOff.add(peer),
   reachable(node, peer) {
+    if (!node.state.cutOff.has(peer)) return;
+    node.state.cutOff.delete(peer);
     for (const item of node.state.items) node.send(peer, { kind: 'have', item }, ID_BYTES);
   },
 } satisfies TimedProtocol<State, Message, Item, Values>;
