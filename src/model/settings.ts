@@ -583,7 +583,8 @@ export const SETTINGS = {
   },
   readInterval: {
     ...time,
-    help: 'for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items',
+    schema: amountIn('duration', TIMES, 'end'),
+    help: 'for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items; "end" reads only at the end and around outages, and gives no times',
     defaultText:
       '0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline',
     role: 'other',

@@ -289,6 +289,7 @@ const time = z.strictObject({
   duration: delay,
   deadline: delay.optional(),
   readInterval: delay.optional(),
+  hasFinalReads: z.literal(true).optional(),
   isLive: z.literal(true).optional(),
   hasFormerPrograms: z.literal(true).optional(),
   hasLateResets: z.literal(true).optional(),

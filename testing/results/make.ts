@@ -2,7 +2,7 @@
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
-// early-topology or common-topology. README.md says what the results prove, and when to add some.
+// final-reads, early-topology or common-topology. README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -47,6 +47,8 @@ try {
   else if (process.argv[4] === 'networks') makeNetworks();
   else if (process.argv[4] === 'described') makeDescribed();
   else if (process.argv[4] === 'programs') await makePrograms();
+  else if (process.argv[4] === 'final-reads')
+    await makeModule('final-reads', 1, '--read-interval end');
   else if (process.argv[4]?.endsWith('-reads')) await makeModule(process.argv[4], 101);
   else if (process.argv[4]?.endsWith('-topology'))
     await makeModule(process.argv[4], 1, '--read-interval 1min', 'sleepy');

@@ -1732,7 +1732,7 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 readInterval:
-                  description: "for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline)"
+                  description: 'for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items; "end" reads only at the end and around outages, and gives no times (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline)'
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

@@ -2002,7 +2002,7 @@ spec:
                   description: "draw random start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
                 readInterval:
-                  description: "for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline)"
+                  description: 'for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items; "end" reads only at the end and around outages, and gives no times (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline)'
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991

@@ -89,7 +89,14 @@ export function outlierShare(experiments: readonly Pick<Experiment, 'settings'>[
 
 /** Returns by how many milliseconds a delivery time may be off, because the nodes of a program were read sparsely. */
 export function readResolution({ settings }: Pick<Experiment, 'settings'>): number {
-  return Number(settings.read_interval_ms ?? 0);
+  return Number(
+    lacksTimes({ settings }) ? settings.max_duration_ms : (settings.read_interval_ms ?? 0),
+  );
+}
+
+/** Whether a program got only final reads, so that its delivery times are no more than guesses. */
+export function lacksTimes({ settings }: Pick<Experiment, 'settings'>): boolean {
+  return settings.read_interval === 'end';
 }
 
 /** Counts the deliveries that took longer than `limit` ms or, if `isStrict`, at least that long. */

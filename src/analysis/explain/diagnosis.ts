@@ -57,7 +57,7 @@ export async function diagnose(
 /** Kinder networks, each with what a case needs if it passes there. */
 const KINDER_NETWORKS = [
   [{ jitter: undefined }, 'jitter, which delays and reorders messages: it passes without jitter'],
-  [{ jitter: undefined, latency: '1ms' }, 'a high latency: it passes with a constant 1ms'],
+  [{ jitter: undefined, latency: '1ms' }, 'a high enough latency: it passes with a constant 1ms'],
 ] as const;
 
 /** Implements `FuzzResult.cause`. After the signal aborts, it tries no further network. */

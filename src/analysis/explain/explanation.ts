@@ -32,7 +32,9 @@ export interface Explanation
   readonly omitted: number;
   /** Whether the times of deliveries are estimates, because a program was not read after every event. */
   readonly isEstimated: boolean;
-  /** When the run ended, or its node broke down. */
+  /** When the run ended or failed. */
+  readonly runEnd: number;
+  /** The same, or else when the node stopped answering. No later event is shown. */
   readonly end: number;
 }
 
@@ -71,7 +73,8 @@ function chooseEvents(
 ): Explanation {
   const { publication, latest, lastSent, lastSentToNode } = trace;
   const { duration, readInterval = 0 } = host.time!;
-  const end = violation.kind === 'error' ? (latest ?? 0) : (violation.time ?? duration / 1000);
+  const runEnd = violation.kind === 'error' ? (latest ?? 0) : duration / 1000;
+  const end = violation.time ?? runEnd;
   const nodes = chooseNodes(violation, trace, host, end);
   const isShown = (node: number) => nodes.includes(node);
   const events = keepEnds(
@@ -107,6 +110,7 @@ function chooseEvents(
     lastSent,
     lastSentToNode,
     isEstimated: readInterval > 0,
+    runEnd,
     end,
   };
 }

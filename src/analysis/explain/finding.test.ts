@@ -7,8 +7,8 @@ import { loadWasmProtocol } from '../../simulation/programs/index.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
 import { createFuzzWorker, findViolation } from './finding.ts';
 
-async function find(handlers, faults, options = {}) {
-  const target = await createTarget(handlers, { faults, settings: { nodes: 2 } });
+async function find(handlers, faults, { settings = {}, ...options } = {}) {
+  const target = await createTarget(handlers, { faults, settings: { nodes: 2, ...settings } });
   return findViolation(target, {
     seed: 1,
     runs: 1000,
@@ -57,7 +57,7 @@ test('a case without faults says what it needs instead', async () => {
   for (const [handlers, expected] of [
     [{ publish() {} }, /^This case needs no fault\.$/],
     [inOrder, /needs no fault, only jitter/],
-    [impatient, /needs no fault, only a high latency/],
+    [impatient, /needs no fault, only a high enough latency/],
   ])
     assert.match((await find(handlers, ['pause'])).cause, expected);
   assert.is((await find({}, ['partition'])).cause, null);
@@ -82,5 +82,26 @@ needs(test, 'Node 24')(
     );
   },
 );
+
+needs(test, 'Node 24')('finds a read that does harm, although no node ever stops', async () => {
+  const drain =
+    'if (type == "read" && items.length > 0) { if (load<u8>(scratch, 127)) items.length = 0; store<u8>(scratch, 1, 127); }';
+  const program = loadWasmProtocol(await floodModule('', undefined, drain));
+  const { violations, options } = await find(program, ['slow'], {
+    runs: 6,
+    settings: { items: 2 },
+  });
+  assert.equal([violations[0].kind, options.readInterval], ['forgotten', '0ms']);
+});
+
+needs(test, 'Node 24')("if the user's final reads stay open, the search is undecided", async () => {
+  const late = 'if (type == "read" && items.length > 3) sleep(1000)';
+  const program = loadWasmProtocol(await floodModule('', undefined, late));
+  const { verdict, evidence, objection } = await find(program, ['slow'], {
+    runs: 60,
+    settings: { readInterval: 'end' },
+  });
+  assert.equal([verdict, evidence.runs > 0, objection.reason], ['undecided', true, 'sparse-reads']);
+});
 
 test.run();

@@ -10,7 +10,7 @@ import {
 import { judge, type Objection } from '../../simulation/evidence/verdict.ts';
 import type { FuzzResult } from '../../simulation/fuzz/public.ts';
 import { type SearchOptions, type SeriesWorker, search } from '../../simulation/fuzz/search.ts';
-import { runSeries, type Tried } from '../../simulation/fuzz/series.ts';
+import { isStateUnknown, runSeries, type Tried } from '../../simulation/fuzz/series.ts';
 import type { Target } from '../../simulation/fuzz/target.ts';
 import type { Finding } from '../../simulation/fuzz/trial.ts';
 import { toFlags } from '../../simulation/requests/to-flags.ts';
@@ -98,11 +98,9 @@ function summarize(
 
 const NO_CASE_FITS = msg`no case fits the fixed settings, because faults must end in the first half of a run and leave two nodes, and all items must fit into the run: raise or remove ${setting('duration')}, or remove the fixed faults`;
 
-/** A search passes on its runs with evidence, unless another run did not finish. */
-function findObjection(
-  { runs, unfinished, evidence, objection }: Tried,
-  isInterrupted: boolean,
-): Objection | null {
+/** A search passes on its runs with evidence, unless another run did not finish or could not be checked. */
+function findObjection(tried: Tried, isInterrupted: boolean): Objection | null {
+  const { runs, unfinished, evidence, objection } = tried;
   if (isInterrupted)
     return {
       reason: 'unfinished',
@@ -116,6 +114,7 @@ function findObjection(
       fix: msg`raise ${setting('budget')}, or fix fewer settings`,
     };
   }
+  if (isStateUnknown(tried)) return objection;
   if (evidence.runs > 0) return null;
   return {
     reason: objection!.reason,

@@ -36,6 +36,7 @@ export function listSteps({
   messages,
   violation,
   end,
+  runEnd,
   nameOf,
   isEstimated,
 }: Explanation): Step[] {
@@ -73,7 +74,7 @@ export function listSteps({
     })),
     ...messages.map((subject) => ({
       time: subject.sent,
-      text: describeMessage(subject, nameOf, end),
+      text: describeMessage(subject, nameOf, runEnd),
       subject,
     })),
   ];

@@ -44,6 +44,7 @@ for (const [name, items, ...more] of [
   ['module', 1],
   ['exact-reads', 101],
   ['sparse-reads', 101],
+  ['final-reads', 1, '--read-interval', 'end'],
   ['forgotten', 1, '--restart', 'name=2@1s-2s'],
   ['early-topology', 1, '--read-interval', '1min'],
   ['common-topology', 1, '--read-interval', '1min'],

@@ -95,6 +95,14 @@ needs(test, 'Node 24')(
         const { stdout } = await inside(folder, 'run', `${flags} ${reads}`, ...module);
         assert.match(stdout, /delivers 100 %.*Nodes no longer hold all items .* in 25 % of/s);
       }
+      const untimed = await inside(
+        folder,
+        'run',
+        `--nodes 4 ${ONCE} --read-interval end`,
+        ...module,
+      );
+      assert.match(untimed.stdout, /read too rarely.*delivers 100 % by the end of the run/s);
+      assert.not.match(untimed.stdout, /\d ms/);
       const checked = await inside(folder, 'run', `${flags} --check delivery`, ...module);
       assert.match(checked.stdout, 'node 1 did not get item 0 again after it lost its state');
       const found = await inside(folder, 'fuzz', '--faults restart --seed 1 --jobs 1', ...module);

@@ -47,7 +47,7 @@ const OWN_HELP: Readonly<Record<string, string>> = {
   '--items': `number of items that are published in a run ${DRAWN}`,
   '--item-interval': `the time between two items ${DRAWN}`,
   '--read-interval':
-    'for a program, the longest time between an event of a node and its next read (default: the length of the run, so that nodes are read only at its end, and when a node stops or resumes)',
+    'for a program, the longest time between an event of a node and its next read (default: in most runs "end", which reads only at the end and around outages)',
   '--duration':
     'the length of every run after the warm-up (default: until the faults and the quiet period are over)',
 };

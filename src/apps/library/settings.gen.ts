@@ -501,7 +501,7 @@ export interface SettingOptions {
   readonly duration?: number | string;
   /** adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item (default: none) */
   readonly deadline?: number | string;
-  /** for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline) */
+  /** for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items; "end" reads only at the end and around outages, and gives no times (default: 0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline) */
   readonly readInterval?: number | string;
   /** for an exchange protocol, the time between two turns of a node (default: 200ms if "latency" is set; otherwise the simulation has no period and runs in rounds) */
   readonly period?: number | string;

@@ -7,7 +7,7 @@ import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners } from '../../model/partners/partners.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
-import { type Broadcast, hasOnlyFinalReads } from '../../model/time/settings.ts';
+import type { Broadcast } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
 import type { Program } from './node.ts';
@@ -41,7 +41,7 @@ export function createBroadcast(
   const reading: ReadContext = {
     nodeCount,
     readInterval,
-    isFinalOnly: hasOnlyFinalReads(time),
+    hasFinalReads: time.hasFinalReads,
     mayForget: faults.hasOutages,
     published,
     has,

@@ -20,7 +20,7 @@ export interface ReadContext extends Pick<Deliveries, 'has' | 'deliver'> {
   readonly nodeCount: number;
   /** The longest time from an event until its node is read; 0 for exact reads. */
   readonly readInterval: number;
-  readonly isFinalOnly: boolean;
+  readonly hasFinalReads?: boolean;
   /** Whether nodes may lose their state, and so lack items that they have had. */
   readonly mayForget: boolean;
   /** The publication time of each item so far. */
@@ -64,7 +64,16 @@ export function createReads(
 
 function createSparseReads(
   protocol: PolledProtocol,
-  { nodeCount, readInterval, isFinalOnly, mayForget, published, driver, has, deliver }: ReadContext,
+  {
+    nodeCount,
+    readInterval,
+    hasFinalReads,
+    mayForget,
+    published,
+    driver,
+    has,
+    deliver,
+  }: ReadContext,
 ): Pick<Program, 'protocol' | 'has' | 'deliver' | 'flush'> {
   /** The events of each node since it was last read, and the new items that it has reported since then. */
   const unread = new Map<number, { events: NodeEvent[]; items: Set<number> }>();
@@ -90,7 +99,7 @@ function createSparseReads(
   }
 
   function markUnread(node: number) {
-    if (!isScheduled && !isFinalOnly) driver().at(driver().now() + chooseWait(), onDue, 0);
+    if (!isScheduled && !hasFinalReads) driver().at(driver().now() + chooseWait(), onDue, 0);
     isScheduled = true;
     if (!unread.has(node)) unread.set(node, { events: [], items: new Set() });
     return unread.get(node)!;
@@ -108,11 +117,11 @@ function createSparseReads(
   }
 
   function estimateTime(events: readonly NodeEvent[], item: number, named?: number): number {
-    if (named !== undefined && (seen.areNamed || isFinalOnly)) return named;
+    if (named !== undefined && (seen.areNamed || hasFinalReads)) return named;
     const times = events.map(({ time }) => time).filter((time) => time >= published[item]);
     if (times.length === 0) return driver().now();
     // With the mean of a whole run, a check would count faults as tested that began long after the delivery.
-    if (isFinalOnly) return times[0];
+    if (hasFinalReads) return times[0];
     return Math.round(times.reduce((sum, time) => sum + time) / times.length);
   }
 

@@ -142,6 +142,8 @@ export interface TimeSettings {
   readonly deadline?: number;
   /** For a polled protocol: the longest time from a node's event until its items are read. Default: 0, which is exact. */
   readonly readInterval?: number;
+  /** Set if nodes are read only when a node stops or resumes, and at the end. `readInterval` is then the duration. */
+  readonly hasFinalReads?: true;
   /** Whether hosts execute the runs with real timers and connections, instead of the event engine simulating them. */
   readonly isLive?: true;
   /**
@@ -151,18 +153,9 @@ export interface TimeSettings {
   readonly hasLateResets?: true;
   /**
    * Set only to repeat results of programs that were stored before revision 9 of the rules. Each node then gets its topology
-   * as soon as it has started, messages arrive as they were written, and the first deliveries are always read at once.
+   * as soon as it has started, and messages arrive as they were written.
    */
   readonly hasFormerPrograms?: true;
-}
-
-/** Checks whether a program's nodes are read only when a node stops or resumes, and at the end of the run. */
-export function hasOnlyFinalReads({
-  readInterval = 0,
-  duration,
-  hasFormerPrograms,
-}: TimeSettings): boolean {
-  return readInterval >= duration && !hasFormerPrograms;
 }
 
 /**

@@ -40,8 +40,6 @@ export interface RunCheck {
   readonly observed: ObservedRun;
   /** Whether the violation is a handler that did not return, or a program that did not wait. */
   readonly isStuck?: boolean;
-  /** Whether a program had not answered a read when the run ended, so that its latest items are unknown. */
-  readonly hasOpenRead?: boolean;
   /** See `TimedMeasurements`. */
   readonly warnings?: readonly string[];
 }
@@ -112,14 +110,16 @@ export async function checkRun(
     };
   }
   const unanswered = checkReads(reads, fates, nameOf);
-  const hasOpenRead = reads.some(({ unansweredSince }) => unansweredSince !== undefined);
+  const lacksReply =
+    host.time!.hasFinalReads && reads.some(({ unansweredSince }) => unansweredSince !== undefined);
+  if (lacksReply)
+    return { violations: unanswered, observed: { ...faults, deliveries: 0, lacksReply }, warnings };
   if (property === 'views') {
     const check = hasFullViews(protocol) ? checkFullViews : checkPartialViews;
     const { length } = fates.survivors;
     return {
       violations: take(unanswered, items.listUnpublished(), check(run!, nodeCount, nameOf)),
       observed: { ...faults, views: length > 1 ? length : 0 },
-      hasOpenRead,
       warnings,
     };
   }
@@ -133,7 +133,6 @@ export async function checkRun(
     violations: take(unanswered, items.listUnpublished(), lost),
     // `recovery` is about what faults leave behind, so no item has to meet them.
     observed: { ...faults, ...counts, ...(property === 'delivery' && { spreadsUntil }) },
-    hasOpenRead,
     warnings,
   };
 }

@@ -49,6 +49,13 @@ export function findMissingEvidence(observation: Observation): Objection | null 
       fix: msg`repeat the command that started them, with ${setting('resume')}`,
     };
   }
+  if (finished.some(({ lacksReply }) => lacksReply)) {
+    return {
+      reason: 'sparse-reads',
+      problem: 'a node had not answered its last read when the run ended, so its items are unknown',
+      fix: msg`read after every event with ${setting({ readInterval: '0ms' })}`,
+    };
+  }
   const runs = finished.filter(isOwedAnything);
   if (runs.length === 0) return { reason: 'nothing-owed', ...describeNothingOwed(observation) };
   return (

@@ -11,6 +11,8 @@ export interface ObservedRun extends Partial<Pick<Evidence, 'deliveries' | 'excu
    * Absent if a fault only has to happen, as for a question about views.
    */
   spreadsUntil?(time: number, fault: FaultWindow): number;
+  /** Whether a program with only final reads left one unanswered, so that its items are unknown. */
+  readonly lacksReply?: boolean;
   /** When each of `faultWindows` stopped nodes. A stored row does not tell. */
   readonly stops?: readonly (readonly Occurrence[] | undefined)[];
 }

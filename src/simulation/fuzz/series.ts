@@ -8,6 +8,7 @@ import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import { observeChecks } from '../checks/check-run.ts';
 import { countEvidence, findMissingEvidence } from '../evidence/evidence.ts';
 import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.ts';
+import { MAX_EXACT_ITEMS } from '../plan/model/read-interval.ts';
 import { type Aim, drawCase, redrawFaults } from './draw.ts';
 import type { Target } from './target.ts';
 import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
@@ -18,6 +19,9 @@ export const SERIES_RUNS = 6;
 const SERIES_DRAWS = 10 * SERIES_RUNS;
 /** How many messages of a run a fault can aim at. */
 const MAX_AIMS = 5000;
+
+/** Final reads cannot show that a read does harm, so one series in this many begins with exact reads. */
+const SERIES_PER_EXACT_RUN = 4;
 
 /** A series to run. */
 export interface Series {
@@ -41,7 +45,7 @@ export interface Tried {
   readonly failing: Finding | null;
   /** The total of the runs that would pass a check on their own. */
   readonly evidence: Evidence;
-  /** Why the first of the other runs would not. */
+  /** Why the first of the other runs would not, or why a run's final state is unknown. */
   readonly objection: Objection | null;
   /** Whether the deadline prevented a run. */
   readonly isOutOfTime: boolean;
@@ -63,6 +67,11 @@ export const NOTHING: Tried = {
   warnings: [],
 };
 
+/** Whether a run may hide a violation, because a node did not answer the reads that the user has chosen. */
+export function isStateUnknown({ objection }: Tried): boolean {
+  return objection?.reason === 'sparse-reads';
+}
+
 /** Adds later runs to earlier ones. */
 export function addTried(before: Tried, next: Tried): Tried {
   const max = (name: keyof Tried['most']) => Math.max(before.most[name], next.most[name]);
@@ -72,7 +81,7 @@ export function addTried(before: Tried, next: Tried): Tried {
     most: { nodes: max('nodes'), items: max('items'), faults: max('faults') },
     failing: next.failing,
     evidence: sumEvidence([before.evidence, next.evidence]),
-    objection: before.objection ?? next.objection,
+    objection: isStateUnknown(next) ? next.objection : (before.objection ?? next.objection),
     isOutOfTime: before.isOutOfTime || next.isOutOfTime,
     unfinished: before.unfinished + next.unfinished,
     warnings: [...new Set([...before.warnings, ...next.warnings])],
@@ -104,7 +113,9 @@ export async function runSeries(
     const onEvent = (event: TraceEvent) => {
       if (event.event === 'message' && event.sent >= 0 && sent.length < MAX_AIMS) sent.push(event);
     };
-    const trial = await runCase(target, next, { signal, onEvent });
+    const isSmall = Number(target.given.items ?? next.items) <= MAX_EXACT_ITEMS;
+    const hasExactReads = isSmall && tried.runs === 0 && index % SERIES_PER_EXACT_RUN === 0;
+    const trial = await runCase(target, { ...next, hasExactReads }, { signal, onEvent });
     if (trial === null) continue;
     const final = await confirm(target, trial, { signal });
     if (final === null) throw createUnconfirmedError(trial);

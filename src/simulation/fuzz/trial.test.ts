@@ -13,18 +13,34 @@ import { confirm, runCase } from './trial.ts';
 
 const withModules = needs(test, 'Node 24');
 
-test('the quiet period is as long as the faults, and a confirmation grows with a burst', async () => {
+test('the quiet period is as long as the faults, and five times as long to confirm', async () => {
   const target = await createTarget();
   for (const [changes, expected] of [
     [{ faults: [cutUntil(1000)] }, [31, 151]],
     [{ faults: [cutUntil(50_000)] }, [100, 300]],
-    [{ faults: [cutUntil(1000)], items: 300, interval: 10 }, [33, 453]],
   ]) {
     const first = await runCase(target, createCase(changes));
     const trials = [first, await confirm(target, first)];
     assert.equal(
       trials.map(({ run }) => run.host.time.duration / 1e6),
       expected,
+    );
+  }
+});
+
+test('a protocol that limits its rate gets time for as long as items arrive', async () => {
+  const target = await createTarget({
+    publish: (node, item) => item < 300 && node.setTimer(5000 * item, item),
+    timeout: (node, item) => node.sendDatagram(1, item, 10),
+  });
+  for (const [items, lost] of [
+    [300, []],
+    [301, [300]],
+  ]) {
+    const { violations } = await confirm(target, await runCase(target, createCase({ items })));
+    assert.equal(
+      violations.map(({ item }) => item),
+      lost,
     );
   }
 });
@@ -48,7 +64,7 @@ withModules('a program gets exact reads only if it leaves a final read open', as
   );
   const target = await createTarget(program);
   const healthy = await runCase(target, createCase());
-  assert.equal([healthy.settings.readInterval, healthy.violations], ['30s', []]);
+  assert.equal([healthy.settings.readInterval, healthy.violations], ['end', []]);
   const blocked = await runCase(target, createCase({ items: 2 }));
   assert.is(blocked.settings.readInterval, '0ms');
   assert.equal(

@@ -16,8 +16,6 @@ import type { Target } from './target.ts';
 
 /** A violation counts only if it is still there after this many quiet periods. Otherwise, the protocol is only slow. */
 const CONFIRMATION = 5;
-/** A protocol may limit its rate, so a burst gets that time for every so many items. */
-const ITEMS_PER_CONFIRMATION = 100;
 
 /** A case and how it failed. It is plain data, so that threads can share it. */
 export interface Finding extends Pick<RunCheck, 'violations' | 'isStuck'> {
@@ -54,7 +52,7 @@ export async function runCase(
     const run = await target.plan(settings);
     if (!isFair(run, drawn)) return null;
     const check = await checkRun(run, options);
-    if (!check.hasOpenRead || !target.choosesReads || drawn.hasExactReads)
+    if (!check.observed.lacksReply || !target.choosesReads)
       return { case: drawn, settings, run, ...check };
   } catch (error) {
     if (error instanceof GossipError && error.code === 'input') return null;
@@ -69,15 +67,33 @@ export async function runCase(
   );
 }
 
-/** Runs the case of a trial again with a longer quiet period, if that may heal its violations. Returns like `runCase`. */
+/**
+ * Runs the case of a trial again with a longer quiet period, if that may heal its violations. A protocol may limit its
+ * rate, so the period keeps growing for as long as that brings missing items. Returns like `runCase`.
+ */
 export async function confirm(
   target: Target,
   trial: Trial | null,
   options: CheckOptions = {},
 ): Promise<Trial | null> {
   if (trial === null || trial.violations.length === 0 || trial.isStuck) return trial;
-  const periods = CONFIRMATION * Math.max(1, trial.case.items / ITEMS_PER_CONFIRMATION);
-  return runCase(target, trial.case, options, periods);
+  let shorter = trial;
+  for (let periods = CONFIRMATION; ; periods *= CONFIRMATION) {
+    const longer = await runCase(target, shorter.case, options, periods);
+    if (longer === null || target.property !== 'delivery' || !isCatchingUp(shorter, longer))
+      return longer;
+    shorter = longer;
+  }
+}
+
+/** Whether a longer run still lacks items, but has some that the shorter run lacked. */
+function isCatchingUp(shorter: Trial, longer: Trial): boolean {
+  const listLacking = ({ violations }: Trial) =>
+    violations.filter(({ item }) => item !== undefined).map(({ node, item }) => `${node} ${item}`);
+  const [before, after] = [listLacking(shorter), new Set(listLacking(longer))];
+  // A protocol that loses more than it gains would never be done.
+  if (after.size === 0 || after.size > before.length) return false;
+  return before.some((pair) => !after.has(pair));
 }
 
 function toSettings(
@@ -110,7 +126,6 @@ function toSettings(
     source: drawn.sources.join(),
   };
   const end = Math.max(faultsEnd, (items - 1) * interval) + rest;
-  const duration = given.duration ?? formatTime(1000 * Math.ceil(end / 1000));
   return {
     protocol: given.protocol,
     nodes,
@@ -118,9 +133,9 @@ function toSettings(
     latency,
     jitter,
     ...(workload || { items: 0 }),
+    duration: formatTime(1000 * Math.ceil(end / 1000)),
     ...given,
-    duration,
-    ...(choosesReads && { readInterval: drawn.hasExactReads ? '0ms' : duration }),
+    ...(choosesReads && { readInterval: drawn.hasExactReads ? '0ms' : 'end' }),
     faults: groupFaults([...fixedFaults.entries, ...faults.map(toEntry)], fixedFaults.loss),
     repetitions: 1,
     seed,

@@ -107,7 +107,7 @@ export const CORRECTIONS = {
   programs: {
     revision: 9,
     problem:
-      'its program got its topology at different times on different nodes, and messages as their senders wrote them, unlike in Maelstrom',
+      'its program may behave differently in Maelstrom, which rewrites each message, and sends a topology to all nodes at once',
     affects: ({ protocol: loaded }) =>
       loaded !== undefined &&
       (isProgram(loaded.protocol) || isModuleFile(loaded.file) || loaded.isExecutable === true),

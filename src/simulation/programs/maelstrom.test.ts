@@ -63,11 +63,11 @@ withModules('a node that waits for a timer gets its topology at once', async () 
 
 withModules('final reads come only when a node stops or resumes, and at the end', async () => {
   const list = await listenTo();
-  const time = { readInterval: 10e6 };
+  const time = { readInterval: 10e6, hasFinalReads: true };
   assert.equal(listTimes(list('read', { time })), [10_000, 10_000, 10_000]);
   const faults = { loss: 0, partitions: [], outages: [outage([2], 1)] };
   assert.equal(listTimes(list('read', { time, faults })), [1000, 1000, 1000]);
-  assert.ok(listTimes(list('read', { time: { ...time, ...FORMER.time } })).includes(50));
+  assert.ok(listTimes(list('read', { time: { readInterval: 10e6 } })).includes(50));
 });
 
 withModules(

@@ -129,8 +129,10 @@ export function createProgramNode(
    */
   function release(lines: readonly string[], deadline: number): void {
     held = null;
+    // A program that declares a warm-up may need it to connect to its neighbors.
+    const needsWarmUp = declaration?.warmUp !== undefined;
     const canWait = topologyTime > node.now && deadline / 1000 > topologyTime;
-    if (isFormer || !canWait || declaration?.warmUp !== undefined) sendTopology();
+    if (isFormer || needsWarmUp || !canWait) sendTopology();
     else if (lacksTopology) node.setTimer(topologyTime - node.now, 'topology');
     for (const line of lines) {
       handle(line);

@@ -9,7 +9,7 @@ import { hasFault, STOPS } from '../../../simulation/evidence/faults.ts';
 import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
-import { readResolution } from '../pooled.ts';
+import { lacksTimes, readResolution } from '../pooled.ts';
 import type { Sample } from '../samples.ts';
 import { knownMean, type RunsSummary } from '../summarize.ts';
 
@@ -90,7 +90,7 @@ function forgottenSentences(rows: readonly Row[]): string[] {
 
 /** States how exact the delivery times of programs are, if their nodes were read sparsely. */
 function resolutionSentences(rows: readonly Row[]): Message[] {
-  const sparse = rows.filter((row) => readResolution(row) > 0);
+  const sparse = rows.filter((row) => readResolution(row) > 0 && !lacksTimes(row));
   if (sparse.length === 0) return [];
   const protocols = listText([...new Set(sparse.map(({ settings }) => `${settings.protocol}`))]);
   const all = new Set(sparse.map(readResolution));

@@ -7,6 +7,7 @@ import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
 import {
   isPooled,
+  OUTCOME,
   type OutcomeName,
   preferredOutcome,
   type RunOutcome,
@@ -14,7 +15,7 @@ import {
 import { type Cell, type ColumnSpec, explanations, type Note } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
-import { poolsRuns } from '../pooled.ts';
+import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import { defaultStatistic, type Statistic, statisticName } from '../statistic.ts';
@@ -64,6 +65,7 @@ const WIDE_INTERVAL_FRACTION = 0.05;
 
 /** Returns a row's estimate of an outcome, or undefined if the outcome does not apply to the row. */
 function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined {
+  if (lacksTimes(row) && OUTCOME[name]?.subject === 'delivery time') return undefined;
   return isMeaningful(row, name) ? estimateIn(row, name) : undefined;
 }
 

@@ -25,6 +25,7 @@ import {
 import { about, type DraftNote, findings } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
+import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import { findSurvivorGap } from './caveats.ts';
@@ -189,7 +190,7 @@ function overlayText(row: OutcomeRow): string {
 function deliveryText(row: OutcomeRow): string | null {
   const { value: delivered } = knownMean(row, 'delivered');
   if (delivered === null) return null;
-  const time = meanText(row, 'mean_ms');
+  const time = !lacksTimes(row) && meanText(row, 'mean_ms');
   const { itemLabel = 'items' } = row.timedKind!.description ?? {};
   if (row.unpublished?.delivered === null) return null;
   const subject = row.unpublished ? `Published ${itemLabel}` : capitalized(itemLabel);

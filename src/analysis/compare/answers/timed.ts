@@ -27,7 +27,7 @@ import {
 } from '../../answer/format.ts';
 import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
-import { poolsRuns } from '../pooled.ts';
+import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
 import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
@@ -299,7 +299,10 @@ function deliveryText(row: OutcomeRow): string {
     findSurvivorGap(row) === 0
       ? ''
       : ` to the nodes that are up (${percentText(knownMean(row, 'delivered_to_survivors').value!)} to all survivors),`;
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
+  const when = lacksTimes(row)
+    ? 'by the end of the run'
+    : `in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}`;
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} ${when}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
 }
 
 /** Warns if nodes agree on a wrong mean. Such runs count as delivered, and may even be the fastest. */

@@ -63,12 +63,21 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
     'uplink',
     'preset',
   ].map(has);
-  const [hasRates, hasTable, hasReads] = ['upload', 'node_table', 'read_interval_ms'].map(has);
+  const [hasRates, hasTable] = ['upload', 'node_table'].map(has);
+  const hasReads = ['read_interval', 'read_interval_ms'].some(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
   const hasItems = has('items');
   const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
   return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
-    const { latency, latency_ms, live: _, measurement: __, upload, ...others } = settings;
+    const {
+      latency,
+      latency_ms,
+      live: _,
+      measurement: __,
+      upload,
+      read_interval,
+      ...others
+    } = settings;
     return {
       protocol: settings.protocol,
       algorithm,
@@ -79,7 +88,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       ...((hasUpload || hasRates) && { upload_mbit: upload ?? 'unlimited' }),
       ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
-      ...(hasReads && { read_interval_ms: 0 }),
+      ...(hasReads && { read_interval_ms: read_interval ?? 0 }),
       // An exchange protocol spreads one item, so it is comparable only with broadcasts of one item.
       ...(hasItems && !timedKind?.isBroadcast && { items: 1 }),
       ...others,

@@ -9,7 +9,7 @@ import { mean } from '../../../base/statistics/index.ts';
 import { findMissedFault, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
 import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { percentText } from '../../answer/format.ts';
-import { poolsRuns } from '../pooled.ts';
+import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { explainInapplicable } from '../protocol-descriptions.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
@@ -29,6 +29,7 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
   return (
     inAny(findLateness) ??
     inAny(findInapplicable) ??
+    inAny(findUntimed) ??
     inAny(findMissingPayload) ??
     inAny(findNoHealthyNode) ??
     inAny((experiment) =>
@@ -86,6 +87,15 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
 function findInapplicable(experiment: Experiment, { outcome }: Claim): Objection | null {
   const explanation = explainInapplicable(experiment, outcome);
   return explanation && { reason: 'not-applicable', ...explanation };
+}
+
+function findUntimed(experiment: Experiment, { subject }: Claim): Objection | null {
+  if (subject !== 'delivery time' || !lacksTimes(experiment)) return null;
+  return {
+    reason: 'sparse-reads',
+    problem: 'nodes were read too rarely to tell when items arrived',
+    fix: msg`remove ${setting('readInterval')}`,
+  };
 }
 
 /** Without healthy nodes, their false deaths are 0 by definition. */

@@ -34,7 +34,7 @@ export function describeResult(result: Result, protocol: string): string[] {
     return [
       `"${check}" is undecided for ${protocol} after ${formatCount(runs, 'run')} with --seed ${seed}: ${objection.problem}; to fix this, ${objection.fix}.`,
       ...(result.evidence.runs > 0
-        ? ['No finished run had a violation.', ...describeRuns(result)]
+        ? ['No violation was found so far.', ...describeRuns(result)]
         : []),
     ];
   }

@@ -1,5 +1,4 @@
 import { inputError, type Message } from '../../../base/errors/index.ts';
-import { microseconds } from '../../../base/schema/units.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import {
   defaultedStreams,
@@ -20,6 +19,7 @@ import {
   withFormerSharedWork,
   withoutSharedWork,
 } from '../../../simulation/plan/model/former-work.ts';
+import { asksForSparseReads } from '../../../simulation/plan/model/read-interval.ts';
 import {
   ADDED_PARAMETERS,
   CORRECTIONS,
@@ -210,7 +210,7 @@ async function findStarts(
   const defaulted = {
     items: given.items === undefined,
     duration: given.duration === undefined,
-    readInterval: microseconds(given.readInterval ?? '0ms') === 0,
+    readInterval: !asksForSparseReads(given.readInterval),
     ...defaultedStreams(request.plan, given),
     hasMembership,
   };

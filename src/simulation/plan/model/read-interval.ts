@@ -7,11 +7,16 @@ import type { SimulationSpec } from '../../../model/settings.ts';
 import { specError } from './workload.ts';
 
 /** Up to this many items, reads are exact by default. */
-const MAX_EXACT_ITEMS = 100;
+export const MAX_EXACT_ITEMS = 100;
 /** A read costs time for each item. An interval that grows with the items keeps the reads' share of a run constant. */
 const ITEMS_PER_MS = 10;
 /** Deliveries within one interval of a deadline count as late, so the interval is at most this share of it. */
 const DEADLINE_SHARE = 1 / 20;
+
+/** Checks whether a value of `readInterval` asks for fewer reads than one after every event. */
+export function asksForSparseReads(readInterval = '0ms'): boolean {
+  return readInterval === 'end' || microseconds(readInterval) > 0;
+}
 
 /**
  * Returns the `readInterval` to record. An interval of 0 is recorded only where it differs from the default, so that
@@ -27,7 +32,7 @@ export function resolveReadInterval(
 ): string | undefined {
   if (isStored) return readInterval;
   const canBeSparse = isPolled(protocol) && !live;
-  if (microseconds(readInterval ?? '0ms') > 0) {
+  if (asksForSparseReads(readInterval)) {
     if (canBeSparse) return readInterval;
     const reason = isPolled(protocol)
       ? 'in a live run, which reads after every event'

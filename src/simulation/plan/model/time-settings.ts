@@ -294,7 +294,9 @@ export function createTimeSettings(
     warmUp: time(spec.warmUp),
     duration: time(spec.duration),
     ...(spec.deadline && { deadline: time(spec.deadline) }),
-    ...(spec.readInterval && { readInterval: time(spec.readInterval) }),
+    ...(spec.readInterval === 'end'
+      ? { readInterval: time(spec.duration), hasFinalReads: true }
+      : spec.readInterval && { readInterval: time(spec.readInterval) }),
     ...(spec.live && { isLive: true }),
     ...(hasLateResets({ spec, timedKind }, rules) && { hasLateResets: true }),
     ...(isProgram(protocol) &&
