@@ -89,9 +89,8 @@ export function outlierShare(experiments: readonly Pick<Experiment, 'settings'>[
 
 /** Returns by how many milliseconds a delivery time may be off, because the nodes of a program were read sparsely. */
 export function readResolution({ settings }: Pick<Experiment, 'settings'>): number {
-  return Number(
-    lacksTimes({ settings }) ? settings.max_duration_ms : (settings.read_interval_ms ?? 0),
-  );
+  if (lacksTimes({ settings })) return Number(settings.max_duration_ms);
+  return Number(settings.read_interval_ms ?? 0);
 }
 
 /** Whether a program got only final reads, so that its delivery times are no more than guesses. */

@@ -153,7 +153,7 @@ export interface TimeSettings {
   readonly hasLateResets?: true;
   /**
    * Set only to repeat results of programs that were stored before revision 9 of the rules. Each node then gets its topology
-   * as soon as it has started, and messages arrive as they were written.
+   * as soon as it has started, messages arrive as they were written, and the first and last reads differ.
    */
   readonly hasFormerPrograms?: true;
 }

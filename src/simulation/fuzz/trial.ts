@@ -52,8 +52,8 @@ export async function runCase(
     const run = await target.plan(settings);
     if (!isFair(run, drawn)) return null;
     const check = await checkRun(run, options);
-    if (!check.observed.lacksReply || !target.choosesReads)
-      return { case: drawn, settings, run, ...check };
+    const isUndecided = check.observed.lacksReply && check.violations.length === 0;
+    if (!isUndecided || !target.choosesReads) return { case: drawn, settings, run, ...check };
   } catch (error) {
     if (error instanceof GossipError && error.code === 'input') return null;
     throw error;
