@@ -68,6 +68,10 @@ async function describeCause(
 ): Promise<string | null> {
   if (Object.keys(finding.settings.faults ?? {}).length > 0) return null;
   for (const [network, need] of KINDER_NETWORKS) {
+    const isSame = Object.entries(network).every(
+      ([name, value]) => finding.settings[name] === value,
+    );
+    if (isSame) continue;
     const kinder = { ...target, given: { ...target.given, ...network } };
     try {
       const trial = await runVariant(kinder, finding, finding.case, signal);
