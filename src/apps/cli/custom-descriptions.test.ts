@@ -1,5 +1,5 @@
 // Custom timed protocols get the answers, reports and plans of built-in ones from what they declare.
-import { readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
@@ -8,13 +8,14 @@ import { slow } from '../../base/slow.fixture.ts';
 import { gossip, inFolder, startGossip } from './command.fixture.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
+const SWIM = '../../model/protocols/builtin/swim/';
 const EXAMPLES = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
 
 /** The files of swim, as a user would copy them. The copy's name is as long, so that tables have the same widths. */
 const COPY = Object.fromEntries(
-  ['swim', 'description', 'members', 'packets', 'parameters'].map((name) => {
-    const code = read(`../../model/protocols/builtin/swim/${name}.ts`);
-    return [`p/lib/${name}.ts`, code.replaceAll("'../../protocol.ts'", "'gossip/protocols'")];
+  readdirSync(new URL(SWIM, import.meta.url)).map((name) => {
+    const code = read(SWIM + name);
+    return [`p/lib/${name}`, code.replaceAll("'../../protocol.ts'", "'gossip/protocols'")];
   }),
 );
 COPY['p/swix.ts'] = "export { default } from './lib/swim.ts';";

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { accusationBytes, createQueue, enqueue, fillDatagram, PART } from './packets.ts';
+import { accusationBytes, PART } from './packets.ts';
+import { createQueue, enqueue, fillDatagram } from './queue.ts';
 
 const step = fc.oneof(
   fc.record({
