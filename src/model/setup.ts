@@ -195,6 +195,7 @@ const faults = z.strictObject({
       down: pause,
       up: pause,
       forgets: z.boolean(),
+      hasNewAddress: z.literal(true).optional(),
       isPause: z.literal(true).optional(),
       from: delay.optional(),
       until: delay.optional(),

@@ -782,6 +782,12 @@ spec:
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
+                        address:
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          type: string
+                          enum:
+                            - same
+                            - new
                     slow:
                       description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
                       type: object
@@ -929,6 +935,12 @@ spec:
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
+                        address:
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          type: string
+                          enum:
+                            - same
+                            - new
                     rollingRestart:
                       description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
                       type: object
@@ -992,6 +1004,12 @@ spec:
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
+                        address:
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          type: string
+                          enum:
+                            - same
+                            - new
                     schedule:
                       description: "timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times"
                       maxItems: 2000
@@ -1337,6 +1355,12 @@ spec:
                                 maximum: 9007199254740991
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
+                              address:
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                type: string
+                                enum:
+                                  - same
+                                  - new
                           slow:
                             description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
                             type: object
@@ -1484,6 +1508,12 @@ spec:
                                 maximum: 9007199254740991
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
+                              address:
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                type: string
+                                enum:
+                                  - same
+                                  - new
                           rollingRestart:
                             description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
                             type: object
@@ -1547,6 +1577,12 @@ spec:
                                 maximum: 9007199254740991
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
+                              address:
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                type: string
+                                enum:
+                                  - same
+                                  - new
                 until:
                   description: "when a run ends (default: when all running nodes agree)"
                   type: object

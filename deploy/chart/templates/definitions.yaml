@@ -810,6 +810,12 @@ spec:
                     leave:
                       description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
                       properties:
+                        address:
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          enum:
+                            - same
+                            - new
+                          type: string
                         at:
                           description: the time at which the nodes begin to leave
                           maxLength: 1000
@@ -981,6 +987,12 @@ spec:
                     restart:
                       description: "timed only: nodes that crash and come back without their state"
                       properties:
+                        address:
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          enum:
+                            - same
+                            - new
+                          type: string
                         count:
                           description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
@@ -1025,6 +1037,12 @@ spec:
                     rollingRestart:
                       description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
                       properties:
+                        address:
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          enum:
+                            - same
+                            - new
+                          type: string
                         at:
                           description: the time at which the first batch stops, or begins to leave
                           maxLength: 1000
@@ -1294,6 +1312,12 @@ spec:
                           leave:
                             description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
                             properties:
+                              address:
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                enum:
+                                  - same
+                                  - new
+                                type: string
                               at:
                                 description: the time at which the nodes begin to leave
                                 maxLength: 1000
@@ -1484,6 +1508,12 @@ spec:
                           restart:
                             description: "timed only: nodes that crash and come back without their state"
                             properties:
+                              address:
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                enum:
+                                  - same
+                                  - new
+                                type: string
                               count:
                                 description: number of nodes affected; the nodes are drawn at random for each run
                                 maximum: 9007199254740991
@@ -1528,6 +1558,12 @@ spec:
                           rollingRestart:
                             description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
                             properties:
+                              address:
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                enum:
+                                  - same
+                                  - new
+                                type: string
                               at:
                                 description: the time at which the first batch stops, or begins to leave
                                 maxLength: 1000

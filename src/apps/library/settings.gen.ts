@@ -160,6 +160,8 @@ export interface SettingOptions {
       readonly from: number | string;
       /** the time at which the nodes start again */
       readonly until: number | string;
+      /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+      readonly address?: "same" | "new";
     };
     /** timed only: overloaded nodes, which handle messages late while their timers keep running */
     readonly slow?: {
@@ -211,6 +213,8 @@ export interface SettingOptions {
       readonly until?: number | string;
       /** how long a node keeps running after it has begun to leave (default: 1s) */
       readonly grace?: number | string;
+      /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+      readonly address?: "same" | "new";
     };
     /** timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected) */
     readonly rollingRestart?: {
@@ -234,6 +238,8 @@ export interface SettingOptions {
       readonly leave?: boolean;
       /** how long a node keeps running after it has begun to leave (default: 1s) */
       readonly grace?: number | string;
+      /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+      readonly address?: "same" | "new";
     };
     /** timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times */
     readonly schedule?: readonly {
@@ -356,6 +362,8 @@ export interface SettingOptions {
         readonly from: number | string;
         /** the time at which the nodes start again */
         readonly until: number | string;
+        /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+        readonly address?: "same" | "new";
       };
       /** timed only: overloaded nodes, which handle messages late while their timers keep running */
       readonly slow?: {
@@ -407,6 +415,8 @@ export interface SettingOptions {
         readonly until?: number | string;
         /** how long a node keeps running after it has begun to leave (default: 1s) */
         readonly grace?: number | string;
+        /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+        readonly address?: "same" | "new";
       };
       /** timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected) */
       readonly rollingRestart?: {
@@ -430,6 +440,8 @@ export interface SettingOptions {
         readonly leave?: boolean;
         /** how long a node keeps running after it has begun to leave (default: 1s) */
         readonly grace?: number | string;
+        /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+        readonly address?: "same" | "new";
       };
     }[];
   };

@@ -71,6 +71,11 @@ export function isAmnesia({ kind, fault }: ListedFault): boolean {
     : kind === 'restart' || kind === 'rollingRestart';
 }
 
+/** Whether the nodes of a fault come back with a new address. */
+export function hasNewAddress({ fault }: ListedFault): boolean {
+  return 'address' in fault && fault.address === 'new';
+}
+
 /** Whether the nodes of a fault join late, or stop and come back. */
 export function isReturning(listed: ListedFault): boolean {
   const { kind, fault } = listed;
@@ -83,7 +88,7 @@ export function checkFault<T>(listed: ListedFault, make: () => T): T {
   return listed.isScheduled ? checkEntry(listed.fault, make) : make();
 }
 
-/** Returns the faults with the fields that `change` returns for each of them, if any, added or replaced. */
+/** Returns the faults with the fields that `change` returns for each of them, added, replaced or, if undefined, removed. */
 export function changeFaults(
   faults: FaultSpec | undefined,
   change: (listed: ListedFault) => object | undefined,
@@ -91,8 +96,9 @@ export function changeFaults(
   if (faults === undefined) return undefined;
   const [singles, schedule]: [FaultSpec, ScheduleEntry[]] = [{ ...faults }, []];
   for (const listed of listFaults(faults)) {
+    const fields = Object.entries({ ...listed.fault, ...checkFault(listed, () => change(listed)) });
     const changed = {
-      [listed.kind]: { ...listed.fault, ...checkFault(listed, () => change(listed)) },
+      [listed.kind]: Object.fromEntries(fields.filter(([, value]) => value !== undefined)),
     };
     if (listed.isScheduled) schedule.push(changed);
     else Object.assign(singles, changed);
@@ -102,13 +108,11 @@ export function changeFaults(
 
 /**
  * Returns a text that is the same for equal faults. Random draws are keyed by it, so it must stay stable. It leaves out
- * the count that planning adds to a selection by attribute.
+ * the count that planning adds to a selection by attribute, and `address`, so that a sweep over it affects the same nodes.
  */
 export function faultKey({ kind, fault }: ListedFault): string {
-  return JSON.stringify([
-    kind,
-    'where' in fault && fault.where ? { ...fault, count: undefined } : fault,
-  ]);
+  const count = 'where' in fault && fault.where ? { count: undefined } : {};
+  return JSON.stringify([kind, { ...fault, ...count, address: undefined }]);
 }
 
 /** Returns the entries of a schedule in the order of their starts. The order in which they were written is ignored. */

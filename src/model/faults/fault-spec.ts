@@ -127,6 +127,13 @@ const grace = durationAbove0
     `how long a node keeps running after it has begun to leave (default: ${DEFAULT_GRACE})`,
   );
 
+const address = z
+  .enum(['same', 'new'])
+  .optional()
+  .describe(
+    'whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)',
+  );
+
 /** The faults that affect some of the nodes. Each can stand alone, or be an entry of a schedule. */
 const nodeFaults = {
   crash: z
@@ -213,6 +220,7 @@ const nodeFaults = {
       ...selection,
       from: duration.describe('the time at which the nodes crash'),
       until: duration.describe('the time at which the nodes start again'),
+      address,
     })
     .optional()
     .describe('timed only: nodes that crash and come back without their state'),
@@ -254,6 +262,7 @@ const nodeFaults = {
         .optional()
         .describe('the time at which the nodes start again, without their state (default: never)'),
       grace,
+      address,
     })
     .optional()
     .describe(
@@ -272,6 +281,7 @@ const nodeFaults = {
         ),
       leave: z.boolean().default(false).describe('nodes leave gracefully instead of crashing'),
       grace,
+      address,
     })
     .optional()
     .describe(

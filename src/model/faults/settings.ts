@@ -36,6 +36,8 @@ export interface Outage extends NodeFault {
   readonly up: Duration;
   /** Whether a node comes back with its start value instead of its previous state. */
   readonly forgets: boolean;
+  /** Timed only: whether a node comes back with a new address. */
+  readonly hasNewAddress?: true;
   /**
    * Timed only. If set, the node is paused, and messages to it are queued until it is up again. If not set, the node
    * has crashed, and messages do not reach it.

@@ -282,4 +282,26 @@ test('a rollout takes its nodes in batches, in the order of their list', () => {
   assert.is(changed.join(' '), '0,1 0,3 3,5 3,7 5,1 5,3');
 });
 
+test('a node gets one new address each time it starts, also on a host', () => {
+  const restart = (from, length, changes = { hasNewAddress: true }) => ({
+    nodes: nodes(1),
+    first: fixed(from),
+    down: fixed(length),
+    up: fixed(Infinity),
+    forgets: true,
+    ...changes,
+  });
+  const outages = [restart(5, 2), restart(1, 1), restart(3, 1, {}), restart(6, 2)];
+  const sent = parseSetup(
+    toSetup(broadcastOf(flood, { graph: complete(6), faults: faults({ outages }) })),
+  );
+  const { addressOf } = drawn(sent.faults);
+  assert.equal(
+    [0, 1.999, 2, 4, 7, 8].map((time) => addressOf(1, time * 1e6)),
+    [0, 0, 1, 1, 1, 2],
+  );
+  assert.is(addressOf(0, 8e6), 0);
+  assert.is(drawn({}).addressOf(1, 8e6), 0);
+});
+
 test.run();

@@ -47,6 +47,8 @@ export interface TimedFaults {
   /** Whether a node is no member of the network, because it is crashed or has begun to leave. */
   isAbsent(node: number, time: number): boolean;
   isPaused(node: number, time: number): boolean;
+  /** Returns how many times a node has started with a new address, up to and including this time. */
+  addressOf(node: number, time: number): number;
   /**
    * Returns the time at which a node handles a message that arrives at time `arrival`. This is `arrival` itself unless
    * the node is slow. Returns null if a slow node crashes before it handles the message.
@@ -181,6 +183,7 @@ export function createTimedFaults(
     isCrashed: (node, time) => upAt(crashed, node, time) > time,
     isAbsent: (node, time) => upAt(absent, node, time) > time,
     isPaused: (node, time) => upAt(paused, node, time) > time,
+    addressOf: createAddressOf(outages, crashed),
     handledAt: createHandledAt(slowdowns, crashed),
     burstLoss(time) {
       let loss = 0;
@@ -269,6 +272,23 @@ function createOpenAt(partitions: (Partition & Record<'side' | 'otherSide', Node
       if (isOutbound || isInbound) open = until;
     }
     return open;
+  };
+}
+
+function createAddressOf(outages: readonly Stops[], crashed: Downtime): TimedFaults['addressOf'] {
+  const starts = new Map<number, Set<number>>();
+  for (const { nodes, times } of outages.filter(({ hasNewAddress }) => hasNewAddress)) {
+    for (const [stop, node] of nodes.entries()) {
+      // Under overlapping faults, a node starts only once, when the last of them ends.
+      const start = upAt(crashed, node, times[2 * stop + 1]);
+      starts.set(node, (starts.get(node) ?? new Set<number>()).add(start));
+    }
+  }
+  if (starts.size === 0) return () => 0;
+  const sorted = new Map([...starts].map(([node, all]) => [node, Float64Array.from(all).sort()]));
+  return (node, time) => {
+    const times = sorted.get(node);
+    return times === undefined ? 0 : firstAbove(times, time, 0, times.length);
   };
 }
 

@@ -9,7 +9,7 @@ import type { Duration, LateJoin, Outage } from '../faults/settings.ts';
  * The stops of one fault that begin during the run, sorted by node and then by time. In stop i, the node `nodes[i]` goes
  * down or begins to leave at `times[2 * i]`. It comes back at `times[2 * i + 1]`, which may be after the run.
  */
-export interface Stops extends Pick<Outage, 'forgets' | 'isPause' | 'grace'> {
+export interface Stops extends Pick<Outage, 'forgets' | 'hasNewAddress' | 'isPause' | 'grace'> {
   readonly kind: FaultKind;
   readonly nodes: Uint32Array;
   readonly times: Float64Array;
@@ -43,6 +43,7 @@ export function drawOutages(
 function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, room: number): Stops {
   const {
     forgets,
+    hasNewAddress,
     isPause,
     grace,
     rollout: { batch, interval } = { batch: 1, interval: 0 },
@@ -81,7 +82,7 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
     times[2 * stop] = down;
     times[2 * stop++ + 1] = back;
   });
-  return { kind: classify(outage), forgets, isPause, grace, nodes, times };
+  return { kind: classify(outage), forgets, hasNewAddress, isPause, grace, nodes, times };
 }
 
 /**

@@ -37,7 +37,7 @@ import { drawMeasurement } from './measurement.ts';
 import { resolveBehavior } from './model/behavior.ts';
 import { listExecutions, withoutAliases } from './model/executions.ts';
 import { withRolloutSizes } from './model/fault-times.ts';
-import { isWithoutEffect } from './model/faults.ts';
+import { isWithoutEffect, withoutSameAddress } from './model/faults.ts';
 import { resolveReadInterval } from './model/read-interval.ts';
 import {
   createTimeSettings,
@@ -183,7 +183,7 @@ export async function planOn(
       items,
       duration,
       readInterval,
-      faults,
+      faults: withoutSameAddress(faults),
       connect,
       seed,
       until: until === null ? undefined : spec.until,

@@ -123,7 +123,7 @@ const AT = ['{nodes}@{at}', '{nodes}@{at}-{until}'];
 const withSpans = (form: string) => [form, `${form}@{from}`, `${form}@{from}-{until}`];
 
 /** The fields that a fault's flag has as `:name=value` after its times. */
-export const FAULT_OPTIONS = ['batch', 'down', 'wait', 'leave', 'grace'];
+export const FAULT_OPTIONS = ['batch', 'down', 'wait', 'leave', 'grace', 'address'];
 
 /** The forms of the flags for nested settings. `nodes` stands for a share, a count or a selection. */
 const FORMS: Readonly<Record<string, readonly string[]>> = {

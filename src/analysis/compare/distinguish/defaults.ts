@@ -6,6 +6,9 @@ import type { Levels } from './variables.ts';
 const DEFAULTS = new Map([
   ['leave_grace_ms', DEFAULT_GRACE],
   ['leave_until_ms', 'never'],
+  ['leave_address', 'same'],
+  ['restart_address', 'same'],
+  ['rolling_restart_address', 'same'],
   ['partition_inbound', 'false'],
   ['partition_datagrams', 'false'],
   ['partition_peers', 'the other nodes'],

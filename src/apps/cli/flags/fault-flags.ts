@@ -81,8 +81,14 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--restart <nodes@from-until>',
-    'crash nodes and restart them, so that they lose their state: 1@10s-15s crashes 1 node at 10s and restarts it at 15s; 0 means no restart',
-    faultFlag('nodes@from-until, such as 1@10s-15s', [SPAN, toSpanFields]),
+    'crash nodes and restart them, so that they lose their state: 1@10s-15s crashes 1 node at 10s and restarts it at 15s; 1@10s-15s:address=new gives it a new address; 0 means no restart',
+    faultFlag('nodes@from-until, such as 1@10s-15s; you can add :address=new', [
+      `${SPAN}${OPTIONS}`,
+      (from, until, options) => ({
+        ...toSpanFields(from, until),
+        ...optionFields(options, ['address']),
+      }),
+    ]),
   ],
   [
     '--slow <nodes:delay>',
@@ -102,18 +108,21 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--leave <nodes@time>',
-    `let nodes leave gracefully: 3@10s tells 3 nodes to leave at 10s, and stops them ${DEFAULT_GRACE} later; 3@10s-15s starts them again at 15s, without their state; 3@10s:grace=5s stops them only after 5s; 0 means no leave`,
+    `let nodes leave gracefully: 3@10s tells 3 nodes to leave at 10s, and stops them ${DEFAULT_GRACE} later; 3@10s-15s starts them again at 15s, without their state, and :address=new adds a new address; 3@10s:grace=5s stops them only after 5s; 0 means no leave`,
     faultFlag(
-      'nodes@time, such as 3@10s, or nodes@from-until, such as 3@10s-15s; you can add :grace=5s',
+      'nodes@time, such as 3@10s, or nodes@from-until, such as 3@10s-15s; you can add :grace=5s and :address=new',
       [
         `${OPEN_SPAN}${OPTIONS}`,
-        (at, until, options) => ({ ...toAtFields(at, until), ...optionFields(options, ['grace']) }),
+        (at, until, options) => ({
+          ...toAtFields(at, until),
+          ...optionFields(options, ['grace', 'address']),
+        }),
       ],
     ),
   ],
   [
     '--rolling-restart <nodes@time>',
-    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2; with leave=true, they first leave gracefully, as with --leave; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:leave=false:grace=${DEFAULT_GRACE})`,
+    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2; with leave=true, they first leave gracefully, as with --leave; with address=new, they return with new addresses; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:leave=false:grace=${DEFAULT_GRACE}:address=same)`,
     faultFlag(
       'nodes@time with options, such as all@10s:batch=2:down=5s:wait=30s:leave=true; to compare several, separate whole values with commas',
       [

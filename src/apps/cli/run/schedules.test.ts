@@ -130,6 +130,24 @@ test('answers about a partition say whether swim reconnects, which decides wheth
     assert.match(plain.stdout, /views had not agreed by the end.*nodes do not reconnect/s);
   }));
 
+test('address=same is the simulation without the option, and address=new is another', () =>
+  inFolder({}, async (folder) => {
+    for (const [flag, fault] of [
+      ['--restart', '2@1s-3s'],
+      ['--leave 0 --leave', '2@1s-3s'],
+      ['--rolling-restart', '2@1s'],
+    ]) {
+      const flags = `--protocol swim --repetitions 1 ${flag} ${fault}`;
+      const [plain] = await rowsOf(folder, flags);
+      const rows = await rowsOf(folder, `${flags}:address=same,${fault}:address=new`);
+      assert.equal(
+        rows.map(({ id }) => id === plain.id),
+        [true, false],
+      );
+      assert.match(rows[1].faults, 'address new');
+    }
+  }));
+
 test('errors name the entry', () =>
   inFolder({}, async (folder) => {
     const first = '--protocol flood --restart 1@1s-2s';
@@ -148,6 +166,10 @@ test('errors name the entry', () =>
       [
         `${first} --rolling-restart all@1s:batch=0`,
         'the option batch of --rolling-restart: 0 is not valid',
+      ],
+      [
+        '--protocol swim --leave 1@1s:address=new',
+        'the option address of --leave: only nodes that start again',
       ],
       [`${first} --loss 0.1 --loss 0.2`, '--loss is given twice without times'],
       [`${first} --loss 0.1,0.2@1s`, 'as in 0.1@0s'],

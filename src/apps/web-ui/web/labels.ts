@@ -148,11 +148,13 @@ const FIELD_TEXTS = new Map(
     ...selection('restart', 'restart'),
     'faults.restart.from': ['Time at which nodes go down'],
     'faults.restart.until': ['Time at which nodes start again'],
+    'faults.restart.address': ['Address after a restart'],
     'faults.leave': ['Graceful leaves'],
     ...selection('leave', 'leave'),
     'faults.leave.at': ['Time at which nodes begin to leave'],
     'faults.leave.until': ['Time at which nodes return'],
     'faults.leave.grace': ['Grace period of a leave'],
+    'faults.leave.address': ['Address after a leave'],
     'faults.rollingRestart': ['Rolling restart'],
     ...selection('rollingRestart', 'restart in turn'),
     'faults.rollingRestart.at': [
@@ -164,6 +166,7 @@ const FIELD_TEXTS = new Map(
     'faults.rollingRestart.wait': ['Wait between batches'],
     'faults.rollingRestart.leave': ['Leave before restarting'],
     'faults.rollingRestart.grace': ['Grace period before restarting'],
+    'faults.rollingRestart.address': ['Address after a rolling restart'],
     'faults.schedule': [
       'Schedule of faults',
       'A YAML list of faults that all happen in each run, one entry per line. To compare several values of a field, put them in brackets, as in count: [1, 3].',

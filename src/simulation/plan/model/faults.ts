@@ -2,9 +2,11 @@ import { fieldError, msg, setting } from '../../../base/errors/index.ts';
 import { deriveKey, gamma, log } from '../../../base/random/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import {
+  changeFaults,
   checkFault,
   type FaultOf,
   faultKey,
+  hasNewAddress,
   type ListedFault,
   listFaults,
   sortEntries,
@@ -85,6 +87,7 @@ function resolveFault(
 ): Parts {
   const { kind, fault, path } = listed;
   const key = resolveDrawKey(listed);
+  const address = hasNewAddress(listed) && { hasNewAddress: true as const };
   switch (kind) {
     case 'loss':
       return { bursts: { probability: fault.probability, ...resolveSpan(fault, path) } };
@@ -95,11 +98,11 @@ function resolveFault(
     case 'pause':
       return { outages: { ...resolvePause(source, fault, path), ...key } };
     case 'restart':
-      return { outages: { ...createSingleOutage(source, fault, path, true), ...key } };
+      return { outages: { ...createSingleOutage(source, fault, path, true), ...key, ...address } };
     case 'leave':
-      return { outages: { ...resolveLeave(source, fault, path), ...key } };
+      return { outages: { ...resolveLeave(source, fault, path), ...key, ...address } };
     case 'rollingRestart':
-      return { outages: { ...resolveRollingRestart(source, fault, path), ...key } };
+      return { outages: { ...resolveRollingRestart(source, fault, path), ...key, ...address } };
     case 'partition':
       return { partitions: { ...resolvePartition(source, fault, path, communities), ...key } };
     case 'slow':
@@ -149,6 +152,11 @@ function rejectConflicts(singles: readonly ListedFault[], entries: readonly List
 /** Checks whether a spec describes no fault at all. */
 export function isWithoutEffect(spec: FaultSpec | undefined): boolean {
   return !spec?.loss && listFaults(spec).length === 0;
+}
+
+/** Removes `address: same`, so that it gives the same simulation as no option. */
+export function withoutSameAddress(spec: FaultSpec | undefined): FaultSpec | undefined {
+  return changeFaults(spec, (listed) => (hasNewAddress(listed) ? {} : { address: undefined }));
 }
 
 function resolveCrash(
@@ -221,6 +229,12 @@ function resolveLeave(source: Selectable, leave: FaultOf<'leave'>, field: string
   const nodes = resolveSelection(source, leave, field, false);
   if (until === undefined && countSelected(nodes) >= source.graph.nodeCount)
     throw fieldError(field, 'all nodes would leave permanently: choose fewer nodes, or add an end');
+  if (until === undefined && leave.address === 'new') {
+    throw fieldError(
+      `${field}.address`,
+      'only nodes that start again can get a new address: add an end to the leave, or remove the option',
+    );
+  }
   const down = span.until - span.from - grace;
   if (down <= 0) {
     throw fieldError(

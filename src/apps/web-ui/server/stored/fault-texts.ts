@@ -50,6 +50,7 @@ const FIELDS: Readonly<Record<string, (value: never) => string>> = {
   wait: (time: string) => `${duration(time)} apart`,
   leave: () => 'with leaves',
   grace: (time: string) => `(grace ${duration(time)})`,
+  address: (address: string) => `(${address} address)`,
   amnesia: () => 'with amnesia',
   oneWay: () => 'one way',
   inbound: () => 'only inbound',
