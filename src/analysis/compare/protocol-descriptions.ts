@@ -38,7 +38,7 @@ function readNumber(row: DescribedRow, name: string): number {
         ({ kind, isRolling }) => kind === name || (isRolling && name === 'rollingRestart'),
       ),
     );
-  return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? 0);
+  return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? settings.preset === name);
 }
 
 function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
@@ -46,6 +46,13 @@ function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
     const value = readNumber(row, name);
     return typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below;
   });
+}
+
+/** Returns the plural noun that a row's protocol has for its items, if any. */
+export function findItemLabel(row: DescribedRow): string | undefined {
+  const label = row.timedKind?.description?.itemLabel;
+  if (typeof label !== 'object') return label;
+  return holds(row, label) ? label.text : undefined;
 }
 
 /** Returns the distinct sentences that the protocols of these rows declare for a report's methods section. */

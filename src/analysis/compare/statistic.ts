@@ -216,9 +216,7 @@ export type Kinds = readonly Pick<Sample, 'timedKind'>[];
 
 /** Returns the custom outcomes declared by the timed protocols of samples or plans. */
 export function listProtocolOutcomes(kinds: Kinds): RunOutcome[] {
-  const tables = kinds.map(({ timedKind: kind }) =>
-    outcomesOfProtocol(kind?.kinds, kind?.counters, kind?.description?.outcomes),
-  );
+  const tables = kinds.map(({ timedKind: kind }) => outcomesOfProtocol(kind));
   return namedOutcomes(Object.fromEntries(tables.flatMap((table) => Object.entries(table))));
 }
 

@@ -49,9 +49,9 @@ function watchViews(run: RunContext, hasFullViews: boolean) {
 
   const watching: Views = {
     ...views,
-    believe(node, peer, belief, time) {
+    believe(node, peer, belief, time, address) {
       const before = views.falseDeaths();
-      views.believe(node, peer, belief, time);
+      views.believe(node, peer, belief, time, address);
       // Partial views drop peers routinely, so they have no such outcome.
       if (hasFullViews && views.falseDeaths() > before) falseDeaths[peer].push(ms(time));
       update(peer, time);

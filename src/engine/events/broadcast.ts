@@ -6,7 +6,11 @@ import { createChoice } from '../../model/partners/choice.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners } from '../../model/partners/partners.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
-import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
+import {
+  hasFullViews,
+  isMembership,
+  resolveVariant,
+} from '../../model/protocols/timed-protocol.ts';
 import type { Broadcast } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
@@ -27,7 +31,7 @@ export function createBroadcast(
   const { configuration, time, faults } = run;
   const { protocol: origin, parameters, items, interval } = broadcast;
   const protocol = configuration.timedProtocol!;
-  const supersedes = isMembership(protocol) && protocol.membership.supersedes;
+  const { supersedes } = resolveVariant(protocol, parameters);
   const { nodeCount } = configuration.graph;
   const deliveries = factories.createDeliveries(nodeCount, faults, time, supersedes);
   const views = isMembership(protocol)

@@ -4,10 +4,12 @@
  */
 import { deriveStreamKey, Purpose, pairWord, unit } from '../../base/random/index.ts';
 import type { ProgramContext, WithProgramContext } from '../../model/protocols/program-context.ts';
-import type {
-  MembershipNode,
-  TimedProtocol,
-  TimedValues,
+import {
+  type MembershipNode,
+  resolveVariant,
+  type TimedProtocol,
+  type TimedValues,
+  type Variant,
 } from '../../model/protocols/timed-protocol.ts';
 import { createDraws } from '../../model/time/network.ts';
 import type { TimedMeasurements } from './measurements.ts';
@@ -63,7 +65,7 @@ export function createNodeView(
     nodeCount,
   );
   const dialers = deriveStreamKey(configuration, Purpose.dialer, repetition);
-  const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
+  const counters = createCounters(resolveVariant(protocol, parameters));
   const warnings = new Set<string>();
   // Keep a private copy of the id and time, because a protocol could overwrite the fields of `node`.
   const current = { id: 0, time: 0, isInHandler: false };
@@ -157,22 +159,18 @@ export function createNodeView(
     deliver: (item, from) => mayAct('deliver') && deliver(current.id, item, from, current.time),
     count(counter, amount = 1) {
       if (!mayAct('count')) return;
-      const total = counters.get(counter);
-      if (total === undefined)
-        throw new Error(
-          `the counter "${counter}" is not declared in the "counters" field of the protocol`,
-        );
-      if (!Number.isFinite(amount)) throw new Error(`count needs a finite number, not ${amount}`);
       const isMeasured = current.time >= time.warmUp && faults.goneAt[current.id] === Infinity;
-      if (isMeasured) counters.set(counter, total + amount);
+      counters.add(counter, amount, isMeasured);
     },
     log(text) {
       // Check this without a listener too, so that a run fails in the same way with and without a log.
       if (typeof text !== 'string') throw new Error(`log needs a string, not ${typeof text}`);
       onLog?.({ time: (current.time - time.warmUp) / 1000, node: current.id, text });
     },
-    believe(peer, belief) {
-      if (mayAct('believe')) viewsFor('believe').believe(current.id, peer, belief, current.time);
+    addressOf: (peer) => faults.addressOf(peer, current.time),
+    believe(peer, belief, address) {
+      if (mayAct('believe'))
+        viewsFor('believe').believe(current.id, peer, belief, current.time, address);
     },
     beliefOf: (peer) => viewsFor('beliefOf').beliefOf(current.id, peer),
     accuse(peer) {
@@ -195,10 +193,25 @@ export function createNodeView(
       current.isInHandler = false;
     },
     report: () => ({
-      counters: Object.fromEntries(counters),
+      counters: Object.fromEntries(counters.totals),
       ...(warnings.size > 0 && { warnings: [...warnings] }),
     }),
   };
+}
+
+function createCounters({ counters, peakCounters }: Required<Variant>) {
+  const totals = new Map(Object.keys(counters).map((name) => [name, 0]));
+  function add(counter: string, amount: number, isMeasured: boolean): void {
+    const total = totals.get(counter);
+    if (total === undefined)
+      throw new Error(
+        `the counter "${counter}" is not declared in the "counters" field of the protocol`,
+      );
+    if (!Number.isFinite(amount)) throw new Error(`count needs a finite number, not ${amount}`);
+    if (!isMeasured) return;
+    totals.set(counter, peakCounters.includes(counter) ? Math.max(total, amount) : total + amount);
+  }
+  return { totals, add };
 }
 
 function createProgramContext(

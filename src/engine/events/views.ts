@@ -15,6 +15,7 @@ import {
 import { ALL_DEAD, createDetections, FIRST_DEAD, FIRST_SUSPECT } from './detections.ts';
 import { createLeaves } from './leaves.ts';
 import type { Membership } from './measurements.ts';
+import { createOutdatedAddresses } from './outdated-addresses.ts';
 import type { RunContext } from './run-context.ts';
 
 /**
@@ -23,7 +24,7 @@ import type { RunContext } from './run-context.ts';
  */
 export interface Views {
   neighbors(node: number): number[];
-  believe(node: number, peer: number, belief: Belief, time: number): void;
+  believe(node: number, peer: number, belief: Belief, time: number, address?: number): void;
   beliefOf(node: number, peer: number): Belief;
   accuse(node: number, peer: number, time: number): void;
   contact(node: number, time: number): number | undefined;
@@ -40,20 +41,27 @@ export interface Views {
 }
 
 /**
- * Returns the same views, but calls `onBelief` when a node states a belief other than its current one. A partial view
- * keeps no dead peers, so the view does not always change: `isChange` tells whether it has.
+ * Returns the same views, but calls `onBelief` when a node states a belief other than its current one, or a later
+ * address than the first. `isChange` tells whether the belief in the view has changed: a partial view keeps no dead peers.
  */
 export function watchBeliefs(
   views: Views,
-  onBelief: (node: number, peer: number, belief: Belief, time: number, isChange: boolean) => void,
+  onBelief: (
+    node: number,
+    peer: number,
+    belief: Belief,
+    time: number,
+    isChange: boolean,
+    address: number,
+  ) => void,
 ): Views {
   return {
     ...views,
-    believe(node, peer, belief, time) {
+    believe(node, peer, belief, time, address = 0) {
       const before = views.beliefOf(node, peer);
-      views.believe(node, peer, belief, time);
-      if (belief !== before)
-        onBelief(node, peer, belief, time, views.beliefOf(node, peer) !== before);
+      views.believe(node, peer, belief, time, address);
+      if (belief !== before || address > 0)
+        onBelief(node, peer, belief, time, views.beliefOf(node, peer) !== before, address);
     },
   };
 }
@@ -72,6 +80,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const up = Uint8Array.from({ length: nodeCount }, (_, node) => +faults.isFounder(node));
   const beliefs = isFull ? createFullBeliefs(up) : createPartialBeliefs(nodeCount);
   const tally = createTally(up, isFull, warmUp);
+  const outdated = createOutdatedAddresses(faults, beliefs, up);
+  const isRight = () => tally.isRight() && !outdated.exist();
   const detections = createDetections();
   const leaves = createLeaves();
   const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
@@ -98,8 +108,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   }
 
   function watchAgreement(time: number): void {
-    if (time >= recovered && isFull && tally.isRight() && !tally.hasSuspects())
-      agreed ??= (time - recovered) / 1000;
+    if (time >= recovered && agreed === null && isFull && !tally.hasSuspects() && isRight())
+      agreed = (time - recovered) / 1000;
   }
 
   function onDeath(peer: number, time: number): void {
@@ -126,14 +136,15 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     isUp: (node) => up[node] === 1,
     count: tally.count,
     falseDeaths: () => alarms.falseDeaths,
-    believe(node, peer, name, time) {
+    believe(node, peer, name, time, address = 0) {
       const belief = BELIEFS.indexOf(name);
       if (belief === -1)
         throw new Error(
           `the belief passed to believe() is ${name}, but must be one of ${BELIEFS.join(', ')}`,
         );
       const before = beliefs.get(node, checkPeer(node, peer));
-      if (belief === before) return;
+      outdated.believe(node, peer, address, time);
+      if (belief === before) return watchAgreement(time);
       // A node that is leaving still runs, but it is no member, and so its beliefs do not count.
       if (up[node] === 0) return void beliefs.set(node, peer, belief);
       if (belief === DEAD) onDeath(peer, time);
@@ -160,8 +171,11 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       if (wasUp === isUp && !forgets) return;
       tally.advance(time);
       if (wasUp) countView(node, -1, time);
-      if (forgets) beliefs.clear(node);
-      if (forgets) started[node] = Math.max(1, time);
+      if (forgets) {
+        beliefs.clear(node);
+        outdated.restart(node, time);
+        started[node] = Math.max(1, time);
+      }
       if (isUp) countView(node, 1, time);
       if (wasUp !== isUp) tally.toggle(node);
       if (isUp) for (const departures of [detections, leaves]) departures.drop(node);
@@ -184,7 +198,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
         overlay,
         upTime: tally.upTime() / 1000,
         wrongShare: isFull ? tally.wrongShare() : null,
-        isWhole: overlay === null ? tally.isRight() : overlay.largestPart === overlay.nodes,
+        isWhole: overlay === null ? isRight() : overlay.largestPart === overlay.nodes,
       };
     },
   };

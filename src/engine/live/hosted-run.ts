@@ -180,7 +180,7 @@ export function createHostedRun(
     end() {
       const { counters } = driver.end();
       for (const [index, name] of tracedCounters(configuration).entries()) {
-        facts.add(last, FACT.count, first, 0, index, counters[name]);
+        facts.add(last, FACT.count, first, 0, index, counters[name] ?? 0);
       }
     },
   };
@@ -240,8 +240,8 @@ function recordViews({ record }: Recorder): typeof createViews {
   return (...given) => {
     const views = createViews(...given);
     return {
-      ...watchBeliefs(views, (node, peer, belief) =>
-        record(FACT.believe, node, peer, BELIEFS.indexOf(belief), 0),
+      ...watchBeliefs(views, (node, peer, belief, _time, _isChange, address) =>
+        record(FACT.believe, node, peer, BELIEFS.indexOf(belief), address),
       ),
       accuse(node, peer, time) {
         views.accuse(node, peer, time);

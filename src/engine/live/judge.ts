@@ -5,6 +5,7 @@
  */
 import { errorText, inputError, msg } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { resolveVariant } from '../../model/protocols/timed-protocol.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import type { Transport } from '../../model/time/network.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
@@ -165,6 +166,10 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
   const kinds = agreement ? EXCHANGE_KINDS : (timedProtocol!.kinds ?? []);
   const traffic = createTrafficMeter(faults, time, kinds);
   const counters = tracedCounters(configuration).map((name): [string, number] => [name, 0]);
+  const peaks =
+    time.workload.kind === 'broadcast'
+      ? resolveVariant(timedProtocol!, time.workload.parameters).peakCounters
+      : [];
   const isBelow = (number: number, limit: number) => number >>> 0 === number && number < limit;
 
   /** Processes the events up to `due`, each at its scheduled time, and then sets the current time to `now`. */
@@ -195,10 +200,13 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     } else if (deliveries && type === FACT.deliver)
       deliveries.deliver(node, detail, peer === node ? null : peer, now);
     else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);
-    else if (views && type === FACT.believe) views.believe(node, peer, BELIEFS[detail], now);
+    else if (views && type === FACT.believe)
+      views.believe(node, peer, BELIEFS[detail], now, amount);
     else if (views && type === FACT.accuse) views.accuse(node, peer, now);
-    else if (type === FACT.count && isBelow(detail, counters.length)) counters[detail][1] += amount;
-    else if (agreement && type === FACT.expect) agreement.expect(amount);
+    else if (type === FACT.count && isBelow(detail, counters.length)) {
+      const [name, total] = counters[detail];
+      counters[detail][1] = peaks.includes(name) ? Math.max(total, amount) : total + amount;
+    } else if (agreement && type === FACT.expect) agreement.expect(amount);
     else if (agreement && type >= FACT.hear && isBelow(type, FACT.expect)) {
       agreement.values[node] = amount;
       if (type === FACT.restart) agreement.restart(node);

@@ -13,7 +13,8 @@ import type { NodeRange } from '../rounds/shards/shards.ts';
  * - stream, dialed, datagram: `node` sent `amount` bytes to `peer`; `detail` is the index of the message's kind
  * - publish: `node` published the item `detail`
  * - deliver: `node` received a copy of the item `detail` from `peer`, which equals `node` if the sender is unknown
- * - believe: `node` now believes `peer` to be alive, suspect, dead, unknown or to have left (`detail` 0 to 4)
+ * - believe: `node` now believes `peer` to be alive, suspect, dead, unknown or to have left (`detail` 0 to 4), at the
+ *   address `amount`
  * - accuse: a probe of `peer` by `node` failed
  * - count: the host whose first node is `node` adds `amount` to the counter with the index `detail`
  * - hear, change: in an exchange, `node` kept (hear) or changed (change) its value, which is now `amount`; if it

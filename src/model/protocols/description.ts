@@ -5,9 +5,9 @@
  */
 
 /**
- * A set of conditions, all of which a run must meet. Each key is `items`, `warmUp`, the name of a parameter, or the
- * name of a fault such as `partition`. The value `true` requires that setting to be enabled, above 0 or present, and
- * `false` requires the opposite. Durations in `below` are in milliseconds.
+ * A set of conditions, all of which a run must meet. Each key is `items`, `warmUp`, or the name of a parameter, of a
+ * preset, or of a fault such as `partition`. The value `true` requires that setting to be enabled, above 0 or present,
+ * and `false` requires the opposite. Durations in `below` are in milliseconds.
  */
 export type RunConditions = Readonly<Record<string, boolean | { readonly below: number }>>;
 
@@ -65,7 +65,7 @@ export interface ProtocolDescription {
    */
   readonly kindLabels?: Readonly<Record<string, string>>;
   /** A plural noun for the protocol's items. Default: "items". */
-  readonly itemLabel?: string;
+  readonly itemLabel?: string | ConditionalText;
   /** Whether items have a payload of `node.itemBytes`. If not, answers omit the default item size. Default: true. */
   readonly payloads?: boolean;
   /** Descriptions of the protocol's counters, by counter name. */

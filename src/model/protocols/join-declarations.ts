@@ -1,9 +1,50 @@
 /**
- * Combines the descriptions and costs of a broadcast protocol (upper) and the membership protocol that it runs on
- * (lower).
+ * Combines the declarations of a broadcast protocol (upper) and the membership protocol that it runs on (lower).
  */
 import type { HeapCost, ProtocolCost } from './cost.ts';
-import type { ProtocolDescription } from './description.ts';
+import type { ConditionalText, ProtocolDescription } from './description.ts';
+import type { TimedProtocol, TimedValues } from './timed-protocol.ts';
+
+type Names = Pick<TimedProtocol, 'parameters' | 'presets' | 'counters' | 'peakCounters'>;
+
+/**
+ * Merges the parameters, presets and counters. An optional parameter of `lower` gives way to one of `upper` with the
+ * same name, so that adding it breaks no combination. `hidden` has the defaults that `lower` then runs with.
+ *
+ * @throws Error if the two protocols share any other name of a parameter or of a counter
+ */
+export function joinNames(upper: Names, lower: Names): Names & { hidden: TimedValues } {
+  const hidden = Object.fromEntries(
+    Object.entries(lower.parameters ?? {})
+      .filter(([name, { optional }]) => optional && name in (upper.parameters ?? {}))
+      .map(([name, parameter]) => [name, parameter.default]),
+  );
+  const visible = <Entry>(all: Readonly<Record<string, Entry>> = {}) =>
+    Object.fromEntries(Object.entries(all).filter(([name]) => !(name in hidden)));
+  const presets = Object.keys({ ...upper.presets, ...lower.presets }).map((name) => [
+    name,
+    { ...upper.presets?.[name], ...visible(lower.presets?.[name]) },
+  ]);
+  return {
+    parameters: mergeDisjoint(upper.parameters, visible(lower.parameters), 'parameter'),
+    presets: Object.fromEntries(presets),
+    counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
+    peakCounters: [upper, lower].flatMap(({ peakCounters = [] }) => peakCounters),
+    hidden,
+  };
+}
+
+function mergeDisjoint<Entry>(
+  upper: Readonly<Record<string, Entry>> = {},
+  lower: Readonly<Record<string, Entry>> = {},
+  noun: string,
+): Record<string, Entry> {
+  const shared = Object.keys(upper).find((name) => Object.hasOwn(lower, name));
+  if (shared === undefined) return { ...upper, ...lower };
+  throw new Error(
+    `both protocols have a ${noun} named "${shared}": rename this ${noun} in one of the two protocol files`,
+  );
+}
 
 /**
  * Formats a title with its citation, such as "SWIM (Das, Gupta and Motivala 2002)". Returns undefined if there is no
@@ -28,7 +69,9 @@ export function joinDescriptions(
   if (upper === undefined && lower === undefined) return undefined;
   const renameOutcome = (outcome: string) =>
     outcome.replace(/(?<=^bytes_per_s_).*/, (kind) => kinds.get(kind) ?? kind);
-  const lowerCaveats = (lower?.caveats ?? []).map((caveat) => ({
+  // The lower protocol publishes no items, so omit its sentences about items.
+  const applies = (text: string | ConditionalText) => typeof text === 'string' || !text.when?.items;
+  const lowerCaveats = (lower?.caveats ?? []).filter(applies).map((caveat) => ({
     ...caveat,
     about: caveat.about?.map(renameOutcome),
   }));
@@ -36,10 +79,7 @@ export function joinDescriptions(
     kinds.get(kind),
     label,
   ]);
-  // The lower protocol publishes no items, so omit its sentences about items.
-  const lowerMethods = (lower?.methods ?? []).filter(
-    (method) => typeof method === 'string' || !method.when?.items,
-  );
+  const lowerMethods = (lower?.methods ?? []).filter(applies);
   return {
     title: `${citeProtocol(upper) ?? 'a custom broadcast protocol'} on top of ${citeProtocol(lower) ?? 'a custom membership protocol'}`,
     methods: [...(upper?.methods ?? []), ...lowerMethods],

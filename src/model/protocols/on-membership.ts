@@ -4,7 +4,7 @@
  * when peers enter or leave that view.
  */
 import { toRecord } from '../../base/schema/record.ts';
-import { joinCosts, joinDescriptions } from './join-declarations.ts';
+import { joinCosts, joinDescriptions, joinNames } from './join-declarations.ts';
 import { isProgram } from './program-context.ts';
 import { findDescription } from './stored-description.ts';
 import type {
@@ -47,8 +47,9 @@ export function onMembership(
 ): TimedProtocol & MembershipProtocol {
   const [upperKinds, lowerKinds] = [upper.kinds ?? ['item'], lower.kinds ?? ['message']];
   const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
+  const { hidden, ...named } = joinNames(upper, lower);
   const lowerDefaults = (values: TimedValues, preset?: string) =>
-    lower.defaults?.(values, preset) ?? {};
+    lower.defaults?.({ ...values, ...hidden }, preset) ?? {};
   /** The peers that entered (true) or left (false) the view during the current handler of the lower protocol. */
   const changes: [peer: number, hasCome: boolean][] = [];
   let layers: { readonly node: Node; readonly upper: Layer; readonly lower: Layer } | undefined;
@@ -60,17 +61,22 @@ export function onMembership(
   function getLayers(node: Node): NonNullable<typeof layers> {
     if (layers?.node === node) return layers;
     const { itemBytes = node.itemBytes } = lowerDefaults(node.parameters);
+    const values = Object.freeze({ ...node.parameters, ...hidden });
     const pick = () => node.sample(node.neighbors(), 1).at(0);
-    const believe = (peer: number, belief: Belief) => {
+    const believe = (peer: number, belief: Belief, address?: number) => {
       const was = isNeighbor(node, peer);
-      node.believe(peer, belief);
+      node.believe(peer, belief, address);
       if (isNeighbor(node, peer) !== was) changes.push([peer, !was]);
     };
     layers = {
       node,
       upper: createLayer(node, false, { pick }, (kind) => (upper.kinds ? kind : undefined)),
-      lower: createLayer(node, true, { itemBytes, believe }, (kind = lowerKinds[0]) =>
-        lower.kinds ? (prefixed.get(kind) ?? `membership_${kind}`) : 'membership_message',
+      lower: createLayer(
+        node,
+        true,
+        { itemBytes, believe, parameters: values },
+        (kind = lowerKinds[0]) =>
+          lower.kinds ? (prefixed.get(kind) ?? `membership_${kind}`) : 'membership_message',
       ),
     };
     return layers;
@@ -102,20 +108,13 @@ export function onMembership(
     if (state.upper !== undefined) upper.disposeState?.(state.upper);
   }
 
-  const { views, bytesPerMember } = lower.membership;
+  const { views, bytesPerMember, addresses } = lower.membership;
   const protocol: MembershipProtocol<State, Wrapped, Wrapped> = {
     summary: `${lower.summary}; on top of it, ${upper.summary}`,
-    parameters: mergeDisjoint(upper.parameters, lower.parameters, 'parameter'),
-    presets: Object.fromEntries(
-      Object.keys({ ...upper.presets, ...lower.presets }).map((name) => [
-        name,
-        { ...upper.presets?.[name], ...lower.presets?.[name] },
-      ]),
-    ),
+    ...named,
     warmUp: (upper.warmUp ?? 0) + (lower.warmUp ?? 0),
     kinds: [...upperKinds, ...prefixed.values()],
-    counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
-    membership: { views, bytesPerMember },
+    membership: { views, bytesPerMember, addresses },
     ...(isProgram(lower) && { runsProgram: true }),
     reportsDuplicates: upper.reportsDuplicates,
     immutableMessages: upper.immutableMessages && lower.immutableMessages,
@@ -237,16 +236,4 @@ function createLayer(
     setTimer: (delay, value) => node.setTimer(delay, isBare(value) ? value : { isLower, value }),
     ...overrides,
   };
-}
-
-function mergeDisjoint<Entry>(
-  upper: Readonly<Record<string, Entry>> = {},
-  lower: Readonly<Record<string, Entry>> = {},
-  noun: string,
-): Record<string, Entry> {
-  const shared = Object.keys(upper).find((name) => Object.hasOwn(lower, name));
-  if (shared === undefined) return { ...upper, ...lower };
-  throw new Error(
-    `both protocols have a ${noun} named "${shared}": rename this ${noun} in one of the two protocol files`,
-  );
 }

@@ -46,6 +46,7 @@ function createSchemas(maxEntries: number, maxLength: number) {
     { text, when: byName(condition).optional() },
     "it must be an object such as { text: '…' }",
   );
+  const sentence = z.union([text, conditional], `${textRule}, or { text, when }`);
   const caveat = conditional.extend({
     about: list(text).optional(),
     explainsAbsence: flag.optional(),
@@ -61,10 +62,10 @@ function createSchemas(maxEntries: number, maxLength: number) {
   const common = z.strictObject({
     title: text.optional(),
     citation: text.optional(),
-    methods: list(z.union([text, conditional], `${textRule}, or { text, when }`)).optional(),
+    methods: list(sentence).optional(),
     caveats: list(caveat).optional(),
     kindLabels: byName(text).optional(),
-    itemLabel: text.optional(),
+    itemLabel: sentence.optional(),
     payloads: flag.optional(),
     outcomes: byName(counter).optional(),
     probes: flag.nullish(),

@@ -85,7 +85,7 @@ export function parseTimedValues(
   return Object.fromEntries(
     Object.entries(parameters).map(([name, parameter]) => [
       name,
-      readValue(parameter, execution[name]),
+      name in execution ? readValue(parameter, execution[name]) : parameter.default,
     ]),
   ) as TimedValues;
 }
@@ -144,7 +144,14 @@ export function timedExecutions(
     all = all.flatMap((partial) => values.map((value) => ({ ...partial, [name]: value })));
   }
   const names = new Set(Object.keys(parameters).filter((name) => Object.hasOwn(given, name)));
-  return all.map((values) => applySettle(named, values, names));
+  const executions = all.map((values) => applySettle(named, values, names));
+  for (const [name, parameter] of Object.entries(parameters)) {
+    if (!parameter.optional || names.has(name)) continue;
+    const unset = writtenValue(parameter, parameter.default);
+    if (executions.every((execution) => execution[name] === unset))
+      for (const execution of executions) delete execution[name];
+  }
+  return executions;
 }
 
 function resolvePreset(

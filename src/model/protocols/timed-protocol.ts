@@ -109,8 +109,17 @@ export interface MembershipPart {
   /** When the warm-up ends, in milliseconds since the nodes started. */
   readonly warmUp: number;
 
-  /** Reports the node's new belief about a peer. */
-  believe(peer: number, belief: Belief): void;
+  /**
+   * Returns a node's current address, as a DNS lookup would: 0 at first, and one more each time that the node starts
+   * with a new address. Messages are delivered by node, so the protocol has to ignore those meant for a former address.
+   */
+  addressOf(node: number): number;
+  /**
+   * Reports the node's new belief about a peer.
+   *
+   * @param address the address at which the node lists the peer (default: 0). Views do not agree while it is outdated
+   */
+  believe(peer: number, belief: Belief, address?: number): void;
   /**
    * Returns the belief about a peer that this node last reported with `believe`. With partial views, peers that are dead
    * or have left are not remembered, so the result for them is `unknown`.
@@ -175,7 +184,15 @@ export interface MembershipDeclaration {
    * false.
    */
   readonly supersedes?: boolean;
+  /** Whether the protocol uses `node.addressOf`. Only then can a fault give nodes a new address. Default: false. */
+  readonly addresses?: boolean;
 }
+
+/** The declarations about items that depend on a parameter. Each field replaces that of the protocol. */
+export type Variant = Partial<
+  Pick<MembershipProtocol, 'mostItemBytes' | 'counters' | 'peakCounters'> &
+    Pick<MembershipDeclaration, 'supersedes'>
+>;
 
 /**
  * A parameter of a timed protocol. Users write durations with a unit, but the durations in this declaration are in
@@ -188,6 +205,11 @@ export type TimedParameter = {
    * Results always show the parameter's main name, never an alias.
    */
   readonly aliases?: readonly string[];
+  /**
+   * Whether results leave the parameter out unless the user or a preset sets it. Use this for a feature that is off by
+   * default, so that simulations without the feature keep their columns. Default: false.
+   */
+  readonly optional?: boolean;
 } & (
   | { readonly type: 'boolean'; readonly default: boolean }
   | {
@@ -255,6 +277,8 @@ export interface TimedProtocol<
    * its column in the results, to a description. A run reports each counter's mean over the surviving nodes.
    */
   readonly counters?: Readonly<Record<string, string>>;
+  /** The counters for which a run instead reports the largest amount that a surviving node passed to `node.count`. */
+  readonly peakCounters?: readonly string[];
   /** Whether the protocol calls `node.pick`, and therefore depends on the strategy. Default: false. */
   readonly picks?: boolean;
   /** Whether the protocol calls `node.deliver` for duplicates too. If not, their number is empty. Default: true. */
@@ -330,6 +354,8 @@ export interface MembershipProtocol<
   readonly membership: MembershipDeclaration;
   /** The maximum payload of an item, in bytes. Default: unlimited. */
   readonly mostItemBytes?: number;
+  /** Maps boolean parameters to the declarations that hold while they are true. */
+  readonly whenEnabled?: { readonly [Name in keyof Values]?: Variant };
   /**
    * Returns the default simulation settings for the given parameter values. If a simulation sweeps several combinations
    * of parameter values, each setting gets the largest value returned for any combination.
@@ -352,6 +378,20 @@ export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
 export function isMembership(protocol: unknown): protocol is MembershipProtocol {
   return (
     isTimedProtocol(protocol) && typeof toRecord(toRecord(protocol).membership).views === 'string'
+  );
+}
+
+/** Returns what a protocol declares for these parameter values. */
+export function resolveVariant(protocol: TimedProtocol, values: TimedValues): Required<Variant> {
+  const { counters = {}, peakCounters = [] } = protocol;
+  const {
+    membership,
+    mostItemBytes = Infinity,
+    whenEnabled = {},
+  } = isMembership(protocol) ? protocol : {};
+  return Object.assign(
+    { counters, peakCounters, mostItemBytes, supersedes: membership?.supersedes === true },
+    ...Object.entries(whenEnabled).map(([name, variant]) => values[name] && variant),
   );
 }
 

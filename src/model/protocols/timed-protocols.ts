@@ -54,9 +54,17 @@ const byName = <Value extends z.ZodType>(key: z.ZodString, value: Value) =>
     );
 const number = z.number('it must be a finite number');
 
+const flag = z.boolean('it must be true or false');
+const mostItemBytes = number.min(1, 'it must be at least 1').optional();
+
 const aliases = z
   .array(
-    z.string().regex(/^[a-zA-Z]\w{0,59}$/, 'it must be a name of up to 60 letters, digits and _'),
+    z
+      .string()
+      .regex(
+        /^[a-zA-Z][\w.-]{0,59}$/,
+        'it must be a name of up to 60 letters, digits, dots, - and _',
+      ),
     'it must be a list of names',
   )
   .max(MAX_ENTRIES, `it must have at most ${MAX_ENTRIES} entries`)
@@ -68,12 +76,14 @@ const parameter = z.discriminatedUnion(
       type: z.literal('boolean'),
       description: line,
       aliases,
-      default: z.boolean('it must be true or false'),
+      optional: flag.optional(),
+      default: flag,
     }),
     z.strictObject({
       type: z.enum(['integer', 'number', 'duration']),
       description: line,
       aliases,
+      optional: flag.optional(),
       default: number,
       minimum: number.optional(),
       maximum: number.optional(),
@@ -107,9 +117,13 @@ const fields = z.object({
     .refine((kinds) => new Set(kinds).size === kinds.length, 'it must not list the same kind twice')
     .optional(),
   counters: byName(column, line).optional(),
-  picks: z.boolean('it must be true or false').optional(),
-  reportsDuplicates: z.boolean('it must be true or false').optional(),
-  immutableMessages: z.boolean('it must be true or false').optional(),
+  peakCounters: z
+    .array(column, 'it must be a list of names')
+    .max(MAX_ENTRIES, `it must have at most ${MAX_ENTRIES} entries`)
+    .optional(),
+  picks: flag.optional(),
+  reportsDuplicates: flag.optional(),
+  immutableMessages: flag.optional(),
   libraryLimits: z
     .strictObject(
       {
@@ -141,11 +155,19 @@ const membershipFields = fields.extend({
     {
       views: z.enum(['full', 'partial'], "it must be 'full' or 'partial'"),
       bytesPerMember: number.min(0, 'it must be at least 0').optional(),
-      supersedes: z.boolean('it must be true or false').optional(),
+      addresses: flag.optional(),
+      supersedes: flag.optional(),
     },
     "it must be an object such as { views: 'full' }",
   ),
-  mostItemBytes: number.min(1, 'it must be at least 1').optional(),
+  mostItemBytes,
+  whenEnabled: byName(
+    z.string(),
+    fields
+      .pick({ counters: true, peakCounters: true })
+      .extend({ mostItemBytes, supersedes: flag.optional() })
+      .strict(),
+  ).optional(),
   defaults: method('values, preset').optional(),
   publish: fields.shape.publish.optional(),
 });
@@ -176,14 +198,28 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
         for (const [key, value] of Object.entries(values))
           check(key, value, ['presets', preset, key]);
       }
-      checkDescription(code as TimedProtocol, context);
+      const variants = (isMembership(code) && code.whenEnabled) || {};
+      for (const key of Object.keys(variants).filter(
+        (key) => parameters[key]?.type !== 'boolean',
+      )) {
+        const message = 'it must be the name of a boolean parameter';
+        context.addIssue({ code: 'custom', path: ['whenEnabled', key], message });
+      }
+      const declared = [code as TimedProtocol, ...Object.values(variants)];
+      const counters = declared.flatMap((part) => Object.keys(part?.counters ?? {}));
+      for (const peak of declared.flatMap((part) => part?.peakCounters ?? [])) {
+        const message = `"${peak}" must be one of the protocol's counters`;
+        if (!counters.includes(peak))
+          context.addIssue({ code: 'custom', path: ['peakCounters'], message });
+      }
+      checkDescription(code as TimedProtocol, counters, context);
     },
   );
 }
 
 /**
  * The keys that are allowed in the `when` conditions of a protocol's description, in addition to the protocol's
- * parameter names.
+ * parameters and presets.
  */
 const RUN_CONDITIONS = ['items', 'warmUp', 'loss', ...NODE_FAULTS];
 
@@ -191,7 +227,11 @@ const RUN_CONDITIONS = ['items', 'warmUp', 'loss', ...NODE_FAULTS];
  * Validates a protocol's description, and adds a zod issue for each invalid field. Also adds an issue whenever the
  * description refers to a parameter, preset, counter or message kind that the protocol does not declare.
  */
-function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): void {
+function checkDescription(
+  protocol: TimedProtocol,
+  counters: readonly string[],
+  context: z.RefinementCtx,
+): void {
   const { data: description, error } = descriptionSchema.safeParse(findDescription(protocol) ?? {});
   for (const issue of error?.issues ?? [])
     context.addIssue({ ...issue, path: ['description', ...issue.path] });
@@ -202,9 +242,12 @@ function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): vo
       context.addIssue({ code: 'custom', path: ['description', ...path, name], message });
     }
   };
-  const [parameters, presets, counters] = (['parameters', 'presets', 'counters'] as const).map(
-    (field) => Object.keys(protocol[field] ?? {}),
+  const [parameters, presets] = (['parameters', 'presets'] as const).map((field) =>
+    Object.keys(protocol[field] ?? {}),
   );
+  const conditions = [...parameters, ...presets, ...RUN_CONDITIONS];
+  if (typeof description.itemLabel === 'object')
+    checkNames(description.itemLabel.when, conditions, 'itemLabel', 'when');
   checkNames(description.kindLabels, protocol.kinds ?? [], 'kindLabels');
   checkNames(description.outcomes, counters, 'outcomes');
   checkNames(description.configs, presets, 'configs');
@@ -213,7 +256,7 @@ function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): vo
   for (const field of ['methods', 'caveats'] as const) {
     for (const [index, entry] of (description[field] ?? []).entries()) {
       if (typeof entry === 'string') continue;
-      checkNames(entry.when, [...parameters, ...RUN_CONDITIONS], field, index, 'when');
+      checkNames(entry.when, conditions, field, index, 'when');
     }
   }
 }

@@ -3,7 +3,7 @@ import { GossipError, render, spellOption, withPlace } from '../../base/errors/i
 import type { TimedRun } from '../../engine/events/measurements.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { isStuck } from '../../model/protocols/node-failure.ts';
-import { hasFullViews, isMembership } from '../../model/protocols/timed-protocol.ts';
+import { hasFullViews, resolveVariant } from '../../model/protocols/timed-protocol.ts';
 import { settingValues } from '../../model/setting-values.ts';
 import { OUTAGES, readFaults } from '../evidence/faults.ts';
 import type { Observation, ObservedRun } from '../evidence/observation.ts';
@@ -78,7 +78,9 @@ export async function checkRun(
     graph: { nodeCount },
   } = host;
   const fates = findFates(host, repetition);
-  const supersedes = isMembership(protocol) && protocol.membership.supersedes === true;
+  const { workload } = host.time!;
+  const supersedes =
+    workload.kind === 'broadcast' && resolveVariant(protocol!, workload.parameters).supersedes;
   const items = createItemCheck(fates, supersedes, nameOf);
   const faults = { end: host.time!.duration / 1000, stops: assignStops(scenario, fates) };
   const reads: LastRead[] = [];

@@ -113,6 +113,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   hasReturns: z.literal(true).optional(),
   kinds: z.array(column).max(1000),
   counters: createMapSchema(200, z.string(), 1000),
+  peakCounters: z.array(z.string()).max(1000).readonly().optional(),
   description: storedDescriptionSchema.optional(),
   addedOutcomes: z.array(column).max(1000).optional(),
 });

@@ -37,6 +37,7 @@ const FIELDS = [
   'warmUp',
   'kinds',
   'counters',
+  'peakCounters',
   'picks',
   'reportsDuplicates',
   'immutableMessages',
@@ -47,7 +48,7 @@ const FIELDS = [
   'settle',
   'disposeState',
 ];
-const MEMBERSHIP_FIELDS = ['membership', 'mostItemBytes', 'defaults'];
+const MEMBERSHIP_FIELDS = ['membership', 'mostItemBytes', 'whenEnabled', 'defaults'];
 
 const knownFieldNames = (protocol: TimedProtocol): string[] => [
   ...HANDLERS,

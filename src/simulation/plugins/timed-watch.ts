@@ -41,6 +41,7 @@ const METHODS = [
   'deliver',
   'count',
   'log',
+  'addressOf',
   'believe',
   'beliefOf',
   'accuse',

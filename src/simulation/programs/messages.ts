@@ -119,6 +119,7 @@ export const reportSchema = z.discriminatedUnion('type', [
     type: z.literal('believe'),
     peer: z.string(),
     belief: z.enum(['alive', 'suspect', 'dead', 'left', 'unknown']),
+    address: z.int().min(0).optional(),
   }),
   z.object({ type: z.literal('accuse'), peer: z.string() }),
   z.object({ type: z.literal('count'), counter: z.string(), amount: z.number().optional() }),
@@ -136,6 +137,7 @@ export const declarationSchema = z.strictObject({
   warmUp: protocolField,
   kinds: protocolField,
   counters: protocolField,
+  peakCounters: protocolField,
   membership: protocolField,
   description: z.record(z.string(), z.unknown()).optional(),
   defaults: z

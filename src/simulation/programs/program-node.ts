@@ -1,4 +1,5 @@
 import { formatCount, msg, quoted, setting } from '../../base/errors/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import { NodeFailure, StuckHandler } from '../../model/protocols/node-failure.ts';
 import { REPLY_TIMEOUT_MS } from '../../model/protocols/polled-protocol.ts';
 import { createAlarm } from './alarm.ts';
@@ -215,6 +216,7 @@ function createInit(node: Node, declaration: Declaration | undefined, contact?: 
       parameters: node.parameters,
       itemBytes: node.itemBytes,
       contact: contact === undefined ? undefined : nodeAddress(contact),
+      address: toRecord(declaration.membership).addresses ? node.addressOf(node.id) : undefined,
       warmUp: declaration.receives?.includes('warmUp')
         ? Math.max(0, node.warmUp - node.now)
         : undefined,

@@ -98,7 +98,8 @@ function hasItem(node: Node, item: unknown): boolean {
 
 function recordReport(node: Node, body: Message['body']): void {
   const report = parseField(reportSchema, body, 'body');
-  if (report.type === 'believe') node.believe(requireNode(node, report.peer), report.belief);
+  if (report.type === 'believe')
+    node.believe(requireNode(node, report.peer), report.belief, report.address);
   else if (report.type === 'accuse') node.accuse(requireNode(node, report.peer));
   else if (report.type === 'count') node.count(report.counter, report.amount);
   else {

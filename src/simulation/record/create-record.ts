@@ -55,10 +55,7 @@ export function listRunOutcomes({
   timedKind,
 }: OutcomesOrigin): RunOutcome[] {
   if (timedKind !== undefined) {
-    return [
-      ...recordedOutcomes(timedKind),
-      ...namedOutcomes(outcomesOfProtocol(timedKind.kinds, timedKind.counters)),
-    ];
+    return [...recordedOutcomes(timedKind), ...namedOutcomes(outcomesOfProtocol(timedKind))];
   }
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   const protocol = builtIn[spec.protocol ?? 'push-pull'];

@@ -44,6 +44,7 @@ export interface TimedKind {
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
+  readonly peakCounters?: readonly string[];
   /**
    * The protocol's description. A manifest stores it only for a custom protocol. For a built-in protocol, it is filled
    * in when results are read for analysis.
@@ -637,7 +638,7 @@ export const TIMED_OUTCOMES = {
     heading: 'superseded',
     definition:
       'share of the expected deliveries (one per item and node) that did not happen, but for which the node has a newer item from the same source',
-    of: ({ spread }) => share(spread.updates!.superseded, spread.pairs),
+    of: ({ spread }) => share(spread.updates?.superseded ?? 0, spread.pairs),
   },
   newest_delivered: {
     ...UPDATE_OUTCOME,
@@ -647,7 +648,9 @@ export const TIMED_OUTCOMES = {
       'share of the expected deliveries that happened, counting only the newest item of each source',
     lessIsBetter: false,
     of: ({ spread, liveNodes }) => {
-      const { newestPairs, newestDelivered } = spread.updates!;
+      // A sweep may include executions in which no item supersedes another.
+      const { newestPairs = spread.pairs, newestDelivered = spread.delivered } =
+        spread.updates ?? {};
       return newestPairs === 0 ? Math.min(1, liveNodes) : newestDelivered / newestPairs;
     },
   },
@@ -824,11 +827,12 @@ export const TIMED_OUTCOMES = {
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 
 /** Returns the outcomes that a timed protocol declares, by the names of their columns. */
-export function outcomesOfProtocol(
-  kinds: readonly string[] = [],
-  counters: Readonly<Record<string, string>> = {},
-  described: StoredDescription['outcomes'] = {},
-): Record<string, TimedOutcomeDeclaration> {
+export function outcomesOfProtocol({
+  kinds = [],
+  counters = {},
+  peakCounters = [],
+  description,
+}: Partial<TimedKind> = {}): Record<string, TimedOutcomeDeclaration> {
   const outcomes: Record<string, TimedOutcomeDeclaration> = {};
   for (const kind of kinds) {
     outcomes[`bytes_per_s_${kind}`] = rate(
@@ -838,17 +842,22 @@ export function outcomesOfProtocol(
     );
   }
   for (const [name, definition] of Object.entries(counters)) {
-    const { unit, lessIsBetter = null } = described[name] ?? {};
+    const { unit, lessIsBetter = null } = description?.outcomes?.[name] ?? {};
+    const isPeak = peakCounters.includes(name);
     outcomes[name] = {
       type: 'number',
       heading: unit === undefined ? name : `${name} (${unit})`,
       dimension: 'number',
-      unit: 'per node',
+      unit: isPeak ? 'at any node' : 'per node',
       subject: 'counter',
       definition,
       lessIsBetter,
       storedDecimals: AMOUNT.storedDecimals,
-      of: (run) => perNode(run, run.counters[name]),
+      of(run) {
+        // In a sweep, only some executions may have the counter.
+        const amount = run.counters[name] ?? 0;
+        return isPeak ? amount : perNode(run, amount);
+      },
       summary: interval(2),
     };
   }

@@ -10,6 +10,7 @@ import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcome
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
 import { lacksTimes, readResolution } from '../pooled.ts';
+import { findItemLabel } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import { knownMean, type RunsSummary } from '../summarize.ts';
 
@@ -126,7 +127,7 @@ export function supersededSentences(rows: readonly Row[]): string[] {
     .sort((a, b) => share(b) - share(a));
   if (worst === undefined) return [];
   const newest = worst.outcomes!.newest_delivered!.mean!;
-  const { itemLabel = 'updates' } = worst.timedKind!.description ?? {};
+  const itemLabel = findItemLabel(worst) ?? 'updates';
   const where =
     rows.length === 1 ? 'The' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, the`;
   return [

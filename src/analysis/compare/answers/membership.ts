@@ -26,7 +26,7 @@ import { about, type DraftNote, findings } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
-import { absenceCaveats } from '../protocol-descriptions.ts';
+import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
@@ -191,7 +191,7 @@ function deliveryText(row: OutcomeRow): string | null {
   const { value: delivered } = knownMean(row, 'delivered');
   if (delivered === null) return null;
   const time = !lacksTimes(row) && meanText(row, 'mean_ms');
-  const { itemLabel = 'items' } = row.timedKind!.description ?? {};
+  const itemLabel = findItemLabel(row) ?? 'items';
   if (row.unpublished?.delivered === null) return null;
   const subject = row.unpublished ? `Published ${itemLabel}` : capitalized(itemLabel);
   return `${subject} reach ${percentText(row.unpublished?.delivered ?? delivered)} of the ${findSurvivorGap(row) === 0 ? 'surviving nodes' : 'nodes that are up'}${time ? `, in a mean time of ${time}` : ''}.`;
@@ -228,7 +228,11 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
     const { product, block, keys, defaults } = group[0].timedKind!.description!.config!;
     const [named, others]: string[][] = [[], []];
     for (const [name, key] of Object.entries(keys)) {
-      const values = [...new Set(group.map(({ parameterValues }) => `${parameterValues[name]}`))];
+      const values = [
+        ...new Set(
+          group.map(({ parameterValues }) => `${parameterValues[name] ?? defaults[name]}`),
+        ),
+      ];
       const differs = values.some((value) => value !== `${defaults[name]}`);
       if (key !== null) named.push(`${key} ${values.join(' or ')}`);
       else if (differs) others.push(`${splitCamelCase(name, ' ')} ${values.join(' or ')}`);

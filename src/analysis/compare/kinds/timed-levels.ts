@@ -138,18 +138,27 @@ function withCounts(
 }
 
 /**
- * Returns the parameters of each sample. If a sample was stored before a parameter existed, the value is taken from
- * `ADDED_PARAMETERS`. Without that value, the old sample would appear to have the same value as newer samples.
+ * Returns the parameters of each sample. A sample lacks those that did not exist when it was stored, and optional ones
+ * at their defaults. If another sample of its protocol has them, they are filled in: otherwise the two would appear to
+ * have the same value.
  */
 function withAddedParameters(samples: readonly Sample[]): Sample['parameterValues'][] {
-  const all = samples.map(({ parameterValues }) => ({ ...parameterValues }));
-  for (const [name, value] of Object.entries(ADDED_PARAMETERS)) {
-    const later = samples.filter(({ parameterValues }) => name in parameterValues);
-    const protocols = new Set(later.map(({ settings }) => settings.protocol));
-    for (const [index, { settings }] of samples.entries())
-      if (protocols.has(settings.protocol)) all[index][name] ??= value;
-  }
-  return all;
+  const names = new Map(
+    Array.from(
+      Map.groupBy(samples, ({ settings }) => settings.protocol),
+      ([protocol, group]) => [
+        protocol,
+        new Set(group.flatMap(({ parameterValues }) => Object.keys(parameterValues))),
+      ],
+    ),
+  );
+  return samples.map(({ parameterValues, settings, timedKind }) => {
+    const all = { ...parameterValues };
+    const implied = { ...timedKind?.description?.defaults?.parameters, ...ADDED_PARAMETERS };
+    for (const [name, value] of Object.entries(implied))
+      if (names.get(settings.protocol)!.has(name)) all[name] ??= value;
+    return all;
+  });
 }
 
 /** Like `namedLevels`, but converts durations to numbers under names such as `heartbeat_ms`. */

@@ -26,7 +26,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
       assert.match(text, /^On average, all nodes know of a crash after 6\.64 s/);
       // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
       assert.match(text, /dead in 1\.1 node-hours\..* 0 \(at most 3\.5\)/s);
-      assert.match(text, /between regions.*by kind: .*syncs of whole member lists \d/s);
+      assert.match(text, /between regions.*by kind: .*syncs of the full state \d/s);
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
       assert.match(text, 'With swim, the simulation counts the uncompressed size of member lists');

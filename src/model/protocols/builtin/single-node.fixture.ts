@@ -25,6 +25,8 @@ export interface NodeOptions<Message = unknown> {
   /** The peers that the node dialed. Default: all. */
   readonly outbound?: readonly number[];
   readonly contact?: number;
+  /** The current address of each node. Default: 0. */
+  readonly addresses?: Readonly<Record<number, number>>;
   /** Overrides of the defaults. They do not pass through `settle`. */
   readonly parameters?: TimedValues;
   /** Default: 200. */
@@ -80,6 +82,7 @@ export function startNode<State, Message, Timer, Values>(
     warmUp: 0,
     neighbors: () => [...neighbors],
     hasDialed: (peer) => options.outbound?.includes(peer) ?? true,
+    addressOf: (peer) => options.addresses?.[peer] ?? 0,
     contact: () => options.contact,
     backlog: (peer) => options.backlog?.[peer] ?? 0,
     random,

@@ -6,7 +6,13 @@
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
-import { checkFault, isAmnesia, isLeave, listFaults } from '../../../model/faults/fault-list.ts';
+import {
+  checkFault,
+  hasNewAddress,
+  isAmnesia,
+  isLeave,
+  listFaults,
+} from '../../../model/faults/fault-list.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { isPolled } from '../../../model/protocols/polled-protocol.ts';
@@ -46,7 +52,13 @@ import {
 } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './fault-times.ts';
-import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
+import {
+  latestFault,
+  mergeVariants,
+  resolveProtocolDefaults,
+  resolveWorkload,
+  specError,
+} from './workload.ts';
 
 interface Planned {
   readonly spec: SimulationSpec;
@@ -101,6 +113,7 @@ export function withTime(
   }
   checkFaultUnits(spec, mode);
   if (mode === 'rounds') return spec;
+  checkAddresses(spec, loaded);
   const modeSettings =
     mode === 'broadcasts'
       ? resolveBroadcastSettings(spec, loaded, algorithm)
@@ -163,6 +176,18 @@ export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
       throw specError(field, problem);
     });
   }
+}
+
+/** Rejects a new address if the protocol would ignore it, and so would seem to cope with it. */
+function checkAddresses({ faults }: SimulationSpec, { name, protocol }: LoadedProtocol): void {
+  const listed = listFaults(faults).find(hasNewAddress);
+  if (listed === undefined || (isMembership(protocol) && protocol.membership.addresses)) return;
+  checkFault(listed, () => {
+    throw specError(
+      `${listed.path}.address`,
+      msg`${setting(listed.path)} gives nodes a new address, but ${name} does not model addresses: remove the option "address", or choose a protocol that does (${setting({ protocol: TYPICAL_PROTOCOLS.fullViews })})`,
+    );
+  });
 }
 
 function resolveBroadcastSettings(
@@ -309,12 +334,15 @@ export function createTimeSettings(
  *
  * @throws GossipError `input` if one of the protocol's counters has the same name as another column
  */
-export function inferTimedKind(
-  spec: SimulationSpec,
-  { protocol, file, sha256 }: LoadedProtocol,
-): TimedKind {
+export function inferTimedKind(spec: SimulationSpec, loaded: LoadedProtocol): TimedKind {
+  const { protocol, file, sha256 } = loaded;
   const isBroadcast = isTimedProtocol(protocol);
-  const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
+  const { kinds = [] } = isBroadcast ? protocol : {};
+  const {
+    counters = {},
+    peakCounters = [],
+    supersedes,
+  } = isBroadcast ? mergeVariants(loaded, spec) : {};
   const { membership } = isMembership(protocol) ? protocol : {};
   const taken = Object.keys(counters).find((name) => isReservedColumn(name, !!membership, spec));
   if (taken !== undefined) {
@@ -338,7 +366,7 @@ export function inferTimedKind(
     // Some protocols had a counter called `backlog_bytes` before the built-in outcome of that name existed. Such a
     // counter keeps its column, and the built-in outcome is omitted.
     ...((hasUplinks(spec) || hasWindows) && !('backlog_bytes' in counters) && { hasBacklog: true }),
-    ...(membership?.supersedes &&
+    ...(supersedes &&
       spec.items! > 1 &&
       !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
     ...(spec.deadline && { hasDeadline: true }),
@@ -350,6 +378,7 @@ export function inferTimedKind(
     ...(CORRECTIONS.survivors.affects({ spec }) && { hasReturns: true }),
     kinds,
     counters,
+    ...(peakCounters.length > 0 && { peakCounters }),
     ...(description && { description }),
   });
 }

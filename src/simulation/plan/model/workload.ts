@@ -16,7 +16,13 @@ import { listFaults } from '../../../model/faults/fault-list.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { parseTimedValues, timedExecutions } from '../../../model/protocols/timed-parameters.ts';
-import { isMembership, type TimedDefaults } from '../../../model/protocols/timed-protocol.ts';
+import {
+  isMembership,
+  resolveVariant,
+  type TimedDefaults,
+  type TimedValues,
+  type Variant,
+} from '../../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import { MAX_EXECUTIONS } from '../../../model/strategies/parameters.ts';
 import {
@@ -79,6 +85,31 @@ export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
   );
 }
 
+/** Returns the values of a timed protocol's parameters in each of a spec's executions. */
+function listValues(
+  loaded: LoadedProtocol,
+  { preset, parameters }: Pick<SimulationSpec, 'preset' | 'parameters'>,
+): TimedValues[] {
+  const protocol = loaded.protocol as TimedProtocol;
+  const given = withoutAliases(parameters, loaded);
+  const executions = timedExecutions({ ...loaded, protocol }, preset, given, MAX_EXECUTIONS);
+  return executions.map((execution) => parseTimedValues(protocol, execution));
+}
+
+/** Returns declarations that cover all of a spec's executions: all their counters, and the lowest of their limits. */
+export function mergeVariants(loaded: LoadedProtocol, spec: SimulationSpec): Required<Variant> {
+  const protocol = loaded.protocol as TimedProtocol;
+  const all = isMembership(protocol) && protocol.whenEnabled ? listValues(loaded, spec) : [{}];
+  return all
+    .map((values) => resolveVariant(protocol, values))
+    .reduce((a, b) => ({
+      counters: { ...a.counters, ...b.counters },
+      peakCounters: [...new Set([...a.peakCounters, ...b.peakCounters])],
+      mostItemBytes: Math.min(a.mostItemBytes, b.mostItemBytes),
+      supersedes: a.supersedes || b.supersedes,
+    }));
+}
+
 /**
  * Returns a timed protocol's default workload and timing. If the defaults differ between the spec's executions, each
  * field has its largest value.
@@ -87,7 +118,7 @@ export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
  */
 export function resolveProtocolDefaults(
   loaded: LoadedProtocol,
-  { preset, parameters }: Pick<SimulationSpec, 'preset' | 'parameters'>,
+  spec: Pick<SimulationSpec, 'preset' | 'parameters'>,
 ): TimedDefaults {
   const protocol = loaded.protocol as TimedProtocol;
   if (!isMembership(protocol))
@@ -98,12 +129,10 @@ export function resolveProtocolDefaults(
   const { file } = loaded;
   const minDefaults = { afterFaults: DEFAULT_TAIL_MS };
   if (protocol.defaults === undefined) return { ...DEFAULTS, ...minDefaults };
-  const given = withoutAliases(parameters, loaded);
-  const executions = timedExecutions({ ...loaded, protocol }, preset, given, MAX_EXECUTIONS);
-  const all = executions.map((execution) => {
+  const all = listValues(loaded, spec).map((values) => {
     let returned: unknown;
     try {
-      returned = protocol.defaults!(parseTimedValues(protocol, execution), preset);
+      returned = protocol.defaults!(values, spec.preset);
     } catch (cause) {
       throw inputError(`${file}: defaults() threw ${cause}`, { cause });
     }
@@ -127,9 +156,10 @@ export function resolveProtocolDefaults(
  */
 export function resolveWorkload(
   spec: SimulationSpec,
-  { name, protocol }: LoadedProtocol,
+  loaded: LoadedProtocol,
   defaults: TimedDefaults,
 ): Partial<SimulationSpec> {
+  const { name, protocol } = loaded;
   const merged = { ...DEFAULTS, ...defaults };
   const {
     itemInterval = SETTINGS.itemInterval.assumed,
@@ -145,7 +175,7 @@ export function resolveWorkload(
     );
   }
   const { warmUp = 0 } = protocol as TimedProtocol;
-  const { mostItemBytes = Infinity } = isMembership(protocol) ? protocol : {};
+  const { mostItemBytes } = mergeVariants(loaded, spec);
   if (parseAmount(itemSize, 'size')! > mostItemBytes) {
     const maxItemSize = amountText(Math.floor(mostItemBytes), 'size');
     throw specError(

@@ -53,7 +53,19 @@ export const DESCRIPTION: ProtocolDescription = {
     },
     {
       text: 'In SWIM, each published item is an update of the metadata of the node that publishes it.',
-      when: { items: true },
+      when: { items: true, broadcasts: false },
+    },
+    {
+      text: 'Items are application broadcasts. A node queues each item that is new to it, and sends it a limited number of times, in the space that membership updates leave in a packet. A push-pull carries all items that a node holds.',
+      when: { items: true, broadcasts: true },
+    },
+    {
+      text: "The source of an oversized item instead sends it to every member on a stream. A node does not pass on what it learns from an oversized item or from a peer's oversized state.",
+      when: { items: true, broadcasts: true, oversizeBytes: true },
+    },
+    {
+      text: 'Each node periodically rejoins a list of seeds, with a push-pull for one seed after another.',
+      when: { rejoinInterval: true },
     },
   ],
   caveats: [
@@ -67,13 +79,31 @@ export const DESCRIPTION: ProtocolDescription = {
     },
     {
       text: 'nodes do not reconnect to failed members if reconnectInterval is 0, as in plain memberlist; in Serf and Consul, they do',
-      when: { partition: true, reconnectInterval: false },
+      when: { partition: true, reconnectInterval: false, rejoinInterval: false },
     },
     {
-      text: 'a partition can become permanent once both sides have declared each other dead, because reconnectInterval is 0',
-      when: { partition: true, reconnectInterval: false },
+      text: 'a partition can become permanent once both sides have declared each other dead, because reconnectInterval and rejoinInterval are 0',
+      when: { partition: true, reconnectInterval: false, rejoinInterval: false },
       about: ['agreed_ms'],
       explainsAbsence: true,
+    },
+    {
+      text: "no items are published, so the traffic includes none of the application's data",
+      when: { broadcasts: true, items: false },
+      about: ['bytes_per_s'],
+    },
+    {
+      text: 'items never expire or replace each other, so each push-pull carries all of them',
+      when: { broadcasts: true, items: true, pushPullInterval: true },
+      about: ['bytes_per_s', 'bytes_per_s_push_pull', 'bytes_per_item'],
+    },
+    {
+      text: 'the preset follows Alertmanager 0.35.0 with up to 7 peer flags, without its TLS transport, and with one loop for its reconnects and refreshes',
+      when: { alertmanager: true },
+    },
+    {
+      text: 'the preset follows Mimir 3.0, but sends datagrams where dskit opens a TCP connection for each packet, which takes a round trip longer, costs more bytes and repairs loss',
+      when: { mimir: true },
     },
   ],
   kindLabels: {
@@ -81,12 +111,26 @@ export const DESCRIPTION: ProtocolDescription = {
     ack: PROBES,
     ping_req: PROBES,
     nack: PROBES,
-    gossip: 'gossip about members',
+    gossip: 'gossip',
     tcp_ping: PROBES,
     tcp_ack: PROBES,
-    push_pull: 'syncs of whole member lists',
+    push_pull: 'syncs of the full state',
   },
-  itemLabel: 'metadata updates',
+  itemLabel: { text: 'metadata updates', when: { broadcasts: false } },
+  outcomes: {
+    queue_peak: { unit: 'items', lessIsBetter: true },
+    queue_drops: {
+      unit: 'items',
+      lessIsBetter: true,
+      warning: 'full broadcast queues dropped items before their last transmission',
+    },
+    unsendable_items: {
+      unit: 'items',
+      lessIsBetter: true,
+      warning:
+        'the items fit into no packet, so they stay in the queues, and only push-pull can spread them',
+    },
+  },
   probes: true,
   suspects: true,
   configs: {

@@ -3,16 +3,29 @@ import { ALIVE, chooseMembers, LEFT } from './members.ts';
 import {
   accusationBytes,
   aliveBytes,
-  BUDGET,
   BUNDLE,
   CHECKSUM,
+  itemPartBytes,
   type MembershipUpdate,
   PART,
-  type ProbeKind,
   probeBytes,
 } from './packets.ts';
 import { enqueue, fillDatagram } from './queue.ts';
-import { isLongGone, type Node, statusOf, type Timer, untilTick } from './state.ts';
+import {
+  addressed,
+  type Cargo,
+  countLiving,
+  isLongGone,
+  listedAddress,
+  type Message,
+  metadataBytes,
+  type Node,
+  type ProbeMessage,
+  type State,
+  statusOf,
+  type Timer,
+  untilTick,
+} from './state.ts';
 
 const GOSSIP: Timer = { kind: 'gossip' };
 
@@ -20,50 +33,59 @@ const GOSSIP: Timer = { kind: 'gossip' };
 export function spread(node: Node, news: MembershipUpdate, slot = news.member): void {
   const { status, incarnation } = news;
   const bytes =
-    status === ALIVE ? aliveBytes(incarnation, node.itemBytes) : accusationBytes(incarnation);
+    status === ALIVE ? aliveBytes(incarnation, metadataBytes(node)) : accusationBytes(incarnation);
   enqueue(node.state.queue, slot, news, bytes);
   scheduleGossip(node);
 }
 
 /**
- * Schedules the next gossip tick, unless one is already scheduled. Ticks are skipped while the queue is empty, because
+ * Schedules the next gossip tick, unless one is already scheduled. Ticks are skipped while nothing is queued, because
  * they would do nothing.
  */
-function scheduleGossip(node: Node): void {
+export function scheduleGossip(node: Node): void {
   const { state } = node;
-  if (state.isGossipDue || state.queue.slots.length === 0) return;
+  if (state.isGossipDue || isIdle(state)) return;
   state.isGossipDue = true;
   node.setTimer(untilTick(node.now, state.phase, node.parameters.gossipInterval), GOSSIP);
 }
 
-/**
- * Takes from the queue the updates that fit into one datagram. In total, each update is sent `retransmitMult` * d
- * times, where d is the number of decimal digits in the member count.
- */
-function takeUpdates({ state, parameters }: Node, room: number): ReturnType<typeof fillDatagram> {
-  return fillDatagram(
-    state.queue,
-    room,
-    parameters.retransmitMult * String(state.members.length).length,
-  );
+const isIdle = ({ queue, broadcasts }: State): boolean =>
+  queue.slots.length === 0 && (broadcasts === null || broadcasts.queue.slots.length === 0);
+
+/** Returns how often a node sends each entry of a queue: `mult` times the number of decimal digits in the member count. */
+const transmitLimit = (mult: number, members: number): number => mult * String(members).length;
+
+/** Fills `room` bytes of a packet: first with membership updates, and then with items. Returns the bytes used. */
+function load(node: Node, packet: Cargo, room: number): number {
+  const { queue, members, broadcasts } = node.state;
+  const { retransmitMult, broadcastMult } = node.parameters;
+  const { taken, bytes } = fillDatagram(queue, room, transmitLimit(retransmitMult, members.length));
+  packet.news = taken;
+  if (broadcasts === null) return bytes;
+  // Items may be larger than a queue's entries. They all have one size, so each is queued as an empty part.
+  const size = itemPartBytes(node.itemBytes);
+  const parts = Math.floor((room - bytes) / size);
+  const limit = transmitLimit(broadcastMult || retransmitMult, countLiving(node));
+  packet.items = fillDatagram(broadcasts.queue, parts * PART, limit).taken;
+  return bytes + packet.items.length * size;
 }
 
-/** Sends a message of a probe, and fills the rest of its packet from the queue. */
+/** Sends a message of a probe to a peer's `address`, and fills the rest of its packet from the queues. */
 export function sendProbe(
   node: Node,
   peer: number,
-  kind: ProbeKind,
-  sequence: number,
-  target = peer,
+  address: number,
+  packet: ProbeMessage,
   payloadBytes = 0,
 ): void {
-  const baseBytes = probeBytes(kind, sequence) + payloadBytes;
-  if (node.state.queue.slots.length === 0) {
-    node.sendDatagram(peer, { kind, sequence, target, news: null }, baseBytes);
-    return;
-  }
-  const { news, bytes } = takeUpdates(node, BUDGET - BUNDLE - baseBytes);
-  node.sendDatagram(peer, { kind, sequence, target, news }, BUNDLE + PART + baseBytes + bytes);
+  const baseBytes = probeBytes(packet.kind, packet.sequence) + payloadBytes;
+  const room = node.parameters.packetBytes - BUNDLE - baseBytes;
+  const bytes = isIdle(node.state) ? 0 : load(node, packet, room);
+  node.sendDatagram(
+    peer,
+    addressed(packet, address),
+    bytes === 0 ? baseBytes : BUNDLE + PART + baseBytes + bytes,
+  );
 }
 
 /** Runs a round of gossip, with a separately filled packet for each peer. */
@@ -72,10 +94,12 @@ export function gossip(node: Node): void {
   const isTarget = (member: number) =>
     member !== node.id && statusOf(node, member) !== LEFT && !isLongGone(node, member);
   for (const peer of chooseMembers(node, state.members, node.parameters.gossipNodes, isTarget)) {
-    const { news, bytes } = takeUpdates(node, BUDGET - BUNDLE);
-    if (news.length === 0) break;
-    const size = CHECKSUM + (news.length === 1 ? bytes - PART : BUNDLE + bytes);
-    node.sendDatagram(peer, { kind: 'gossip', news }, size);
+    const packet: Message & Cargo = { kind: 'gossip', news: null };
+    const bytes = load(node, packet, node.parameters.packetBytes - BUNDLE);
+    if (bytes === 0) break;
+    const parts = packet.news!.length + (packet.items?.length ?? 0);
+    const size = CHECKSUM + (parts === 1 ? bytes - PART : BUNDLE + bytes);
+    node.sendDatagram(peer, addressed(packet, listedAddress(node, peer)), size);
   }
   state.isGossipDue = false;
   scheduleGossip(node);

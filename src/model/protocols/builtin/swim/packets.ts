@@ -11,6 +11,8 @@ export interface MembershipUpdate {
    * metadata update, or -1 if there is none. Otherwise, it is the node that made the claim.
    */
   readonly detail: Item | number;
+  /** The member's address. Default: 0. Other than in alive updates, it only tells random names apart. */
+  readonly address?: number;
 }
 
 /** Returns the size of an unsigned integer in MessagePack, in bytes. */
@@ -46,5 +48,7 @@ export const listBytes = (members: number, metadata: number): number => members 
 export const [BUNDLE, PART] = [2, 2];
 /** The size of the checksum added to gossip datagrams and to pings of suspects, in bytes. */
 export const CHECKSUM = 5;
-/** The size up to which a datagram is filled with updates, in bytes. */
-export const BUDGET = 1400;
+/** Returns the size of an application's message as a part of a compound message. One byte marks its type. */
+export const itemPartBytes = (payload: number): number => PART + 1 + payload;
+/** Returns the size of an application's message on a stream: its type, a header with its length, and the payload. */
+export const reliableBytes = (payload: number): number => 13 + numberBytes(payload) + payload;

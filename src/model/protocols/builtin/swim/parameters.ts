@@ -1,6 +1,6 @@
 /**
  * SWIM's parameters. Their aliases are the corresponding names in the Config of memberlist and Serf, in Consul's
- * gossip_lan and gossip_wan, and in dskit.
+ * gossip_lan and gossip_wan, and in the flags and configuration of Alertmanager and Mimir (dskit).
  */
 import type { MembershipProtocol } from '../../protocol.ts';
 
@@ -16,10 +16,26 @@ export type SwimValues = Readonly<
     | 'suspicionMult'
     | 'pushPullInterval'
     | 'gossipToDead'
-    | 'reconnectInterval',
+    | 'reconnectInterval'
+    | 'packetBytes'
+    | 'broadcastMult'
+    | 'broadcastQueue'
+    | 'pruneInterval'
+    | 'oversizeBytes'
+    | 'reclaimTime'
+    | 'rejoinInterval'
+    | 'rejoinSeeds',
     number
   > &
-    Record<'tcpFallback' | 'lifeguard' | 'coordinates', boolean> & {
+    Record<
+      | 'tcpFallback'
+      | 'lifeguard'
+      | 'coordinates'
+      | 'broadcasts'
+      | 'randomNames'
+      | 'rejoinOnlyMissing',
+      boolean
+    > & {
       /** Not a parameter: it repeats runs that were stored before the correction `phases`. */
       hasRandomPhases?: boolean;
     }
@@ -30,6 +46,16 @@ const duration = (description: string, value: number, minimum: number) =>
 const count = (description: string, value: number, minimum: number) =>
   ({ description, type: 'integer', default: value, minimum, maximum: 1000 }) as const;
 const on = (description: string) => ({ description, type: 'boolean', default: true }) as const;
+const off = (description: string) => ({ description, type: 'boolean', default: false }) as const;
+const amount = (description: string, value = 0, minimum = 0) => ({
+  ...count(description, value, minimum),
+  maximum: 1e9,
+});
+const optional = <Parameter>(parameter: Parameter, ...aliases: string[]) => ({
+  ...parameter,
+  optional: true,
+  aliases,
+});
 
 /** memberlist's TCPTimeout in milliseconds, by preset. */
 const STREAM_TIMEOUTS: Readonly<Record<string, number>> = {
@@ -39,6 +65,8 @@ const STREAM_TIMEOUTS: Readonly<Record<string, number>> = {
   local: 1000,
   'consul-lan': 10_000,
   'consul-wan': 30_000,
+  alertmanager: 10_000,
+  mimir: 2000,
 };
 
 /** memberlist's DefaultWANConfig. */
@@ -53,11 +81,13 @@ const WAN = {
 };
 
 /** The default size of a node's metadata, in bytes. */
-const METADATA_BYTES = 8;
+export const METADATA_BYTES = 8;
+/** The default size of an application broadcast, in bytes: that of the items of other protocols. */
+const BROADCAST_BYTES = 200;
 
 /**
  * SWIM's parameters, presets and default settings. The parameter defaults match memberlist's DefaultLANConfig, under
- * Serf. Only the preset `memberlist` leaves out Serf's reconnect attempts.
+ * Serf. The presets `memberlist`, `alertmanager` and `mimir` leave out Serf's reconnect attempts.
  */
 export const SETTINGS = {
   parameters: {
@@ -67,7 +97,7 @@ export const SETTINGS = {
         1000,
         1,
       ),
-      aliases: ['ProbeInterval', 'probe_interval'],
+      aliases: ['ProbeInterval', 'probe_interval', 'cluster.probe-interval'],
     },
     probeTimeout: {
       ...duration(
@@ -75,7 +105,7 @@ export const SETTINGS = {
         500,
         1,
       ),
-      aliases: ['ProbeTimeout', 'probe_timeout'],
+      aliases: ['ProbeTimeout', 'probe_timeout', 'cluster.probe-timeout'],
     },
     indirectChecks: {
       ...count(
@@ -91,7 +121,12 @@ export const SETTINGS = {
         200,
         1,
       ),
-      aliases: ['GossipInterval', 'gossip_interval'],
+      aliases: [
+        'GossipInterval',
+        'gossip_interval',
+        'cluster.gossip-interval',
+        'memberlist.gossip-interval',
+      ],
     },
     gossipNodes: {
       ...count(
@@ -99,7 +134,7 @@ export const SETTINGS = {
         3,
         0,
       ),
-      aliases: ['GossipNodes', 'gossip_nodes'],
+      aliases: ['GossipNodes', 'gossip_nodes', 'memberlist.gossip-nodes'],
     },
     retransmitMult: {
       ...count(
@@ -107,7 +142,12 @@ export const SETTINGS = {
         4,
         1,
       ),
-      aliases: ['RetransmitMult', 'retransmit_mult', 'retransmit_factor'],
+      aliases: [
+        'RetransmitMult',
+        'retransmit_mult',
+        'retransmit_factor',
+        'memberlist.retransmit-factor',
+      ],
     },
     suspicionMult: {
       ...count(
@@ -123,7 +163,12 @@ export const SETTINGS = {
         30_000,
         0,
       ),
-      aliases: ['PushPullInterval', 'pull_push_interval'],
+      aliases: [
+        'PushPullInterval',
+        'pull_push_interval',
+        'cluster.pushpull-interval',
+        'memberlist.pullpush-interval',
+      ],
     },
     gossipToDead: {
       ...duration(
@@ -131,7 +176,11 @@ export const SETTINGS = {
         30_000,
         0,
       ),
-      aliases: ['GossipToTheDeadTime', 'gossip_to_dead_nodes_time'],
+      aliases: [
+        'GossipToTheDeadTime',
+        'gossip_to_dead_nodes_time',
+        'memberlist.gossip-to-dead-nodes-time',
+      ],
     },
     reconnectInterval: {
       ...duration(
@@ -147,12 +196,79 @@ export const SETTINGS = {
     lifeguard: on(
       'whether a node uses longer timeouts if it may be unhealthy itself, or if no other node confirms its suspicion (memberlist: AwarenessMaxMultiplier 8, SuspicionMaxTimeoutMult 6; Consul: on)',
     ),
-    coordinates: {
-      description:
-        'whether the ack of a ping carries network coordinates (Serf: the opposite of DisableCoordinates; Consul: on)',
-      type: 'boolean',
-      default: false,
-    },
+    coordinates: off(
+      'whether the ack of a ping carries network coordinates (Serf: the opposite of DisableCoordinates; Consul: on)',
+    ),
+    // The minimum leaves room for an alive update with the largest metadata.
+    packetBytes: optional(
+      amount(
+        'the size up to which a packet is filled, in bytes (memberlist: UDPBufferSize)',
+        1400,
+        600,
+      ),
+      'UDPBufferSize',
+    ),
+    broadcasts: optional(
+      off(
+        "whether items are application broadcasts, instead of updates of their source's metadata",
+      ),
+    ),
+    broadcastMult: optional(
+      count('like retransmitMult, but for application broadcasts; 0 uses retransmitMult', 0, 0),
+    ),
+    broadcastQueue: optional(
+      amount(
+        'the number of items to which the queue of application broadcasts is pruned; 0 means no bound (Alertmanager: maxQueueSize)',
+      ),
+      'maxQueueSize',
+    ),
+    pruneInterval: optional(
+      duration(
+        'the time between two prunings of that queue; 0 prunes it whenever an item is added',
+        0,
+        0,
+      ),
+    ),
+    oversizeBytes: optional(
+      amount(
+        'the size in bytes above which a source sends an application broadcast to every member over TCP instead of gossiping it; 0 means never',
+      ),
+    ),
+    reclaimTime: optional(
+      duration(
+        'how long a member must have been dead before its name is accepted with another address; 0 means only once it is purged (memberlist: DeadNodeReclaimTime)',
+        0,
+        0,
+      ),
+      'DeadNodeReclaimTime',
+      'dead_node_reclaim_time',
+      'memberlist.dead-node-reclaim-time',
+    ),
+    randomNames: optional(
+      off(
+        'whether a node with a new address also has a new name, so that there is no conflict (Mimir: randomize_node_name; Alertmanager: on without cluster.peer-name)',
+      ),
+      'randomize_node_name',
+      'memberlist.randomize-node-name',
+    ),
+    rejoinInterval: optional(
+      duration(
+        'the time between two passes in which a node joins its seeds again, one after another; 0 disables rejoining (Mimir: rejoin_interval; Alertmanager: cluster.reconnect-interval)',
+        0,
+        0,
+      ),
+      'rejoin_interval',
+      'memberlist.rejoin-interval',
+      'cluster.reconnect-interval',
+    ),
+    rejoinSeeds: optional(
+      amount(
+        'the length of the seed list, which consists of the first nodes; 0 means all nodes, as behind a headless Service',
+      ),
+    ),
+    rejoinOnlyMissing: optional(
+      off('whether a node skips the seeds that it lists as living members, as Alertmanager does'),
+    ),
   },
   presets: {
     lan: {},
@@ -171,12 +287,35 @@ export const SETTINGS = {
     // Consul's default for gossip_wan.gossip_nodes is taken from its LAN settings, so it is 3 rather than 4 (see
     // agent/config/default.go in Consul).
     'consul-wan': { ...WAN, gossipNodes: 3, coordinates: true },
+    // Alertmanager 0.35.0 with up to 7 peer flags: cluster/cluster.go, delegate.go and channel.go.
+    alertmanager: {
+      pushPullInterval: 60_000,
+      reconnectInterval: 0,
+      broadcasts: true,
+      broadcastMult: 3,
+      broadcastQueue: 4096,
+      pruneInterval: 900_000,
+      oversizeBytes: 700,
+      randomNames: true,
+      rejoinInterval: 10_000,
+      rejoinOnlyMissing: true,
+    },
+    // Mimir's flags at commit aced80d7 (after 3.0.5), and kv/memberlist/memberlist_client.go of dskit at 8b24b9af.
+    mimir: {
+      probeInterval: 5000,
+      probeTimeout: 2000,
+      reconnectInterval: 0,
+      tcpFallback: false,
+      packetBytes: 10 * 2 ** 20,
+      broadcasts: true,
+      randomNames: true,
+    },
   },
   // The maximum size of a node's metadata, which is MetaMaxSize in memberlist.
   mostItemBytes: 512,
-  defaults: ({ probeInterval, suspicionMult }, preset = 'lan') => ({
+  defaults: ({ probeInterval, suspicionMult, broadcasts }, preset = 'lan') => ({
     items: 0,
-    itemBytes: METADATA_BYTES,
+    itemBytes: broadcasts ? BROADCAST_BYTES : METADATA_BYTES,
     streamTimeout: STREAM_TIMEOUTS[preset],
     // Among 10,000 nodes, a confirmed suspicion times out after 4 * suspicionMult probe intervals. The warm-up is twice
     // that long.

@@ -1,4 +1,5 @@
 /** The exchange of two nodes' full state over a stream, which repairs whatever gossip missed. */
+import { mergeItems } from './broadcasts.ts';
 import {
   ALIVE,
   chooseMembers,
@@ -9,7 +10,18 @@ import {
   UNLISTED,
 } from './members.ts';
 import { listBytes } from './packets.ts';
-import { isAlivePeer, NO_UPDATE, type Node, type PushPullMessage, type Timer } from './state.ts';
+import {
+  addressed,
+  atAddress,
+  isAlivePeer,
+  listedAddress,
+  type Message,
+  metadataBytes,
+  NO_UPDATE,
+  type Node,
+  type PushPullMessage,
+  type Timer,
+} from './state.ts';
 import { onAlive, onGone, onSuspect } from './updates.ts';
 
 /** Returns the time between two push-pulls. It grows by one `interval` each time the member count doubles beyond 32. */
@@ -39,51 +51,67 @@ export function onPushPullTimer(node: Node, timer: Timer): void {
   schedulePushPull(node, peer === undefined ? 0 : node.streamTimeout);
 }
 
-/** Starts a push-pull with a peer. */
+/** Starts a push-pull with a peer. Contacts and seeds are looked up by name, so their address is never outdated. */
 export function pushPull(node: Node, peer: number, purpose: PushPullMessage['purpose']): void {
   const head = { isReply: false, purpose, deadline: node.now + node.streamTimeout };
-  node.dial(peer, ...createPushPullMessage(node, head));
+  const isByName = purpose === 'join' || purpose === 'rejoin';
+  const address = isByName ? node.addressOf(peer) : listedAddress(node, peer);
+  node.dial(peer, ...createPushPullMessage(node, head, address));
 }
 
 function createPushPullMessage(
   node: Node,
   head: Pick<PushPullMessage, 'isReply' | 'purpose' | 'deadline'>,
-): [PushPullMessage, number] {
-  const { members, updates } = node.state;
+  address: number,
+): [Message, number] {
+  const { members, updates, addresses, broadcasts } = node.state;
   const list: PushPullMessage = {
     ...head,
     kind: 'push_pull',
     entries: members.entries.slice(),
     updates: [...updates],
+    ...(addresses && { addresses: [...addresses] }),
+    ...(broadcasts && { application: { held: broadcasts.held.slice(), count: broadcasts.count } }),
   };
-  return [list, listBytes(members.length, node.itemBytes)];
+  const itemBytes = (broadcasts?.count ?? 0) * node.itemBytes;
+  return [addressed(list, address), listBytes(members.length, metadataBytes(node)) + itemBytes];
 }
 
-/** Answers a request, and merges the peer's state. */
-export function onPushPull(node: Node, from: number, list: PushPullMessage): void {
-  const { entries, isReply, purpose, deadline } = list;
-  if (!isReply)
-    node.send(from, ...createPushPullMessage(node, { isReply: true, purpose, deadline }));
-  else if (node.now > deadline) return;
-  const { members } = node.state;
+/** Answers a request, and merges the peer's state. Returns whether this completes a push-pull that the node started. */
+export function onPushPull(node: Node, from: number, list: PushPullMessage): boolean {
+  const { application, isReply, purpose, deadline } = list;
+  if (!isReply) {
+    const head = { isReply: true, purpose, deadline };
+    node.send(from, ...createPushPullMessage(node, head, node.addressOf(from)));
+  } else if (node.now > deadline) return false;
+  mergeMembers(node, from, list);
+  if (application !== undefined) mergeItems(node, from, application);
+  if (isReply && purpose === 'periodic') schedulePushPull(node, 0);
+  return isReply;
+}
+
+function mergeMembers(node: Node, from: number, list: PushPullMessage): void {
+  const { entries } = list;
+  const {
+    id,
+    state: { members },
+  } = node;
   const updates = new Map(list.updates);
+  const addresses = list.addresses && new Map(list.addresses);
   for (let member = 0; member < entries.length; member++) {
-    const [status, incarnation] = [statusIn(entries, member), incarnationIn(entries, member)];
-    if (status === UNLISTED) continue;
-    // If the received list has a member as suspect or dead, this node only marks the member as suspect. The member then
-    // still has time to refute the claim.
-    if (status === LEFT) onGone(node, { status, member, incarnation, detail: member });
-    else if (status !== ALIVE)
-      onSuspect(node, { status: SUSPECT, member, incarnation, detail: node.id });
-    else if (entries[member] !== members.entries[member] || member === node.id) {
-      onAlive(node, from, {
-        status,
-        member,
-        incarnation,
-        detail: updates.get(member) ?? NO_UPDATE,
-      });
+    const status = statusIn(entries, member);
+    const isSame = entries[member] === members.entries[member] && addresses === undefined;
+    if (status === UNLISTED || (status === ALIVE && isSame && member !== id)) continue;
+    const incarnation = incarnationIn(entries, member);
+    const address = addresses?.get(member) ?? 0;
+    if (status === ALIVE) {
+      const detail = updates.get(member) ?? NO_UPDATE;
+      onAlive(node, from, atAddress({ status, member, incarnation, detail }, address));
+    } else if (status === LEFT) {
+      onGone(node, atAddress({ status, member, incarnation, detail: member }, address));
+    } else {
+      // Even a member that the peer lists as dead is only suspected, so that it still has time to refute the claim.
+      onSuspect(node, atAddress({ status: SUSPECT, member, incarnation, detail: id }, address));
     }
   }
-  if (isReply && purpose === 'join') node.state.hasJoined = true;
-  if (isReply && purpose === 'periodic') schedulePushPull(node, 0);
 }

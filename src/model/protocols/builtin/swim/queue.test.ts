@@ -14,7 +14,7 @@ const step = fc.oneof(
 
 test('a datagram gets the updates that fit, by fewest sends, then by size, then newest first', () => {
   const property = fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
-    const queue = createQueue();
+    const queue = createQueue(accusationBytes(0));
     let entries = [];
     for (const [number, { slot, bytes, room, limit }] of steps.entries()) {
       if (room === undefined) {
@@ -24,12 +24,12 @@ test('a datagram gets the updates that fit, by fewest sends, then by size, then 
         entries.push({ slot, news, bytes, number, sends: 0 });
         continue;
       }
-      const expected = { news: [], bytes: 0 };
+      const expected = { taken: [], bytes: 0 };
       entries.sort((a, b) => a.sends - b.sends || b.bytes - a.bytes || b.number - a.number);
       entries = entries.filter((entry) => {
         if (expected.bytes + PART + entry.bytes > room) return true;
         expected.bytes += PART + entry.bytes;
-        expected.news.push(entry.news);
+        expected.taken.push(entry.news);
         return ++entry.sends < limit;
       });
       assert.equal(fillDatagram(queue, room, limit), expected);

@@ -2,8 +2,8 @@
 import type { Item, MembershipNode } from '../../protocol.ts';
 import { ALIVE, DEAD, type Entries, incarnationIn, type Members, statusIn } from './members.ts';
 import type { MembershipUpdate, ProbeKind } from './packets.ts';
-import type { SwimValues } from './parameters.ts';
-import type { UpdateQueue } from './queue.ts';
+import { METADATA_BYTES, type SwimValues } from './parameters.ts';
+import type { Queue } from './queue.ts';
 
 /** Stands for the item of a member that has never updated its metadata. */
 export const NO_UPDATE = -1;
@@ -15,6 +15,7 @@ export interface Probe {
   readonly kind: 'probe';
   readonly target: number;
   readonly incarnation: number;
+  readonly address: number;
   readonly sequence: number;
   /**
    * How long the probe continues after the direct ping has timed out, in milliseconds. Indirect probes happen during
@@ -43,6 +44,20 @@ export interface Suspicion {
   confirmers: readonly number[] | null;
 }
 
+/** The attempt to rejoin one seed, which is also its timer. */
+export interface Rejoin {
+  readonly kind: 'seed';
+  readonly seed: number;
+}
+
+/** The application's state. `node.has` would not do, because it outlives a restart. */
+export interface Broadcasts {
+  readonly queue: Queue<Item>;
+  /** A 1 for each item that the node holds, and their number. */
+  held: Uint8Array;
+  count: number;
+}
+
 /** The state of a node. */
 export interface State {
   readonly members: Members;
@@ -51,7 +66,14 @@ export interface State {
   /** When each member was found to be dead or to have left. As in Serf, this outlives its entry in the list. */
   readonly goneAt: Map<number, number>;
   readonly suspicions: Map<number, Suspicion>;
-  readonly queue: UpdateQueue;
+  readonly queue: Queue<MembershipUpdate>;
+  /** null unless items are application broadcasts. */
+  readonly broadcasts: Broadcasts | null;
+  /** The addresses of members, including this node, other than 0. They outlive the members' entries in the list. */
+  addresses: Map<number, number> | null;
+  /** The seed that the node is rejoining, and whether the next pass over the seeds is already due. */
+  rejoin: Rejoin | null;
+  isRejoinMissed: boolean;
   /**
    * The pings that this node has sent on behalf of other nodes (indirect probes), keyed by this node's sequence number.
    * Each entry holds the requesting node and the sequence number of that node's request.
@@ -78,30 +100,44 @@ export interface PushPullMessage {
   readonly kind: 'push_pull';
   readonly entries: Entries;
   readonly updates: readonly (readonly [member: number, item: Item])[];
+  readonly addresses?: readonly (readonly [member: number, address: number])[];
+  readonly application?: Pick<Broadcasts, 'held' | 'count'>;
   readonly isReply: boolean;
-  readonly purpose: 'periodic' | 'join' | 'reconnect';
+  readonly purpose: 'periodic' | 'join' | 'reconnect' | 'rejoin';
   /** The time at which the initiator stops waiting for the reply, on the initiator's clock. */
   readonly deadline: number;
 }
 
-/** What nodes send each other. */
-export type Message =
-  | {
-      readonly kind: ProbeKind;
-      readonly sequence: number;
-      readonly target: number;
-      readonly news: readonly MembershipUpdate[] | null;
-    }
-  | { readonly kind: 'gossip'; readonly news: readonly MembershipUpdate[] }
+/** What a packet carries from the node's queues. */
+export interface Cargo {
+  news: readonly MembershipUpdate[] | null;
+  items?: readonly Item[];
+}
+
+/** A message of a probe. */
+export interface ProbeMessage extends Cargo {
+  readonly kind: ProbeKind;
+  readonly sequence: number;
+  readonly target: number;
+  /** The address at which a helper is to ping the target. Default: 0. */
+  targetAddress?: number;
+}
+
+/** What nodes send each other. `to` is the address that it was sent to (default: 0). */
+export type Message = { readonly to?: number } & (
+  | ProbeMessage
+  | ({ readonly kind: 'gossip' } & Cargo)
   | { readonly kind: 'tcp_ping' | 'tcp_ack'; readonly sequence: number }
-  | PushPullMessage;
+  | PushPullMessage
+);
 
 /** What a node waits for. */
 export type Timer =
   | Probe
   | Suspicion
+  | Rejoin
   | { readonly kind: 'relay'; readonly sequence: number }
-  | { readonly kind: 'tick' | 'gossip' | 'pushPull' | 'reconnect' | 'join' };
+  | { readonly kind: 'tick' | 'gossip' | 'pushPull' | 'reconnect' | 'join' | 'rejoin' | 'prune' };
 
 /** The node on which a handler runs. */
 export type Node = MembershipNode<State, Message, Timer, SwimValues>;
@@ -125,6 +161,29 @@ export const isLongGone = (node: Node, member: number): boolean =>
   member !== node.id &&
   isGone(node, member) &&
   node.now - node.state.goneAt.get(member)! > node.parameters.gossipToDead;
+
+/** Returns the number of members that are alive or suspect, including the node itself (memberlist's NumMembers). */
+export function countLiving(node: Node): number {
+  let living = node.state.members.length;
+  for (const member of node.state.goneAt.keys()) if (isGone(node, member)) living--;
+  return living;
+}
+
+/** Returns the address that the node has for a member. */
+export const listedAddress = ({ state }: Node, member: number): number =>
+  state.addresses?.get(member) ?? 0;
+
+/** Addresses a message. Most runs have no address but 0, so messages and updates leave that out. */
+export const addressed = (message: Message, to: number): Message =>
+  to === 0 ? message : { ...message, to };
+
+/** Adds the member's address to an update. */
+export const atAddress = (news: MembershipUpdate, address: number): MembershipUpdate =>
+  address === 0 ? news : { ...news, address };
+
+/** Returns the size of a member's metadata, in bytes. */
+export const metadataBytes = (node: Node): number =>
+  node.parameters.broadcasts ? METADATA_BYTES : node.itemBytes;
 
 /**
  * Returns the time until a periodic timer's next tick, in milliseconds. Ticks always fall on multiples of `interval`,

@@ -12,22 +12,49 @@
  * to the node at once, and do not reconnect to it.
  *
  * Publishing an item means updating the metadata of the publishing node. A newer update replaces an older update, so a
- * node that receives the newer update first never delivers the older item.
+ * node that receives the newer update first never delivers the older item. With `broadcasts`, items are instead the
+ * application's own messages, which get the space that membership leaves in a packet.
  *
- * Not modeled: compression, encryption, application broadcasts, and the limit on the inbound queue.
+ * A node that restarts with a new address receives nothing that is sent to its former one. Its peers keep that former
+ * address until the node has left, has been dead for `reclaimTime`, or has been purged from their lists.
+ *
+ * Not modeled: compression, encryption, and the limit on the inbound queue.
  */
 import type { MembershipProtocol } from '../../protocol.ts';
+import {
+  BROADCAST_COUNTERS,
+  broadcast,
+  createBroadcasts,
+  onItems,
+  pruneItems,
+} from './broadcasts.ts';
 import { DESCRIPTION } from './description.ts';
-import { gossip, sendProbe, spread } from './gossip.ts';
-import { join, reconnect } from './joins.ts';
-import { createMembers, LEFT, updateMember } from './members.ts';
-import { COORDINATE_BYTES, probeBytes } from './packets.ts';
+import { gossip } from './gossip.ts';
+import { join, onJoined, onSeedTimeout, reconnect, rejoin } from './joins.ts';
+import { createMembers } from './members.ts';
+import { accusationBytes, probeBytes } from './packets.ts';
 import { SETTINGS, type SwimValues } from './parameters.ts';
-import { onAck, onPingRequest, onProbeTimer, onRelayTimeout, onTick, TICK } from './probes.ts';
+import {
+  onAck,
+  onPing,
+  onPingRequest,
+  onProbeTimer,
+  onRelayTimeout,
+  onTick,
+  TICK,
+} from './probes.ts';
 import { onPushPull, onPushPullTimer, pushPullPeriod } from './push-pull.ts';
 import { createQueue } from './queue.ts';
-import { incarnationOf, type Message, type State, type Timer, untilTick } from './state.ts';
-import { announce, onGossip, onSuspicionTimeout } from './updates.ts';
+import {
+  addressed,
+  incarnationOf,
+  listedAddress,
+  type Message,
+  type State,
+  type Timer,
+  untilTick,
+} from './state.ts';
+import { announce, leave, onGossip, onSuspicionTimeout } from './updates.ts';
 
 /**
  * The sequence number at which the initial nodes start counting. These nodes represent a cluster that has already been
@@ -38,7 +65,16 @@ export default {
   summary:
     "memberlist's protocol: a node probes the other members in turn, and gossips about who is alive",
   ...SETTINGS,
-  membership: { views: 'full', bytesPerMember: 6, supersedes: true },
+  membership: { views: 'full', bytesPerMember: 6, supersedes: true, addresses: true },
+  whenEnabled: {
+    // memberlist's maxUserMsgBytes is the limit.
+    broadcasts: {
+      supersedes: false,
+      mostItemBytes: 20 * 2 ** 20,
+      counters: BROADCAST_COUNTERS,
+      peakCounters: ['queue_peak'],
+    },
+  },
   kinds: ['ping', 'ack', 'ping_req', 'nack', 'gossip', 'tcp_ping', 'tcp_ack', 'push_pull'],
   immutableMessages: true,
   description: DESCRIPTION,
@@ -51,6 +87,8 @@ export default {
 
   start(node) {
     const { probeInterval, gossipInterval, pushPullInterval, reconnectInterval } = node.parameters;
+    const { broadcasts, pruneInterval, rejoinInterval } = node.parameters;
+    const address = node.addressOf(node.id);
     const known = node.neighbors();
     const hasJoined = known.length > 0;
     known.push(node.id);
@@ -68,13 +106,20 @@ export default {
     if (pushPullInterval > 0) node.setTimer(wait, pushPull);
     if (reconnectInterval > 0)
       node.setTimer(node.random() * reconnectInterval, { kind: 'reconnect' });
+    if (rejoinInterval > 0) node.setTimer(node.random() * rejoinInterval, { kind: 'rejoin' });
+    if (broadcasts && pruneInterval > 0)
+      node.setTimer((isNew ? 1 : node.random()) * pruneInterval, { kind: 'prune' });
     if (!hasJoined) node.setTimer(0, { kind: 'join' });
     return {
       members,
       updates: new Map(),
       goneAt: new Map(),
       suspicions: new Map(),
-      queue: createQueue(),
+      queue: createQueue(accusationBytes(0)),
+      broadcasts: broadcasts ? createBroadcasts() : null,
+      addresses: address === 0 ? null : new Map([[node.id, address]]),
+      rejoin: null,
+      isRejoinMissed: false,
       relays: new Map(),
       phase,
       health: 0,
@@ -88,28 +133,22 @@ export default {
   },
 
   publish(node, item) {
+    if (node.parameters.broadcasts) return broadcast(node, item);
     node.state.updates.set(node.id, item);
     announce(node, node.id, incarnationOf(node, node.id) + 1);
   },
 
   receive(node, from, message) {
-    if (message.kind === 'push_pull') return onPushPull(node, from, message);
+    if ((message.to ?? 0) !== listedAddress(node, node.id)) return;
     switch (message.kind) {
       case 'ping':
-        sendProbe(
-          node,
-          from,
-          'ack',
-          message.sequence,
-          from,
-          node.parameters.coordinates ? COORDINATE_BYTES : 0,
-        );
+        onPing(node, from, message.sequence);
         break;
       case 'ack':
         onAck(node, message.sequence);
         break;
       case 'ping_req':
-        onPingRequest(node, from, message.sequence, message.target);
+        onPingRequest(node, from, message);
         break;
       case 'nack':
         if (node.state.probe?.sequence === message.sequence) node.state.probe.nacks++;
@@ -117,22 +156,21 @@ export default {
       case 'tcp_ping':
         return node.send(
           from,
-          { ...message, kind: 'tcp_ack' },
+          addressed({ kind: 'tcp_ack', sequence: message.sequence }, node.addressOf(from)),
           probeBytes('ack', message.sequence),
         );
       case 'tcp_ack':
         if (node.state.probe?.sequence === message.sequence) node.state.probe.isReachedByTcp = true;
         return;
+      case 'push_pull':
+        if (onPushPull(node, from, message)) onJoined(node, from, message.purpose);
+        return;
     }
     if (message.news !== null) for (const news of message.news) onGossip(node, from, news);
+    if (message.items !== undefined) onItems(node, from, message.items);
   },
 
-  leave(node) {
-    const { id: member, state } = node;
-    const incarnation = incarnationOf(node, member);
-    updateMember(node, state.members, member, LEFT, incarnation);
-    spread(node, { status: LEFT, member, incarnation, detail: member });
-  },
+  leave,
 
   timeout(node, timer) {
     switch (timer.kind) {
@@ -152,6 +190,13 @@ export default {
         return reconnect(node, timer);
       case 'join':
         return join(node, timer);
+      case 'rejoin':
+        return rejoin(node, timer);
+      case 'seed':
+        return onSeedTimeout(node, timer);
+      case 'prune':
+        node.setTimer(node.parameters.pruneInterval, timer);
+        return pruneItems(node);
     }
   },
 } satisfies MembershipProtocol<State, Message, Timer, SwimValues>;

@@ -1,13 +1,15 @@
 /** Applies membership updates: suspicions, their confirmation and refutation, deaths and returns. */
 import { log } from '../../protocol.ts';
 import { spread } from './gossip.ts';
-import { ALIVE, DEAD, SUSPECT, UNLISTED, updateMember } from './members.ts';
+import { ALIVE, DEAD, LEFT, SUSPECT, UNLISTED, updateMember } from './members.ts';
 import type { MembershipUpdate } from './packets.ts';
 import {
+  atAddress,
   changeHealth,
   incarnationOf,
   isGone,
   latestItemOf,
+  listedAddress,
   NO_UPDATE,
   type Node,
   type Suspicion,
@@ -46,16 +48,34 @@ function accept(node: Node, news: MembershipUpdate): void {
   if (before === SUSPECT) suspicions.delete(member);
   if (status >= DEAD) goneAt.set(member, node.now);
   else if (before >= DEAD || before === UNLISTED) goneAt.delete(member);
-  node.believe(member, BELIEFS[status]);
+  node.believe(member, BELIEFS[status], listedAddress(node, member));
   spread(node, news);
 }
 
-const isStale = (node: Node, { member, incarnation }: MembershipUpdate): boolean =>
-  statusOf(node, member) === UNLISTED || incarnation < incarnationOf(node, member);
+const isStale = (node: Node, { member, incarnation, address = 0 }: MembershipUpdate): boolean =>
+  statusOf(node, member) === UNLISTED ||
+  incarnation < incarnationOf(node, member) ||
+  (node.parameters.randomNames && address !== listedAddress(node, member));
+
+/**
+ * Whether the node accepts another address for a member. Otherwise memberlist logs "Conflicting address", and ignores
+ * the update whatever its incarnation number.
+ */
+function mayMove(node: Node, member: number, address: number): boolean {
+  const { randomNames, reclaimTime } = node.parameters;
+  if (member === node.id) return false;
+  // The list has one entry for each node, so a new name takes the place of the former one.
+  if (randomNames) return address > listedAddress(node, member);
+  const status = statusOf(node, member);
+  if (status !== DEAD) return status === UNLISTED || status === LEFT;
+  return reclaimTime > 0 && node.now - node.state.goneAt.get(member)! > reclaimTime;
+}
 
 /** Handles the claim that a member is alive (memberlist's aliveNode). */
 export function onAlive(node: Node, from: number, news: MembershipUpdate): void {
-  const { member, incarnation, detail: item } = news;
+  const { member, incarnation, detail: item, address = 0 } = news;
+  const hasMoved = address !== listedAddress(node, member);
+  if (hasMoved && !mayMove(node, member, address)) return;
   const known = incarnationOf(node, member);
   if (member === node.id) {
     // After this node restarts, other nodes may still gossip the incarnation or metadata that it had before the
@@ -65,7 +85,10 @@ export function onAlive(node: Node, from: number, news: MembershipUpdate): void 
     if (isOther && !isGone(node, member)) refute(node, news);
     return;
   }
-  if (incarnation <= known) return;
+  if (hasMoved) {
+    node.state.addresses ??= new Map();
+    node.state.addresses.set(member, address);
+  } else if (incarnation <= known) return;
   accept(node, news);
   if (item === NO_UPDATE) node.state.updates.delete(member);
   else node.state.updates.set(member, item);
@@ -130,7 +153,8 @@ function setSuspicionTimer(node: Node, suspicion: Suspicion, confirmers: readonl
 export function onSuspicionTimeout(node: Node, suspicion: Suspicion): void {
   const { member } = suspicion;
   if (node.state.suspicions.get(member) !== suspicion) return;
-  onGone(node, { status: DEAD, member, incarnation: incarnationOf(node, member), detail: node.id });
+  const news = { status: DEAD, member, incarnation: incarnationOf(node, member), detail: node.id };
+  onGone(node, atAddress(news, listedAddress(node, member)));
 }
 
 /** Handles the claim that a member is dead or has left (memberlist's deadNode). */
@@ -149,5 +173,15 @@ function refute(node: Node, { incarnation }: MembershipUpdate): void {
 export function announce(node: Node, slot: number, incarnation: number): void {
   const { id: member, state } = node;
   updateMember(node, state.members, member, ALIVE, incarnation);
-  spread(node, { status: ALIVE, member, incarnation, detail: latestItemOf(node, member) }, slot);
+  const news = { status: ALIVE, member, incarnation, detail: latestItemOf(node, member) };
+  spread(node, atAddress(news, listedAddress(node, member)), slot);
+}
+
+/** Gossips that this node has left. */
+export function leave(node: Node): void {
+  const { id: member, state } = node;
+  const incarnation = incarnationOf(node, member);
+  updateMember(node, state.members, member, LEFT, incarnation);
+  const news = { status: LEFT, member, incarnation, detail: member };
+  spread(node, atAddress(news, listedAddress(node, member)));
 }
