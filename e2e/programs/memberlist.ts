@@ -1,5 +1,5 @@
-// node e2e/programs/memberlist.ts [all]: runs the real hashicorp/memberlist beside swim, in one `gossip compare` for each
-// case, and checks that they agree on crashes, leaves and rolling restarts. `all` adds the slower cases. Needs Go.
+// node e2e/programs/memberlist.ts [all | TEXT]: runs the real hashicorp/memberlist beside swim, in one `gossip compare`
+// for each case, and checks that they agree. `all` adds the slower cases, and TEXT selects cases by their flags. Needs Go.
 import { type Interval, shareInterval } from '../../src/base/statistics/index.ts';
 import { exitCode, report } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
@@ -31,6 +31,11 @@ interface Case {
 const DETECTION = ['detected', 'first_dead_ms', 'all_dead_ms'];
 const LEAVES = ['leaves_known', 'all_left_ms', 'mistaken_leaves'];
 const ROLLOUT = '--nodes 12 --rolling-restart all@2s:batch=2:wait=5s';
+/** Among 10 nodes, 17 packets a second with 6 such items each can send about 13 new items 8 times. */
+const BROADCASTS = '--nodes 10 --parameter broadcasts=true --item-size 200B';
+const SPREAD = ['delivered', 'mean_ms', 'duplicates', 'queue_peak', 'queue_drops'];
+const RETURN = ['converged', 'agreed_ms', 'false_deaths', 'wrong_views'];
+const SPLIT = '--nodes 12 --partition 0.5@2s-92s --duration 200s';
 
 const CASES: readonly Case[] = [
   // A node that misses both the confirmations of a suspicion and the death waits for its own timeout, which is up to 43 s
@@ -63,12 +68,49 @@ const CASES: readonly Case[] = [
     outcomes: ['converged'],
     isSlow: true,
   },
+  ...[
+    '--items 50 --item-interval 210ms --duration 20s',
+    '--items 400 --item-interval 25ms --duration 40s',
+    '--items 400 --item-interval 10ms --duration 10s --parameter broadcastQueue=32',
+    '--items 400 --item-interval 10ms --duration 70s --parameter broadcastQueue=32 --loss 0.05',
+    '--items 400 --item-interval 25ms --duration 20s --parameter broadcastQueue=32 --parameter pruneInterval=5s',
+  ].map((load, index) => ({
+    flags: `${BROADCASTS} ${load}`,
+    outcomes: SPREAD,
+    isSlow: index !== 2,
+    runs: 20,
+  })),
+  {
+    flags: '--nodes 10 --parameter broadcasts=true --item-size 1500B --items 10 --duration 150s',
+    outcomes: ['delivered', 'mean_ms', 'queue_peak'],
+    isSlow: true,
+  },
+  ...[
+    '--restart 1@2s-4s:address=new',
+    '--restart 1@2s-4s:address=new --parameter reclaimTime=1s',
+    '--restart 1@2s-22s:address=new',
+    '--restart 1@2s-22s:address=new --parameter reclaimTime=1s',
+    '--leave 1@2s-7s:address=new',
+    '--leave 1@2s-7s:address=new --parameter reclaimTime=1s',
+    '--restart 1@2s-4s:address=new --parameter randomNames=true',
+    '--rolling-restart all@2s:batch=2:wait=5s:address=new:leave=true',
+  ].map((fault, index) => ({
+    flags: `--nodes 8 ${fault} --duration 150s`,
+    outcomes: RETURN,
+    isSlow: index > 0,
+  })),
+  ...['rejoinInterval=30s --parameter rejoinSeeds=2', 'rejoinInterval=60s'].map((seeds, index) => ({
+    flags: `${SPLIT} --parameter ${seeds}`,
+    outcomes: ['converged', 'agreed_ms', 'wrong_views'],
+    isSlow: index > 0,
+  })),
 ];
 
+const wanted = process.argv.at(2);
 const common = '--preset memberlist --latency 5ms --seed 1 --format json';
 const protocols = ['--protocol', `${buildExample('memberlist')},swim`];
 for (const { flags, outcomes, isSlow, runs = 40 } of CASES) {
-  if (isSlow && process.argv[2] !== 'all') continue;
+  if (wanted === undefined ? isSlow : wanted !== 'all' && !flags.includes(wanted)) continue;
   const words = [
     ...protocols,
     ...`${flags} ${common} --repetitions ${runs}`.split(' '),

@@ -1,5 +1,6 @@
-// Runs the unmodified hashicorp/memberlist as a node. This file configures the library and reports what it believes;
-// transport.go carries its packets and streams. The tag nacl lets the dependency go-sockaddr compile for WASI.
+// Runs the unmodified hashicorp/memberlist as a node. This file configures the library; reporter.go reports what it
+// believes, application.go spreads items with it, and transport.go carries its packets and streams.
+// The tag nacl lets the dependency go-sockaddr compile for WASI.
 //
 //	GOOS=wasip1 GOARCH=wasm go build -tags nacl -o memberlist.wasm .
 //	gossip compare --nodes 16 --protocol ./memberlist.wasm,swim --crash 1@2s
@@ -7,13 +8,13 @@ package main
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"log"
+	"math/rand/v2"
 	"os"
+	"strconv"
 	"sync"
 	"time"
-	"unsafe"
 
 	"github.com/hashicorp/memberlist"
 )
@@ -21,16 +22,28 @@ import (
 // declaration describes this program to Gossip. The parameters have the names and defaults of those of swim.
 const declaration = `{
 	"summary": "hashicorp/memberlist 0.7 with DefaultLANConfig, without compression",
-	"membership": {"views": "full"},
-	"reports": ["bytes"],
+	"membership": {"views": "full", "addresses": true},
+	"broadcasts": true,
+	"reports": ["bytes", "deliveries"],
 	"receives": ["leave", "warmUp"],
 	"warmUp": 60000,
 	"defaults": {"items": 0, "itemBytes": 8, "streamTimeout": 10000, "afterFaults": 60000},
 	"parameters": {
 		"probeInterval": {"description": "ProbeInterval", "type": "duration", "default": 1000, "minimum": 1},
 		"suspicionMult": {"description": "SuspicionMult", "type": "integer", "default": 4, "minimum": 1},
-		"tcpFallback": {"description": "the opposite of DisableTcpPings", "type": "boolean", "default": true}
+		"tcpFallback": {"description": "the opposite of DisableTcpPings", "type": "boolean", "default": true},
+		"broadcastQueue": {"description": "the bound to which the queue of items is pruned, or 0", "type": "integer", "default": 0, "minimum": 0, "optional": true},
+		"pruneInterval": {"description": "the time between two prunings, or 0 to prune after each item", "type": "duration", "default": 0, "optional": true},
+		"reclaimTime": {"description": "DeadNodeReclaimTime", "type": "duration", "default": 0, "optional": true},
+		"randomNames": {"description": "whether a new address comes with a new name", "type": "boolean", "default": false, "optional": true},
+		"rejoinInterval": {"description": "the time between two calls of Join with the seeds, or 0", "type": "duration", "default": 0, "optional": true},
+		"rejoinSeeds": {"description": "how many of the first nodes are seeds, or 0 for all", "type": "integer", "default": 0, "minimum": 0, "optional": true}
 	},
+	"counters": {
+		"queue_peak": "the most items that waited in the broadcast queue of one node",
+		"queue_drops": "items that a node dropped from its broadcast queue before their last transmission"
+	},
+	"peakCounters": ["queue_peak"],
 	"description": {
 		"probes": true,
 		"suspects": true,
@@ -38,7 +51,8 @@ const declaration = `{
 			{"text": "a suspected member counts as alive, because the library has no event for suspicions", "about": ["agreed_ms"]},
 			{"text": "names have 2 to 5 bytes and there is no metadata, so messages are smaller than those of swim", "about": ["bytes_per_s"]},
 			{"text": "the periodic exchange of member lists begins 30 to 60 s after a node starts, so a warm-up below 60 s distorts traffic and the healing of partitions", "about": ["bytes_per_s", "agreed_ms"], "when": {"warmUp": {"below": 60000}}},
-			{"text": "nodes do not reconnect to failed members, which is part of Serf, so a partition can become permanent", "when": {"partition": true}}
+			{"text": "nodes do not reconnect to failed members, which is part of Serf, so a partition can become permanent", "when": {"partition": true, "rejoinInterval": false}},
+			{"text": "items are application broadcasts of at least 8 bytes, as in swim with broadcasts=true", "when": {"items": true}}
 		]
 	}
 }`
@@ -46,37 +60,47 @@ const declaration = `{
 type message struct {
 	Src  string
 	Body struct {
-		Type   string
-		MsgID  int    `json:"msg_id"`
-		NodeID string `json:"node_id"`
-		Gossip settings
-		Stream uint64
-		Data   []byte
+		Type    string
+		MsgID   int      `json:"msg_id"`
+		NodeID  string   `json:"node_id"`
+		NodeIDs []string `json:"node_ids"`
+		Gossip  settings
+		Message uint32
+		To      uint16
+		Stream  uint64
+		Data    []byte
 	}
 }
 
 // settings is Gossip's addition to init.
 type settings struct {
 	Contact    string
-	WarmUp     float64 // what remains of it, in milliseconds
-	Parameters *struct {
-		ProbeInterval float64 // in milliseconds
-		SuspicionMult int
-		TCPFallback   bool
-	}
+	Address    uint16
+	ItemBytes  int
+	WarmUp     float64     // what remains of it, in milliseconds
+	Parameters *parameters // missing when Gossip only asks for the declaration
+}
+
+// parameters has its durations in milliseconds.
+type parameters struct {
+	ProbeInterval, PruneInterval, ReclaimTime, RejoinInterval float64
+	SuspicionMult, BroadcastQueue, RejoinSeeds                int
+	TCPFallback, RandomNames                                  bool
 }
 
 type body map[string]any
 
 var (
-	self     string
-	out      = json.NewEncoder(os.Stdout)
-	outMutex sync.Mutex
+	self        string
+	selfAddress uint16
+	out         = json.NewEncoder(os.Stdout)
+	outMutex    sync.Mutex
 )
 
 func main() {
 	network := newTransport()
 	var list *memberlist.Memberlist
+	var app *application
 	in := json.NewDecoder(os.Stdin)
 	for {
 		var m message
@@ -87,9 +111,15 @@ func main() {
 		}
 		switch m.Body.Type {
 		case "init":
-			self = m.Body.NodeID
+			self, selfAddress = m.Body.NodeID, m.Body.Gossip.Address
 			send(m.Src, body{"type": "init_ok", "in_reply_to": m.Body.MsgID, "gossip": json.RawMessage(declaration)})
-			list = start(network, m.Body.Gossip)
+			if m.Body.Gossip.Parameters != nil {
+				app = newApplication(m.Body.Gossip)
+				list = start(network, app, m.Body.Gossip, m.Body.NodeIDs)
+			}
+		case "broadcast":
+			app.add(m.Body.Message)
+			send(m.Src, body{"type": "broadcast_ok", "in_reply_to": m.Body.MsgID})
 		case "leave":
 			// Leave needs no timeout, because Gossip stops the node after the grace period.
 			go list.Leave(0)
@@ -99,22 +129,34 @@ func main() {
 	}
 }
 
-func start(network *transport, s settings) *memberlist.Memberlist {
+func start(network *transport, app *application, s settings, nodes []string) *memberlist.Memberlist {
+	p := s.Parameters
 	config := memberlist.DefaultLANConfig()
 	config.Name = self
+	if p.RandomNames {
+		config.Name += "-" + strconv.Itoa(int(selfAddress))
+	}
+	config.Delegate = app
 	config.Transport = network
-	config.Events = reporter{}
+	config.Events = reporter{newest: map[string]uint16{}}
 	config.Logger = log.New(reporter{}, "", 0)
 	// swim does not model compression.
 	config.EnableCompression = false
-	if p := s.Parameters; p != nil {
-		config.ProbeInterval = milliseconds(p.ProbeInterval)
-		config.SuspicionMult = p.SuspicionMult
-		config.DisableTcpPings = !p.TCPFallback
-	}
+	config.ProbeInterval = milliseconds(p.ProbeInterval)
+	config.SuspicionMult = p.SuspicionMult
+	config.DisableTcpPings = !p.TCPFallback
+	config.DeadNodeReclaimTime = milliseconds(p.ReclaimTime)
 	list, err := memberlist.Create(config)
 	if err != nil {
 		log.Fatal(err)
+	}
+	app.queue.NumNodes = list.NumMembers
+	app.queue.RetransmitMult = config.RetransmitMult
+	if p.RejoinSeeds > 0 {
+		nodes = nodes[:min(len(nodes), p.RejoinSeeds)]
+	}
+	if p.RejoinInterval > 0 {
+		go rejoin(list, nodes, milliseconds(p.RejoinInterval))
 	}
 	if s.WarmUp > 0 {
 		go formCluster(list, milliseconds(s.WarmUp))
@@ -133,53 +175,28 @@ func formCluster(list *memberlist.Memberlist, warmUp time.Duration) {
 	join(list, "n0")
 }
 
-func join(list *memberlist.Memberlist, contact string) {
-	if contact == "" || contact == self {
-		return
+// rejoin joins the seeds periodically, after a random first delay, as dskit does.
+func rejoin(list *memberlist.Memberlist, seeds []string, interval time.Duration) {
+	time.Sleep(rand.N(interval))
+	for ticks := time.Tick(interval); ; <-ticks {
+		join(list, seeds...)
 	}
-	if _, err := list.Join([]string{addressOf(contact).String()}); err != nil {
+}
+
+func join(list *memberlist.Memberlist, nodes ...string) {
+	var endpoints []string
+	for _, node := range nodes {
+		if node != "" && node != self {
+			endpoints = append(endpoints, endpointOf(node, anyAddress).String())
+		}
+	}
+	if _, err := list.Join(endpoints); err != nil {
 		log.Print(err)
 	}
 }
 
 func milliseconds(count float64) time.Duration {
 	return time.Duration(count * float64(time.Millisecond))
-}
-
-// reporter tells Gossip about the library's events.
-type reporter struct{}
-
-func (reporter) NotifyJoin(node *memberlist.Node) { believe(node.Name, "alive") }
-func (reporter) NotifyUpdate(*memberlist.Node)    {}
-
-// NotifyLeave is called for failures too. Version 0.7.0 never sets node.State, so this reads the state from the library's
-// private nodeState, which begins with the node.
-func (reporter) NotifyLeave(node *memberlist.Node) {
-	type nodeState struct {
-		memberlist.Node
-		Incarnation uint32
-		State       memberlist.NodeStateType
-	}
-	if (*nodeState)(unsafe.Pointer(node)).State == memberlist.StateLeft {
-		believe(node.Name, "left")
-	} else {
-		believe(node.Name, "dead")
-	}
-}
-
-// Write receives the library's log, which is the only place where it mentions a failed probe.
-func (reporter) Write(line []byte) (int, error) {
-	var peer string
-	if _, err := fmt.Sscanf(string(line), "[INFO] memberlist: Suspect %s has failed", &peer); err == nil {
-		send("gossip", body{"type": "accuse", "peer": peer})
-	}
-	return os.Stderr.Write(line)
-}
-
-func believe(peer, belief string) {
-	if peer != self {
-		send("gossip", body{"type": "believe", "peer": peer, "belief": belief})
-	}
 }
 
 func send(dest string, b body) {
