@@ -62,6 +62,22 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
   });
 }
 
+test('the same holds for peaks, and for views with a former address', () => {
+  const faults = { outages: [outage([1], 1, 0.01, { forgets: true, hasNewAddress: true })] };
+  const changes = {
+    faults,
+    items: 5,
+    interval: 1000,
+    parameters: { broadcasts: true },
+    duration: 120e6,
+  };
+  const configuration = comparable(clusterOf(swim, 9, changes), true);
+  const measured = playOnHosts(configuration, {});
+  assert.equal(outcomesOf(measured), outcomesOf(predict(configuration)));
+  assert.is(measured.counters.queue_peak, 5);
+  assert.ok(measured.membership.agreed > 30_000);
+});
+
 test('the same holds under random faults, and the facts of late hosts with wrong clocks can be judged too', () => {
   const skews = fc.array(fc.integer({ min: -200_000, max: 200_000 }), {
     minLength: 3,

@@ -5,6 +5,7 @@
  */
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { resolveVariant } from '../../model/protocols/timed-protocol.ts';
 import { MAX_LATENESS } from '../events/measurements.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 
@@ -145,9 +146,9 @@ export function createFactList(): FactList {
  */
 export function tracedCounters({ time, timedProtocol }: HostConfiguration): readonly string[] {
   const { workload } = time!;
+  if (workload.kind !== 'broadcast') return [];
   return (
-    (workload.kind === 'broadcast' && workload.counters) ||
-    Object.keys(timedProtocol?.counters ?? {})
+    workload.counters ?? Object.keys(resolveVariant(timedProtocol!, workload.parameters).counters)
   );
 }
 

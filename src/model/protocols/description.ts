@@ -38,6 +38,8 @@ export interface CounterDescription {
   readonly unit?: string;
   /** Whether lower values are better, which lets comparisons name a winner. Default: neither direction is better. */
   readonly lessIsBetter?: boolean;
+  /** Whether the tables of answers show the counter, unless it is 0 in all rows. Default: false. */
+  readonly inTables?: boolean;
   /** A clause that is added to the headline of an analysis result if the counter is above 0. */
   readonly warning?: string;
 }

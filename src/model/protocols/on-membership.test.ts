@@ -93,4 +93,13 @@ test('on swim, the neighbors are all members until they are declared dead', () =
   assert.is(trace.find(({ kind }) => kind === 'membership_push_pull').bytes % 80, 0);
 });
 
+test('a protocol keeps a parameter that has the name of an optional one of swim', () => {
+  const parameters = { rejoinInterval: { description: 'unrelated', type: 'integer', default: 7 } };
+  const layered = onMembership({ ...flood, parameters }, swim);
+  assert.is(layered.parameters.rejoinInterval.default, 7);
+  assert.is(layered.presets.alertmanager.rejoinInterval, undefined);
+  const traffic = (protocol) => playTraced(clusterOf(protocol, 4)).traffic;
+  assert.equal(traffic(layered), traffic(onMembership(flood, swim)));
+});
+
 test.run();

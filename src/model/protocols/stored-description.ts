@@ -52,7 +52,12 @@ function createSchemas(maxEntries: number, maxLength: number) {
     explainsAbsence: flag.optional(),
   });
   const counter = z.strictObject(
-    { unit: text.optional(), lessIsBetter: flag.optional(), warning: text.optional() },
+    {
+      unit: text.optional(),
+      lessIsBetter: flag.optional(),
+      warning: text.optional(),
+      inTables: flag.optional(),
+    },
     "it must be an object such as { unit: 'frames', lessIsBetter: true }",
   );
   const block = z.strictObject(

@@ -842,7 +842,7 @@ export function outcomesOfProtocol({
     );
   }
   for (const [name, definition] of Object.entries(counters)) {
-    const { unit, lessIsBetter = null } = description?.outcomes?.[name] ?? {};
+    const { unit, lessIsBetter = null, inTables } = description?.outcomes?.[name] ?? {};
     const isPeak = peakCounters.includes(name);
     outcomes[name] = {
       type: 'number',
@@ -859,6 +859,10 @@ export function outcomesOfProtocol({
         return isPeak ? amount : perNode(run, amount);
       },
       summary: interval(2),
+      ...(inTables && {
+        priority: 2,
+        summary: { ...interval(1), omittedAt: 0, heading: name.replaceAll('_', ' ') },
+      }),
     };
   }
   return outcomes;

@@ -24,7 +24,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { about, type DraftNote, findings } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
-import { isAboutRollouts } from '../kinds/main-outcomes.ts';
+import { changesAddresses, isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
@@ -50,20 +50,18 @@ export function describeMembership(row: OutcomeRow): DraftNote<string>[] {
     ? conclude('alarms', 'false_deaths', falseDeathsText(row), isAboveZero('false_deaths'))
     : conclude('overlay', 'largest_part', overlayText(row), isBelowOne('largest_part'));
   const isRollout = isAboutRollouts([row]);
-  const events = [
+  const departures = [
     ...(isRollout
       ? conclude('detection', 'detected', restartsText(row), isAboveZero('first_dead_ms'))
       : conclude('detection', 'all_dead_ms', detectionText(row, isFull), false)),
     ...conclude('leaves', 'mistaken_leaves', leavesText(row), isAboveZero('mistaken_leaves')),
-    ...conclude(
-      'agreement',
-      'agreed_ms',
-      agreementText(row),
-      knownMean(row, 'agreed_ms').runs < row.runs,
-    ),
-    ...conclude('delivery', 'delivered', deliveryText(row), isBelowOne('delivered')),
   ];
-  const all = isRollout ? [...health, ...events] : [...events, ...health];
+  const isUnagreed = knownMean(row, 'agreed_ms').runs < row.runs;
+  const agreement = conclude('agreement', 'agreed_ms', agreementText(row), isUnagreed);
+  const delivery = conclude('delivery', 'delivered', deliveryText(row), isBelowOne('delivered'));
+  let all = [...departures, ...agreement, ...delivery, ...health];
+  if (changesAddresses(row)) all = [...agreement, ...health, ...departures, ...delivery];
+  else if (isRollout) all = [...health, ...departures, ...agreement, ...delivery];
   const others = all.slice(1).sort((a, b) => Number(b.isFailure) - Number(a.isFailure));
   return [...all.slice(0, 1), ...others].map(({ note }) => note);
 }

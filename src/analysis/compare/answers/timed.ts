@@ -29,7 +29,12 @@ import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
-import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
+import {
+  defaultStatistic,
+  isDetection,
+  listProtocolOutcomes,
+  type Statistic,
+} from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
 import {
   caveatSentences,
@@ -99,11 +104,13 @@ const RULES: ColumnRules = {
 /** The columns and sentences that answers use for timed runs. */
 export const TIMED_WORDING: Wording = {
   columns: (rows) =>
-    outcomeColumns(TIMED_OUTCOME_LIST, rows, RULES).flatMap((column) => {
-      if (column.id === 'duplicates') return withFirstItem(column);
-      const isCounted = column.id === 'false_deaths' && rows.length > 1 && !rows.every(isSteady);
-      return isCounted ? [column, deathsPerRun(column)] : column;
-    }),
+    outcomeColumns([...TIMED_OUTCOME_LIST, ...listProtocolOutcomes(rows)], rows, RULES).flatMap(
+      (column) => {
+        if (column.id === 'duplicates') return withFirstItem(column);
+        const isCounted = column.id === 'false_deaths' && rows.length > 1 && !rows.every(isSteady);
+        return isCounted ? [column, deathsPerRun(column)] : column;
+      },
+    ),
   rankingColumns: [],
   needsColumns: [],
   describeRow(row, place, name, isAlone) {

@@ -16,13 +16,14 @@ export interface MainOutcomes {
 /**
  * Selects the outcomes for timed samples. The samples are ranked by the first outcome in this list that applies to all
  * of them:
- * 1. the time until all nodes know of a crash, if all protocols have full views
- * 2. the mean delivery time of items
- * 3. the time until all nodes know of a crash, with full or partial views
- * 4. the time until all nodes know of a leave
- * 5. the time until views agree after a fault
- * 6. false deaths, if there were any
- * 7. traffic
+ * 1. the time until views agree, if nodes return with a new address
+ * 2. the time until all nodes know of a crash, if all protocols have full views
+ * 3. the mean delivery time of items
+ * 4. the time until all nodes know of a crash, with full or partial views
+ * 5. the time until all nodes know of a leave
+ * 6. the time until views agree after a fault
+ * 7. false deaths, if there were any
+ * 8. traffic
  */
 export function mainOutcomes(
   samples: readonly Pick<Sample, 'timedKind' | 'settings' | 'runs'>[],
@@ -42,6 +43,7 @@ export function mainOutcomes(
     hasViews(sample) && sample.runs.some((run) => run.healthy_deaths !== run.false_deaths);
   const when = (test: Test, ...names: OutcomeName[]) => (samples.some(test) ? names : []);
   const rankings: [OutcomeName, all: Test, some: Test][] = [
+    ['agreed_ms', isFull, changesAddresses],
     ['all_dead_ms', isFull, hasCrashes],
     ['mean_ms', hasItems, hasItems],
     ['all_dead_ms', hasViews, hasCrashes],
@@ -72,6 +74,11 @@ export function mainOutcomes(
       'bytes_per_s',
     ],
   };
+}
+
+/** Whether nodes return with a new address. The question is then how long their peers keep them out. */
+export function changesAddresses(sample: Pick<Sample, 'settings'>): boolean {
+  return readFaults(sample).some(({ values }) => values.address === 'new');
 }
 
 /**

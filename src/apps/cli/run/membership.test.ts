@@ -119,4 +119,56 @@ test('the names of what runs swim lead to it', async () => {
   assert.match(stderr, 'unknown protocol "Consul"; did you mean swim?');
 });
 
+test('application broadcasts report their queue, and may be larger than metadata', () =>
+  played(
+    '--protocol swim --parameter broadcasts=true --parameter maxQueueSize=4 --items 30 --item-interval 1ms --item-size 600B',
+    async (text, compare) => {
+      assert.match(text, /^Items reach .*queues dropped items.*queue peak +4\.0\nqueue drops /s);
+      assert.not.match(await compare('--format', 'csv'), /superseded/);
+    },
+  ));
+
+test('presets take their own names of settings, and say what they leave out', async () => {
+  await played(
+    '--protocol swim --preset mimir --parameter memberlist.rejoin-interval=1min --duration 5s',
+    (text) => {
+      assert.match(text, /dskit opens a TCP connection.*rejoin interval 60s/s);
+      assert.not.match(text, 'Alertmanager');
+    },
+  );
+  await played(
+    '--protocol swim --preset alertmanager --parameter cluster.gossip-interval=1s --duration 5s',
+    (text) => assert.match(text, /Alertmanager 0\.35\.0.*gossip interval 1s/s),
+  );
+});
+
+test('a new address is answered with the time until views agree, or refused', async () => {
+  const flags = '--restart 1@2s-4s:address=new --duration 3min';
+  await played(`--protocol swim ${flags}`, (text) =>
+    assert.match(
+      text,
+      /^On average, views agree \d\d\.\d s after.*\nRunning nodes were declared dead/,
+    ),
+  );
+  for (const protocol of ['hyparview', 'flood', 'push-pull']) {
+    const { code, stderr } = await gossip(
+      ...`plan --nodes 9 --latency 1ms --protocol ${protocol} ${flags}`.split(' '),
+    );
+    assert.is(code, 2);
+    assert.match(
+      stderr,
+      `--restart gives nodes a new address, but ${protocol} does not model addresses`,
+    );
+  }
+});
+
+test('a row without an optional parameter is compared as having its default', () =>
+  inFolder({}, async (results) => {
+    const run = ['run', ...SMALL, '--protocol', 'swim', '--results', results];
+    await gossip(...run);
+    await gossip(...run, '--parameter', 'packetBytes=9000');
+    const { stdout } = await gossip('compare', results);
+    assert.match(stdout, /packet bytes.*1,?400/s);
+  }));
+
 test.run();

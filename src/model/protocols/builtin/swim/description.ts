@@ -118,10 +118,11 @@ export const DESCRIPTION: ProtocolDescription = {
   },
   itemLabel: { text: 'metadata updates', when: { broadcasts: false } },
   outcomes: {
-    queue_peak: { unit: 'items', lessIsBetter: true },
+    queue_peak: { unit: 'items', lessIsBetter: true, inTables: true },
     queue_drops: {
       unit: 'items',
       lessIsBetter: true,
+      inTables: true,
       warning: 'full broadcast queues dropped items before their last transmission',
     },
     unsendable_items: {

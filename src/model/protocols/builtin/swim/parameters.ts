@@ -313,7 +313,10 @@ export const SETTINGS = {
   },
   // The maximum size of a node's metadata, which is MetaMaxSize in memberlist.
   mostItemBytes: 512,
-  defaults: ({ probeInterval, suspicionMult, broadcasts }, preset = 'lan') => ({
+  defaults: (
+    { probeInterval, suspicionMult, broadcasts, pushPullInterval, rejoinInterval },
+    preset = 'lan',
+  ) => ({
     items: 0,
     itemBytes: broadcasts ? BROADCAST_BYTES : METADATA_BYTES,
     streamTimeout: STREAM_TIMEOUTS[preset],
@@ -322,6 +325,9 @@ export const SETTINGS = {
     warmUp: 8 * suspicionMult * probeInterval,
     // Allow 20 probe intervals until a crashed node is first probed; the first probe comes later for at most one crash
     // in 10^8. Then allow 10 * suspicionMult intervals, which is more than twice the timeout of a confirmed suspicion.
-    afterFaults: Math.max(60_000, (20 + 10 * suspicionMult) * probeInterval),
+    // Rejoining, and the repair of application broadcasts, get two of their intervals on top of that.
+    afterFaults:
+      Math.max(60_000, (20 + 10 * suspicionMult) * probeInterval) +
+      2 * (rejoinInterval + (broadcasts ? pushPullInterval : 0)),
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, SwimValues>>;
