@@ -2,7 +2,7 @@ import type { FaultKind } from '../../src/model/faults/fault-list.ts';
 import { scheduleEntry, TIMED_ONLY_FAULTS } from '../../src/model/faults/fault-spec.ts';
 import type { Random } from './random.ts';
 
-/** A fault flag. Times are in milliseconds, and those of a rolling restart are of its last batch. */
+/** A fault flag. Times are in milliseconds, and those of a rolling restart are the latest of its last batch. */
 export interface Fault {
   readonly kind: FaultKind;
   readonly value: string;
@@ -36,12 +36,13 @@ const repeated =
 
 const rollout: Form = ({ nodes, from, until }, { pick }) => {
   const batch = pick([1, 2]);
+  const stagger = pick([0, 1000]);
   const down = until - from;
   // A late start becomes a long rollout.
   const wait = Math.max(pick([0, 8000]), Math.floor(from / nodes));
   const start = Math.min(from, wait);
-  const last = start + (Math.ceil(nodes / batch) - 1) * (down + wait);
-  const value = `all@${start}ms:batch=${batch}:down=${down}ms:wait=${wait}ms`;
+  const last = start + (Math.ceil(nodes / batch) - 1) * (down + wait + stagger);
+  const value = `all@${start}ms:batch=${batch}:down=${down}ms:wait=${wait}ms:stagger=${stagger}ms`;
   return { value, from: last, until: last + down, isReset: true };
 };
 

@@ -55,7 +55,9 @@ const VALID = {
   'faults.rollingRestart': [
     { at: '1s', wait: ['0s', '1s'] },
     { count: 4, at: '0s', batch: 2, leave: true },
+    { at: '0s', batch: ['25%', '3..4'], stagger: ['0s', '2s'], leave: true, grace: '0s' },
   ],
+  'faults.join': [{ count: 1, at: '1s', contact: 0 }],
   'faults.schedule': [
     [{ restart: { count: 1, from: '0s', until: '1s' } }],
     [

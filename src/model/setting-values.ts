@@ -96,6 +96,7 @@ const TIMES = [
   'grace',
   'down',
   'wait',
+  'stagger',
 ];
 
 function flattenFields(fields: object, prefix: string): [string, number | string][] {

@@ -200,7 +200,9 @@ const faults = z.strictObject({
       from: delay.optional(),
       until: delay.optional(),
       grace: delay.optional(),
-      rollout: z.strictObject({ batch: count.min(1), interval: count }).optional(),
+      rollout: z
+        .strictObject({ batch: count.min(1), interval: count, stagger: delay.optional() })
+        .optional(),
     }),
   ),
   partitions: faultList(

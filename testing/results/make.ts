@@ -2,7 +2,8 @@
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
-// final-reads, early-topology or common-topology. README.md says what the results prove, and when to add some.
+// final-reads, early-topology, common-topology, exact-rollouts or stagger.
+// README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -10,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import {
   CORRECTED,
   CORRECTED_STREAMS,
+  EXACT_ROLLOUTS,
   FORMER_STREAMS,
   FORMER_SWEEPS,
   LATE_RESETS,
@@ -64,6 +66,8 @@ try {
   else if (process.argv[4] === 'timely-resets') makeCorrected('timely-resets', SCHEDULED_RESETS);
   else if (process.argv[4] === 'path-names') makeWithPathNames();
   else if (process.argv[4] === 'schedules') makeSchedules();
+  else if (process.argv[4] === 'exact-rollouts') makeSweeps({ rollouts: EXACT_ROLLOUTS });
+  else if (process.argv[4] === 'stagger') makeStaggered();
   else if (process.argv[4] === 'forgotten')
     await makeModule('forgotten', 1, '--restart name=2@1s-2s');
   else makeInRounds();
@@ -145,6 +149,12 @@ function makeSchedules(): void {
     'time-rollout',
     ...`--nodes 8 --protocol swim --loss 0.1 --repetitions 2 ${rollout}`.split(' '),
   );
+}
+
+function makeStaggered(): void {
+  const rollout = '--rolling-restart all@2s:batch=25%:wait=2s:leave=true:grace=0s';
+  const flags = `--nodes 9 --protocol swim --repetitions 2 --join 1@1s:contact=0 ${rollout}`;
+  play('time-stagger', ...flags.split(' '));
 }
 
 function makeLive(): void {

@@ -979,10 +979,12 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         batch:
-                          description: "number of nodes that restart together (default: 1)"
-                          type: integer
+                          description: "number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1 (default: 1)"
                           minimum: 1
                           maximum: 9007199254740991
+                          maxLength: 4
+                          pattern: ^([1-9][0-9]?|100)%$
+                          x-kubernetes-int-or-string: true
                         down:
                           description: how long each node does not run
                           minimum: -9007199254740991
@@ -991,6 +993,12 @@ spec:
                           x-kubernetes-int-or-string: true
                         wait:
                           description: the time from the start of one batch until the next batch stops, or begins to leave
+                          minimum: -9007199254740991
+                          maximum: 9007199254740991
+                          maxLength: 1000
+                          x-kubernetes-int-or-string: true
+                        stagger:
+                          description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
@@ -1552,10 +1560,12 @@ spec:
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
                               batch:
-                                description: "number of nodes that restart together (default: 1)"
-                                type: integer
+                                description: "number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1 (default: 1)"
                                 minimum: 1
                                 maximum: 9007199254740991
+                                maxLength: 4
+                                pattern: ^([1-9][0-9]?|100)%$
+                                x-kubernetes-int-or-string: true
                               down:
                                 description: how long each node does not run
                                 minimum: -9007199254740991
@@ -1564,6 +1574,12 @@ spec:
                                 x-kubernetes-int-or-string: true
                               wait:
                                 description: the time from the start of one batch until the next batch stops, or begins to leave
+                                minimum: -9007199254740991
+                                maximum: 9007199254740991
+                                maxLength: 1000
+                                x-kubernetes-int-or-string: true
+                              stagger:
+                                description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
                                 minimum: -9007199254740991
                                 maximum: 9007199254740991
                                 maxLength: 1000

@@ -1050,10 +1050,12 @@ spec:
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         batch:
-                          description: "number of nodes that restart together (default: 1)"
+                          description: "number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1 (default: 1)"
+                          maxLength: 4
                           maximum: 9007199254740991
                           minimum: 1
-                          type: integer
+                          pattern: ^([1-9][0-9]?|100)%$
+                          x-kubernetes-int-or-string: true
                         count:
                           description: number of nodes affected; the nodes are drawn at random for each run
                           maximum: 9007199254740991
@@ -1090,6 +1092,12 @@ spec:
                           maximum: 1
                           minimum: 0
                           type: number
+                        stagger:
+                          description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
+                          maxLength: 1000
+                          maximum: 9007199254740991
+                          minimum: -9007199254740991
+                          x-kubernetes-int-or-string: true
                         wait:
                           description: the time from the start of one batch until the next batch stops, or begins to leave
                           maxLength: 1000
@@ -1571,10 +1579,12 @@ spec:
                                 minimum: -9007199254740991
                                 x-kubernetes-int-or-string: true
                               batch:
-                                description: "number of nodes that restart together (default: 1)"
+                                description: "number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1 (default: 1)"
+                                maxLength: 4
                                 maximum: 9007199254740991
                                 minimum: 1
-                                type: integer
+                                pattern: ^([1-9][0-9]?|100)%$
+                                x-kubernetes-int-or-string: true
                               count:
                                 description: number of nodes affected; the nodes are drawn at random for each run
                                 maximum: 9007199254740991
@@ -1611,6 +1621,12 @@ spec:
                                 maximum: 1
                                 minimum: 0
                                 type: number
+                              stagger:
+                                description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
+                                maxLength: 1000
+                                maximum: 9007199254740991
+                                minimum: -9007199254740991
+                                x-kubernetes-int-or-string: true
                               wait:
                                 description: the time from the start of one batch until the next batch stops, or begins to leave
                                 maxLength: 1000

@@ -6,7 +6,7 @@ import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
 const ROLLOUT = 'all@10s:batch=2:down=7s:wait=30s';
-const COMMAND = `run --nodes 12 --protocol swim --latency 1ms --repetitions 10 --seed 1 --rolling-restart ${ROLLOUT}:leave=true,${ROLLOUT}:leave=false`;
+const COMMAND = `run --nodes 12 --protocol swim --latency 1ms --repetitions 30 --seed 1 --rolling-restart ${ROLLOUT}:leave=true,${ROLLOUT}:leave=false`;
 const SCREEN = { width: 1280, height: 800 };
 
 export async function rolloutAnswer(stage: Stage): Promise<string[]> {

@@ -24,7 +24,7 @@ async function report(results: string, ...flags: string[]) {
 
 test('a report shows the run with the most false deaths, and says so', () =>
   inFolder({}, async (results) => {
-    const rollout = '--rolling-restart all@10s:batch=2:down=7s:wait=30s';
+    const rollout = '--rolling-restart all@10s:batch=2:down=7s:wait=30s:stagger=0s';
     await run(results, `--protocol swim --repetitions 3 ${rollout}`);
     const { figure } = await report(results);
     assert.match(figure.textContent, 'run 2, with 2 false deaths');

@@ -61,6 +61,10 @@ export const FORMER_SWEEPS: Readonly<Record<string, string>> = {
   sizes: `${COMMON} --protocol swim,hyparview --items 0 --crash 1@1s --duration 20s`,
 };
 
+/** The flags of a sweep whose rolling restart had no `stagger`, so that both rows had fewer items. */
+export const EXACT_ROLLOUTS =
+  '--nodes 8 --repetitions 2 --protocol flood,swim --rolling-restart 6@50s:wait=0s --rolling-restart 0';
+
 /** The flags of simulations whose nodes return. Commit 753e9477 did not record `delivered_to_survivors` for them. */
 export const RETURNS: Readonly<Record<string, string>> = {
   restart: `${COMMON} --protocol gossipsub --source 0 --items 10 --duration 2min --restart name=3@1s-60s`,

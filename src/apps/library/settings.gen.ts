@@ -228,12 +228,14 @@ export interface SettingOptions {
       readonly where?: string;
       /** the time at which the first batch stops, or begins to leave */
       readonly at: number | string;
-      /** number of nodes that restart together (default: 1) */
-      readonly batch?: number;
+      /** number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1 (default: 1) */
+      readonly batch?: number | string;
       /** how long each node does not run */
       readonly down?: number | string;
       /** the time from the start of one batch until the next batch stops, or begins to leave */
       readonly wait?: number | string;
+      /** the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s) */
+      readonly stagger?: number | string;
       /** nodes leave gracefully instead of crashing (default: false) */
       readonly leave?: boolean;
       /** how long a node keeps running after it has begun to leave (default: 1s) */
@@ -430,12 +432,14 @@ export interface SettingOptions {
         readonly where?: string;
         /** the time at which the first batch stops, or begins to leave */
         readonly at: number | string;
-        /** number of nodes that restart together (default: 1) */
-        readonly batch?: number;
+        /** number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1 (default: 1) */
+        readonly batch?: number | string;
         /** how long each node does not run */
         readonly down?: number | string;
         /** the time from the start of one batch until the next batch stops, or begins to leave */
         readonly wait?: number | string;
+        /** the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s) */
+        readonly stagger?: number | string;
         /** nodes leave gracefully instead of crashing (default: false) */
         readonly leave?: boolean;
         /** how long a node keeps running after it has begun to leave (default: 1s) */

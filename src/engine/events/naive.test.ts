@@ -55,8 +55,13 @@ const rollouts = fc
       down: kind('fixed', { rounds: one(1, 50_000, 1e6, Infinity) }),
     }),
     one({ up: { kind: 'fixed', rounds: Infinity }, forgets: true }),
-    one({}, { grace: 50_000 }, { grace: 1e6 }),
-    one({}, { rollout: { batch: 1, interval: 100_000 } }, { rollout: { batch: 3, interval: 1e6 } }),
+    one({}, { grace: 1 }, { grace: 50_000 }, { grace: 1e6 }),
+    one(
+      {},
+      { rollout: { batch: 1, interval: 100_000 } },
+      { rollout: { batch: 3, interval: 1e6 } },
+      { rollout: { batch: 2, interval: 100_000, stagger: 300_000 } },
+    ),
     keys,
   )
   .map(merge);

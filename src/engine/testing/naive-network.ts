@@ -15,6 +15,7 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
     const key = keyFor(Purpose.outage, outage.drawKey ?? [index]);
     const { k0, k1 } = deriveKey([0], key);
     const nodes = [...select(outage.nodes, nodeCount, deriveKey([1], key))];
+    const late = deriveKey([2], key);
     const { grace, rollout, forgets } = outage;
     return nodes
       .toSorted((a, b) => a - b)
@@ -24,7 +25,9 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
         const own = [];
         const last = warmUp + (outage.until ?? Infinity);
         let from = warmUp + (outage.from ?? 0) + draw(outage.first);
-        if (rollout) from += Math.floor(nodes.indexOf(node) / rollout.batch) * rollout.interval;
+        for (let turn = 1; rollout && turn * rollout.batch <= nodes.indexOf(node); turn++)
+          from +=
+            rollout.interval + Math.round((rollout.stagger ?? 0) * unit(late.k0, late.k1, turn, 0));
         while (from < Math.min(last, warmUp + duration)) {
           const left = grace === undefined ? undefined : from;
           from += grace ?? 0;

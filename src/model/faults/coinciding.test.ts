@@ -15,8 +15,9 @@ const listKinds = (from, until) => [
   { crash: { where, at: from, until } },
   { leave: { where, at: from, until, grace: '500ms' } },
   { join: { where, at: until } },
-  { rollingRestart: { at: from, down: '1s', wait: '0s', batch: 2 } },
-  { rollingRestart: { at: from, down: '1s', wait: '0s', batch: 2, leave: true } },
+  { rollingRestart: { at: from, down: '1s', wait: '0s', stagger: '0s', batch: 2 } },
+  { rollingRestart: { at: from, down: '1s', wait: '0s', stagger: '0s', batch: 2, leave: true } },
+  { rollingRestart: { at: from, down: '1s', wait: '0s', stagger: '1s', batch: '50%' } },
 ];
 
 test('finds every pair of faults whose run depends on the order of resets', async () => {

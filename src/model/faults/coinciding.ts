@@ -11,7 +11,7 @@ type Times = Readonly<Record<'first' | 'last' | 'step', number>>;
  * Whether a node may start without its state just as another fault ends or tells it to leave. This ignores which nodes the
  * faults select, and times that are drawn at random.
  */
-export function mayCoincideWithReset(faults: FaultSpec | undefined, nodeCount = Infinity): boolean {
+export function mayCoincideWithReset(faults: FaultSpec | undefined, nodeCount?: number): boolean {
   const all = listFaults(faults).map((listed) => ({
     ...findTimes(listed, nodeCount),
     resets: listed.kind === 'join' || isAmnesia(listed),
@@ -24,14 +24,18 @@ export function mayCoincideWithReset(faults: FaultSpec | undefined, nodeCount = 
 /** Returns when the nodes of a fault come back, and when they begin to leave. */
 function findTimes(
   { kind, fault }: ListedFault,
-  nodeCount: number,
+  nodeCount: number | undefined,
 ): { ends?: Times; leaves?: Times } {
   switch (kind) {
     case 'rollingRestart': {
-      const { interval: step, end: last } = timeRollout(fault, nodeCount);
+      const { interval: step, stagger, end } = timeRollout(fault, nodeCount ?? 1);
       const first = microseconds(fault.at);
+      const firstEnd = first + step - microseconds(fault.wait);
+      const isSized = (nodeCount ?? fault.count ?? fault.nodes) !== undefined;
+      // With a stagger, only the first batch has fixed times.
+      const last = stagger > 0 ? firstEnd : isSized ? end : Infinity;
       return {
-        ends: { first: first + step - microseconds(fault.wait), last, step },
+        ends: { first: firstEnd, last, step },
         leaves: fault.leave ? { first, last, step } : undefined,
       };
     }

@@ -108,11 +108,12 @@ export function changeFaults(
 
 /**
  * Returns a text that is the same for equal faults. Random draws are keyed by it, so it must stay stable. It leaves out
- * the count that planning adds to a selection by attribute, and `address`, so that a sweep over it affects the same nodes.
+ * the count that planning adds to a selection by attribute. It also leaves out `address` and `stagger`, so that a sweep
+ * over them affects the same nodes.
  */
 export function faultKey({ kind, fault }: ListedFault): string {
   const count = 'where' in fault && fault.where ? { count: undefined } : {};
-  return JSON.stringify([kind, { ...fault, ...count, address: undefined }]);
+  return JSON.stringify([kind, { ...fault, ...count, address: undefined, stagger: undefined }]);
 }
 
 /** Returns the entries of a schedule in the order of their starts. The order in which they were written is ignored. */

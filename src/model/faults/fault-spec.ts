@@ -4,7 +4,7 @@ import { orOne } from '../../base/schema/index.ts';
 import { amountText, parseAmount } from '../../base/schema/units.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
-import { DEFAULT_GRACE } from './settings.ts';
+import { DEFAULT_GRACE, DEFAULT_STAGGER } from './settings.ts';
 
 const MAX_TEXT_LENGTH = 1000;
 const MAX_LIST_LENGTH = 1000;
@@ -15,7 +15,7 @@ const MAX_ROUND = 1_000_000_000;
 const name = z.union([z.int().min(0), z.string().max(MAX_TEXT_LENGTH)]).transform(String);
 const round = z.int().min(1).max(MAX_ROUND);
 
-const roundsSchemas = new WeakMap<z.core.$ZodType, z.ZodNumber>();
+const numberSchemas = new WeakMap<z.core.$ZodType, z.ZodNumber>();
 
 /**
  * Returns a schema that accepts either a number of rounds or a duration of at least `min` microseconds. Durations are
@@ -26,7 +26,7 @@ function orDuration(rounds: z.ZodNumber, min: number) {
     [rounds, z.string().max(MAX_TEXT_LENGTH)],
     `it must be ${rounds.isInt ? 'an integer' : 'a number'} of rounds, or a duration such as 30s`,
   );
-  roundsSchemas.set(either, rounds);
+  numberSchemas.set(either, rounds);
   return either.transform((input, context) => {
     if (typeof input === 'number') return input;
     const message = amountProblem(input, 'duration', { least: min, most: MAX_TIME_MICROS });
@@ -37,11 +37,11 @@ function orDuration(rounds: z.ZodNumber, min: number) {
 }
 
 /**
- * Takes the schema of a field that accepts either a number of rounds or a duration, and returns the part that validates
- * the number of rounds. Returns undefined for any other field.
+ * Takes the schema of a field that accepts either a number or a text with a unit, and returns the part that validates
+ * the number. Returns undefined for any other field.
  */
-export function findRoundsSchema(field: z.core.$ZodType): z.ZodNumber | undefined {
-  return field instanceof z.ZodPipe ? roundsSchemas.get(field.in) : undefined;
+export function findNumberSchema(field: z.core.$ZodType): z.ZodNumber | undefined {
+  return numberSchemas.get(field instanceof z.ZodPipe ? field.in : field);
 }
 
 const moment = orDuration(
@@ -121,11 +121,24 @@ const amnesia = z
   .default(false)
   .describe('nodes come back with their start value, instead of their last state');
 
-const grace = durationAbove0
+const grace = duration
   .optional()
   .describe(
     `how long a node keeps running after it has begun to leave (default: ${DEFAULT_GRACE})`,
   );
+
+const BATCH_PROBLEM = 'it must be a number of nodes, or a whole percentage from 1% to 100%';
+const batch = z.union(
+  [
+    z.int().min(1),
+    z
+      .string()
+      .max(4, BATCH_PROBLEM)
+      .regex(/^([1-9][0-9]?|100)%$/, BATCH_PROBLEM),
+  ],
+  BATCH_PROBLEM,
+);
+numberSchemas.set(batch, batch.options[0]);
 
 const address = z
   .enum(['same', 'new'])
@@ -272,12 +285,22 @@ const nodeFaults = {
     .strictObject({
       ...selection,
       at: duration.describe('the time at which the first batch stops, or begins to leave'),
-      batch: z.int().min(1).default(1).describe('number of nodes that restart together'),
+      batch: batch
+        .default(1)
+        .describe(
+          'number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1',
+        ),
       down: durationAbove0.default('5s').describe('how long each node does not run'),
       wait: duration
         .default('30s')
         .describe(
           'the time from the start of one batch until the next batch stops, or begins to leave',
+        ),
+      // Planning adds the default, because a stored spec without this field has no delays.
+      stagger: duration
+        .optional()
+        .describe(
+          `the longest random delay that is added to each wait; 0s gives an exact timetable (default: ${DEFAULT_STAGGER})`,
         ),
       leave: z.boolean().default(false).describe('nodes leave gracefully instead of crashing'),
       grace,

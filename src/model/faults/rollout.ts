@@ -1,15 +1,20 @@
 /** The size and timing of rolling restarts, which planning and analysis share. */
 import { microseconds } from '../../base/schema/units.ts';
+import { changeFaults } from './fault-list.ts';
 import type { FaultSpec, SelectionSpec } from './fault-spec.ts';
-import { DEFAULT_GRACE } from './settings.ts';
+import { DEFAULT_GRACE, DEFAULT_STAGGER } from './settings.ts';
 
 /** The times of a rolling restart, in microseconds. */
 export interface RolloutTimes {
+  /** The number of nodes in each batch but the last. */
+  readonly batch: number;
   /** 0 unless the nodes leave. */
   readonly grace: number;
-  /** The time between the beginnings of two batches. */
+  /** The time between the beginnings of two batches, without the random delay of up to `stagger`. */
   readonly interval: number;
-  /** When the last batch starts again. */
+  readonly stagger: number;
+  /** When the last batch starts again: at the earliest, and at the latest. */
+  readonly earliestEnd: number;
   readonly end: number;
 }
 
@@ -21,8 +26,24 @@ export function timeRollout(
   const [at, down, wait] = [rollout.at, rollout.down, rollout.wait].map(microseconds);
   const grace = rollout.leave ? microseconds(rollout.grace ?? DEFAULT_GRACE) : 0;
   const interval = grace + down + wait;
-  const batches = Math.max(1, Math.ceil(countAffected(rollout, nodeCount) / rollout.batch));
-  return { grace, interval, end: at + batches * interval - wait };
+  const stagger = microseconds(rollout.stagger ?? '0s');
+  const affected = countAffected(rollout, nodeCount);
+  // Kubernetes rounds the maxUnavailable of a Deployment down too.
+  const batch =
+    typeof rollout.batch === 'number'
+      ? rollout.batch
+      : Math.max(1, Math.floor((Number.parseInt(rollout.batch, 10) * affected) / 100));
+  const batches = Math.max(1, Math.ceil(affected / batch));
+  const earliestEnd = at + batches * interval - wait;
+  const end = earliestEnd + (batches - 1) * stagger;
+  return { batch, grace, interval, stagger, earliestEnd, end };
+}
+
+/** Gives the rolling restarts of a new simulation the default `stagger`. In a stored spec, its absence means 0. */
+export function withDefaultStagger(faults: FaultSpec | undefined): FaultSpec | undefined {
+  return changeFaults(faults, ({ kind, fault }) =>
+    kind === 'rollingRestart' ? { stagger: fault.stagger ?? DEFAULT_STAGGER } : undefined,
+  );
 }
 
 /** Returns how many nodes a fault selects. A selection by attribute counts as all nodes until planning counts it. */

@@ -16,6 +16,9 @@ export type Selection =
 /** The default grace period of a node that leaves. It is Serf's LeavePropagateDelay. */
 export const DEFAULT_GRACE = '1s';
 
+/** The default `stagger` of a new rolling restart. Exact times would put the timers of all nodes in lockstep. */
+export const DEFAULT_STAGGER = '1s';
+
 /** A fault that affects some nodes. */
 export interface NodeFault {
   readonly nodes: Selection;
@@ -56,9 +59,13 @@ export interface Outage extends NodeFault {
   readonly grace?: number;
   /**
    * Timed only: the nodes take turns, in the order in which they are listed or drawn. Each batch of `batch` nodes
-   * begins `interval` microseconds after the previous one.
+   * begins `interval` microseconds after the previous one, plus a uniformly random delay of up to `stagger`.
    */
-  readonly rollout?: { readonly batch: number; readonly interval: number };
+  readonly rollout?: {
+    readonly batch: number;
+    readonly interval: number;
+    readonly stagger?: number;
+  };
 }
 
 /**

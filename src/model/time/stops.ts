@@ -46,19 +46,22 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
     hasNewAddress,
     isPause,
     grace,
-    rollout: { batch, interval } = { batch: 1, interval: 0 },
+    rollout: { batch, interval, stagger = 0 } = { batch: 1, interval: 0 },
   } = outage;
   const { k0, k1 } = deriveKey([0], key);
   const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
   const places = placeNodes(select(outage.nodes, nodeCount, deriveKey([1], key)));
   const affected = Uint32Array.from(places.keys()).sort();
+  const delays =
+    stagger > 0 ? drawDelays(Math.ceil(places.size / batch), stagger, deriveKey([2], key)) : null;
 
   function forEachStop(visit: (node: number, down: number, back: number) => void): void {
     for (const node of affected) {
       let draws = 0;
       const next = (duration: Duration) =>
         Math.round(drawDuration(duration, unit(k0, k1, node, draws++)));
-      let time = from + Math.floor(places.get(node)! / batch) * interval + next(outage.first);
+      const turn = Math.floor(places.get(node)! / batch);
+      let time = from + turn * interval + (delays?.[turn] ?? 0) + next(outage.first);
       while (time < end && time < until) {
         const back = Math.min(until, time + (grace ?? 0) + Math.max(1, next(outage.down)));
         visit(node, time, back);
@@ -83,6 +86,14 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
     times[2 * stop++ + 1] = back;
   });
   return { kind: classify(outage), forgets, hasNewAddress, isPause, grace, nodes, times };
+}
+
+/** Draws how late each batch of a rollout is. A batch waits for the one before it, so the delays add up. */
+function drawDelays(batches: number, stagger: number, { k0, k1 }: Key): Float64Array {
+  const delays = new Float64Array(batches);
+  for (let turn = 1; turn < batches; turn++)
+    delays[turn] = delays[turn - 1] + Math.round(stagger * unit(k0, k1, turn, 0));
+  return delays;
 }
 
 /**

@@ -98,11 +98,10 @@ function countChanges({ kind, fault }: ListedFault, nodes: number, within: numbe
     case 'join':
       // A joining node causes only one update, and no suspicions.
       return chosen / 2;
-    case 'rollingRestart':
-      return Math.min(
-        chosen,
-        fault.batch * Math.ceil((within * 1e6) / timeRollout(fault, nodes).interval),
-      );
+    case 'rollingRestart': {
+      const { batch, interval, stagger } = timeRollout(fault, nodes);
+      return Math.min(chosen, batch * Math.ceil((within * 1e6) / (interval + stagger / 2)));
+    }
     default:
       return chosen;
   }

@@ -58,7 +58,7 @@ function toFault(kind: FaultKind, path: string, values: Fault['values']): Fault 
 }
 
 /**
- * Returns the time at which a timed fault ends, in milliseconds; Infinity if it specifies no end.
+ * Returns the latest time at which a timed fault ends, in milliseconds; Infinity if it specifies no end.
  *
  * @param nodes how many nodes of a rolling restart to wait for
  */
@@ -70,9 +70,11 @@ export function endOf(fault: Fault, nodes = 1): number {
 /** Returns the times of a rolling restart of this many nodes. */
 export function readRolloutTimes({ kind, values }: Fault, nodes = 1): RolloutTimes {
   const [at, down, wait] = ['at', 'down', 'wait'].map((name) => `${values[`${name}_ms`]}ms`);
-  const grace = 'grace_ms' in values ? `${values.grace_ms}ms` : undefined;
-  const rollout = { at, down, wait, grace, batch: Number(values.batch), leave: kind === 'leave' };
-  return timeRollout(rollout, nodes);
+  const [grace, stagger] = ['grace_ms', 'stagger_ms'].map((name) =>
+    name in values ? `${values[name]}ms` : undefined,
+  );
+  const batch = Number(values.batch) || String(values.batch);
+  return timeRollout({ at, down, wait, stagger, grace, batch, leave: kind === 'leave' }, nodes);
 }
 
 /** Checks whether a simulation has a fault of one of these kinds. */

@@ -9,6 +9,7 @@ import {
   faultName,
   faultWindows,
   findLastChange,
+  isStaggered,
   listOccurrences,
   minutesText,
   readWorkload,
@@ -64,7 +65,8 @@ export function describeMiss(
   const { from, until } = listOccurrences(window).at(-1)!;
   const isStaged = from > window.from;
   const stage = window.isRolling ? 'last batch of the ' : 'last ';
-  const fault = `the ${isStaged ? stage : ''}${faultName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
+  const latest = isStaggered(window) ? 'latest start of the ' : '';
+  const fault = `the ${latest}${isStaged ? stage : ''}${faultName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
   if (runs[0].spreadsUntil === undefined) {
     const which = missed === runs.length ? 'the runs' : `${missed} of ${runs.length} runs`;
     const problem = `${which} ended before ${fault}`;

@@ -84,21 +84,30 @@ export interface Occurrence extends Pick<FaultWindow, 'from' | 'until'> {
   readonly count: number;
 }
 
-/** Returns when a fault with fixed times strikes: once, or once for each batch of a rollout and each node that joins. */
+/**
+ * Returns when a fault with fixed times strikes: once, or once for each batch of a rollout and each node that joins.
+ * Staggered batches have their latest times, so that a run which outlasts them has had them all.
+ */
 export function listOccurrences(window: FaultWindow): Occurrence[] {
   const { kind, from, until, nodes, values, isRolling } = window;
   if (!isRolling && !values.over_ms)
     return [{ from, until, count: kind === 'pause' || STOPS.includes(kind) ? nodes : 1 }];
-  const batch = Number(values.batch ?? 1);
+  const rollout = isRolling ? readRolloutTimes(window, nodes) : null;
+  const batch = rollout?.batch ?? 1;
   const firstEnd = endOf(window);
-  const step = isRolling
-    ? readRolloutTimes(window).interval / 1000
+  const step = rollout
+    ? (rollout.interval + rollout.stagger) / 1000
     : Number(values.over_ms) / Math.max(1, nodes - 1);
   return Array.from({ length: Math.ceil(nodes / batch) }, (_, index) => ({
     from: from + index * step,
     until: firstEnd + index * step,
     count: Math.min(batch, nodes - index * batch),
   }));
+}
+
+/** Whether the later batches of a rollout come at random times, so that its `until` is only an upper bound. */
+export function isStaggered(window: FaultWindow): boolean {
+  return Number(window.values.stagger_ms) > 0 && window.until > endOf(window);
 }
 
 /** Whether no item is due while a fault lasts, and it leaves nothing behind that a later item could feel. */
@@ -168,5 +177,5 @@ export function startEarlyText(
 
 /** Says that a fault outlasts the runs. */
 export function unfinishedText(scenario: Scenario, window: FaultWindow): string {
-  return `runs ended at ${timeText(readWorkload(scenario).duration)}, but the ${faultName(window)} lasts until ${timeText(window.until)}`;
+  return `runs ended at ${timeText(readWorkload(scenario).duration)}, but the ${faultName(window)} ${isStaggered(window) ? 'may last' : 'lasts'} until ${timeText(window.until)}`;
 }

@@ -13,6 +13,7 @@ import { type CheckedRun, toScenario } from '../checks/check-run.ts';
 import { requireCheckable } from '../checks/checkable.ts';
 import { findFates } from '../checks/fates.ts';
 import type { Property } from '../checks/properties.ts';
+import { faultTimes, parseTime, withRolloutSizes } from '../plan/model/fault-times.ts';
 import { resolveProtocolDefaults } from '../plan/model/workload.ts';
 import { plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { type PlanInput, planResources } from '../plan/plan-resources.ts';
@@ -100,7 +101,9 @@ export async function resolveTarget(
     fixedFaults: {
       entries: listFaults(fixed).map(({ kind, fault }) => ({ [kind]: fault })),
       loss: fixed.loss,
-      end: Math.ceil(findFates(host, repetition).lastChange),
+      end: Math.ceil(
+        Math.max(findFates(host, repetition).lastChange, findRolloutEnd(sample, given)),
+      ),
     },
     property,
     kinds: FAULT_KINDS.filter((kind) => kinds.includes(kind)),
@@ -109,6 +112,19 @@ export async function resolveTarget(
     choosesReads: isPolled(host.timedProtocol!) && given.readInterval === undefined,
     plan: async (request) => toRun(await planOne(request), property),
   };
+}
+
+/**
+ * Returns by when the fixed rolling restarts have ended in every case, in milliseconds. The draws of one sample cannot
+ * tell, because that time depends on the seed and on the number of nodes.
+ */
+function findRolloutEnd({ spec }: SimulationPlan, given: Settings): number {
+  const sizes = given.nodes === undefined ? [...Array(MAX_NODES + 1).keys()] : [spec.nodes!];
+  const times = faultTimes({ faults: withRolloutSizes(spec.faults, sizes) })
+    .filter(({ listed }) => listed.kind === 'rollingRestart')
+    .map(({ value }) => parseTime(value));
+  const limit = given.duration === undefined ? Infinity : parseTime(spec.duration!);
+  return Math.min(limit, Math.max(0, ...times)) / 1000;
 }
 
 /** Planning a case loads its protocol several times, and compiling a module takes longer than most runs. */

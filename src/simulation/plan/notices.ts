@@ -185,19 +185,25 @@ function oversizedItems({ spec, protocol: { protocol } }: Planned): Message[] {
 function lateFaults({ spec }: Planned): Message[] {
   const { duration } = spec;
   if (duration === undefined) return [];
-  const late = faultTimes(spec).filter(
+  const times = faultTimes(spec);
+  const late = times.filter(
     ({ role, value }) =>
       (role === 'start' || role === 'last') && microseconds(value) >= microseconds(duration),
   );
   const notices = Array.from(
     Map.groupBy(late, ({ listed }) => listed).values(),
-    ([{ listed, role, value }]) => {
-      const when = role === 'last' ? 'lasts until' : 'begins at';
+    ([{ listed, role, value: first }]) => {
+      const lasts = times.filter((time) => time.listed === listed && time.role === 'last');
+      const isStaggered = role === 'last' && lasts.length > 1;
+      const value = isStaggered ? lasts[1].value : first;
+      const when = isStaggered ? 'may last until' : role === 'last' ? 'lasts until' : 'begins at';
       const never =
         listed.kind === 'join'
           ? 'nodes that are scheduled to join after the end never join'
           : role === 'last'
-            ? 'not all of its nodes restart'
+            ? isStaggered && first === value
+              ? 'some of its nodes may not restart'
+              : 'not all of its nodes restart'
             : 'this fault never happens';
       const text = msg`${setting(listed.path)} ${when} ${value}, but runs end at ${duration}, so ${never}: raise ${setting('duration')}`;
       return listed.isScheduled ? withEntry(text, listed.fault) : text;

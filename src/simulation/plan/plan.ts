@@ -9,6 +9,7 @@ import {
 import { byName, UNCOMPILED } from '../../base/schema/index.ts';
 import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import { listFaults, sortEntries } from '../../model/faults/fault-list.ts';
+import { withDefaultStagger } from '../../model/faults/rollout.ts';
 import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import {
@@ -152,7 +153,7 @@ export async function planOn(
   const spec = {
     ...labeled.spec,
     ...(connections && { connect: 'none' as const }),
-    ...(!simulation.isStored && newSimulationDefaults(timed)),
+    ...(!simulation.isStored && newSimulationDefaults(labeled.spec)),
     parameters: typedParameters(algorithm, parameters),
   };
   const combinations = await listExecutions(spec, { algorithm, protocol }, place);
@@ -166,7 +167,7 @@ export async function planOn(
   // By default, a run outlasts its rolling restarts, whose lengths are known only now that the graphs are planned.
   const sized = withRolloutSizes(
     faults,
-    Math.max(0, ...planned.map(({ source }) => source.graph.nodeCount)),
+    planned.map(({ source }) => source.graph.nodeCount),
   );
   const hasRollout = listFaults(faults).some(({ kind }) => kind === 'rollingRestart');
   const { items, duration } = hasRollout ? await resolveTime(sized) : spec;
@@ -232,6 +233,7 @@ export async function planOn(
  */
 function newSimulationDefaults(spec: SimulationSpec): Partial<SimulationSpec> {
   return {
+    faults: withDefaultStagger(spec.faults),
     ...(spec.live && { measurement: spec.measurement ?? drawMeasurement() }),
     ...(inferMode(spec) === 'broadcasts' && { streams: spec.streams ?? DEFAULT_STREAMS }),
   };

@@ -14,6 +14,7 @@ import {
 } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { isObject } from '../../base/schema/record.ts';
+import { withDefaultStagger } from '../../model/faults/rollout.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import { appliesIn, describeFields, SETTINGS, type SettingName } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
@@ -165,8 +166,9 @@ async function withSharedWork(rows: readonly Row[], problems: Problem[]): Promis
   const valid = [];
   for (const row of rows) {
     const { simulation, protocol } = row;
+    const faults = withDefaultStagger(simulation.spec.faults);
     const work = await attempt(problems, simulation, () =>
-      withErrorPlace(simulation.place, () => findOwnWork(simulation.spec, protocol)),
+      withErrorPlace(simulation.place, () => findOwnWork({ ...simulation.spec, faults }, protocol)),
     );
     if (work !== undefined) valid.push({ row, work });
   }

@@ -18,7 +18,7 @@ import { AMOUNTS, isControl } from '../../model/faults/amounts.ts';
 import {
   EXAMPLE_ENTRY,
   faultSpec,
-  findRoundsSchema,
+  findNumberSchema,
   MAX_SCHEDULE_LENGTH,
   ONE_FAULT_PER_ENTRY,
   scheduleEntry,
@@ -108,7 +108,7 @@ export function expandEach(
 function expandItem(schema: z.ZodType, given: unknown, at: Position): unknown[] {
   if (schema instanceof z.ZodObject)
     return given === 0 && isFault(at) ? [0] : listMaps(schema.shape, given, at);
-  const isNumber = (findRoundsSchema(schema) ?? schema) instanceof z.ZodNumber;
+  const isNumber = (findNumberSchema(schema) ?? schema) instanceof z.ZodNumber;
   const isAmount = AMOUNTS.includes(FAULT_PATH.exec(at.name)?.[1] ?? '');
   return (isNumber ? listRange(given, at) : [given]).map((value) =>
     isAmount && value === 0 ? 0 : parseValue(schema, value, at, describeList(value)),
@@ -238,7 +238,7 @@ function describeValues(schema: z.ZodType, given: unknown): string | undefined {
   if (schema instanceof z.ZodRecord) return 'it must be an object';
   if (schema instanceof z.ZodBoolean) return 'it must be true or false';
   if (schema instanceof z.ZodString && typeof given !== 'string') return 'it must be a name';
-  const numbers = (typeof given === 'number' && findRoundsSchema(schema)) || schema;
+  const numbers = (typeof given === 'number' && findNumberSchema(schema)) || schema;
   if (!(numbers instanceof z.ZodNumber)) return undefined;
   if (typeof given === 'string' && numbers.safeParse(Number(given)).success)
     return 'it must be a number, not text: remove the quotes';

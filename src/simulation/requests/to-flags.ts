@@ -40,8 +40,7 @@ export function toFlags(settings: Settings): FlagsAndRest {
 }
 
 /** The fields of faults that only a Simulation file can set. */
-const ONLY_IN_FILES =
-  /^faults\..*\.(rate|recover|amnesia|shape|distribution|community|nodes|contact)$/;
+const ONLY_IN_FILES = /^faults\..*\.(rate|recover|amnesia|shape|distribution|community|nodes)$/;
 
 /** Spells settings as flags: `--max-rounds`, `--start source`. */
 export const spellFlag: Spelling = (setting, entry) => {
@@ -122,8 +121,18 @@ const SPAN = '{nodes}@{from}-{until}';
 const AT = ['{nodes}@{at}', '{nodes}@{at}-{until}'];
 const withSpans = (form: string) => [form, `${form}@{from}`, `${form}@{from}-{until}`];
 
+/** The options of the flag for rolling restarts. */
+export const ROLLOUT_OPTIONS: readonly string[] = [
+  'batch',
+  'down',
+  'wait',
+  'stagger',
+  'leave',
+  'grace',
+  'address',
+];
 /** The fields that a fault's flag has as `:name=value` after its times. */
-export const FAULT_OPTIONS = ['batch', 'down', 'wait', 'leave', 'grace', 'address'];
+const FAULT_OPTIONS = [...ROLLOUT_OPTIONS, 'contact'];
 
 /** The forms of the flags for nested settings. `nodes` stands for a share, a count or a selection. */
 const FORMS: Readonly<Record<string, readonly string[]>> = {
@@ -155,6 +164,8 @@ function formatNested(path: string, value: Settings): string | null {
     (nodes) => nodes !== undefined,
   );
   if (selections.length > 1 || 'nodes' in others) return null;
+  // The name of a contact may contain the flag's separators.
+  if (options.some(([, field]) => /[:=@]/.test(`${field}`))) return null;
   const ways = [oneWay && 'one-way', inbound && 'inbound', datagrams && 'datagrams', peers];
   const nodes = [selections[0], ...ways.filter(Boolean)].join(':');
   const fields = toRecord(selections.length > 0 ? { ...others, nodes } : others);

@@ -95,7 +95,9 @@ function restartsText(row: OutcomeRow): string | null {
 export function describeBlackout(rows: readonly OutcomeRow[]): string | null {
   for (const row of isAboutRollouts(rows) ? rows : []) {
     const { nodes } = row.conditions;
-    const rollout = readFaults(row).find(({ values }) => Number(values.batch) >= nodes!);
+    const rollout = readFaults(row).find(
+      ({ values: { batch } }) => batch === '100%' || Number(batch) >= nodes!,
+    );
     if (rollout && hasFaultOnAllNodes(row, nodes))
       return `But a batch of ${rollout.values.batch} takes all ${nodes} nodes down at once.`;
   }

@@ -66,6 +66,7 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
   const [hasRates, hasTable] = ['upload', 'node_table'].map(has);
   const hasReads = ['read_interval', 'read_interval_ms'].some(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
+  const hasStagger = has('rolling_restart_stagger_ms');
   const hasItems = has('items');
   const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
   return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
@@ -92,6 +93,10 @@ function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] 
       // An exchange protocol spreads one item, so it is comparable only with broadcasts of one item.
       ...(hasItems && !timedKind?.isBroadcast && { items: 1 }),
       ...others,
+      ...(hasStagger &&
+        'rolling_restart_at_ms' in settings && {
+          rolling_restart_stagger_ms: settings.rolling_restart_stagger_ms ?? 0,
+        }),
       // Report the newest revision of the simulation rules under which these runs are still valid.
       ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),

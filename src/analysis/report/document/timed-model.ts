@@ -77,7 +77,12 @@ function describeFaults(faults: readonly Fault[]): (string | false)[] {
       (fault) => fault.kind === 'restart' || (fault.kind === 'leave' && isRecovering(fault)),
     ) && "A node that restarts has lost its protocol's state.",
     faults.some(({ isRolling }) => isRolling) &&
-      'A rolling restart follows a fixed timetable, and does not wait for nodes to rejoin.',
+      'A rolling restart follows a timetable, and does not wait for nodes to rejoin.',
+    faults.some(({ values }) => Number(values.stagger_ms) > 0) &&
+      'Each wait between two batches is extended by a uniformly random delay of up to the stagger.',
+    faults.some(({ values }) => String(values.batch).endsWith('%')) &&
+      'A batch that is a percentage of the restarting nodes is rounded down, but has at least one node.',
+    hasField('address') && 'A node that returns with a new address keeps its name.',
     has('pause') && 'A paused node does no work, and messages to it wait until the pause ends.',
     hasField('every_ms') &&
       'The time before each of the repeated pauses is exponentially distributed.',

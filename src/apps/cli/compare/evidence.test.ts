@@ -65,7 +65,7 @@ test('nothing passes if nothing was owed', async () => {
 
 test('a check and a limit object alike to a fault that was not applied, and their fix gives a pass', async () => {
   for (const [fault, workload, problem] of [
-    ['--rolling-restart all@1s:down=1s:wait=5s', '--duration 18s', 'before the last batch'],
+    ['--rolling-restart all@1s:down=1s:wait=5s', '--duration 18s', 'start of the last batch'],
     ['--partition 1@1s-1500ms --partition 1@3s-4s', '--items 5', 'between two consecutive items'],
     ['--join 2@1s-40s', '--duration 30s', 'before the last join at 40s'],
     ['--restart 1@1s-40s', '--duration 30s', 'the restart lasts until 40s'],
@@ -168,7 +168,7 @@ test('a search reports its runs with evidence, and is undecided without a finish
 
 test('the headline and the table give both delivered shares', async () => {
   await assertAnswer(
-    'run --nodes 10 --protocol gossipsub --rolling-restart all@10s:batch=2:down=60s:wait=5s --repetitions 1',
+    'run --nodes 10 --protocol gossipsub --rolling-restart all@10s:batch=2:down=60s:wait=5s:stagger=0s --repetitions 1',
     0,
     /^.*100 %.*84\.4 %.*\n.*988 of 1,170 deliveries[\s\S]*gossipsub +100 % +84\.4 %/,
   );

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const SWIM = '--nodes 12 --protocol swim --latency 1ms --rolling-restart';
-const ROLLOUT = 'all@10s:batch=2:down=7s:wait=30s';
+const ROLLOUT = 'all@10s:batch=2:down=7s:wait=30s:stagger=0s';
 const SHORT = 'all@1s:batch=4:wait=5s';
 
 /** Returns the paragraphs that a command prints. */
@@ -79,7 +79,7 @@ test('a pipe gets every column of a long table, within 120 characters', () =>
 /** Flags, and what the headline must say lest its reader draw the wrong conclusion. */
 const PITFALLS = [
   [
-    `${SWIM} all@10s:batch=4:down=30s:leave=true,all@10s:batch=4:down=30s`,
+    `${SWIM} all@10s:batch=4:down=30s:leave=true:stagger=0s,all@10s:batch=4:down=30s:stagger=0s`,
     /^Some peer took 1\.7 % .* with leaves, and all peers took 100 % without leaves/,
   ],
   [`${SWIM} ${SHORT},all@1s:batch=12:wait=5s`, /takes all 12 nodes down at once/],

@@ -177,7 +177,7 @@ test('the beliefs of an unplugged node are no deaths among healthy nodes', async
 test('a rollout of all nodes reports its false deaths, and nothing about healthy nodes', async () => {
   const roll = (nodes) =>
     ask(
-      `run --nodes 12 --protocol swim --latency 1ms --rolling-restart ${nodes}@10s:batch=2:down=6s --repetitions 5 --explain`,
+      `run --nodes 12 --protocol swim --latency 1ms --rolling-restart ${nodes}@10s:batch=2:down=6s:stagger=0s --repetitions 5 --explain`,
     );
   const names = Array.from({ length: 12 }, (_, node) => node).join('+');
   for (const selection of ['all', '12', `name=${names}`]) {

@@ -6,8 +6,8 @@ import { InvalidArgumentError } from 'commander';
 import { inputError, type Settings } from '../../../base/errors/index.ts';
 import { isRecord } from '../../../base/schema/record.ts';
 import { amountText, parseAmount } from '../../../base/schema/units.ts';
-import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
-import { FAULT_OPTIONS } from '../../../simulation/requests/to-flags.ts';
+import { DEFAULT_GRACE, DEFAULT_STAGGER } from '../../../model/faults/settings.ts';
+import { ROLLOUT_OPTIONS } from '../../../simulation/requests/to-flags.ts';
 import { numberFlag, toBoolean, toNumber } from './flags.ts';
 
 type Time = number | string | undefined;
@@ -100,11 +100,14 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--join <nodes@time>',
-    'start some nodes late, without any known peers: 10@30s starts 10 nodes at 30s; 10@30s-60s starts them one by one from 30s to 60s; 0 means no late joins',
-    faultFlag('nodes@time, such as 10@30s, or nodes@first-last, such as 10@30s-60s', [
-      OPEN_SPAN,
-      joinTimes,
-    ]),
+    'start some nodes late, without any known peers: 10@30s starts 10 nodes at 30s; 10@30s-60s starts them one by one from 30s to 60s; 10@30s:contact=0 lets them join through node 0; 0 means no late joins',
+    faultFlag(
+      'nodes@time, such as 10@30s, or nodes@first-last, such as 10@30s-60s; you can add :contact=0',
+      [
+        `${OPEN_SPAN}${OPTIONS}`,
+        (at, last, options) => ({ ...joinTimes(at, last), ...optionFields(options, ['contact']) }),
+      ],
+    ),
   ],
   [
     '--leave <nodes@time>',
@@ -122,12 +125,12 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--rolling-restart <nodes@time>',
-    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2; with leave=true, they first leave gracefully, as with --leave; with address=new, they return with new addresses; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:leave=false:grace=${DEFAULT_GRACE}:address=same)`,
+    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2, plus a random delay of up to stagger; batch=25% is a quarter of the nodes, rounded down; with leave=true, they first leave gracefully, as with --leave; with address=new, they return with new addresses; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:stagger=${DEFAULT_STAGGER}:leave=false:grace=${DEFAULT_GRACE}:address=same)`,
     faultFlag(
       'nodes@time with options, such as all@10s:batch=2:down=5s:wait=30s:leave=true; to compare several, separate whole values with commas',
       [
         `@${TIME}${OPTIONS}`,
-        (at, options) => ({ at, ...optionFields(options, FAULT_OPTIONS) }),
+        (at, options) => ({ at, ...optionFields(options, ROLLOUT_OPTIONS) }),
         true,
       ],
     ),

@@ -18,6 +18,7 @@ import {
 import {
   withFormerSharedWork,
   withoutSharedWork,
+  withoutStagger,
 } from '../../../simulation/plan/model/former-work.ts';
 import { asksForSparseReads } from '../../../simulation/plan/model/read-interval.ts';
 import {
@@ -67,8 +68,13 @@ export async function resumePlans(
   notice: (text: Message) => void,
 ): Promise<SimulationPlan[]> {
   const current = await withStoredNames(given, storage);
-  const { requests, stored } = await findSweep(current, storage);
-  if (requests !== current) {
+  const { requests, stored, exact } = await findSweep(current, storage);
+  if (requests !== current && exact !== current) {
+    notice(
+      '--resume: an earlier version of Gossip started this command, so its rolling restarts keep their exact times, as with stagger=0s. Without --resume, this command starts a new simulation',
+    );
+  }
+  if (requests !== current && requests !== exact) {
     notice(
       '--resume: an earlier version of Gossip started this command, so each row keeps the default items of that version, and rows with different items are not ranked. Without --resume, this command uses the current defaults',
     );
@@ -142,7 +148,8 @@ async function withStoredNames(
 
 /**
  * Finds what is stored of each simulation of a command. If an earlier version started the command and gave its rows
- * other work, `requests` has that work, also for the rows that never started.
+ * other work, `requests` has that work, also for the rows that never started. `exact` differs from `current` only
+ * in that its rolling restarts predate `stagger`.
  */
 async function findSweep(current: readonly SimulationRequest[], storage: Storage) {
   const hasMembership = current.some(({ plan }) => plan.timedKind?.views);
@@ -153,7 +160,8 @@ async function findSweep(current: readonly SimulationRequest[], storage: Storage
     ),
   });
   let sweep = await find(current);
-  for (const former of [withFormerSharedWork(current), withoutSharedWork(current)]) {
+  const exact = withoutStagger(current);
+  for (const former of [exact, withFormerSharedWork(exact), withoutSharedWork(exact)]) {
     const changed = [...current.keys()].filter(
       (at) => former[at].plan.id !== sweep.requests[at].plan.id,
     );
@@ -163,7 +171,7 @@ async function findSweep(current: readonly SimulationRequest[], storage: Storage
     const earlier = await find(former);
     if (hasStarted(earlier)) sweep = earlier;
   }
-  return sweep;
+  return { ...sweep, exact };
 }
 
 function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {

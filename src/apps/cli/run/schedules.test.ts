@@ -58,14 +58,14 @@ test('a rolling restart gives the runs of the schedule that it stands for, and l
       (names, at) => `--restart name=${names}@${1 + 7 * at}s-${6 + 7 * at}s`,
     );
     assert.equal(
-      await play('--rolling-restart all@1s:batch=3:wait=2s'),
+      await play('--rolling-restart all@1s:batch=3:wait=2s:stagger=0s'),
       await play(restarts.join(' ')),
     );
     const leaves = batches.map(
       (names, at) => `--leave name=${names}@${1 + 6 * at}s-${7 + 6 * at}s`,
     );
     assert.equal(
-      await play('--rolling-restart all@1s:batch=3:wait=0s:leave=true'),
+      await play('--rolling-restart all@1s:batch=3:wait=0s:leave=true:stagger=0s'),
       await play(leaves.join(' ')),
     );
   }));
@@ -73,8 +73,8 @@ test('a rolling restart gives the runs of the schedule that it stands for, and l
 test('by default, a run outlasts a rolling restart of the nodes of a file or of a selection', () =>
   inFolder({ 'path.txt': 'a b\nb c\nc d\n' }, async (folder) => {
     for (const [nodes, duration] of [
-      ['all', '180s'],
-      ['name=a+b', '110s'],
+      ['all', '183s'],
+      ['name=a+b', '111s'],
     ]) {
       const flags = `--protocol swim --repetitions 1 --rolling-restart ${nodes}@10s`.split(' ');
       const { stdout } = await gossip(
@@ -100,6 +100,9 @@ test('a leave is neither a crash nor a false death, unless nobody hears of it', 
       await outcomes('--protocol swim --leave name=0@1s --partition name=0@0s-5s'),
       [0, 1, 1, 1],
     );
+    // Without a grace period, only what the handler itself sends gets out, and swim merely queues its news.
+    assert.equal(await outcomes('--protocol swim --leave 2@1s:grace=0s'), [0, 2, 1, 1]);
+    assert.equal(await outcomes('--protocol hyparview --leave 2@1s:grace=0s'), [0, 2, 1, 0]);
     const { stdout } = await run(folder, '--protocol swim --leave 1@1s-5s --repetitions 5');
     assert.match(
       stdout,
@@ -171,6 +174,8 @@ test('errors name the entry', () =>
         '--protocol swim --leave 1@1s:address=new',
         'the option address of --leave: only nodes that start again',
       ],
+      [`${first} --rolling-restart all@1s:batch=101%`, 'a whole percentage from 1% to 100%'],
+      [`${first} --join 1@1s:contact=9`, 'the option contact of --join: 9 is not a node'],
       [`${first} --loss 0.1 --loss 0.2`, '--loss is given twice without times'],
       [`${first} --loss 0.1,0.2@1s`, 'as in 0.1@0s'],
       [

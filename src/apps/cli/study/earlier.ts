@@ -6,6 +6,7 @@ import {
 import {
   withFormerSharedWork,
   withoutSharedWork,
+  withoutStagger,
 } from '../../../simulation/plan/model/former-work.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
@@ -42,8 +43,9 @@ export async function findEarlierStudy(
 
 /** Yields the simulations as each revision of the rules planned them, from the latest to the first. */
 function* listVersions(current: Simulations): Iterable<Simulations> {
-  const [shared, unshared] = [withFormerSharedWork(current), withoutSharedWork(current)];
-  yield current;
+  const exact = withoutStagger(current);
+  const [shared, unshared] = [withFormerSharedWork(exact), withoutSharedWork(exact)];
+  yield exact;
   for (let rules = LATEST_RULES - 1; rules >= 1; rules--) {
     yield shared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
     yield unshared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));

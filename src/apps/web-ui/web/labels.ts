@@ -164,6 +164,7 @@ const FIELD_TEXTS = new Map(
     'faults.rollingRestart.batch': ['Nodes in a batch'],
     'faults.rollingRestart.down': ['Downtime of a batch'],
     'faults.rollingRestart.wait': ['Wait between batches'],
+    'faults.rollingRestart.stagger': ['Longest random delay of a batch'],
     'faults.rollingRestart.leave': ['Leave before restarting'],
     'faults.rollingRestart.grace': ['Grace period before restarting'],
     'faults.rollingRestart.address': ['Address after a rolling restart'],

@@ -20,7 +20,10 @@ export interface FaultTime {
   /** The path of the field that gives the time, such as `faults.crash.at`. */
   readonly field: string;
   readonly value: Time;
-  /** `last` is when a fault that takes its nodes in turn is through with them. All but `length` are points in time. */
+  /**
+   * `last` is when a fault that takes its nodes in turn is through with them. A staggered rollout has two such times,
+   * the earliest and the latest. All but `length` are points in time.
+   */
   readonly role: 'start' | 'end' | 'last' | 'length';
 }
 
@@ -50,26 +53,37 @@ export function faultTimes({ faults, nodes = 1 }: Partial<SimulationSpec>): Faul
         value: value as Time,
         role: ROLES[name],
       }));
-    const last = findLast(listed, nodes);
-    if (last === undefined) return times;
-    return [
-      ...times,
-      { listed, field: listed.path, value: amountText(last, 'duration'), role: 'last' },
-    ];
+    const lasts = findLasts(listed, nodes).map(
+      (last): FaultTime => ({
+        listed,
+        field: listed.path,
+        value: amountText(last, 'duration'),
+        role: 'last',
+      }),
+    );
+    return [...times, ...lasts];
   });
 }
 
-function findLast({ kind, fault }: ListedFault, nodeCount: number): number | undefined {
-  if (kind === 'rollingRestart') return timeRollout(fault, fault.where ? 1 : nodeCount).end;
-  return kind === 'join' && fault.over ? parseTime(fault.at) + parseTime(fault.over) : undefined;
+function findLasts({ kind, fault }: ListedFault, nodeCount: number): number[] {
+  if (kind !== 'rollingRestart')
+    return kind === 'join' && fault.over ? [parseTime(fault.at) + parseTime(fault.over)] : [];
+  const { earliestEnd, end } = timeRollout(fault, fault.where ? 1 : nodeCount);
+  return earliestEnd < end ? [earliestEnd, end] : [end];
 }
 
-/** Gives each rolling restart the number of nodes that it has on a graph. The result is only meant for `faultTimes`. */
+/**
+ * Gives each rolling restart the number of nodes that it has on the graph on which it lasts longest. If its batch is a
+ * percentage, that may not be the largest graph. The result is only meant for `faultTimes`.
+ */
 export function withRolloutSizes(
   faults: FaultSpec | undefined,
-  nodeCount: number,
+  nodeCounts: readonly number[],
 ): FaultSpec | undefined {
-  return changeFaults(faults, ({ kind, fault }) =>
-    kind === 'rollingRestart' ? { count: countAffected(fault, nodeCount) } : undefined,
-  );
+  return changeFaults(faults, ({ kind, fault }) => {
+    if (kind !== 'rollingRestart') return undefined;
+    const endOn = (nodeCount: number) => timeRollout(fault, nodeCount).end;
+    const [slowest = 0] = nodeCounts.toSorted((a, b) => endOn(b) - endOn(a) || b - a);
+    return { count: countAffected(fault, slowest) };
+  });
 }

@@ -32,6 +32,11 @@ import { parseTime, type Time } from './fault-times.ts';
 const fixed = (rounds: number): Duration => ({ kind: 'fixed', rounds });
 const FOREVER = fixed(Infinity);
 const MIN_PARETO_SHAPE = 1.1;
+/**
+ * The microseconds for which a node runs after a leave with a grace period of 0. Its handler thus runs, and the leave
+ * does not count as a crash. They are taken from its downtime.
+ */
+const MIN_GRACE = 1;
 
 /**
  * Converts a point in time to the time elapsed since the start of the run. Rounds are numbered from 1, so round 1 gives
@@ -225,7 +230,7 @@ function resolveChurn(source: Selectable, churn: FaultOf<'churn'>, field: string
 function resolveLeave(source: Selectable, leave: FaultOf<'leave'>, field: string): Outage {
   const { at, until, grace: graceText = DEFAULT_GRACE } = leave;
   const span = resolveSpan({ from: at, until }, field);
-  const grace = parseTime(graceText);
+  const grace = Math.max(MIN_GRACE, parseTime(graceText));
   const nodes = resolveSelection(source, leave, field, false);
   if (until === undefined && countSelected(nodes) >= source.graph.nodeCount)
     throw fieldError(field, 'all nodes would leave permanently: choose fewer nodes, or add an end');
@@ -250,15 +255,18 @@ function resolveRollingRestart(
   rollout: FaultOf<'rollingRestart'>,
   field: string,
 ): Outage {
-  const { grace, interval } = timeRollout(rollout, source.graph.nodeCount);
+  const nodes = resolveSelection(source, rollout, field, true);
+  const count = countSelected(nodes);
+  const { batch, grace, interval, stagger } = timeRollout({ ...rollout, count }, count);
+  const borrowed = rollout.leave && grace === 0 ? MIN_GRACE : 0;
   return {
-    nodes: resolveSelection(source, rollout, field, true),
+    nodes,
     first: fixed(parseTime(rollout.at)),
-    down: fixed(parseTime(rollout.down)),
+    down: fixed(parseTime(rollout.down) - borrowed),
     up: FOREVER,
     forgets: true,
-    rollout: { batch: rollout.batch, interval },
-    ...(rollout.leave && { grace }),
+    rollout: { batch, interval, ...(stagger > 0 && { stagger }) },
+    ...(rollout.leave && { grace: grace + borrowed }),
   };
 }
 

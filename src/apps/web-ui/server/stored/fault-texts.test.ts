@@ -23,6 +23,19 @@ test('faults read as words, and lose nothing', () => {
     ],
     [{ crash: { nodes: 3, at: 1 } }, 'crash of node 3 in round 1'],
     [{ join: { count: 2, at: '1s', contact: 'a' } }, 'join of 2 nodes at 1 s contact a'],
+    [
+      {
+        rollingRestart: {
+          at: '1s',
+          batch: '25%',
+          down: '5s',
+          wait: '2s',
+          stagger: '1s',
+          address: 'new',
+        },
+      },
+      'rolling restart at 1 s in batches of 25 %, down 5 s, 2 s apart (stagger 1 s) (new address)',
+    ],
     [{ leave: { count: 3, at: '1s', grace: '2s' } }, 'leave of 3 nodes at 1 s (grace 2 s)'],
     [
       { rollingRestart: { at: '10s', leave: true } },

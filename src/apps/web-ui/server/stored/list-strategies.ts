@@ -8,7 +8,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
-import { findRoundsSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
+import { findNumberSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
 import { JOINED_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
@@ -104,8 +104,13 @@ function specSchema(): string {
   const schema = z.toJSONSchema(simulationSpec, {
     io: 'input',
     override({ zodSchema, jsonSchema }) {
-      if (findRoundsSchema(zodSchema) === undefined) return;
-      Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined, 'x-duration': true });
+      if (findNumberSchema(zodSchema) === undefined) return;
+      // The form passes on text that is no number, such as a batch of 25%. Only durations are normalized by a pipe.
+      const isDuration = zodSchema instanceof z.ZodPipe || undefined;
+      Object.assign(jsonSchema, jsonSchema.anyOf?.[0], {
+        anyOf: undefined,
+        'x-duration': isDuration,
+      });
     },
   });
   for (const [name, setting] of settingsWhere(() => true)) {

@@ -55,6 +55,7 @@ for (const query of [
   'graph=none&nodes=10&protocol=flood,gossipsub&latency=sites.csv, 20 ms, regions:east-us,west-europe&parameter.d=4,6&items=1',
   'graph=none&nodes=10&protocol=flood&items=1&faults.crash.count=1&faults.crash.rate=1 %25&faults.loss=7%25',
   'graph=none&nodeTable=nodes.csv&protocol=swim&preset=lan,wan&faults.crash.where=class=home&faults.crash.at=1s&duration=3s&faults.slow.share=1&faults.slow.delay=5ms',
+  `${FLOOD}&faults.rollingRestart.at=1s&faults.rollingRestart.batch=3,25 %25&faults.rollingRestart.stagger=0s&faults.rollingRestart.address=same`,
   `${FLOOD}&faults.crash.count=1&faults.crash.at=1s&faults.crash.until=2s,3s&faults.leave.count=1&faults.leave.at=1s&faults.leave.grace=1s,2s`,
   `${FLOOD}&faults.rollingRestart.at=1s&faults.rollingRestart.batch=2,5&faults.rollingRestart.leave=true&faults.rollingRestart.wait=1s`,
   `${FLOOD}&faults.schedule=${RESTART}`,

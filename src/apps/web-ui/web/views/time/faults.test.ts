@@ -32,7 +32,16 @@ test('has a band for each kind of fault, with its nodes and times', async () => 
     { loss: { probability: 0.3, from: '3s' } },
     { crash: { nodes: 3, at: '1s', until: '2s' } },
     { restart: { nodes: 4, ...span } },
-    { rollingRestart: { nodes: [6, 5], at: '1s', down: '1s', wait: '1s', leave: true } },
+    {
+      rollingRestart: {
+        nodes: [6, 5],
+        at: '1s',
+        down: '1s',
+        wait: '1s',
+        stagger: '0s',
+        leave: true,
+      },
+    },
     { leave: { nodes: 7, at: '5s' } },
     { pause: { count: 4, ...span } },
     { slow: { nodes: 9, delay: '1s', ...span } },
@@ -104,7 +113,7 @@ test('says in which direction a partition cuts, and marks the nodes that it cuts
 });
 
 test('merges the bands of a large rolling restart, and loses no batch', async () => {
-  const rollingRestart = { at: '1s', down: '10ms', wait: '10ms' };
+  const rollingRestart = { at: '1s', down: '10ms', wait: '10ms', stagger: '0s' };
   const { faults, length } = await recorded({
     nodes: 1000,
     duration: '30s',
