@@ -2,7 +2,7 @@
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
-// final-reads, early-topology, common-topology, exact-rollouts or stagger.
+// final-reads, early-topology, common-topology, exact-rollouts, stagger or addresses.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -67,6 +67,7 @@ try {
   else if (process.argv[4] === 'path-names') makeWithPathNames();
   else if (process.argv[4] === 'schedules') makeSchedules();
   else if (process.argv[4] === 'exact-rollouts') makeSweeps({ rollouts: EXACT_ROLLOUTS });
+  else if (process.argv[4] === 'addresses') makeWithAddresses();
   else if (process.argv[4] === 'stagger') makeStaggered();
   else if (process.argv[4] === 'forgotten')
     await makeModule('forgotten', 1, '--restart name=2@1s-2s');
@@ -155,6 +156,19 @@ function makeStaggered(): void {
   const rollout = '--rolling-restart all@2s:batch=25%:wait=2s:leave=true:grace=0s';
   const flags = `--nodes 9 --protocol swim --repetitions 2 --join 1@1s:contact=0 ${rollout}`;
   play('time-stagger', ...flags.split(' '));
+}
+
+/** These also have optional parameters and a peak counter. */
+function makeWithAddresses(): void {
+  const flags =
+    '--nodes 6 --protocol swim --preset alertmanager --parameter broadcastQueue=4 --parameter pruneInterval=1s --items 30 --item-interval 20ms --restart 1@1s-2s:address=new --repetitions 2';
+  play('time-addresses', ...`${flags} --parameter randomNames=true,false`.split(' '));
+  play(
+    'live-addresses',
+    ...`${flags} --live --on processes --processes 2 --latency 20ms --warm-up 1s --duration 4s`.split(
+      ' ',
+    ),
+  );
 }
 
 function makeLive(): void {
