@@ -783,7 +783,7 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         address:
-                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                           type: string
                           enum:
                             - same
@@ -936,7 +936,7 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         address:
-                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                           type: string
                           enum:
                             - same
@@ -1013,7 +1013,7 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         address:
-                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                           type: string
                           enum:
                             - same
@@ -1364,7 +1364,7 @@ spec:
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
                               address:
-                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                                 type: string
                                 enum:
                                   - same
@@ -1517,7 +1517,7 @@ spec:
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
                               address:
-                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                                 type: string
                                 enum:
                                   - same
@@ -1594,7 +1594,7 @@ spec:
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
                               address:
-                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                                 type: string
                                 enum:
                                   - same

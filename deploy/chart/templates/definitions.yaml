@@ -811,7 +811,7 @@ spec:
                       description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
                       properties:
                         address:
-                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                           enum:
                             - same
                             - new
@@ -988,7 +988,7 @@ spec:
                       description: "timed only: nodes that crash and come back without their state"
                       properties:
                         address:
-                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                           enum:
                             - same
                             - new
@@ -1038,7 +1038,7 @@ spec:
                       description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
                       properties:
                         address:
-                          description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                          description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                           enum:
                             - same
                             - new
@@ -1321,7 +1321,7 @@ spec:
                             description: "timed only: nodes that leave gracefully: they can tell their peers before they stop"
                             properties:
                               address:
-                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                                 enum:
                                   - same
                                   - new
@@ -1517,7 +1517,7 @@ spec:
                             description: "timed only: nodes that crash and come back without their state"
                             properties:
                               address:
-                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                                 enum:
                                   - same
                                   - new
@@ -1567,7 +1567,7 @@ spec:
                             description: "timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)"
                             properties:
                               address:
-                                description: "whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)"
+                                description: "whether a node starts again with the same network address or with a new one, as a pod does (default: same)"
                                 enum:
                                   - same
                                   - new

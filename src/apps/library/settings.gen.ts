@@ -160,7 +160,7 @@ export interface SettingOptions {
       readonly from: number | string;
       /** the time at which the nodes start again */
       readonly until: number | string;
-      /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+      /** whether a node starts again with the same network address or with a new one, as a pod does (default: same) */
       readonly address?: "same" | "new";
     };
     /** timed only: overloaded nodes, which handle messages late while their timers keep running */
@@ -213,7 +213,7 @@ export interface SettingOptions {
       readonly until?: number | string;
       /** how long a node keeps running after it has begun to leave (default: 1s) */
       readonly grace?: number | string;
-      /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+      /** whether a node starts again with the same network address or with a new one, as a pod does (default: same) */
       readonly address?: "same" | "new";
     };
     /** timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected) */
@@ -240,7 +240,7 @@ export interface SettingOptions {
       readonly leave?: boolean;
       /** how long a node keeps running after it has begun to leave (default: 1s) */
       readonly grace?: number | string;
-      /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+      /** whether a node starts again with the same network address or with a new one, as a pod does (default: same) */
       readonly address?: "same" | "new";
     };
     /** timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times */
@@ -364,7 +364,7 @@ export interface SettingOptions {
         readonly from: number | string;
         /** the time at which the nodes start again */
         readonly until: number | string;
-        /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+        /** whether a node starts again with the same network address or with a new one, as a pod does (default: same) */
         readonly address?: "same" | "new";
       };
       /** timed only: overloaded nodes, which handle messages late while their timers keep running */
@@ -417,7 +417,7 @@ export interface SettingOptions {
         readonly until?: number | string;
         /** how long a node keeps running after it has begun to leave (default: 1s) */
         readonly grace?: number | string;
-        /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+        /** whether a node starts again with the same network address or with a new one, as a pod does (default: same) */
         readonly address?: "same" | "new";
       };
       /** timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected) */
@@ -444,7 +444,7 @@ export interface SettingOptions {
         readonly leave?: boolean;
         /** how long a node keeps running after it has begun to leave (default: 1s) */
         readonly grace?: number | string;
-        /** whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same) */
+        /** whether a node starts again with the same network address or with a new one, as a pod does (default: same) */
         readonly address?: "same" | "new";
       };
     }[];

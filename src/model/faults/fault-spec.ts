@@ -144,7 +144,7 @@ const address = z
   .enum(['same', 'new'])
   .optional()
   .describe(
-    'whether a node starts again with the same network address or with a new one, as a pod does; it keeps its name (default: same)',
+    'whether a node starts again with the same network address or with a new one, as a pod does (default: same)',
   );
 
 /** The faults that affect some of the nodes. Each can stand alone, or be an entry of a schedule. */

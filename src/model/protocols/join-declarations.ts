@@ -5,7 +5,7 @@ import type { HeapCost, ProtocolCost } from './cost.ts';
 import type { ConditionalText, ProtocolDescription } from './description.ts';
 import type { TimedProtocol, TimedValues } from './timed-protocol.ts';
 
-type Names = Pick<TimedProtocol, 'parameters' | 'presets' | 'counters' | 'peakCounters'>;
+type Names = Pick<TimedProtocol, 'parameters' | 'presets' | 'settle' | 'counters' | 'peakCounters'>;
 
 /**
  * Merges the parameters, presets and counters. An optional parameter of `lower` gives way to one of `upper` with the
@@ -30,6 +30,14 @@ export function joinNames(upper: Names, lower: Names): Names & { hidden: TimedVa
     presets: Object.fromEntries(presets),
     counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
     peakCounters: [upper, lower].flatMap(({ peakCounters = [] }) => peakCounters),
+    settle(values, given) {
+      const first = upper.settle?.(values, given) ?? values;
+      if (typeof first === 'string') return first;
+      const second = lower.settle?.({ ...values, ...first, ...hidden }, given) ?? {};
+      return typeof second === 'string'
+        ? second
+        : { ...values, ...first, ...visible<number | boolean>(second) };
+    },
     hidden,
   };
 }

@@ -102,4 +102,14 @@ test('a protocol keeps a parameter that has the name of an optional one of swim'
   assert.equal(traffic(layered), traffic(onMembership(flood, swim)));
 });
 
+test('the upper protocol reaches a node only once the view has its new address', () => {
+  const delivered = (randomNames) => {
+    const faults = { outages: [outage([1], 0.5, 0.01, { forgets: true, hasNewAddress: true })] };
+    const start = { kind: 'source', source: { node: 0 } };
+    const changes = { faults, start, items: 2, interval: 2e6, parameters: { randomNames } };
+    return playTraced(clusterOf(onMembership(flood, swim), 4, changes)).spread.delivered;
+  };
+  assert.equal([delivered(false), delivered(true)], [5, 6]);
+});
+
 test.run();

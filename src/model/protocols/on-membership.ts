@@ -20,19 +20,32 @@ import { describeTimer } from './timer-name.ts';
 interface State {
   upper: unknown;
   lower: unknown;
+  /** The addresses that the lower protocol has reported, once one is not 0. The upper protocol sends to them. */
+  addresses: Map<number, number> | null;
 }
 
 /**
  * A message or timer, wrapped in an object that says which of the two protocols it belongs to. A plain number always
  * belongs to the upper (broadcast) protocol. Numbers are not wrapped, so that messages that consist of just an item
- * stay cheap.
+ * stay cheap. `to` is the address of a message of the upper protocol (default: 0).
  */
 type Wrapped =
   | number
-  | { readonly kind?: string; readonly isLower: boolean; readonly value: unknown };
+  | {
+      readonly kind?: string;
+      readonly isLower: boolean;
+      readonly value: unknown;
+      readonly to?: number;
+    };
 
 type Node = MembershipNode<State, Wrapped, Wrapped, TimedValues>;
 type Layer = MembershipNode<never, unknown, unknown, TimedValues>;
+
+/** The node wrappers of the two protocols, and the state of the node that they currently represent. */
+interface Layers extends Readonly<Record<'upper' | 'lower', Layer>> {
+  readonly node: Node;
+  state?: State;
+}
 
 /**
  * Returns a protocol that runs the broadcast protocol `upper` on top of the membership protocol `lower`, which supplies
@@ -52,25 +65,35 @@ export function onMembership(
     lower.defaults?.({ ...values, ...hidden }, preset) ?? {};
   /** The peers that entered (true) or left (false) the view during the current handler of the lower protocol. */
   const changes: [peer: number, hasCome: boolean][] = [];
-  let layers: { readonly node: Node; readonly upper: Layer; readonly lower: Layer } | undefined;
+  let layers: Layers | undefined;
 
   /**
    * Returns the node wrappers for the two layers. The wrappers are cached, because the caller passes the same `node`
    * object to every handler.
    */
-  function getLayers(node: Node): NonNullable<typeof layers> {
+  function getLayers(node: Node): Layers {
     if (layers?.node === node) return layers;
     const { itemBytes = node.itemBytes } = lowerDefaults(node.parameters);
     const values = Object.freeze({ ...node.parameters, ...hidden });
     const pick = () => node.sample(node.neighbors(), 1).at(0);
-    const believe = (peer: number, belief: Belief, address?: number) => {
+    const believe = (peer: number, belief: Belief, address = 0) => {
+      const state = layers!.state!;
+      if (address > 0) state.addresses ??= new Map();
+      state.addresses?.set(peer, address);
       const was = isNeighbor(node, peer);
       node.believe(peer, belief, address);
       if (isNeighbor(node, peer) !== was) changes.push([peer, !was]);
     };
+    const addressOf = (peer: number) => layers!.state!.addresses?.get(peer) ?? 0;
     layers = {
       node,
-      upper: createLayer(node, false, { pick }, (kind) => (upper.kinds ? kind : undefined)),
+      upper: createLayer(
+        node,
+        false,
+        { pick },
+        (kind) => (upper.kinds ? kind : undefined),
+        addressOf,
+      ),
       lower: createLayer(
         node,
         true,
@@ -82,8 +105,9 @@ export function onMembership(
     return layers;
   }
 
-  function enter(node: Node, layer: keyof State, state = node.state): Layer {
+  function enter(node: Node, layer: 'upper' | 'lower', state = node.state): Layer {
     const layerNode = getLayers(node)[layer] as { id: number; now: number; state: unknown };
+    layers!.state = state;
     layerNode.id = node.id;
     layerNode.now = node.now;
     layerNode.state = state[layer];
@@ -135,15 +159,9 @@ export function onMembership(
       } = lowerDefaults(values, preset);
       return { streamTimeout, afterFaults, warmUp: warmUp + (upper.warmUp ?? 0) };
     },
-    settle(values, given) {
-      const first = upper.settle?.(values, given) ?? values;
-      if (typeof first === 'string') return first;
-      const second = lower.settle?.({ ...values, ...first }, given) ?? {};
-      return typeof second === 'string' ? second : { ...values, ...first, ...second };
-    },
     start(empty) {
       const node = empty as unknown as Node;
-      const state: State = { upper: undefined, lower: undefined };
+      const state: State = { upper: undefined, lower: undefined, addresses: null };
       state.lower = lower.start?.(enter(node, 'lower', state));
       try {
         state.upper = upper.start?.(enter(node, 'upper', state));
@@ -159,6 +177,8 @@ export function onMembership(
       if (typeof message !== 'number' && message.isLower) {
         return callLower(node, (layer) => lower.receive(layer, from, message.value));
       }
+      const to = typeof message === 'number' ? 0 : (message.to ?? 0);
+      if (addresses && to !== node.addressOf(node.id)) return;
       upper.receive(enter(node, 'upper'), from, unwrap(message));
       // The sender may have left this node's view while the message was in flight. Handling the message may then have
       // made the upper protocol add the sender as a peer again, so report the sender as unreachable once more.
@@ -221,18 +241,21 @@ function createLayer(
   isLower: boolean,
   overrides: Partial<Layer>,
   toOuterKind: (kind?: string) => string | undefined,
+  addressOf: (peer: number) => number = () => 0,
 ): Layer {
   const isBare = (value: unknown): value is number => !isLower && typeof value === 'number';
-  const wrap = (value: unknown): Wrapped =>
-    isBare(value)
-      ? value
-      : { kind: toOuterKind(toRecord(value).kind as string | undefined), isLower, value };
+  function wrap(peer: number, value: unknown): Wrapped {
+    const to = addressOf(peer);
+    if (to === 0 && isBare(value)) return value;
+    const kind = toOuterKind(toRecord(value).kind as string | undefined);
+    return to === 0 ? { kind, isLower, value } : { kind, isLower, value, to };
+  }
   return {
     ...(node as unknown as Layer),
-    send: (peer, message, bytes) => node.send(peer, wrap(message), bytes),
-    sendUrgent: (peer, message, bytes) => node.sendUrgent(peer, wrap(message), bytes),
-    dial: (peer, message, bytes) => node.dial(peer, wrap(message), bytes),
-    sendDatagram: (peer, message, bytes) => node.sendDatagram(peer, wrap(message), bytes),
+    send: (peer, message, bytes) => node.send(peer, wrap(peer, message), bytes),
+    sendUrgent: (peer, message, bytes) => node.sendUrgent(peer, wrap(peer, message), bytes),
+    dial: (peer, message, bytes) => node.dial(peer, wrap(peer, message), bytes),
+    sendDatagram: (peer, message, bytes) => node.sendDatagram(peer, wrap(peer, message), bytes),
     setTimer: (delay, value) => node.setTimer(delay, isBare(value) ? value : { isLower, value }),
     ...overrides,
   };

@@ -82,7 +82,8 @@ function describeFaults(faults: readonly Fault[]): (string | false)[] {
       'Each wait between two batches is extended by a uniformly random delay of up to the stagger.',
     faults.some(({ values }) => String(values.batch).endsWith('%')) &&
       'A batch that is a percentage of the restarting nodes is rounded down, but has at least one node.',
-    hasField('address') && 'A node that returns with a new address keeps its name.',
+    hasField('address') &&
+      'A node that returns with a new address gets no message that is sent to a former one.',
     has('pause') && 'A paused node does no work, and messages to it wait until the pause ends.',
     hasField('every_ms') &&
       'The time before each of the repeated pauses is exponentially distributed.',

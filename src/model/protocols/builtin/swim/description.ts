@@ -64,6 +64,10 @@ export const DESCRIPTION: ProtocolDescription = {
       when: { items: true, broadcasts: true, oversizeBytes: true },
     },
     {
+      text: 'A node that gets a new address also gets a new name, which replaces its former one in the member lists.',
+      when: { randomNames: true },
+    },
+    {
       text: 'Each node periodically rejoins a list of seeds, with a push-pull for one seed after another.',
       when: { rejoinInterval: true },
     },
