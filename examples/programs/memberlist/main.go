@@ -138,7 +138,7 @@ func start(network *transport, app *application, s settings, nodes []string) *me
 	}
 	config.Delegate = app
 	config.Transport = network
-	config.Events = reporter{newest: map[string]uint16{}}
+	config.Events = reporter{}
 	config.Logger = log.New(reporter{}, "", 0)
 	// swim does not model compression.
 	config.EnableCompression = false
