@@ -4,16 +4,16 @@
  */
 import { parseAmount } from '../../base/schema/units.ts';
 import { NODE_FAULTS } from '../../model/faults/fault-list.ts';
-import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
+import type { Caveat, ConditionalText, RunConditions } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
-import { readFaults } from '../../simulation/evidence/faults.ts';
+import { changesAddresses, readFaults } from '../../simulation/evidence/faults.ts';
 import { type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import { listText } from '../answer/format.ts';
 
 /** The row fields that determine which statements in a protocol's description apply. */
 export interface DescribedRow {
-  readonly timedKind?: TimedKind;
+  readonly timedKind?: Partial<TimedKind>;
   readonly settings: Readonly<Record<string, number | string>>;
   readonly parameterValues: Readonly<Record<string, number | string>>;
 }
@@ -26,6 +26,7 @@ function readNumber(row: DescribedRow, name: string): number {
     if (typeof value === 'number') return value;
     return value === 'true' ? 1 : (parseAmount(value, 'duration') ?? 0) / 1000;
   }
+  if (name === 'newAddress') return Number(changesAddresses(row));
   const faults = readFaults(row);
   if (name === 'loss')
     return Math.max(
@@ -41,12 +42,16 @@ function readNumber(row: DescribedRow, name: string): number {
   return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? settings.preset === name);
 }
 
-function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
-  return Object.entries(when).every(([name, wanted]) => {
-    const value = readNumber(row, name);
-    return typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below;
+/** Returns the name of the first condition that a row does not meet, if any. */
+export function findUnmet(row: DescribedRow, when: RunConditions = {}): string | undefined {
+  return Object.keys(when).find((name) => {
+    const [wanted, value] = [when[name], readNumber(row, name)];
+    return !(typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below);
   });
 }
+
+const holds = (row: DescribedRow, { when }: ConditionalText): boolean =>
+  findUnmet(row, when) === undefined;
 
 /** Returns the plural noun that a row's protocol has for its items, if any. */
 export function findItemLabel(row: DescribedRow): string | undefined {

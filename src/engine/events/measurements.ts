@@ -301,4 +301,6 @@ export interface TimedRun {
    * membership protocol.
    */
   viewOf(node: number): number[] | null;
+  /** Whether a peer has a new address that a node has not learned. */
+  lacksAddress(node: number, peer: number): boolean;
 }

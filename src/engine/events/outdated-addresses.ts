@@ -10,6 +10,8 @@ export interface OutdatedAddresses {
   believe(node: number, peer: number, address: number, time: number): void;
   /** Records that a node has started without its state, and perhaps with a new address. */
   restart(node: number, time: number): void;
+  /** Whether a node lacks a peer's current address. */
+  has(node: number, peer: number): boolean;
   /** Whether a node that is up lists a peer at a former address. */
   exist(): boolean;
 }
@@ -33,10 +35,15 @@ export function createOutdatedAddresses(
 
   return {
     believe(node, peer, address, time) {
+      if (address >>> 0 !== address)
+        throw new Error(
+          `the address passed to believe() is ${address}, but must be a result of addressOf()`,
+        );
       const move = findMove(peer, time);
       if (move !== undefined) move.unaware[node] = address === move.address ? 0 : 1;
     },
     restart: (node, time) => void findMove(node, time),
+    has: (node, peer) => moves.get(peer)?.unaware[node] === 1,
     exist() {
       for (const [peer, { unaware }] of moves) {
         for (let node = unaware.indexOf(1); node >= 0; node = unaware.indexOf(1, node + 1))

@@ -57,6 +57,7 @@ export function createTimedRun(
     fail: driver.fail,
     close: driver.close,
     progress: () => driver.now() / (time.warmUp + time.duration),
+    lacksAddress: (node, peer) => views?.lacksAddress(node, peer) ?? false,
     viewOf: (node) => (views?.isUp(node) ? views.neighbors(node) : null),
   };
 }

@@ -29,6 +29,8 @@ export interface Views {
   accuse(node: number, peer: number, time: number): void;
   contact(node: number, time: number): number | undefined;
   isUp(node: number): boolean;
+  /** Whether a node lacks a peer's current address. */
+  lacksAddress(node: number, peer: number): boolean;
   /** Returns how many nodes that are up hold a belief about a node. `belief` indexes `BELIEFS`, and is not `UNKNOWN`. */
   count(node: number, belief: number): number;
   /** Returns the number of false deaths so far. */
@@ -134,6 +136,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     neighbors: beliefs.view,
     beliefOf: (node, peer) => BELIEFS[beliefs.get(node, checkPeer(node, peer))],
     isUp: (node) => up[node] === 1,
+    lacksAddress: outdated.has,
     count: tally.count,
     falseDeaths: () => alarms.falseDeaths,
     believe(node, peer, name, time, address = 0) {

@@ -5,9 +5,9 @@
  */
 
 /**
- * A set of conditions, all of which a run must meet. Each key is `items`, `warmUp`, or the name of a parameter, of a
- * preset, or of a fault such as `partition`. The value `true` requires that setting to be enabled, above 0 or present,
- * and `false` requires the opposite. Durations in `below` are in milliseconds.
+ * A set of conditions, all of which a run must meet. Each key is `items`, `warmUp`, `newAddress`, or the name of a
+ * parameter, of a preset, or of a fault such as `partition`. The value `true` requires that setting to be enabled, above 0
+ * or present, and `false` requires the opposite. Durations in `below` are in milliseconds.
  */
 export type RunConditions = Readonly<Record<string, boolean | { readonly below: number }>>;
 
@@ -38,6 +38,10 @@ export interface CounterDescription {
   readonly unit?: string;
   /** Whether lower values are better, which lets comparisons name a winner. Default: neither direction is better. */
   readonly lessIsBetter?: boolean;
+  /** The runs in which the counter can count anything. Other runs meet no limit on it. Default: all runs. */
+  readonly when?: RunConditions;
+  /** A clause that is added when a limit on the counter is met, to say what that depends on. */
+  readonly proviso?: string;
   /** Whether the tables of answers show the counter, unless it is 0 in all rows. Default: false. */
   readonly inTables?: boolean;
   /** A clause that is added to the headline of an analysis result if the counter is above 0. */

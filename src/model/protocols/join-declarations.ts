@@ -3,20 +3,34 @@
  */
 import type { HeapCost, ProtocolCost } from './cost.ts';
 import type { ConditionalText, ProtocolDescription } from './description.ts';
-import type { TimedProtocol, TimedValues } from './timed-protocol.ts';
+import { isProgram } from './program-context.ts';
+import { findDescription } from './stored-description.ts';
+import type { MembershipProtocol, TimedProtocol, TimedValues } from './timed-protocol.ts';
 
-type Names = Pick<TimedProtocol, 'parameters' | 'presets' | 'settle' | 'counters' | 'peakCounters'>;
+/** The declarations of the combined protocol, and what its handlers need to know of them. */
+interface Joined {
+  readonly declared: Omit<MembershipProtocol, 'receive'>;
+  /** The parameters of the lower protocol that users cannot set, with their defaults. */
+  readonly hidden: TimedValues;
+  /** Maps each message kind of the lower protocol to its name in the combined protocol. */
+  readonly prefixed: ReadonlyMap<string, string>;
+}
 
 /**
- * Merges the parameters, presets and counters. An optional parameter of `lower` gives way to one of `upper` with the
- * same name, so that adding it breaks no combination. `hidden` has the defaults that `lower` then runs with.
+ * Merges what the two protocols declare. An optional parameter of `lower` is hidden if `upper` has one of the same name,
+ * so that adding it breaks no combination. It is also hidden if it selects how `lower` spreads items, since it has none.
  *
  * @throws Error if the two protocols share any other name of a parameter or of a counter
  */
-export function joinNames(upper: Names, lower: Names): Names & { hidden: TimedValues } {
+export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol): Joined {
+  const { views, bytesPerMember, addresses } = lower.membership;
+  const [upperKinds, lowerKinds] = [upper.kinds ?? ['item'], lower.kinds ?? ['message']];
+  const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
   const hidden = Object.fromEntries(
     Object.entries(lower.parameters ?? {})
-      .filter(([name, { optional }]) => optional && name in (upper.parameters ?? {}))
+      .filter(
+        ([name, { optional }]) => optional && name in { ...upper.parameters, ...lower.whenEnabled },
+      )
       .map(([name, parameter]) => [name, parameter.default]),
   );
   const visible = <Entry>(all: Readonly<Record<string, Entry>> = {}) =>
@@ -25,7 +39,30 @@ export function joinNames(upper: Names, lower: Names): Names & { hidden: TimedVa
     name,
     { ...upper.presets?.[name], ...visible(lower.presets?.[name]) },
   ]);
-  return {
+  const declared: Joined['declared'] = {
+    summary: `${lower.summary}; on top of it, ${upper.summary}`,
+    warmUp: (upper.warmUp ?? 0) + (lower.warmUp ?? 0),
+    kinds: [...upperKinds, ...prefixed.values()],
+    membership: { views, bytesPerMember, addresses },
+    ...(isProgram(lower) && { runsProgram: true }),
+    reportsDuplicates: upper.reportsDuplicates,
+    immutableMessages: upper.immutableMessages && lower.immutableMessages,
+    libraryLimits: upper.libraryLimits,
+    description: joinDescriptions(
+      findDescription(upper),
+      findDescription(lower as TimedProtocol),
+      prefixed,
+      upper.kinds ? undefined : { item: 'items' },
+    ),
+    estimateCost: (values) => joinCosts(upper.estimateCost?.(values), lower.estimateCost?.(values)),
+    defaults(values, preset) {
+      const {
+        streamTimeout,
+        afterFaults,
+        warmUp = lower.warmUp ?? 0,
+      } = lower.defaults?.({ ...values, ...hidden }, preset) ?? {};
+      return { streamTimeout, afterFaults, warmUp: warmUp + (upper.warmUp ?? 0) };
+    },
     parameters: mergeDisjoint(upper.parameters, visible(lower.parameters), 'parameter'),
     presets: Object.fromEntries(presets),
     counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
@@ -38,8 +75,8 @@ export function joinNames(upper: Names, lower: Names): Names & { hidden: TimedVa
         ? second
         : { ...values, ...first, ...visible<number | boolean>(second) };
     },
-    hidden,
   };
+  return { declared, hidden, prefixed };
 }
 
 function mergeDisjoint<Entry>(
@@ -109,7 +146,7 @@ export function joinDescriptions(
 const DEFAULT_ON_FULL_VIEWS = { bytes: 160, waiting: 0 };
 
 /** Merges the costs of the two protocols. The heap cost is only known if both declare one. */
-export function joinCosts(upper: ProtocolCost = {}, lower: ProtocolCost = {}): ProtocolCost {
+function joinCosts(upper: ProtocolCost = {}, lower: ProtocolCost = {}): ProtocolCost {
   const heap: Partial<Record<keyof HeapCost, number>> = { ...lower.heap };
   for (const [name, bytes = 0] of Object.entries(upper.heap ?? {}) as [keyof HeapCost, number?][])
     heap[name] = (heap[name] ?? 0) + bytes;

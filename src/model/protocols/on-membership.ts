@@ -4,9 +4,7 @@
  * when peers enter or leave that view.
  */
 import { toRecord } from '../../base/schema/record.ts';
-import { joinCosts, joinDescriptions, joinNames } from './join-declarations.ts';
-import { isProgram } from './program-context.ts';
-import { findDescription } from './stored-description.ts';
+import { joinDeclarations } from './join-declarations.ts';
 import type {
   Belief,
   Drawing,
@@ -58,11 +56,7 @@ export function onMembership(
   upper: TimedProtocol,
   lower: MembershipProtocol,
 ): TimedProtocol & MembershipProtocol {
-  const [upperKinds, lowerKinds] = [upper.kinds ?? ['item'], lower.kinds ?? ['message']];
-  const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
-  const { hidden, ...named } = joinNames(upper, lower);
-  const lowerDefaults = (values: TimedValues, preset?: string) =>
-    lower.defaults?.({ ...values, ...hidden }, preset) ?? {};
+  const { declared, hidden, prefixed } = joinDeclarations(upper, lower);
   /** The peers that entered (true) or left (false) the view during the current handler of the lower protocol. */
   const changes: [peer: number, hasCome: boolean][] = [];
   let layers: Layers | undefined;
@@ -73,8 +67,8 @@ export function onMembership(
    */
   function getLayers(node: Node): Layers {
     if (layers?.node === node) return layers;
-    const { itemBytes = node.itemBytes } = lowerDefaults(node.parameters);
     const values = Object.freeze({ ...node.parameters, ...hidden });
+    const { itemBytes = node.itemBytes } = lower.defaults?.(values, undefined) ?? {};
     const pick = () => node.sample(node.neighbors(), 1).at(0);
     const believe = (peer: number, belief: Belief, address = 0) => {
       const state = layers!.state!;
@@ -98,8 +92,8 @@ export function onMembership(
         node,
         true,
         { itemBytes, believe, parameters: values },
-        (kind = lowerKinds[0]) =>
-          lower.kinds ? (prefixed.get(kind) ?? `membership_${kind}`) : 'membership_message',
+        (kind = lower.kinds?.[0]) =>
+          lower.kinds ? (prefixed.get(kind!) ?? `membership_${kind}`) : 'membership_message',
       ),
     };
     return layers;
@@ -132,33 +126,9 @@ export function onMembership(
     if (state.upper !== undefined) upper.disposeState?.(state.upper);
   }
 
-  const { views, bytesPerMember, addresses } = lower.membership;
   const protocol: MembershipProtocol<State, Wrapped, Wrapped> = {
-    summary: `${lower.summary}; on top of it, ${upper.summary}`,
-    ...named,
-    warmUp: (upper.warmUp ?? 0) + (lower.warmUp ?? 0),
-    kinds: [...upperKinds, ...prefixed.values()],
-    membership: { views, bytesPerMember, addresses },
-    ...(isProgram(lower) && { runsProgram: true }),
-    reportsDuplicates: upper.reportsDuplicates,
-    immutableMessages: upper.immutableMessages && lower.immutableMessages,
-    libraryLimits: upper.libraryLimits,
-    description: joinDescriptions(
-      findDescription(upper),
-      findDescription(lower as TimedProtocol),
-      prefixed,
-      upper.kinds ? undefined : { item: 'items' },
-    ),
-    estimateCost: (values) => joinCosts(upper.estimateCost?.(values), lower.estimateCost?.(values)),
+    ...declared,
     drawing: mergeDrawings(upper, lower),
-    defaults(values, preset) {
-      const {
-        streamTimeout,
-        afterFaults,
-        warmUp = lower.warmUp ?? 0,
-      } = lowerDefaults(values, preset);
-      return { streamTimeout, afterFaults, warmUp: warmUp + (upper.warmUp ?? 0) };
-    },
     start(empty) {
       const node = empty as unknown as Node;
       const state: State = { upper: undefined, lower: undefined, addresses: null };
@@ -178,7 +148,7 @@ export function onMembership(
         return callLower(node, (layer) => lower.receive(layer, from, message.value));
       }
       const to = typeof message === 'number' ? 0 : (message.to ?? 0);
-      if (addresses && to !== node.addressOf(node.id)) return;
+      if (lower.membership.addresses && to !== node.addressOf(node.id)) return;
       upper.receive(enter(node, 'upper'), from, unwrap(message));
       // The sender may have left this node's view while the message was in flight. Handling the message may then have
       // made the upper protocol add the sender as a peer again, so report the sender as unreachable once more.

@@ -57,6 +57,8 @@ function createSchemas(maxEntries: number, maxLength: number) {
       lessIsBetter: flag.optional(),
       warning: text.optional(),
       inTables: flag.optional(),
+      when: conditional.shape.when,
+      proviso: text.optional(),
     },
     "it must be an object such as { unit: 'frames', lessIsBetter: true }",
   );

@@ -210,6 +210,8 @@ export type TimedParameter = {
    * default, so that simulations without the feature keep their columns. Default: false.
    */
   readonly optional?: boolean;
+  /** The other parameters that must be on or above 0 (true), or off (false). Otherwise, setting this one gets a notice. */
+  readonly needs?: Readonly<Record<string, boolean>>;
 } & (
   | { readonly type: 'boolean'; readonly default: boolean }
   | {

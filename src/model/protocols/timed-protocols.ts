@@ -69,21 +69,23 @@ const aliases = z
   )
   .max(MAX_ENTRIES, `it must have at most ${MAX_ENTRIES} entries`)
   .optional();
+const parameterFields = {
+  description: line,
+  aliases,
+  optional: flag.optional(),
+  needs: byName(z.string(), flag).optional(),
+};
 const parameter = z.discriminatedUnion(
   'type',
   [
     z.strictObject({
       type: z.literal('boolean'),
-      description: line,
-      aliases,
-      optional: flag.optional(),
+      ...parameterFields,
       default: flag,
     }),
     z.strictObject({
       type: z.enum(['integer', 'number', 'duration']),
-      description: line,
-      aliases,
-      optional: flag.optional(),
+      ...parameterFields,
       default: number,
       minimum: number.optional(),
       maximum: number.optional(),
@@ -221,7 +223,7 @@ export function createTimedProtocolSchema(code: unknown): z.ZodType {
  * The keys that are allowed in the `when` conditions of a protocol's description, in addition to the protocol's
  * parameters and presets.
  */
-const RUN_CONDITIONS = ['items', 'warmUp', 'loss', ...NODE_FAULTS];
+const RUN_CONDITIONS = ['items', 'warmUp', 'loss', ...NODE_FAULTS, 'newAddress'];
 
 /**
  * Validates a protocol's description, and adds a zod issue for each invalid field. Also adds an issue whenever the
@@ -250,6 +252,8 @@ function checkDescription(
     checkNames(description.itemLabel.when, conditions, 'itemLabel', 'when');
   checkNames(description.kindLabels, protocol.kinds ?? [], 'kindLabels');
   checkNames(description.outcomes, counters, 'outcomes');
+  for (const [counter, { when }] of Object.entries(description.outcomes ?? {}))
+    checkNames(when, conditions, 'outcomes', counter, 'when');
   checkNames(description.configs, presets, 'configs');
   for (const [preset, { keys }] of Object.entries(description.configs ?? {}))
     checkNames(keys, parameters, 'configs', preset, 'keys');

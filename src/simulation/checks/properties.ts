@@ -16,7 +16,7 @@ export interface Violation {
    * - `missing`: `node` never got `item`.
    * - `forgotten`: `node` had `item`, but no longer has it.
    * - `unpublished`: `node` delivered `item`, whose source was down.
-   * - `stale`, `unlisted`: `node` lists `peer`, which is down, or does not list it although it is up.
+   * - `stale`, `unlisted`: `node` lists `peer`, which is down or has moved, or does not list it although it is up.
    * - `split`: no path of views joins `node` and `peer`.
    * - `unanswered`: the program of `node` has answered no `read` since `time`.
    * - `error`: a handler threw or did not return, or a program exited.

@@ -5,7 +5,11 @@ import { checkFullViews, checkPartialViews } from './views.ts';
 
 /** Lists the violations of these views. That of a node that is down is null. */
 function listViolations(check, views) {
-  const violations = check({ viewOf: (node) => views[node] }, views.length, String);
+  const violations = check(
+    { viewOf: (node) => views[node], lacksAddress: () => false },
+    views.length,
+    String,
+  );
   return Array.from(violations, ({ kind, node, peer }) => `${kind} ${node} ${peer}`);
 }
 

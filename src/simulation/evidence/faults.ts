@@ -47,6 +47,11 @@ export function readFaults({ settings }: WithSettings): readonly Fault[] {
   return known.get(settings)!;
 }
 
+/** Whether any nodes return with a new address. */
+export function changesAddresses(simulation: WithSettings): boolean {
+  return readFaults(simulation).some(({ values }) => values.address === 'new');
+}
+
 /** Parses a cell of the column `fault_schedule`. Any other value, such as `none`, is an empty schedule. */
 export function parseSchedule(cell: unknown): ScheduleEntry[] {
   return typeof cell === 'string' && cell.startsWith('[') ? JSON.parse(cell) : [];

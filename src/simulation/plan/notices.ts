@@ -4,6 +4,7 @@ import type { GraphSource } from '../../graph/index.ts';
 import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
 import type { Start } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
+import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
@@ -34,6 +35,7 @@ const MAX_LATE_FAULTS = 5;
 export function collectNotices(plan: Planned): Message[] {
   const specNotices = [
     ...ineffectiveFields(plan),
+    ...ineffectiveParameters(plan),
     ...lateFaults(plan),
     ...oversizedItems(plan),
     ...repeatedExecutions(plan),
@@ -70,6 +72,19 @@ export function fileOrderNotices({ graphs, spec }: Pick<Planned, 'graphs' | 'spe
   return [
     msg`${formatGraphNames(named)}: nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set ${setting({ orderNodes: 'name' })}`,
   ];
+}
+
+function ineffectiveParameters({ spec, protocol: { protocol }, executions }: Planned): Message[] {
+  if (!isTimedProtocol(protocol)) return [];
+  return Object.keys(spec.parameters).flatMap((name) =>
+    Object.entries(protocol.parameters?.[name]?.needs ?? {})
+      .filter(([other, isOn]) =>
+        executions.every(
+          (execution) => Boolean(parseTimedValues(protocol, execution)[other]) !== isOn,
+        ),
+      )
+      .map(([other, isOn]) => `${name} has no effect while ${other} is ${isOn ? 'off' : 'on'}`),
+  );
 }
 
 function unusedOrder({ graphs, spec }: Planned): Message[] {

@@ -16,7 +16,7 @@ import { type Cell, type ColumnSpec, explanations, type Note } from '../../answe
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
 import { lacksTimes, poolsRuns } from '../pooled.ts';
-import { isMeaningful } from '../protocol-descriptions.ts';
+import { findUnmet, isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import { defaultStatistic, type Statistic, statisticName } from '../statistic.ts';
 import { estimateIn, type RunsSummary } from '../summarize.ts';
@@ -66,6 +66,7 @@ const WIDE_INTERVAL_FRACTION = 0.05;
 /** Returns a row's estimate of an outcome, or undefined if the outcome does not apply to the row. */
 function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined {
   if (lacksTimes(row) && OUTCOME[name]?.subject === 'delivery time') return undefined;
+  if (findUnmet(row, row.timedKind?.description?.outcomes?.[name]?.when)) return undefined;
   return isMeaningful(row, name) ? estimateIn(row, name) : undefined;
 }
 

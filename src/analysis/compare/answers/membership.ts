@@ -7,6 +7,7 @@ import {
   splitCamelCase,
 } from '../../../base/errors/index.ts';
 import {
+  changesAddresses,
   endOf,
   endsAtRandom,
   hasEndingFault,
@@ -24,7 +25,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { about, type DraftNote, findings } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
-import { changesAddresses, isAboutRollouts } from '../kinds/main-outcomes.ts';
+import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
@@ -258,6 +259,6 @@ export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
     ? ` lacked an item${unconverged.some(hasSuperseded) ? ' (even a superseded one)' : ''},`
     : '';
   return [
-    `At the end of ${runsText(count, { runs })}${full.length < rows.length ? ' with full views' : ''}, some node${item} still listed a peer that was down, or did not list a peer that was up.`,
+    `At the end of ${runsText(count, { runs })}${full.length < rows.length ? ' with full views' : ''}, some node${item} still listed a peer that was down${unconverged.some(changesAddresses) ? ' or had moved' : ''}, or did not list a peer that was up.`,
   ];
 }

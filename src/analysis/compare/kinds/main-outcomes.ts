@@ -1,6 +1,11 @@
 /** Selects the outcomes that are relevant to a set of timed runs. Tables, trends and reports all use this selection. */
 
-import { hasEndingFault, hasRollout, readFaults } from '../../../simulation/evidence/faults.ts';
+import {
+  changesAddresses,
+  hasEndingFault,
+  hasRollout,
+  readFaults,
+} from '../../../simulation/evidence/faults.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
@@ -74,11 +79,6 @@ export function mainOutcomes(
       'bytes_per_s',
     ],
   };
-}
-
-/** Whether nodes return with a new address. The question is then how long their peers keep them out. */
-export function changesAddresses(sample: Pick<Sample, 'settings'>): boolean {
-  return readFaults(sample).some(({ values }) => values.address === 'new');
 }
 
 /**

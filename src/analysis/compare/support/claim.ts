@@ -3,14 +3,16 @@
  * claim).
  */
 
+import type { CounterDescription } from '../../../model/protocols/description.ts';
 import type { Scenario } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
-import type { ComparedRun } from '../samples.ts';
+import type { ComparedRun, Sample } from '../samples.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Scenario {
   /** See the same fields of `Sample`. */
   readonly planned?: number | null;
+  readonly parameterValues?: Sample['parameterValues'];
   readonly lateRuns?: number;
   readonly runs: readonly ComparedRun[];
 }
@@ -61,3 +63,11 @@ export type { Objection, Problem } from '../../../simulation/evidence/verdict.ts
  * percentile of delivery times ignores that share of the nodes.
  */
 export const MISS_TOLERANCE = 0.01;
+
+/** Returns what the protocol says about the counter that a claim is about, if it is about one. */
+export function findCounter(
+  { timedKind }: Experiment,
+  { subject, outcome }: Claim,
+): CounterDescription | undefined {
+  return subject === 'counter' ? timedKind?.description?.outcomes?.[outcome] : undefined;
+}

@@ -7,6 +7,7 @@ import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import {
+  changesAddresses,
   EXAMPLE_FAULTS,
   endsAtRandom,
   hasFault,
@@ -36,6 +37,7 @@ import type { ComparedRun } from '../samples.ts';
 import {
   type Claim,
   type Experiment,
+  findCounter,
   MISS_TOLERANCE,
   type Objection,
   type Problem,
@@ -55,6 +57,7 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
   const cut = isAboutViews
     ? (findShortOutages(experiment, claim) ?? findUnsettledViews(experiment, claim))
     : (findUnfinishedFault(experiment, claim) ??
+      findUnsettledAddresses(experiment, claim) ??
       findUnsettledLeaves(experiment, claim) ??
       findUnsettledItems(experiment, claim));
   return cut && { reason: 'cut-short', ...cut };
@@ -71,7 +74,9 @@ export function isLowerBound(experiments: readonly Experiment[], claim: Claim): 
 
 function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | null {
   const { subject } = claim;
-  const isTraffic = subject === 'item cost' || subject === 'traffic rate';
+  const countsItems =
+    findCounter(experiment, claim)?.when?.items === true && claim.below !== undefined;
+  const isTraffic = countsItems || subject === 'item cost' || subject === 'traffic rate';
   // A lower bound is enough to show that the true value is above a limit.
   if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
   if (poolsRuns(claim)) return findUnwatched(experiment, claim);
@@ -324,6 +329,20 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
   return {
     problem: unfinishedText(experiment, window),
     fix: msg`use ${setting({ duration: minutesText(window.until) })}`,
+  };
+}
+
+/** Objects to an upper limit on false alarms if runs ended while a new address could still cause them. */
+function findUnsettledAddresses(experiment: Experiment, claim: Claim): Problem | null {
+  if (claim.subject !== 'alarms' || claim.below === undefined || !changesAddresses(experiment))
+    return null;
+  const { runs } = experiment;
+  const unsettled = runs.filter((run) => run.agreed_ms === null && !run.converged);
+  if (unsettled.length === 0) return null;
+  const { duration } = readWorkload(experiment);
+  return {
+    problem: `${unsettled.length} of ${runs.length} runs ended at ${timeText(duration)}, before views agreed on the new addresses`,
+    fix: msg`use ${setting({ duration: minutesText(Math.max(300_000, 2 * duration)) })}`,
   };
 }
 

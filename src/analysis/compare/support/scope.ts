@@ -2,7 +2,7 @@
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { faultName, faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
-import type { Claim, Experiment } from './claim.ts';
+import { type Claim, type Experiment, findCounter } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
 
 /**
@@ -12,6 +12,8 @@ import { uplinkRate } from './cut-short.ts';
  * @param isMean whether the limit holds only for a mean over the items
  */
 export function findProvisos(experiment: Experiment, claim: Claim, isMean: boolean): Message[] {
+  const proviso = findCounter(experiment, claim)?.proviso;
+  if (proviso !== undefined) return [proviso];
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
   if (!timedKind?.isBroadcast || items === 0) return [];

@@ -10,8 +10,14 @@ import { findMissedFault, findMissingEvidence } from '../../../simulation/eviden
 import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { percentText } from '../../answer/format.ts';
 import { lacksTimes, poolsRuns } from '../pooled.ts';
-import { explainInapplicable } from '../protocol-descriptions.ts';
-import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
+import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
+import {
+  type Claim,
+  type Experiment,
+  findCounter,
+  MISS_TOLERANCE,
+  type Objection,
+} from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
 import { findEarlyEnd, informedShare, LIMIT_REACH } from './early-end.ts';
@@ -29,6 +35,7 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
   return (
     inAny(findLateness) ??
     inAny(findInapplicable) ??
+    inAny(findUnusedCounter) ??
     inAny(findUntimed) ??
     inAny(findMissingPayload) ??
     inAny(findNoHealthyNode) ??
@@ -87,6 +94,23 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
 function findInapplicable(experiment: Experiment, { outcome }: Claim): Objection | null {
   const explanation = explainInapplicable(experiment, outcome);
   return explanation && { reason: 'not-applicable', ...explanation };
+}
+
+/** A counter of a feature that the runs do not use is 0 by definition. */
+function findUnusedCounter(experiment: Experiment, claim: Claim): Objection | null {
+  const name = findUnmet(
+    { parameterValues: {}, ...experiment },
+    findCounter(experiment, claim)?.when,
+  );
+  if (name === undefined) return null;
+  return {
+    reason: 'not-applicable',
+    problem: `nothing counts toward ${claim.outcome} with this value of ${name}`,
+    fix:
+      name === 'items'
+        ? msg`set ${setting('items')} and ${setting('itemInterval')}`
+        : `change ${name}`,
+  };
 }
 
 function findUntimed(experiment: Experiment, { subject }: Claim): Objection | null {

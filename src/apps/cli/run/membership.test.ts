@@ -171,4 +171,78 @@ test('a row without an optional parameter is compared as having its default', ()
     assert.match(stdout, /packet bytes.*1,?400/s);
   }));
 
+const MOVE = '--restart 1@1s-1001ms:address=new';
+const QUEUE = '--require queue_peak<=5000 --exit-code';
+for (const [name, command, passes, text] of [
+  [
+    'a former address breaks "views"',
+    `run ${MOVE} --duration 3s --check views`,
+    false,
+    'at a former address',
+  ],
+  [
+    'a default run outlasts an address conflict',
+    `run ${MOVE} --check views`,
+    true,
+    'holds in all 5 runs',
+  ],
+  [
+    'an open conflict meets no limit on false deaths',
+    `compare ${MOVE} --duration 3s --require false_deaths<=1000 --exit-code`,
+    false,
+    'before views agreed on the new addresses',
+  ],
+  [
+    'an unused queue meets no limit',
+    `compare --preset alertmanager ${QUEUE}`,
+    false,
+    'nothing counts toward queue_peak',
+  ],
+  [
+    'a row without a queue is not chosen for it',
+    'compare --parameter broadcasts=true,false --items 50 --item-interval 1ms --require queue_peak<=5 --exit-code',
+    false,
+    'this value of broadcasts',
+  ],
+  [
+    'a queue that is still filling meets no limit',
+    `compare --preset alertmanager --items 500 --item-interval 1ms --duration 1s ${QUEUE}`,
+    false,
+    'in transit',
+  ],
+  [
+    'a limit on the queue holds only for these items',
+    `compare --preset alertmanager --items 50 --item-interval 10ms ${QUEUE}`,
+    true,
+    'higher with more items',
+  ],
+  [
+    'a parameter without effect gets a notice',
+    'run --preset mimir --parameter reclaimTime=1s --duration 1s',
+    true,
+    'reclaimTime has no effect while randomNames is on',
+  ],
+  [
+    'the death of a former name is no false death',
+    'run --preset alertmanager --rolling-restart all@1s:address=new:down=6s:wait=2s',
+    true,
+    /false deaths +0 \(.*log its former name as failed/s,
+  ],
+]) {
+  test(name, () =>
+    inFolder({}, async (results) => {
+      const { code, stdout, stderr } = await gossip(
+        ...command.split(' '),
+        ...SMALL,
+        '--protocol',
+        'swim',
+        '--results',
+        results,
+      );
+      assert.match(stdout + stderr, text);
+      assert.is(code === 0, passes);
+    }),
+  );
+}
+
 test.run();

@@ -12,12 +12,13 @@ import {
   setting,
 } from '../../../base/errors/index.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
-import { listFaults } from '../../../model/faults/fault-list.ts';
+import { hasNewAddress, listFaults } from '../../../model/faults/fault-list.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { parseTimedValues, timedExecutions } from '../../../model/protocols/timed-parameters.ts';
 import {
   isMembership,
+  type MembershipProtocol,
   resolveVariant,
   type TimedDefaults,
   type TimedValues,
@@ -41,6 +42,8 @@ const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTime
 };
 /** After this multiple of the mean recovery time, 95% of the crashed nodes have recovered. */
 const RECOVERIES = 3;
+/** Multiplies `afterFaults` after a new address: peers may have to detect a failure, forget the node, and meet it again. */
+const ADDRESS_RECOVERIES = 5;
 /**
  * By default, publishing continues after a fault, unless that takes more items than the longest run has at the default
  * interval. Such a fault counts as missed, so that nothing passes.
@@ -118,7 +121,7 @@ export function mergeVariants(loaded: LoadedProtocol, spec: SimulationSpec): Req
  */
 export function resolveProtocolDefaults(
   loaded: LoadedProtocol,
-  spec: Pick<SimulationSpec, 'preset' | 'parameters'>,
+  spec: Pick<SimulationSpec, 'preset' | 'parameters' | 'faults'>,
 ): TimedDefaults {
   const protocol = loaded.protocol as TimedProtocol;
   if (!isMembership(protocol))
@@ -145,7 +148,9 @@ export function resolveProtocolDefaults(
     }
     return data;
   });
-  return { ...minDefaults, ...maxDefaults(all) };
+  const defaults = { ...minDefaults, ...maxDefaults(all) };
+  if (listFaults(spec.faults).some(hasNewAddress)) defaults.afterFaults *= ADDRESS_RECOVERIES;
+  return defaults;
 }
 
 /**
@@ -178,9 +183,13 @@ export function resolveWorkload(
   const { mostItemBytes } = mergeVariants(loaded, spec);
   if (parseAmount(itemSize, 'size')! > mostItemBytes) {
     const maxItemSize = amountText(Math.floor(mostItemBytes), 'size');
+    const [larger] =
+      Object.entries((protocol as MembershipProtocol).whenEnabled ?? {}).find(
+        ([, variant]) => (variant?.mostItemBytes ?? 0) > mostItemBytes,
+      ) ?? [];
     throw specError(
       'itemSize',
-      msg`${setting('itemSize')} is ${itemSize}, but ${name} limits items to ${maxItemSize}: lower the item size (${setting({ itemSize: maxItemSize })})`,
+      msg`${setting('itemSize')} is ${itemSize}, but ${name} limits items to ${maxItemSize}: lower the item size (${setting({ itemSize: maxItemSize })})${larger ? `, or set the parameter ${larger} to true` : ''}`,
     );
   }
   if (items === 0 && spec.deadline !== undefined) {

@@ -3,6 +3,7 @@ import type { ProtocolDescription } from '../../protocol.ts';
 
 const PROBES = 'probes and their answers';
 const LIFEGUARD = 'Lifeguard (Dadgar, Phillips and Currey 2018)';
+const ITEM_COUNTER = { unit: 'items', lessIsBetter: true, when: { items: true, broadcasts: true } };
 
 /** Maps each parameter to its key in Consul's gossip_lan and gossip_wan blocks; null if Consul does not expose it. */
 const CONSUL_KEYS = {
@@ -102,12 +103,16 @@ export const DESCRIPTION: ProtocolDescription = {
       about: ['bytes_per_s', 'bytes_per_s_push_pull', 'bytes_per_item'],
     },
     {
-      text: 'the preset follows Alertmanager 0.35.0 with up to 7 peer flags, without its TLS transport, and with one loop for its reconnects and refreshes',
+      text: 'the preset alertmanager follows Alertmanager 0.35.0 with up to 7 peer flags, without its TLS transport, and with one loop for its reconnects and refreshes',
       when: { alertmanager: true },
     },
     {
-      text: 'the preset follows Mimir 3.0, but sends datagrams where dskit opens a TCP connection for each packet, which takes a round trip longer, costs more bytes and repairs loss',
+      text: 'the preset mimir follows Mimir 3.0, but sends datagrams where dskit opens a TCP connection for each packet, which takes a round trip longer, costs more bytes and repairs loss',
       when: { mimir: true },
+    },
+    {
+      text: 'a node with a new address also has a new name (randomNames); unless it has left, real peers go on to log its former name as failed, which is not counted here',
+      when: { randomNames: true, newAddress: true },
     },
   ],
   kindLabels: {
@@ -122,16 +127,21 @@ export const DESCRIPTION: ProtocolDescription = {
   },
   itemLabel: { text: 'metadata updates', when: { broadcasts: false } },
   outcomes: {
-    queue_peak: { unit: 'items', lessIsBetter: true, inTables: true },
-    queue_drops: {
-      unit: 'items',
-      lessIsBetter: true,
+    queue_peak: {
+      ...ITEM_COUNTER,
       inTables: true,
+      proviso:
+        'a queue that does not keep up grows with each item, so the peak may be higher with more items',
+    },
+    queue_drops: {
+      ...ITEM_COUNTER,
+      inTables: true,
+      proviso:
+        'a queue drops items only once it is full and is pruned, so a longer run with more items may drop more',
       warning: 'full broadcast queues dropped items before their last transmission',
     },
     unsendable_items: {
-      unit: 'items',
-      lessIsBetter: true,
+      ...ITEM_COUNTER,
       warning:
         'the items fit into no packet, so they stay in the queues, and only push-pull can spread them',
     },

@@ -51,11 +51,6 @@ const amount = (description: string, value = 0, minimum = 0) => ({
   ...count(description, value, minimum),
   maximum: 1e9,
 });
-const optional = <Parameter>(parameter: Parameter, ...aliases: string[]) => ({
-  ...parameter,
-  optional: true,
-  aliases,
-});
 
 /** memberlist's TCPTimeout in milliseconds, by preset. */
 const STREAM_TIMEOUTS: Readonly<Record<string, number>> = {
@@ -200,75 +195,94 @@ export const SETTINGS = {
       'whether the ack of a ping carries network coordinates (Serf: the opposite of DisableCoordinates; Consul: on)',
     ),
     // The minimum leaves room for an alive update with the largest metadata.
-    packetBytes: optional(
-      amount(
+    packetBytes: {
+      ...amount(
         'the size up to which a packet is filled, in bytes (memberlist: UDPBufferSize)',
         1400,
         600,
       ),
-      'UDPBufferSize',
-    ),
-    broadcasts: optional(
-      off(
+      optional: true,
+      aliases: ['UDPBufferSize'],
+    },
+    broadcasts: {
+      ...off(
         "whether items are application broadcasts, instead of updates of their source's metadata",
       ),
-    ),
-    broadcastMult: optional(
-      count('like retransmitMult, but for application broadcasts; 0 uses retransmitMult', 0, 0),
-    ),
-    broadcastQueue: optional(
-      amount(
+      optional: true,
+    },
+    broadcastMult: {
+      ...count('like retransmitMult, but for application broadcasts; 0 uses retransmitMult', 0, 0),
+      optional: true,
+      needs: { broadcasts: true },
+    },
+    broadcastQueue: {
+      ...amount(
         'the number of items to which the queue of application broadcasts is pruned; 0 means no bound (Alertmanager: maxQueueSize)',
       ),
-      'maxQueueSize',
-    ),
-    pruneInterval: optional(
-      duration(
+      optional: true,
+      aliases: ['maxQueueSize'],
+      needs: { broadcasts: true },
+    },
+    pruneInterval: {
+      ...duration(
         'the time between two prunings of that queue; 0 prunes it whenever an item is added',
         0,
         0,
       ),
-    ),
-    oversizeBytes: optional(
-      amount(
+      optional: true,
+      needs: { broadcasts: true, broadcastQueue: true },
+    },
+    oversizeBytes: {
+      ...amount(
         'the size in bytes above which a source sends an application broadcast to every member over TCP instead of gossiping it; 0 means never',
       ),
-    ),
-    reclaimTime: optional(
-      duration(
+      optional: true,
+      needs: { broadcasts: true },
+    },
+    reclaimTime: {
+      ...duration(
         'how long a member must have been dead before its name is accepted with another address; 0 means only once it is purged (memberlist: DeadNodeReclaimTime)',
         0,
         0,
       ),
-      'DeadNodeReclaimTime',
-      'dead_node_reclaim_time',
-      'memberlist.dead-node-reclaim-time',
-    ),
-    randomNames: optional(
-      off(
+      optional: true,
+      aliases: [
+        'DeadNodeReclaimTime',
+        'dead_node_reclaim_time',
+        'memberlist.dead-node-reclaim-time',
+      ],
+      needs: { randomNames: false },
+    },
+    randomNames: {
+      ...off(
         'whether a node with a new address also has a new name, so that there is no conflict (Mimir: randomize_node_name; Alertmanager: on without cluster.peer-name)',
       ),
-      'randomize_node_name',
-      'memberlist.randomize-node-name',
-    ),
-    rejoinInterval: optional(
-      duration(
-        'the time between two passes in which a node joins its seeds again, one after another; 0 disables rejoining (Mimir: rejoin_interval; Alertmanager: cluster.reconnect-interval)',
+      optional: true,
+      aliases: ['randomize_node_name', 'memberlist.randomize-node-name'],
+    },
+    rejoinInterval: {
+      ...duration(
+        'the time between two passes in which a node joins its seeds again, one after another; 0 disables rejoining (Mimir: rejoin_interval)',
         0,
         0,
       ),
-      'rejoin_interval',
-      'memberlist.rejoin-interval',
-      'cluster.reconnect-interval',
-    ),
-    rejoinSeeds: optional(
-      amount(
+      optional: true,
+      aliases: ['rejoin_interval', 'memberlist.rejoin-interval'],
+    },
+    rejoinSeeds: {
+      ...amount(
         'the length of the seed list, which consists of the first nodes; 0 means all nodes, as behind a headless Service',
       ),
-    ),
-    rejoinOnlyMissing: optional(
-      off('whether a node skips the seeds that it lists as living members, as Alertmanager does'),
-    ),
+      optional: true,
+      needs: { rejoinInterval: true },
+    },
+    rejoinOnlyMissing: {
+      ...off(
+        'whether a node skips the seeds that it lists as living members, as Alertmanager does',
+      ),
+      optional: true,
+      needs: { rejoinInterval: true },
+    },
   },
   presets: {
     lan: {},

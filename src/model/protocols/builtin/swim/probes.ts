@@ -17,6 +17,7 @@ import {
   changeHealth,
   incarnationOf,
   isAlivePeer,
+  isFormerName,
   isGone,
   isLongGone,
   listedAddress,
@@ -101,8 +102,7 @@ export function onProbeTimer(node: Node, probe: Probe): void {
   else if (probe.isReachedByTcp) endProbe(node, -1);
   else {
     const { target, address, helpers, nacks } = probe;
-    // A former name is rightly suspected.
-    if (!node.parameters.randomNames || address === node.addressOf(target)) node.accuse(target);
+    if (!isFormerName(node, target, address)) node.accuse(target);
     onSuspect(node, toSuspicion(node, probe));
     endProbe(node, helpers === 0 ? 1 : helpers - nacks);
   }

@@ -173,6 +173,10 @@ export function countLiving(node: Node): number {
 export const listedAddress = ({ state }: Node, member: number): number =>
   state.addresses?.get(member) ?? 0;
 
+/** Whether a member now runs under another name than it had at this address. Accusing that name is no false alarm. */
+export const isFormerName = (node: Node, member: number, address: number): boolean =>
+  node.parameters.randomNames && address !== node.addressOf(member);
+
 /** Addresses a message. Most runs have no address but 0, so messages and updates leave that out. */
 export const addressed = (message: Message, to: number): Message =>
   to === 0 ? message : { ...message, to };

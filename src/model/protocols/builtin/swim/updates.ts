@@ -7,6 +7,7 @@ import {
   atAddress,
   changeHealth,
   incarnationOf,
+  isFormerName,
   isGone,
   latestItemOf,
   listedAddress,
@@ -48,7 +49,9 @@ function accept(node: Node, news: MembershipUpdate): void {
   if (before === SUSPECT) suspicions.delete(member);
   if (status >= DEAD) goneAt.set(member, node.now);
   else if (before >= DEAD || before === UNLISTED) goneAt.delete(member);
-  node.believe(member, BELIEFS[status], listedAddress(node, member));
+  const address = listedAddress(node, member);
+  const isForgotten = status === DEAD && isFormerName(node, member, address);
+  node.believe(member, isForgotten ? 'unknown' : BELIEFS[status], address);
   spread(node, news);
 }
 
