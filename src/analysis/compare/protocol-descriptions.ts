@@ -13,13 +13,13 @@ import { listText } from '../answer/format.ts';
 
 /** The row fields that determine which statements in a protocol's description apply. */
 export interface DescribedRow {
-  readonly timedKind?: Partial<TimedKind>;
+  readonly timedKind?: TimedKind;
   readonly settings: Readonly<Record<string, number | string>>;
   readonly parameterValues: Readonly<Record<string, number | string>>;
 }
 
 /** Returns a parameter, a setting or a fault of a row as a number. Durations are in milliseconds. */
-function readNumber(row: DescribedRow, name: string): number {
+function readNumber(row: Omit<DescribedRow, 'timedKind'>, name: string): number {
   const { settings, parameterValues } = row;
   if (Object.hasOwn(parameterValues, name)) {
     const value = parameterValues[name];
@@ -43,7 +43,10 @@ function readNumber(row: DescribedRow, name: string): number {
 }
 
 /** Returns the name of the first condition that a row does not meet, if any. */
-export function findUnmet(row: DescribedRow, when: RunConditions = {}): string | undefined {
+export function findUnmet(
+  row: Omit<DescribedRow, 'timedKind'>,
+  when: RunConditions = {},
+): string | undefined {
   return Object.keys(when).find((name) => {
     const [wanted, value] = [when[name], readNumber(row, name)];
     return !(typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below);

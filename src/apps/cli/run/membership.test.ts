@@ -184,7 +184,7 @@ for (const [name, command, passes, text] of [
     'a default run outlasts an address conflict',
     `run ${MOVE} --check views`,
     true,
-    'holds in all 5 runs',
+    'holds in all 10 runs',
   ],
   [
     'an open conflict meets no limit on false deaths',
@@ -232,10 +232,7 @@ for (const [name, command, passes, text] of [
   test(name, () =>
     inFolder({}, async (results) => {
       const { code, stdout, stderr } = await gossip(
-        ...command.split(' '),
-        ...SMALL,
-        '--protocol',
-        'swim',
+        ...`${command} --protocol swim --nodes 12 --seed 1 --jobs 1 --repetitions 10`.split(' '),
         '--results',
         results,
       );
