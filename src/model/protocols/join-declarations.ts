@@ -50,7 +50,7 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
     libraryLimits: upper.libraryLimits,
     description: joinDescriptions(
       findDescription(upper),
-      findDescription(lower as TimedProtocol),
+      describeLower(lower),
       prefixed,
       upper.kinds ? undefined : { item: 'items' },
     ),
@@ -77,6 +77,15 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
     },
   };
   return { declared, hidden, prefixed };
+}
+
+/** Leaves out the counters of `whenEnabled`: they do not exist here, and the upper protocol may use their names. */
+function describeLower(lower: MembershipProtocol): ProtocolDescription | undefined {
+  const description = findDescription(lower as TimedProtocol);
+  const outcomes = Object.entries(description?.outcomes ?? {}).filter(
+    ([name]) => lower.counters?.[name],
+  );
+  return description && { ...description, outcomes: Object.fromEntries(outcomes) };
 }
 
 function mergeDisjoint<Entry>(

@@ -102,6 +102,11 @@ test('a protocol keeps a parameter that has the name of an optional one of swim'
   assert.equal(traffic(layered), traffic(onMembership(flood, swim)));
 });
 
+test("a protocol's counter does not get the description of swim's queue", () => {
+  const layered = onMembership({ ...flood, counters: { queue_drops: 'unrelated' } }, swim);
+  assert.equal(layered.description.outcomes, {});
+});
+
 test('the upper protocol reaches a node only once the view has its new address', () => {
   const delivered = (randomNames) => {
     const faults = { outages: [outage([1], 0.5, 0.01, { forgets: true, hasNewAddress: true })] };
