@@ -1,7 +1,16 @@
 /** Applies membership updates: suspicions, their confirmation and refutation, deaths and returns. */
 import { log } from '../../protocol.ts';
 import { spread } from './gossip.ts';
-import { ALIVE, DEAD, LEFT, SUSPECT, UNLISTED, updateMember } from './members.ts';
+import {
+  ALIVE,
+  DEAD,
+  incarnationIn,
+  LEFT,
+  SUSPECT,
+  statusIn,
+  UNLISTED,
+  updateMember,
+} from './members.ts';
 import type { MembershipUpdate } from './packets.ts';
 import {
   atAddress,
@@ -55,10 +64,15 @@ function accept(node: Node, news: MembershipUpdate): void {
   spread(node, news);
 }
 
-const isStale = (node: Node, { member, incarnation, address = 0 }: MembershipUpdate): boolean =>
-  statusOf(node, member) === UNLISTED ||
-  incarnation < incarnationOf(node, member) ||
-  (node.parameters.randomNames && address !== listedAddress(node, member));
+/** Whether an accusation is about a member that is unknown or already gone, or about an earlier incarnation or name. */
+function isStale(node: Node, news: MembershipUpdate): boolean {
+  const { member } = news;
+  const { entries } = node.state.members;
+  const status = statusIn(entries, member);
+  if (status === UNLISTED || status >= DEAD || news.incarnation < incarnationIn(entries, member))
+    return true;
+  return node.parameters.randomNames && (news.address ?? 0) !== listedAddress(node, member);
+}
 
 /**
  * Whether the node accepts another address for a member. Otherwise memberlist logs "Conflicting address", and ignores
@@ -102,7 +116,7 @@ export function onAlive(node: Node, from: number, news: MembershipUpdate): void 
 export function onSuspect(node: Node, news: MembershipUpdate): void {
   const { member, detail: accuser } = news;
   const { suspicions, members } = node.state;
-  if (isStale(node, news) || isGone(node, member)) return;
+  if (isStale(node, news)) return;
   if (member === node.id) {
     refute(node, news);
     return;
@@ -134,19 +148,23 @@ function confirm(node: Node, suspicion: Suspicion, news: MembershipUpdate): void
   setSuspicionTimer(node, suspicion, confirmers.toSpliced(0, 0, accuser));
 }
 
+/** The logarithms of member counts. The portable `log` is slow, and each confirmation needs three. */
+const logs = new Float64Array(2 ** 16);
+const logOf = (count: number): number => (logs[count] ||= log(count));
+
 /** Sets a suspicion's timer, which each confirmer shortens. */
 function setSuspicionTimer(node: Node, suspicion: Suspicion, confirmers: readonly number[]): void {
   const { suspicionMult, probeInterval, lifeguard } = node.parameters;
   const { since, count } = suspicion;
   // memberlist truncates the logarithm to three decimals. Adding 1e-9 ensures that a rounding error does not make the
   // truncated value too low when `count` is an exact power of ten.
-  const scale = Math.max(1, Math.floor((1000 * log(count)) / Math.LN10 + 1e-9) / 1000);
+  const scale = Math.max(1, Math.floor((1000 * logOf(count)) / Math.LN10 + 1e-9) / 1000);
   const expected = lifeguard && count >= suspicionMult ? Math.max(0, suspicionMult - 2) : 0;
   let timeout = suspicionMult * scale * probeInterval;
   if (confirmers.length < expected) {
     timeout *=
       UNCONFIRMED_TIMEOUT_MULT -
-      ((UNCONFIRMED_TIMEOUT_MULT - 1) * log(confirmers.length + 1)) / log(expected + 1);
+      ((UNCONFIRMED_TIMEOUT_MULT - 1) * logOf(confirmers.length + 1)) / logOf(expected + 1);
   }
   suspicion.confirmers = confirmers.length < expected ? confirmers : null;
   node.setTimer(Math.max(0, since + timeout - node.now), suspicion);
@@ -162,7 +180,7 @@ export function onSuspicionTimeout(node: Node, suspicion: Suspicion): void {
 
 /** Handles the claim that a member is dead or has left (memberlist's deadNode). */
 export function onGone(node: Node, news: MembershipUpdate): void {
-  if (isStale(node, news) || isGone(node, news.member)) return;
+  if (isStale(node, news)) return;
   if (news.member === node.id) refute(node, news);
   else accept(node, news);
 }
