@@ -130,7 +130,7 @@ suite_libraries() {
   lines 'a sample of the measured cases' node e2e/real-libraries/sample.ts
 }
 
-suite programs all 4 'deno go rust' 'Go and Rust programs as nodes: the real memberlist beside swim, broadcasts in a partition, sparse reads, the same runs on Node and Deno'
+suite programs all 8 'deno go rust' 'Go and Rust programs as nodes: the real memberlist beside swim, broadcasts in a partition, sparse reads, the same runs on Node and Deno'
 suite_programs() {
   check 'the examples in Go are formatted' bash -c '! gofmt -l examples/programs | grep .'
   check 'the example in Rust is formatted' cargo fmt --check --manifest-path examples/programs/batches/Cargo.toml

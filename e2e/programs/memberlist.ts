@@ -26,6 +26,8 @@ interface Case {
   readonly outcomes: readonly string[];
   readonly isSlow?: boolean;
   readonly runs?: number;
+  /** The protocol to compare with. Default: swim. */
+  readonly model?: string;
 }
 
 const DETECTION = ['detected', 'first_dead_ms', 'all_dead_ms'];
@@ -50,7 +52,12 @@ const CASES: readonly Case[] = [
   { flags: '--nodes 12 --leave 3@2s --duration 10s', outcomes: LEAVES },
   { flags: '--nodes 12 --restart 1@2s-22s --duration 30s', outcomes: ['agreed_ms'], isSlow: true },
   { flags: `${ROLLOUT}:down=5s:leave=true --duration 70s`, outcomes: [...LEAVES, 'agreed_ms'] },
-  { flags: `${ROLLOUT}:down=5s --duration 65s`, outcomes: ['false_deaths', 'agreed_ms'] },
+  // These nodes return while they are suspected. Agreement waits for the end of suspicions, which the library cannot report.
+  {
+    flags: `${ROLLOUT}:down=5s --duration 65s`,
+    outcomes: ['false_deaths', 'agreed_ms'],
+    model: 'swim-as-observed',
+  },
   { flags: `${ROLLOUT}:down=15s --duration 125s`, outcomes: DETECTION, isSlow: true },
   {
     flags: '--nodes 50 --loss 0.02 --rolling-restart all@0s:batch=10:down=60s:wait=10s:leave=true',
@@ -107,12 +114,14 @@ const CASES: readonly Case[] = [
 ];
 
 const wanted = process.argv.at(2);
-const common = '--preset memberlist --latency 5ms --seed 1 --format json';
-const protocols = ['--protocol', `${buildExample('memberlist')},swim`];
-for (const { flags, outcomes, isSlow, runs = 40 } of CASES) {
+const common =
+  '--preset memberlist --latency 5ms --seed 1 --format json --protocols e2e/programs/protocols';
+const library = buildExample('memberlist');
+for (const { flags, outcomes, isSlow, runs = 40, model: name = 'swim' } of CASES) {
   if (wanted === undefined ? isSlow : wanted !== 'all' && !flags.includes(wanted)) continue;
   const words = [
-    ...protocols,
+    '--protocol',
+    `${library},${name}`,
     ...`${flags} ${common} --repetitions ${runs}`.split(' '),
     '--results',
     temporaryFolder(),
@@ -120,10 +129,10 @@ for (const { flags, outcomes, isSlow, runs = 40 } of CASES) {
   const [{ rows }]: { rows: Row[] }[] = JSON.parse(gossip(['compare', ...words])).graphs;
   for (const outcome of outcomes) {
     const [real, model] = ['memberlist', 'swim'].map((protocol) =>
-      readEstimate(rows.find(({ name }) => name.startsWith(protocol))!, outcome),
+      readEstimate(rows.find((row) => row.name.startsWith(protocol))!, outcome),
     );
     report(
-      `${flags}: ${outcome} is ${format(real)} with memberlist, ${format(model)} with swim`,
+      `${flags}: ${outcome} is ${format(real)} with memberlist, ${format(model)} with ${name}`,
       agree(real, model)
         ? []
         : [`they differ by more than ${100 * TOLERANCE} % and their intervals`],
