@@ -27,7 +27,8 @@ test('a command is in a block that is run, or in one that is marked', () => {
   assertNone(
     ({ language, text }) =>
       !['sh', 'bash', 'console'].includes(language) &&
-      /^(\$ |gossip |npx |npm |kubectl )/m.test(text),
+      // A line above a rule is the head of a table, such as "gossip interval".
+      /^(\$ |gossip |npx |npm |kubectl )(?!.*\n─)/m.test(text),
   );
 });
 
