@@ -72,6 +72,7 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
   jitter: true,
   upload: true,
   uplink: true,
+  mtu: true,
   streams: true,
   streamTimeout: true,
   items: true,

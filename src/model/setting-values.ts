@@ -53,6 +53,8 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
     upload: spec.upload === 'nodes' ? spec.upload : undefined,
     nodeTable: spec.nodeTable && SETTINGS.nodeTable.text(spec.nodeTable),
     uplink: spec.uplink,
+    // A size appears under the key `mtu_bytes`, and `none` is the same network as no value.
+    mtu: undefined,
     ...(!spec.live && { live: undefined }),
     ...(!isSource && { sources: undefined }),
     ...(spec.aggregate !== 'mean' && { tolerance: undefined }),

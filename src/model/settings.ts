@@ -25,6 +25,7 @@ import {
   MAX_ITEMS,
   MAX_TIME_MICROS,
   MAX_UPLOAD,
+  MTU_RANGE,
   STREAMS,
   UPLINKS,
 } from './time/settings.ts';
@@ -514,6 +515,15 @@ export const SETTINGS = {
     role: 'condition',
     modes: TIME,
     flag: 'kind',
+  },
+  mtu: {
+    schema: amountIn('size', MTU_RANGE, 'none'),
+    help: 'the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected',
+    // `none` is no `default`, because a spec must keep it where it overrides the default of a protocol.
+    defaultText: 'none, unless one of the listed protocols has its own default',
+    role: 'condition',
+    modes: TIME,
+    dimension: 'size',
   },
   streams: {
     schema: z.enum(STREAMS),

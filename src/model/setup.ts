@@ -21,7 +21,7 @@ import { maxTicksPerRound } from './schedule/ticks.ts';
 import { settingsWhere } from './settings.ts';
 import type { Strategy } from './strategies/index.ts';
 import { createLearnerFactory } from './strategies/learner.ts';
-import { MAX_ITEMS, MAX_TIME_MICROS, STREAMS, UPLINKS } from './time/settings.ts';
+import { MAX_ITEMS, MAX_TIME_MICROS, MTU_RANGE, STREAMS, UPLINKS } from './time/settings.ts';
 
 /**
  * Loads the protocol and strategy code that nodes run. Each environment has its own implementation:
@@ -273,6 +273,7 @@ const time = z.strictObject({
       )
       .nullable(),
     uplink: word(UPLINKS).optional(),
+    mtu: count.min(MTU_RANGE.least).max(MTU_RANGE.most).optional(),
     streams: word(STREAMS),
     streamTimeout: delay,
     hasFormerWindows: z.literal(true).optional(),

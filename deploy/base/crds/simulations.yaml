@@ -214,6 +214,9 @@ spec:
                 - rule: has(self.uplink) == has(oldSelf.uplink) && (!has(self.uplink) || self.uplink == oldSelf.uplink)
                   message: "spec.uplink cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.mtu) == has(oldSelf.mtu) && (!has(self.mtu) || self.mtu == oldSelf.mtu)
+                  message: "spec.mtu cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.streams) == has(oldSelf.streams) && (!has(self.streams) || self.streams == oldSelf.streams)
                   message: "spec.streams cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -1733,6 +1736,12 @@ spec:
                   enum:
                     - fair
                     - fifo
+                mtu:
+                  description: 'the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none, unless one of the listed protocols has its own default)'
+                  minimum: -9007199254740991
+                  maximum: 9007199254740991
+                  maxLength: 1000
+                  x-kubernetes-int-or-string: true
                 streams:
                   description: 'the transport model for streams: "tcp" (Linux), "tcp-no-idle-restart" (the same with tcp_slow_start_after_idle=0) and "quic" (quic-go) have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp)'
                   type: string

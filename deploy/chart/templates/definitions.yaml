@@ -1857,6 +1857,12 @@ spec:
                   minLength: 64
                   pattern: ^[0-9a-f]*$
                   type: string
+                mtu:
+                  description: 'the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none, unless one of the listed protocols has its own default)'
+                  maxLength: 1000
+                  maximum: 9007199254740991
+                  minimum: -9007199254740991
+                  x-kubernetes-int-or-string: true
                 nodeTable:
                   description: a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
                   maxLength: 32000
@@ -2393,6 +2399,9 @@ spec:
                 - message: "spec.uplink cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.uplink) == has(oldSelf.uplink) && (!has(self.uplink) || self.uplink == oldSelf.uplink)
+                - message: "spec.mtu cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.mtu) == has(oldSelf.mtu) && (!has(self.mtu) || self.mtu == oldSelf.mtu)
                 - message: "spec.streams cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.streams) == has(oldSelf.streams) && (!has(self.streams) || self.streams == oldSelf.streams)

@@ -77,6 +77,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   jitter: ['1ms', '2ms'],
   upload: ['20Mbit', 'nodes'],
   uplink: ['fifo', 'fair'],
+  mtu: ['1500B', 'none'],
   streams: ['quic', 'retransmitted'],
   streamTimeout: ['5s', '6s'],
   items: [3, 4],

@@ -101,7 +101,8 @@ export function otherConditions(spec: Manifest['spec']): Record<string, string> 
 }
 
 function formatSettings(spec: Manifest['spec'], settings: typeof OTHERS): Record<string, string> {
-  const given = settings.filter(([name]) => spec[name] !== undefined);
+  // Only a protocol with a default MTU records `none`, yet its network is that of the others.
+  const given = settings.filter(([name]) => (spec[name] ?? 'none') !== 'none');
   return Object.fromEntries(
     given.map(([name, setting]) => [splitCamelCase(name, ' '), settingText(setting, spec[name])]),
   );

@@ -98,6 +98,7 @@ const networks = fc.record({
   jitter: one(0, 0, 1, 30_000),
   upload: one(null, null, 8000, 77_777, 8e6, 1e9, 'nodes'),
   uplink: one('fair', 'fifo'),
+  mtu: one(undefined, undefined, 68, 127, 1476),
   streams: one(...STREAMS),
   streamTimeout: one(1, 300_000, 1e6, 3e6, 10e6),
   warmUp: one(0, 0, 1, 1e6),

@@ -58,7 +58,10 @@ export function createPost(
   const { travel, complete } = network;
   const { add: count, end } = createTrafficMeter(faults, time, kinds);
   const uplinks = createUplinks(time.network, scheduler, (outgoing) =>
-    onSent(outgoing, travel(outgoing.from, outgoing.to, outgoing.transport, event.time)),
+    onSent(
+      outgoing,
+      travel(outgoing.from, outgoing.to, outgoing.transport, event.time, outgoing.bytes),
+    ),
   );
   const connections = createConnections(nodeCount, {
     settings: time.network,
@@ -129,7 +132,7 @@ export function createPost(
       }
       const isWindowed = connections?.carries(from, to, transport, bytes);
       if (!isWindowed && uplinks === null) {
-        const arrival = travel(from, to, transport, sent);
+        const arrival = travel(from, to, transport, sent, bytes);
         leave(arrival, from, to, transport, message, bytes, kind);
         return tracer?.leave({ from, to, transport, message, bytes, kind, sent }, sent, arrival);
       }

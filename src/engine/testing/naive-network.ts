@@ -132,12 +132,16 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
   const writes: { from: number; to: number; settled: number }[] = [];
   const { loss: steady = 0, bursts = [] } = configuration.faults ?? {};
 
-  function isLost(from: number, time: number): boolean {
+  function isLost(from: number, time: number, datagramBytes = 0): boolean {
     const active = bursts.filter(
       (burst) => warmUp + burst.from <= time && time < warmUp + burst.until,
     );
     const loss = Math.max(time >= warmUp ? steady : 0, ...active.map((burst) => burst.probability));
-    return loss > 0 && drawLoss(from) < loss;
+    const { mtu = Infinity } = network;
+    let anyLost = loss;
+    for (let left = datagramBytes + 8; 20 + left > mtu; left -= (mtu - 20) & ~7)
+      anyLost += (1 - anyLost) * loss;
+    return loss > 0 && drawLoss(from) < anyLost;
   }
 
   const jittered = (from: number, to: number, time: number) =>
@@ -149,13 +153,19 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
     return Math.max(...stream.map((write) => write.settled));
   }
 
-  function travel(from: number, to: number, transport: Transport | 'handshake', now: number) {
+  function travel(
+    from: number,
+    to: number,
+    transport: Transport | 'handshake',
+    now: number,
+    bytes = 0,
+  ) {
     const isSpared = transport !== 'datagram' && network.streams === 'reliable';
     const deadline = now + network.streamTimeout;
 
     function packet(a: number, b: number, time: number): number | null {
       const arrival = jittered(a, b, time);
-      return (!isSpared && isLost(a, time)) ||
+      return (!isSpared && isLost(a, time, transport === 'datagram' ? bytes : 0)) ||
         isCut(a, b, time, transport === 'datagram') ||
         isCrashed(b, arrival)
         ? null

@@ -17,7 +17,8 @@ export function naiveSender(
     connections.find(
       ({ to, transport, isClosed }) => to === peer && transport === 'stream' && !isClosed(),
     );
-  const leaveWhole = (sent) => leave(sent, links.travel(from, sent.to, sent.transport, clock.now));
+  const leaveWhole = (sent) =>
+    leave(sent, links.travel(from, sent.to, sent.transport, clock.now, sent.bytes));
 
   /** Lets go what has left by now, and adds a message or a flight. Each new time for the next one to leave gets an event. */
   function useUplink(added?): void {

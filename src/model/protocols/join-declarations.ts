@@ -58,10 +58,16 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
     defaults(values, preset) {
       const {
         streamTimeout,
+        mtu,
         afterFaults,
         warmUp = lower.warmUp ?? 0,
       } = lower.defaults?.({ ...values, ...hidden }, preset) ?? {};
-      return { streamTimeout, afterFaults, warmUp: warmUp + (upper.warmUp ?? 0) };
+      return {
+        streamTimeout,
+        ...(mtu !== undefined && { mtu }),
+        afterFaults,
+        warmUp: warmUp + (upper.warmUp ?? 0),
+      };
     },
     parameters: mergeDisjoint(upper.parameters, visible(lower.parameters), 'parameter'),
     presets: Object.fromEntries(presets),

@@ -9,6 +9,7 @@ import type { HostConfiguration } from '../configuration.ts';
 import { hasFullViews } from '../protocols/timed-protocol.ts';
 import { retransmissionTimeout } from './congestion.ts';
 import type { TimedFaults } from './faults.ts';
+import { datagramLoss } from './fragments.ts';
 import { createDelay, type Delay, maxDelay } from './latency.ts';
 import type { TimeSettings } from './settings.ts';
 
@@ -43,8 +44,10 @@ export interface Network {
   /**
    * Returns the arrival time of a whole message that is sent at `time`, or a negative number such as `TIMED_OUT` if it
    * never arrives. For a slow receiver, the arrival time includes the receiver's delay.
+   *
+   * @param bytes the payload, which decides how many fragments a datagram has
    */
-  travel(from: number, to: number, transport: Transport, time: number): number;
+  travel(from: number, to: number, transport: Transport, time: number, bytes: number): number;
   /**
    * Like `travel`, but for a message that is sent in segments. Returns the message's arrival time. `time` is when the
    * sender sends the last segment that the receiver still lacks. The caller has already determined that this segment is
@@ -89,13 +92,15 @@ export function createNetwork(...given: Parameters<typeof createLinks>): Network
   const links = createLinks(...given);
   const [, , faults] = given;
   if (!faults.hasSlowNodes) return links;
-  const withWait =
-    (reach: Network['travel']): Network['travel'] =>
-    (from, to, transport, time) => {
-      const arrival = reach(from, to, transport, time);
-      return arrival < 0 ? arrival : (faults.handledAt(to, arrival) ?? LOST);
-    };
-  return { ...links, travel: withWait(links.travel), complete: withWait(links.complete) };
+  const withWait = (to: number, arrival: number): number =>
+    arrival < 0 ? arrival : (faults.handledAt(to, arrival) ?? LOST);
+  return {
+    ...links,
+    travel: (from, to, transport, time, bytes) =>
+      withWait(to, links.travel(from, to, transport, time, bytes)),
+    complete: (from, to, transport, time) =>
+      withWait(to, links.complete(from, to, transport, time)),
+  };
 }
 
 /**
@@ -115,7 +120,7 @@ function createLinks(
   isEmulated: boolean,
 ): Network {
   const { graph } = configuration;
-  const { jitter, streamTimeout } = network;
+  const { jitter, mtu, streamTimeout } = network;
   const modeled = createDelay(configuration, network.latency, repetition);
   const real = network.measured && createDelay(configuration, network.measured, repetition);
   const delay: Delay = real ? (from, to) => modeled(from, to) + real(from, to) : modeled;
@@ -157,9 +162,11 @@ function createLinks(
     return arrival;
   }
 
-  /** Returns the arrival time of a single packet, or `LOST`. */
-  function sendPacket(from: number, to: number, time: number, isDatagram: boolean): number {
-    const probability = isDatagram || areStreamsLossy ? lossAt(time) : 0;
+  /** Returns the arrival time of a stream's packet or of a datagram with `bytes` of payload, or `LOST`. */
+  function sendPacket(from: number, to: number, time: number, bytes?: number): number {
+    const isDatagram = bytes !== undefined;
+    let probability = isDatagram || areStreamsLossy ? lossAt(time) : 0;
+    if (isDatagram && mtu !== undefined) probability = datagramLoss(probability, bytes, mtu);
     const arrival = drawArrival(from, to, time);
     if (probability > 0 && drawLoss(from) < probability) return LOST;
     return faults.isCut(from, to, time, isDatagram) || faults.isCrashed(to, arrival)
@@ -184,8 +191,8 @@ function createLinks(
     let attempt = time;
     do {
       if (faults.isCrashed(from, attempt)) return LOST;
-      let arrival = sendPacket(from, to, attempt, false);
-      if (isHandshake && arrival !== LOST) arrival = sendPacket(to, from, arrival, false);
+      let arrival = sendPacket(from, to, attempt);
+      if (isHandshake && arrival !== LOST) arrival = sendPacket(to, from, arrival);
       if (arrival !== LOST) return arrival;
       attempt += wait;
       wait *= 2;
@@ -207,8 +214,8 @@ function createLinks(
     return last;
   }
 
-  function travel(from: number, to: number, transport: Transport, time: number): number {
-    if (transport === 'datagram') return sendPacket(from, to, time, true);
+  const travel: Network['travel'] = (from, to, transport, time, bytes) => {
+    if (transport === 'datagram') return sendPacket(from, to, time, bytes);
     const deadline = time + streamTimeout;
     if (transport === 'dialed') {
       const opened = sendWithRetries(from, to, time, deadline, true);
@@ -218,7 +225,7 @@ function createLinks(
     const arrival = sendWithRetries(from, to, time, deadline, false);
     if (arrival === TIMED_OUT) inOrder(from, to, deadline);
     return arrival < 0 ? arrival : inOrder(from, to, arrival);
-  }
+  };
 
   const isBlocked: Network['isBlocked'] = (from, to, time) =>
     faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to));

@@ -54,6 +54,9 @@ export function hasWindow(streams: unknown): streams is WindowedStreams {
 /** The maximum upload rate, in bits per second. At this rate, sending 1 kB takes less than a nanosecond. */
 export const MAX_UPLOAD = 1e13;
 
+/** The range of the MTU, in bytes: from the minimum of IPv4 to the MTU of Linux's loopback device. */
+export const MTU_RANGE = { least: 68, most: 2 ** 16 } as const;
+
 /**
  * The uplink scheduling policies. `fair` shares the bandwidth equally among the peers being sent to, and `fifo` sends
  * one message or flight at a time.
@@ -77,6 +80,8 @@ export interface NetworkSettings {
   readonly upload: number | Float64Array | null;
   /** Defaults to `fair`. */
   readonly uplink?: (typeof UPLINKS)[number];
+  /** The largest IP packet, in bytes. Loss hits each fragment of a larger datagram. Default: no fragments. */
+  readonly mtu?: number;
   readonly streams: (typeof STREAMS)[number];
   /** How long a sender keeps retransmitting a message on a stream before the message times out. */
   readonly streamTimeout: number;

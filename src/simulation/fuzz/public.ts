@@ -20,6 +20,7 @@ export const FUZZ_SETTINGS = [
   'jitter',
   'upload',
   'uplink',
+  'mtu',
   'streams',
   'streamTimeout',
   'items',

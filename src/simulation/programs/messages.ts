@@ -141,7 +141,13 @@ export const declarationSchema = z.strictObject({
   membership: protocolField,
   description: z.record(z.string(), z.unknown()).optional(),
   defaults: z
-    .strictObject({ items: amount, itemBytes: amount, streamTimeout: amount, afterFaults: amount })
+    .strictObject({
+      items: amount,
+      itemBytes: amount,
+      streamTimeout: amount,
+      mtu: amount,
+      afterFaults: amount,
+    })
     .optional(),
   /** Whether the program handles `broadcast`. Default: true, unless it declares `membership`. */
   broadcasts: z.boolean().optional(),

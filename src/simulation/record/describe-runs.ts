@@ -98,6 +98,7 @@ const ADDED_SETTINGS = [
   'latencyColumn',
   'deadline',
   'readInterval',
+  'mtu',
 ] as const;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Gives all rows of a sweep the same work. Left to itself, each row would derive the number and the size of its items
- * from its protocol and its faults.
+ * from its protocol and its faults, and the network's MTU from its protocol.
  */
 import { amountText } from '../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
@@ -11,7 +11,7 @@ import { checkFaultUnits, inferModeWith } from '../plan/model/time-settings.ts';
 import { resolveItemCount, resolveProtocolDefaults } from '../plan/model/workload.ts';
 
 /** The settings that a row gets only so that it does the same work as the other rows of its sweep. */
-export type SharedWork = Pick<Partial<SimulationSpec>, 'items' | 'itemSize'>;
+export type SharedWork = Pick<Partial<SimulationSpec>, 'items' | 'itemSize' | 'mtu'>;
 
 /** A row of a sweep, with the work that it would do alone. */
 export interface OwnWork {
@@ -20,6 +20,8 @@ export interface OwnWork {
   readonly items: number;
   /** The protocol's default, which applies unless the spec has `itemSize`. */
   readonly itemBytes: number;
+  /** The protocol's default MTU in bytes, if it has one. */
+  readonly mtu?: number;
 }
 
 /**
@@ -33,8 +35,8 @@ export function findOwnWork(spec: SimulationSpec, loaded: LoadedProtocol): OwnWo
     return { spec, isExchange: true, items: 1, itemBytes: DEFAULT_ITEM_BYTES };
   checkFaultUnits(spec, 'broadcasts');
   const defaults = resolveProtocolDefaults(loaded, spec);
-  const { itemBytes = DEFAULT_ITEM_BYTES } = defaults;
-  return { spec, isExchange: false, items: resolveItemCount(spec, defaults), itemBytes };
+  const { itemBytes = DEFAULT_ITEM_BYTES, mtu } = defaults;
+  return { spec, isExchange: false, items: resolveItemCount(spec, defaults), itemBytes, mtu };
 }
 
 /**
@@ -42,6 +44,8 @@ export function findOwnWork(spec: SimulationSpec, loaded: LoadedProtocol): OwnWo
  * most items that any row needs. Beside an exchange protocol, which spreads one item, the count is 1. Rows with another
  * duration or interval keep their own count, and explicit values are never replaced. A setting is omitted if the row
  * would get that value anyway. A row without items keeps its size, which `swim` also uses for its members' metadata.
+ *
+ * All rows also get the largest default MTU. Otherwise, only some protocols would pay for their large datagrams.
  */
 export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWork {
   const timing = ({ spec }: OwnWork) => `${spec.duration} ${spec.itemInterval}`;
@@ -53,6 +57,7 @@ export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWor
   const intervals = new Set(broadcasts.map(({ spec }) => spec.itemInterval));
   const isSingle = broadcasts.length < rows.length && intervals.size === 1;
   const itemBytes = Math.max(...rows.map((row) => row.itemBytes));
+  const mtu = Math.max(...rows.map((row) => row.mtu ?? 0));
   return (row) => {
     const items = isSingle ? 1 : counts.get(timing(row));
     const { spec } = row;
@@ -62,6 +67,7 @@ export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWor
       ...(hasItems &&
         spec.itemSize === undefined &&
         itemBytes !== row.itemBytes && { itemSize: amountText(itemBytes, 'size') }),
+      ...(spec.mtu === undefined && mtu > (row.mtu ?? 0) && { mtu: amountText(mtu, 'size') }),
     };
   };
 }

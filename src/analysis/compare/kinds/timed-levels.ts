@@ -179,6 +179,7 @@ function readTimedParameters(parameters: Sample['parameterValues']): Levels {
 export function describeVariable(name: string): Partial<Variable> | null {
   if (name === 'nodes') return { isNetworkSize: true };
   if (name === 'item_bytes') return { label: 'item size', unit: 'bytes' };
+  if (name === 'mtu_bytes') return { label: 'MTU', unit: 'bytes' };
   if (name === 'max_duration_ms') return { label: 'duration', unit: 'ms' };
   const [, stem, unit] = /^(.+)_(ms|mbit)$/.exec(name) ?? [];
   return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;

@@ -141,6 +141,8 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         (windowed.length > 0
           ? 'On streams with a congestion window, random loss applies to each segment. Otherwise, loss applies to each whole message.'
           : 'Random loss applies to each whole message, regardless of its size.'),
+      has(/^mtu_bytes$/, rows.filter(hasLoss)) &&
+        'The exception is a datagram that exceeds the MTU, with its 28 bytes of headers. It is split into IPv4 fragments, which are lost independently, and it arrives only if all of them do. Fragments add nothing to the byte counts.',
       exchanges.some(hasLoss) &&
         'Exchange protocols use datagrams, which are not retransmitted if they are lost.',
       (retransmitted.some(hasLoss) ||

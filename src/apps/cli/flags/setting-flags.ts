@@ -117,6 +117,7 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
     'jitter',
     'upload',
     'uplink',
+    'mtu',
     'streams',
     'streamTimeout',
   ],

@@ -188,9 +188,12 @@ export function describeSettings(timed: NonNullable<ProtocolRow['timed']>): Desc
       const changes = [settings.join(' '), ...flags.filter((flag) => !defaults.includes(flag))];
       return [`--preset ${preset}`, changes.filter(Boolean).join(', ') || 'the defaults'];
     }),
-    flags: defaults.join(', '),
+    flags: defaults.filter((flag) => flag !== NO_MTU).join(', '),
   };
 }
+
+/** Worth a mention only for a preset that removes its protocol's MTU. */
+const NO_MTU = '--mtu none';
 
 const timeText = (milliseconds: number) => durationText(milliseconds * 1000);
 
@@ -202,6 +205,7 @@ function defaultTexts(warmUp: number, defaults?: TimedDefaults): string[] {
     `--items ${items}`,
     `--item-size ${amountText(itemBytes, 'size')}`,
     `--stream-timeout ${timeText(streamTimeout)}`,
+    defaults.mtu === undefined ? NO_MTU : `--mtu ${amountText(defaults.mtu, 'size')}`,
     `a run lasts at least ${timeText(afterFaults)} after its last fault`,
   ];
 }

@@ -100,6 +100,7 @@ const FIELD_TEXTS = new Map(
     latencyUnit: ['Unit of the latencies'],
     latencyColumn: ['Column of the latencies'],
     upload: ['Upload bandwidth'],
+    mtu: ['MTU'],
     itemSize: ['Item size'],
     warmUp: ['Warm-up'],
     deadline: [

@@ -45,6 +45,7 @@ const NOTABLE_SETTINGS = new Map(
     'upload',
     'node_table',
     'uplink',
+    'mtu_bytes',
     'deadline_ms',
     'live',
   ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
@@ -290,6 +291,7 @@ const FIELD_FORMATTERS = new Map<string, (value: string) => string>(
     factor: (value) => `factor ${value}`,
     latency: (value) => `latency ${spaced(value.replace('..', ' to ').replace(':', ' '))}`,
     item_bytes: (value) => `items of ${count(Number(value))} bytes`,
+    mtu_bytes: (value) => `MTU ${count(Number(value))} bytes`,
     items: (value) => formatCount(Number(value), 'item'),
     peers: (value) => formatCount(Number(value), 'peer'),
     max_rounds: (value) => `at most ${formatCount(Number(value), 'round')}`,
@@ -302,6 +304,7 @@ const ABSENT_TEXTS = new Map([
   ['faults', 'no faults'],
   ['interest', 'interest never lost'],
   ['upload_mbit', 'unlimited upload'],
+  ['mtu_bytes', 'no MTU'],
   ['live', 'simulated'],
 ]);
 

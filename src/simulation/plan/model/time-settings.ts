@@ -118,7 +118,13 @@ export function withTime(
     mode === 'broadcasts'
       ? resolveBroadcastSettings(spec, loaded, algorithm)
       : resolveExchangeSettings(spec);
-  const timed = { ...spec, itemSize: spec.itemSize ?? DEFAULT_ITEM_SIZE, ...modeSettings };
+  const timed = {
+    ...spec,
+    itemSize: spec.itemSize ?? DEFAULT_ITEM_SIZE,
+    // `none` changes nothing, and so must not change the id. `modeSettings` restores it if it overrides a default.
+    ...(spec.mtu === 'none' && { mtu: undefined }),
+    ...modeSettings,
+  };
   if (spec.live && parseAmount(timed.itemSize!, 'size')! > MAX_LIVE_ITEM_BYTES) {
     const maxItemSize = amountText(MAX_LIVE_ITEM_BYTES, 'size');
     throw specError(
@@ -298,6 +304,7 @@ export function createTimeSettings(
       jitter: time(spec.jitter),
       upload: uploads ?? (spec.upload === undefined ? null : parseAmount(spec.upload, 'rate')),
       ...(spec.uplink && { uplink: spec.uplink }),
+      ...(spec.mtu && spec.mtu !== 'none' && { mtu: parseAmount(spec.mtu, 'size')! }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
       ...(hasFormerWindows(spec.streams, rules) && { hasFormerWindows: true }),

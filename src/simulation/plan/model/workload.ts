@@ -31,6 +31,7 @@ import {
   DEFAULT_TAIL_MS,
   MAX_ITEMS,
   MAX_TIME_MICROS,
+  MTU_RANGE,
 } from '../../../model/time/settings.ts';
 import { withoutAliases } from './executions.ts';
 import { faultTimes } from './fault-times.ts';
@@ -70,15 +71,16 @@ const defaultsShape = z.strictObject(
     items: range(0, MAX_ITEMS),
     itemBytes: range(1, 2 ** 30),
     streamTimeout: range(0.001, MAX_TIME_MICROS / 1000, z.number as never),
+    mtu: range(MTU_RANGE.least, MTU_RANGE.most),
     warmUp: anyTime,
     afterFaults: anyTime,
   },
-  'it must be an object with only these fields: items, itemBytes, streamTimeout, warmUp and afterFaults',
+  'it must be an object with only these fields: items, itemBytes, streamTimeout, mtu, warmUp and afterFaults',
 );
 
 /** Returns the maximum of each field. An absent field counts as the global default. */
 export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
-  const fields = ['items', 'itemBytes', 'streamTimeout', 'warmUp', 'afterFaults'] as const;
+  const fields = ['items', 'itemBytes', 'streamTimeout', 'mtu', 'warmUp', 'afterFaults'] as const;
   const fallback: TimedDefaults = DEFAULTS;
   return Object.fromEntries(
     fields.flatMap((field) => {
@@ -228,6 +230,7 @@ export function resolveWorkload(
     duration: durationText(duration),
     ...(items === 0 ? { source: undefined, itemInterval: undefined } : { itemInterval }),
     streamTimeout: spec.streamTimeout ?? durationText(merged.streamTimeout * 1000),
+    ...(merged.mtu !== undefined && { mtu: spec.mtu ?? amountText(merged.mtu, 'size') }),
     warmUp:
       spec.warmUp ?? durationText(Math.min((merged.warmUp ?? warmUp) * 1000, MAX_TIME_MICROS)),
   };

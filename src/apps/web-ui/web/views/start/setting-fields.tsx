@@ -38,7 +38,7 @@ const SECTIONS = [
   [labelOf('faults.slow'), /^faults\.slow\./],
   [labelOf('faults.join'), /^faults\.join\./],
   [labelOf(SCHEDULE), /^faults\.schedule$/],
-  ['Network', /^(peers|jitter|upload|uplink|stream)/],
+  ['Network', /^(peers|jitter|upload|uplink|mtu|stream)/],
   ['Items and duration', /^(item|warmUp|duration|deadline|period)/],
   [labelOf('interest'), /^interest\./],
   [labelOf('until'), /^(until\.|maxRounds)/],
