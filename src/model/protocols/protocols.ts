@@ -87,7 +87,10 @@ const exchangeShape = z.object(
 export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   noun: 'protocol',
   meant: new Map(
-    ['memberlist', 'consul', 'serf', 'nomad', 'lifeguard'].map((word) => [word, 'swim']),
+    Object.entries({
+      swim: ['memberlist', 'consul', 'serf', 'nomad', 'lifeguard'],
+      scuttlebutt: ['chitchat', 'quickwit', 'cassandra'],
+    }).flatMap(([name, words]) => words.map((word) => [word, name])),
   ),
   builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
   replaceable: Object.keys(TIMED_PROTOCOLS),

@@ -9,6 +9,7 @@ import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';
 import hyparview from './builtin/hyparview/hyparview.ts';
 import plumtree from './builtin/plumtree.ts';
+import scuttlebutt from './builtin/scuttlebutt/scuttlebutt.ts';
 import swim from './builtin/swim/swim.ts';
 import { descriptionSchema, findDescription } from './stored-description.ts';
 import { parameterProblem } from './timed-parameters.ts';
@@ -24,6 +25,7 @@ export const TIMED_PROTOCOLS = {
   plumtree,
   swim,
   hyparview,
+  scuttlebutt,
 } as unknown as Readonly<Record<string, TimedProtocol>>;
 
 /** The maximum number of entries in each of a protocol's `parameters`, `presets`, `kinds` and `counters`. */

@@ -1,0 +1,64 @@
+/** The text that describes Scuttlebutt in analysis results and reports. */
+import type { ProtocolDescription } from '../../protocol.ts';
+
+const EXCHANGES = 'digests and deltas';
+const DETECTION = ['first_dead_ms', 'all_dead_ms'];
+
+/** The description of scuttlebutt. */
+export const DESCRIPTION: ProtocolDescription = {
+  title: 'Scuttlebutt',
+  citation: 'van Renesse, Dumitriu, Gough and Thomas 2008',
+  methods: [
+    'In each round of Scuttlebutt, a node sends a digest of all members to random live members, and sometimes to a dead member and a seed. Both sides then send what the other lacks. Each node judges the heartbeats that reach it with a phi accrual detector (Hayashibara, Défago, Yared and Katayama 2004), and tells nobody its verdicts. The initial nodes start with full member lists, and later nodes know only the seeds.',
+    {
+      text: 'Under the rules of chitchat 0.13, messages are uncompressed datagrams that are not retransmitted. A node that restarts is a new member, and counts as alive while any of its lives is.',
+      when: { cassandraRules: false },
+    },
+    {
+      text: 'Under the rules of Apache Cassandra 5.0.5, messages travel on persistent streams, and a member counts as alive once it has answered an echo request.',
+      when: { cassandraRules: true },
+    },
+    {
+      text: 'A Cassandra node that leaves announces its shutdown to all live members.',
+      when: { cassandraRules: true, leave: true },
+    },
+    {
+      text: 'In Scuttlebutt, each published item is a new key of the node that publishes it.',
+      when: { items: true },
+    },
+  ],
+  caveats: [
+    {
+      text: "bytes are those of chitchat's wire format V0 without compression; format V1 compresses digests, and sends several times less",
+      when: { cassandraRules: false },
+      about: ['bytes_per_s', 'busiest_bytes_per_s'],
+    },
+    {
+      text: 'the cluster is only as old as the warm-up, and a young cluster detects failures more slowly',
+      when: { cassandraRules: false, warmUp: { below: 100_000 } },
+      about: DETECTION,
+    },
+    {
+      text: 'a node that leaves tells nobody, as in chitchat, so its peers take the leave for a crash',
+      when: { cassandraRules: false, leave: true },
+    },
+    {
+      text: 'late nodes join through the seeds, which are the first nodes, and not through a contact',
+      when: { join: true },
+    },
+    {
+      text: "Cassandra's rules were compared with only three real nodes, without loss, restarts or leaves",
+      when: { cassandraRules: true },
+    },
+  ],
+  kindLabels: {
+    syn: EXCHANGES,
+    syn_ack: EXCHANGES,
+    ack: EXCHANGES,
+    echo: 'echoes',
+    shutdown: 'announcements of shutdowns',
+  },
+  itemLabel: 'keys',
+  probes: false,
+  suspects: false,
+};
