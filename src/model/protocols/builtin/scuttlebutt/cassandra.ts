@@ -7,7 +7,7 @@
  *
  * The detector only convicts. A member becomes live by answering an echo request.
  */
-import { phi, reportHeartbeat, startWindow } from './detector.ts';
+import { findSilent, reportHeartbeats, startWindow } from './detector.ts';
 import {
   createDigest,
   DEAD,
@@ -116,43 +116,34 @@ function collectStates(
   return { states: { nodes, digest: mine, delta }, bytes };
 }
 
+/** The members with an arrival in the message at hand. */
+const risen = new Int32Array(2 ** 16);
+
 /** Takes the states that are newer than the node's (notifyFailureDetector and applyStateLocally). */
 function applyStates(node: Node, from: number, { nodes, digest, delta }: EndpointStates): void {
-  const { members } = node.state;
+  const { state: { members }, now, parameters } = node;
   const { heartbeats, statuses } = members;
+  let arrivals = 0;
   for (const member of nodes) {
     const life = digest.lives[member];
-    const heartbeat = digest.heartbeats[member];
     if (life < members.lives[member]) continue;
-    if (life > members.lives[member] || statuses[member] === UNKNOWN) {
-      applyNewLife(node, life, heartbeat);
-      continue;
+    const isNew = life > members.lives[member] || heartbeats[member] === 0;
+    const isLive = statuses[member] === LIVE;
+    if (isNew) addLife(members, life);
+    if (heartbeats[member] === 0) setStatus(members, member, NEW);
+    if (isNew || digest.heartbeats[member] > heartbeats[member]) {
+      heartbeats[member] = digest.heartbeats[member];
+      // A member that restarts before it is convicted keeps its intervals.
+      if (isNew && !isLive) startWindow(members, member, now, parameters.initialInterval);
+      else risen[arrivals++] = member;
     }
-    if (heartbeat > heartbeats[member]) {
-      heartbeats[member] = heartbeat;
-      reportHeartbeat(members, member, node.now, node.parameters);
-    }
-    if (statuses[member] !== LIVE) confirm(node, member);
+    if (isNew || !isLive) confirm(node, member);
   }
+  reportHeartbeats(members, risen, arrivals, now, parameters);
   for (const range of delta) {
     const member = range.life % node.nodeCount;
     if (members.lives[member] === range.life) applyKeys(node, from, member, range);
   }
-}
-
-/** Handles a member that is new or has restarted (handleMajorStateChange). */
-function applyNewLife(node: Node, life: number, heartbeat: number): void {
-  const {
-    state: { members },
-    now,
-    parameters,
-  } = node;
-  const member = addLife(members, life);
-  members.heartbeats[member] = heartbeat;
-  if (members.statuses[member] === LIVE) reportHeartbeat(members, member, now, parameters);
-  else startWindow(members, member, now, parameters.initialInterval);
-  if (members.statuses[member] === UNKNOWN) setStatus(members, member, NEW);
-  confirm(node, member);
 }
 
 /** Asks a member whether it is up, since its state may have come through others. */
@@ -180,8 +171,8 @@ function markDead(node: Node, member: number): void {
 function judge(node: Node): void {
   const { state, now, parameters } = node;
   if (now < state.lenientUntil) return;
-  for (const member of listNodes(state.members, LIVE))
-    if (phi(state.members, member, now, parameters) > parameters.threshold) markDead(node, member);
+  for (const member of findSilent(state.members, now, parameters))
+    if (state.members.statuses[member] === LIVE) markDead(node, member);
 }
 
 /**

@@ -7,7 +7,7 @@
  *
  * Heartbeats travel in the digests. The detector alone decides who is live and who is dead.
  */
-import { clearArrival, clearIntervals, phi, reportHeartbeat } from './detector.ts';
+import { clearArrival, clearIntervals, findSilent, reportHeartbeats } from './detector.ts';
 import {
   createDigest,
   DEAD,
@@ -100,14 +100,16 @@ function applyHeartbeats({ state: { members }, now, parameters }: Node, theirs: 
     risen[count] = member;
     count += (heartbeats[member] - theirs[member]) >>> 31;
   }
+  let arrivals = 0;
   for (let index = 0; index < count; index++) {
     const member = risen[index];
     if (heartbeats[member] === 0) discover(members, member, theirs[member]);
     else {
       heartbeats[member] = theirs[member];
-      reportHeartbeat(members, member, now, parameters);
+      risen[arrivals++] = member;
     }
   }
+  reportHeartbeats(members, risen, arrivals, now, parameters);
 }
 
 /** A first heartbeat makes a member known. It may be old, so it is no arrival. */
@@ -116,6 +118,7 @@ function discover(members: Members, member: number, heartbeat: number): void {
   members.heartbeats[member] = heartbeat;
   setStatus(members, member, NEW);
   clearArrival(members, member);
+  members.unjudged.push(member);
 }
 
 function applyDelta(node: Node, from: number, delta: readonly KeyRange[]): void {
@@ -129,15 +132,14 @@ function applyDelta(node: Node, from: number, delta: readonly KeyRange[]): void 
 function judge(node: Node): void {
   const { state, now, parameters } = node;
   const { members } = state;
-  const { statuses, deaths } = members;
+  const { statuses, deaths, counts } = members;
+  const silent = now < state.lenientUntil ? [] : findSilent(members, now, parameters);
+  // Each verdict of dead empties the window, so a member that returns has a long mean for a while.
+  for (const member of silent) clearIntervals(members, member);
   const changed: number[] = [];
-  for (let member = 0; member < statuses.length; member++) {
+  for (const member of [...silent, ...members.unjudged.splice(0), ...deaths.keys()]) {
     const before = statuses[member];
-    if (before < NEW) continue;
-    const isLive = phi(members, member, now, parameters) <= parameters.threshold;
-    if (before === LIVE && (isLive || now < state.lenientUntil)) continue;
-    // Each verdict of dead empties the window, so a member that returns has a long mean for a while.
-    if (!isLive) clearIntervals(members, member);
+    const isLive = counts[member] > 0;
     if (!isLive && before === DEAD) continue;
     setStatus(members, member, isLive ? LIVE : DEAD);
     if (isLive) deaths.delete(member);

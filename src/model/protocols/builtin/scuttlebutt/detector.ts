@@ -20,32 +20,46 @@ const NEVER = -Infinity;
 /** chitchat adds this many intervals of `initialInterval` to every mean. */
 const PRIOR_WEIGHT = 5;
 
-/** Records an arrival: the node has learned of a higher heartbeat, whoever relayed it. */
-export function reportHeartbeat(
+/** Records an arrival for the first `count` of `members`: the node has learned of a higher heartbeat, whoever relayed it. */
+export function reportHeartbeats(
   { arrivals, sums, counts }: Windows,
-  member: number,
+  members: Int32Array,
+  count: number,
   now: number,
   { window, maxInterval }: ScuttlebuttValues,
 ): void {
-  const interval = now - arrivals[member];
-  arrivals[member] = now;
-  if (interval > maxInterval) return;
-  if (counts[member] < window) counts[member]++;
-  else sums[member] -= sums[member] / window;
-  sums[member] += interval;
+  const kept = 1 - 1 / window;
+  for (let index = 0; index < count; index++) {
+    const member = members[index];
+    const interval = now - arrivals[member];
+    arrivals[member] = now;
+    if (interval > maxInterval) continue;
+    if (counts[member] < window) counts[member]++;
+    else sums[member] *= kept;
+    sums[member] += interval;
+  }
 }
 
-/** Returns the level of suspicion against a member. It is infinite while the window is empty. */
-export function phi(
+/**
+ * Returns the members whose phi is above the threshold. A member with an empty window has no phi.
+ *
+ *     phi = silence / mean interval / phiScale
+ */
+export function findSilent(
   { arrivals, sums, counts }: Windows,
-  member: number,
   now: number,
-  { initialInterval, phiScale, cassandraRules }: ScuttlebuttValues,
-): number {
-  if (counts[member] === 0) return Infinity;
-  const prior = cassandraRules ? 0 : PRIOR_WEIGHT;
-  const mean = (sums[member] + prior * initialInterval) / (counts[member] + prior);
-  return (now - arrivals[member]) / (mean * phiScale);
+  { threshold, phiScale, initialInterval, cassandraRules }: ScuttlebuttValues,
+): number[] {
+  const priorCount = cassandraRules ? 0 : PRIOR_WEIGHT;
+  const priorSum = priorCount * initialInterval;
+  const limit = threshold * phiScale;
+  const silent: number[] = [];
+  for (let member = 0; member < counts.length; member++) {
+    const silence = now - arrivals[member];
+    const isAbove = silence * (counts[member] + priorCount) > limit * (sums[member] + priorSum);
+    if (isAbove && counts[member] > 0) silent.push(member);
+  }
+  return silent;
 }
 
 /** Starts a member's window with an arrival and one interval. */

@@ -35,6 +35,8 @@ export interface Members extends Windows {
   size: number;
   /** The keys of each member that has any. A key's version is its position, counted from 1. */
   readonly keys: Map<number, Item[]>;
+  /** The members that chitchat has discovered since the last round. */
+  readonly unjudged: number[];
   /** When each dead member died, in milliseconds, with the earliest first. */
   readonly deaths: Map<number, number>;
   /** The last heartbeat of each member that was removed. */
@@ -64,6 +66,7 @@ export function createMembers(nodeCount: number): Members {
     counts: new Int32Array(nodeCount),
     size: 0,
     keys: new Map(),
+    unjudged: [],
     deaths: new Map(),
     removed: new Map(),
     nodes: new Map(),
