@@ -249,6 +249,8 @@ function describeSettings(spec: Manifest['spec']): (Column & { readonly cell: Ce
     const name = setting.column ?? splitCamelCase(field, '_');
     const value = spec[field];
     if (value === undefined || fixed.includes(name)) return [];
+    // A text column beside `mtu_bytes` would be filled with "none" in exports, even in the rows that have an MTU.
+    if (field === 'mtu' && value === 'none') return [];
     // The `latency` column is always text. The setting can be a duration or a word such as `regions`, and a column can
     // have only one type.
     const amount = field === 'latency' ? null : toNumericColumn(field, setting, value);

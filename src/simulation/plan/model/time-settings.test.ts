@@ -214,6 +214,7 @@ test('each setting is refused by name wherever it has no meaning', async () => {
     itemSize: '1B',
     preset: 'default',
     uplink: 'fifo',
+    mtu: '1500B',
     roundTrip: true,
     latencyUnit: 's',
   };
