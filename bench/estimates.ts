@@ -42,6 +42,8 @@ const SIMULATIONS = [
     '--nodes 50000 --protocol push-pull --latency 50ms --repetitions 6',
     '--nodes 400 --protocol swim --partition 0.5@10s-40s --repetitions 4',
     '--nodes 2000 --protocol swim --crash 1@10s --repetitions 10',
+    '--nodes 500 --protocol scuttlebutt --repetitions 1',
+    '--nodes 100 --protocol scuttlebutt --preset cassandra --crash 1@10s',
   ].map((flags) => flags.split(' ')),
 ];
 

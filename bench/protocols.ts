@@ -22,6 +22,8 @@ export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
   'gossipsub-large': '--nodes 100000 --protocol gossipsub --latency regions',
   'swim-large': '--nodes 10000 --protocol swim --crash 1@10s',
   'swim-half': '--nodes 1000 --protocol swim --crash 0.5@10s',
+  'swim-quiet': '--nodes 500 --protocol swim',
+  scuttlebutt: '--nodes 500 --protocol scuttlebutt',
   hyparview: '--nodes 10000 --protocol hyparview --crash 1@10s',
   'plumtree-hyparview': '--nodes 10000 --protocol plumtree+hyparview',
 };

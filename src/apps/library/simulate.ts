@@ -17,7 +17,7 @@ type TimedTrigger =
   | { readonly period: string }
   | { readonly regions: object }
   | {
-      readonly protocol: 'flood' | 'gossipsub' | 'plumtree' | 'swim' | 'hyparview';
+      readonly protocol: 'flood' | 'gossipsub' | 'plumtree' | 'swim' | 'hyparview' | 'scuttlebutt';
       readonly protocols?: never;
     }
   | { readonly protocol: `${string}+${string}` };

@@ -62,4 +62,10 @@ export interface ProtocolCost {
    * Default: `membership.bytesPerMember`.
    */
   readonly calmBytesPerMember?: number;
+  /**
+   * For a protocol with full views that exchanges digests of all members, instead of gossiping each change. A node starts
+   * `exchanges` per `probeInterval`. If digests are datagrams, `maxMembers` is the most that fit into one, and larger
+   * clusters are rejected. Otherwise, nodes are assumed to use streams.
+   */
+  readonly digests?: { readonly exchanges: number; readonly maxMembers?: number };
 }

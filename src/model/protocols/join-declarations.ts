@@ -179,6 +179,7 @@ function joinCosts(upper: ProtocolCost = {}, lower: ProtocolCost = {}): Protocol
     heap: upper.heap && lower.heap && (heap as HeapCost),
     onFullViews: upper.onFullViews ?? DEFAULT_ON_FULL_VIEWS,
     probeInterval: lower.probeInterval,
+    ...(lower.digests && { digests: lower.digests }),
     calmBytesPerMember: lower.calmBytesPerMember,
   };
 }

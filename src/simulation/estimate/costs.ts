@@ -242,6 +242,18 @@ export const VIEWS = {
     partial: { quiet: 0.35, item: 5, change: 0 },
   },
 } as const;
+/** What digests of all members add to `VIEWS`, measured with scuttlebutt. */
+export const DIGESTS = {
+  /** The events of an exchange, and its seconds per member. */
+  events: 3,
+  memberSeconds: 1.5e-8,
+  /** Bytes of digests that wait for the garbage collector: per pair of nodes, and at most. */
+  garbage: 4000,
+  maxGarbage: 100e6,
+  /** The bytes of a stream, and the most peers to which a node opens one in a run of the default length. */
+  stream: 500,
+  maxStreams: 700,
+} as const;
 /**
  * Heap usage in bytes after a full garbage collection. It was measured on Node 24 with 4 to 50 peers per node, and
  * rounded down. These figures exclude the state of timed protocols, which each protocol declares itself. heap.test.ts

@@ -32,6 +32,7 @@ const schema: z.ZodType<ProtocolCost> = z.strictObject({
   onFullViews: z.strictObject({ bytes: amount, waiting: amount }).optional(),
   probeInterval: amount.positive('it must be above 0').optional(),
   calmBytesPerMember: amount.optional(),
+  digests: z.strictObject({ exchanges: amount, maxMembers: amount.optional() }).optional(),
 });
 
 /**

@@ -17,7 +17,7 @@ import { isMembership, type MembershipDeclaration } from '../../model/protocols/
 import type { SimulationSpec } from '../../model/settings.ts';
 import { MAX_FULL_VIEW_NODES, MAX_PENDING_WEIGHT } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
-import { EVENT, VIEWS, WORKER } from './costs.ts';
+import { DIGESTS, EVENT, VIEWS, WORKER } from './costs.ts';
 import { bytesText, countText } from './format.ts';
 import { estimateHeap, type HeapEstimate } from './heap.ts';
 import { declaredCost, defaultCost } from './protocol-cost.ts';
@@ -46,8 +46,16 @@ export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
 
 /** Returns the `ViewSizes` of a plan's membership protocol, or undefined if the plan has no membership protocol. */
 export function computeViewSizes(plan: SimulationPlan): ViewSizes | undefined {
-  return describeViews(plan.spec, plan.protocol.protocol, declaredCost(plan));
+  let cost = declaredCost(plan);
+  // In a sweep, the execution with the tightest limit decides whether the plan fits.
+  for (const execution of cost.digests ? plan.executions.keys() : []) {
+    const other = declaredCost(plan, execution);
+    if (maxMembersOf(other) < maxMembersOf(cost)) cost = other;
+  }
+  return describeViews(plan.spec, plan.protocol.protocol, cost);
 }
+
+const maxMembersOf = ({ digests }: ProtocolCost): number => digests?.maxMembers ?? Infinity;
 
 function describeViews(
   { protocol: name, faults, streams, items }: SimulationSpec,
@@ -156,16 +164,30 @@ function estimateRun(sizes: ViewSizes, nodes: number) {
   const pairs = nodes * nodes;
   const isRestless = ({ kind }: ListedFault) => ['loss', 'slow', 'pause', 'churn'].includes(kind);
   const isCalm = !sizes.faults?.loss && !listFaults(sizes.faults).some(isRestless);
-  const news = estimateUpdateCount(sizes, nodes, VIEWS.newsSeconds);
-  const all = Math.min(pairs, news + nodes * suspectedMembers(sizes, nodes, VIEWS.newsSeconds));
-  const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.maxGarbage);
+  const gossip = sizes.cost.digests ? estimateDigests(sizes, nodes) : estimateNews(sizes, nodes);
   return {
     // The + 1 is for the simulator itself, which stores one more byte per pair of nodes.
     lists: pairs * ((isCalm ? calmBytesPerMember : bytesPerMember) + 1),
-    objects: nodes * VIEWS.full + ofNews + pairs * (upper?.bytes ?? 0),
-    waiting: news * VIEWS.newsWaiting + pairs * (upper?.waiting ?? 0),
-    newsBytes: all * VIEWS.news,
+    objects: nodes * VIEWS.full + gossip.bytes + pairs * (upper?.bytes ?? 0),
+    waiting: gossip.waiting + pairs * (upper?.waiting ?? 0),
+    newsBytes: gossip.newsBytes,
   };
+}
+
+function estimateNews(sizes: ViewSizes, nodes: number) {
+  const news = estimateUpdateCount(sizes, nodes, VIEWS.newsSeconds);
+  const suspicions = nodes * suspectedMembers(sizes, nodes, VIEWS.newsSeconds);
+  const all = Math.min(nodes * nodes, news + suspicions);
+  const newsBytes = all * VIEWS.news;
+  const garbage = Math.min(all * VIEWS.garbage, VIEWS.maxGarbage);
+  return { bytes: newsBytes + garbage, waiting: news * VIEWS.newsWaiting, newsBytes };
+}
+
+/** Digests cost the same with and without faults. */
+function estimateDigests({ cost }: ViewSizes, nodes: number) {
+  const streams = maxMembersOf(cost) < Infinity ? 0 : nodes * Math.min(nodes, DIGESTS.maxStreams);
+  const garbage = Math.min(nodes * nodes * DIGESTS.garbage, DIGESTS.maxGarbage);
+  return { bytes: streams * DIGESTS.stream + garbage, waiting: 0, newsBytes: 0 };
 }
 
 /**
@@ -214,7 +236,15 @@ export function guessViewEvents(
   nodes: number,
   { warmUp, duration, items }: Record<'warmUp' | 'duration' | 'items', number>,
 ) {
-  const { probeInterval = 1000, onFullViews } = sizes.cost;
+  const { probeInterval = 1000, onFullViews, digests } = sizes.cost;
+  if (digests) {
+    const rounds = (nodes * (warmUp + duration) * 1000) / probeInterval;
+    const exchanges = rounds * Math.min(nodes, digests.exchanges);
+    const copies = onFullViews ? items * nodes * nodes : 0;
+    const events = Math.ceil(rounds + exchanges * DIGESTS.events + copies);
+    const secondsEach = EVENT + (exchanges * nodes * DIGESTS.memberSeconds) / events;
+    return { events, inFlight: nodes, secondsEach };
+  }
   const { quiet, item, change } = VIEWS.events[sizes.membership.views];
   const isFull = sizes.membership.views === 'full';
   const changed = isFull ? changedMembers(sizes, nodes, duration) : 0;
@@ -238,6 +268,9 @@ function findExceededLimit(
   room: Partial<MemoryLimits>,
 ): string | null {
   const { memory = Infinity, heap = Infinity } = room;
+  if (nodes > maxMembersOf(sizes.cost)) {
+    return `has digests that fit into no datagram, which holds ${formatCount(maxMembersOf(sizes.cost), 'member')} at most`;
+  }
   if (sizes.membership.views === 'full' && nodes > MAX_FULL_VIEW_NODES) {
     return `exceeds the limit of ${countText(MAX_FULL_VIEW_NODES)} nodes for full member lists`;
   }

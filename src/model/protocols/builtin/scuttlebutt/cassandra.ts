@@ -7,19 +7,9 @@
  *
  * The detector only convicts. A member becomes live by answering an echo request.
  */
-import { findSilent, reportHeartbeats, startWindow } from './detector.ts';
-import {
-  createDigest,
-  DEAD,
-  type Digest,
-  LIVE,
-  listNodes,
-  type Members,
-  NEW,
-  setStatus,
-  UNKNOWN,
-  versionIn,
-} from './members.ts';
+import { ARRIVALS, findSilent, reportHeartbeats, startWindow } from './detector.ts';
+import { createDigest, type Digest, versionIn } from './digest.ts';
+import { DEAD, LIVE, listNodes, type Members, NEW, setStatus, UNKNOWN } from './members.ts';
 import { applyKeys } from './reconciliation.ts';
 import { CASSANDRA } from './sizes.ts';
 import type { CassandraMessage, EndpointStates, KeyRange, Node, Rules } from './state.ts';
@@ -116,12 +106,13 @@ function collectStates(
   return { states: { nodes, digest: mine, delta }, bytes };
 }
 
-/** The members with an arrival in the message at hand. */
-const risen = new Int32Array(2 ** 16);
-
 /** Takes the states that are newer than the node's (notifyFailureDetector and applyStateLocally). */
 function applyStates(node: Node, from: number, { nodes, digest, delta }: EndpointStates): void {
-  const { state: { members }, now, parameters } = node;
+  const {
+    state: { members },
+    now,
+    parameters,
+  } = node;
   const { heartbeats, statuses } = members;
   let arrivals = 0;
   for (const member of nodes) {
@@ -135,11 +126,11 @@ function applyStates(node: Node, from: number, { nodes, digest, delta }: Endpoin
       heartbeats[member] = digest.heartbeats[member];
       // A member that restarts before it is convicted keeps its intervals.
       if (isNew && !isLive) startWindow(members, member, now, parameters.initialInterval);
-      else risen[arrivals++] = member;
+      else ARRIVALS[arrivals++] = member;
     }
     if (isNew || !isLive) confirm(node, member);
   }
-  reportHeartbeats(members, risen, arrivals, now, parameters);
+  reportHeartbeats(members, ARRIVALS, arrivals, now, parameters);
   for (const range of delta) {
     const member = range.life % node.nodeCount;
     if (members.lives[member] === range.life) applyKeys(node, from, member, range);

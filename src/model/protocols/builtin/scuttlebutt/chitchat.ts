@@ -7,12 +7,17 @@
  *
  * Heartbeats travel in the digests. The detector alone decides who is live and who is dead.
  */
-import { clearArrival, clearIntervals, findSilent, reportHeartbeats } from './detector.ts';
 import {
-  createDigest,
+  ARRIVALS,
+  clearArrival,
+  clearIntervals,
+  findSilent,
+  reportHeartbeats,
+} from './detector.ts';
+import { align, createDigest, type Digest } from './digest.ts';
+import {
   DEAD,
-  type Digest,
-  findRow,
+  findRows,
   LIVE,
   listNodes,
   type Members,
@@ -20,18 +25,21 @@ import {
   nodeOf,
   setStatus,
   UNKNOWN,
-  versionIn,
 } from './members.ts';
 import { applyKeys, computeDelta } from './reconciliation.ts';
 import { CHITCHAT, digestBytes, maxMembers } from './sizes.ts';
 import type { ChitchatMessage, KeyRange, Node, Rules } from './state.ts';
 
 /** The rules of chitchat. It has no graceful leave. */
-export const chitchat: Rules<ChitchatMessage> = { addLife: findRow, sendSyns, receive, judge };
+export const chitchat: Rules<ChitchatMessage> = { addLife, sendSyns, receive, judge };
 
 /** Members that died before this time are no longer gossiped, so that they do not come back once they are removed. */
 const horizonOf = ({ now, parameters }: Node): number =>
   now - (parameters.deadGrace || Infinity) / 2;
+
+function addLife(members: Members, life: number): number {
+  return findRows(members, [life])[0];
+}
 
 function sendSyns(node: Node, peers: readonly number[]): void {
   const digest = createDigest(node.state.members, horizonOf(node));
@@ -70,61 +78,43 @@ function measureDigest({ parameters: { nameBytes } }: Node, { size }: Digest): n
   );
 }
 
-/** Returns a peer's digest in the rows of this node. Only later lives can have other rows. */
-function align(members: Members, digest: Digest): Digest {
-  const { lives } = digest;
-  let same = members.nodeCount;
-  while (same < lives.length && lives[same] === members.lives[same]) same++;
-  if (same === lives.length) return digest;
-  const length = members.lives.length + lives.length - same;
-  const heartbeats = new Int32Array(length);
-  const versions = digest.versions && new Int32Array(length);
-  for (let row = 0; row < lives.length; row++) {
-    if (digest.heartbeats[row] === 0) continue;
-    const member = row < same ? row : findRow(members, lives[row]);
-    heartbeats[member] = digest.heartbeats[row];
-    if (versions !== null) versions[member] = versionIn(digest, row);
-  }
-  return { lives: members.lives, heartbeats, versions, size: digest.size };
-}
-
-/** The members with a higher heartbeat in the digest at hand. Names of one byte give the longest digests. */
-const risen = new Int32Array(maxMembers(1) + 1);
-
 function applyHeartbeats({ state: { members }, now, parameters }: Node, theirs: Int32Array): void {
-  const { heartbeats } = members;
-  const rows = Math.min(theirs.length, heartbeats.length);
-  // About half of the heartbeats are higher, so a branch here would be mispredicted all the time.
-  let count = 0;
-  for (let member = 0; member < rows; member++) {
-    risen[count] = member;
-    count += (heartbeats[member] - theirs[member]) >>> 31;
-  }
-  let arrivals = 0;
-  for (let index = 0; index < count; index++) {
-    const member = risen[index];
-    if (heartbeats[member] === 0) discover(members, member, theirs[member]);
-    else {
-      heartbeats[member] = theirs[member];
-      risen[arrivals++] = member;
-    }
-  }
-  reportHeartbeats(members, risen, arrivals, now, parameters);
+  if (members.size < members.lives.length) discover(members, theirs);
+  const count = mergeHeartbeats(members.heartbeats, theirs, ARRIVALS);
+  reportHeartbeats(members, ARRIVALS, count, now, parameters);
 }
 
 /** A first heartbeat makes a member known. It may be old, so it is no arrival. */
-function discover(members: Members, member: number, heartbeat: number): void {
-  if (heartbeat <= (members.removed.get(member) ?? 0)) return;
-  members.heartbeats[member] = heartbeat;
-  setStatus(members, member, NEW);
-  clearArrival(members, member);
-  members.unjudged.push(member);
+function discover(members: Members, theirs: Int32Array): void {
+  const { statuses, heartbeats } = members;
+  for (let member = 0; member < theirs.length; member++) {
+    if (statuses[member] !== UNKNOWN || theirs[member] <= heartbeats[member]) continue;
+    heartbeats[member] = theirs[member];
+    setStatus(members, member, NEW);
+    clearArrival(members, member);
+    members.removed.delete(member);
+    members.unjudged.push(member);
+  }
+}
+
+/** Keeps the higher of each two heartbeats. Writes the members whose heartbeat rose to `risen`, and returns their number. */
+function mergeHeartbeats(mine: Int32Array, theirs: Int32Array, risen: Int32Array): number {
+  let count = 0;
+  // Nearly half of them rise, so a branch would often be mispredicted.
+  for (let member = 0; member < theirs.length; member++) {
+    const lead = (mine[member] - theirs[member]) | 0;
+    const isBehind = lead >>> 31;
+    mine[member] -= lead & -isBehind;
+    risen[count] = member;
+    count += isBehind;
+  }
+  return count;
 }
 
 function applyDelta(node: Node, from: number, delta: readonly KeyRange[]): void {
   const { members } = node.state;
   for (const range of delta) {
-    const member = findRow(members, range.life);
+    const [member] = findRows(members, [range.life]);
     if (members.statuses[member] !== UNKNOWN) applyKeys(node, from, member, range);
   }
 }
@@ -156,8 +146,7 @@ function judge(node: Node): void {
 function removeDead(members: Members, diedBy: number): void {
   for (const [member, death] of members.deaths) {
     if (death > diedBy) break;
-    members.removed.set(member, members.heartbeats[member]);
-    members.heartbeats[member] = 0;
+    members.removed.add(member);
     members.deaths.delete(member);
     members.keys.delete(member);
     setStatus(members, member, UNKNOWN);

@@ -20,6 +20,9 @@ const NEVER = -Infinity;
 /** chitchat adds this many intervals of `initialInterval` to every mean. */
 const PRIOR_WEIGHT = 5;
 
+/** Scratch space in which callers collect the members for `reportHeartbeats`. */
+export const ARRIVALS: Int32Array = new Int32Array(2 ** 16);
+
 /** Records an arrival for the first `count` of `members`: the node has learned of a higher heartbeat, whoever relayed it. */
 export function reportHeartbeats(
   { arrivals, sums, counts }: Windows,

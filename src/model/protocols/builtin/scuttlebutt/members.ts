@@ -10,25 +10,14 @@ import type { Windows } from './detector.ts';
 /** The statuses of a member. A new one is known, but has no verdict yet. The node itself is not judged. */
 export const [UNKNOWN, SELF, NEW, LIVE, DEAD] = [0, 1, 2, 3, 4];
 
-/** A summary of what a node knows, by row of its list. */
-export interface Digest {
-  readonly lives: readonly number[];
-  /** 0 for a member that the digest does not list. */
-  readonly heartbeats: Int32Array;
-  /** The number of keys. null if the node has no key of any member. */
-  readonly versions: Int32Array | null;
-  /** The number of members that the digest lists. */
-  readonly size: number;
-}
-
-/** A member list. Its typed arrays may have more rows than `lives`. */
+/** A member list. */
 export interface Members extends Windows {
   readonly nodeCount: number;
   /** See `lifeOf`. Digests share this array, so it is replaced and never changed. */
   lives: readonly number[];
   /** The row of each life that has one of its own. */
   readonly rows: Map<number, number>;
-  /** 0 for an unknown member. */
+  /** 0 for a member that was never known. */
   heartbeats: Int32Array;
   statuses: Uint8Array;
   /** The number of known members. */
@@ -39,8 +28,8 @@ export interface Members extends Windows {
   readonly unjudged: number[];
   /** When each dead member died, in milliseconds, with the earliest first. */
   readonly deaths: Map<number, number>;
-  /** The last heartbeat of each member that was removed. */
-  readonly removed: Map<number, number>;
+  /** The members that are unknown again. Only a higher heartbeat than their last makes them known. */
+  readonly removed: Set<number>;
   /** The results of `listNodes` by status, until a status changes. */
   readonly nodes: Map<number, Uint16Array>;
 }
@@ -68,27 +57,33 @@ export function createMembers(nodeCount: number): Members {
     keys: new Map(),
     unjudged: [],
     deaths: new Map(),
-    removed: new Map(),
+    removed: new Set(),
     nodes: new Map(),
   };
 }
 
 const COLUMNS = ['heartbeats', 'statuses', 'arrivals', 'sums', 'counts'] as const;
 
-/** Returns the row of a life in chitchat, and adds one if it has none. */
-export function findRow(members: Members, life: number): number {
-  const known = life < members.nodeCount ? life : members.rows.get(life);
-  if (known !== undefined) return known;
-  const row = members.lives.length;
-  members.lives = members.lives.concat(life);
-  members.rows.set(life, row);
-  for (const name of row === members.statuses.length ? COLUMNS : []) {
-    const Column = members[name].constructor as Float64ArrayConstructor;
-    const longer = new Column(Math.ceil(1.25 * row));
+/** Returns the rows of some lives in chitchat, and adds those that are missing. */
+export function findRows(members: Members, lives: readonly number[]): number[] {
+  const { rows, nodeCount } = members;
+  const added: number[] = [];
+  const found = lives.map((life) => {
+    const known = life < nodeCount ? life : rows.get(life);
+    if (known !== undefined) return known;
+    const row = nodeCount + rows.size;
+    rows.set(life, row);
+    added.push(life);
+    return row;
+  });
+  if (added.length === 0) return found;
+  members.lives = members.lives.concat(added);
+  for (const name of COLUMNS) {
+    const longer = new (members[name].constructor as Float64ArrayConstructor)(members.lives.length);
     longer.set(members[name]);
     Object.assign(members, { [name]: longer });
   }
-  return row;
+  return found;
 }
 
 /** Changes a member's status. */
@@ -110,21 +105,3 @@ export function listNodes(members: Members, status: number): Uint16Array {
   nodes.set(status, found.slice(0, count));
   return nodes.get(status)!;
 }
-
-/** Creates a digest of the known members, except for those that died before `horizon`, in milliseconds. */
-export function createDigest(members: Members, horizon = -Infinity): Digest {
-  const { lives, keys, deaths } = members;
-  const heartbeats = members.heartbeats.slice(0, lives.length);
-  let { size } = members;
-  for (const [member, death] of deaths) {
-    if (death >= horizon) break;
-    heartbeats[member] = 0;
-    size--;
-  }
-  const versions = keys.size === 0 ? null : new Int32Array(lives.length);
-  for (const [member, items] of keys) if (heartbeats[member] > 0) versions![member] = items.length;
-  return { lives, heartbeats, versions, size };
-}
-
-/** Returns the highest version of a member's keys in a digest. */
-export const versionIn = ({ versions }: Digest, member: number): number => versions?.[member] ?? 0;

@@ -146,7 +146,8 @@ export const SETTINGS = {
     itemBytes: 8,
     // By then, the mean has all but forgotten `initialInterval`.
     warmUp: 300 * interval,
-    afterFaults: 20 * interval + threshold * phiScale * Math.max(initialInterval, interval),
+    afterFaults:
+      20 * interval + Math.ceil(threshold * phiScale) * Math.max(initialInterval, interval),
     // From 30 members on, a digest is larger than an Ethernet frame.
     ...(!cassandraRules && { mtu: 1500 }),
   }),

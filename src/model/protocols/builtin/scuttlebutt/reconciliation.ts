@@ -3,7 +3,8 @@
  * them on in that order. One version for each member therefore tells a peer exactly which keys a node lacks.
  */
 import type { Item } from '../../protocol.ts';
-import { type Digest, type Members, versionIn } from './members.ts';
+import { type Digest, versionIn } from './digest.ts';
+import type { Members } from './members.ts';
 import { CHITCHAT } from './sizes.ts';
 import type { KeyRange, Node } from './state.ts';
 

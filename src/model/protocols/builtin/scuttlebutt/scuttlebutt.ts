@@ -20,6 +20,7 @@ import { createMembers, LIVE, lifeOf, SELF, setStatus } from './members.ts';
 import { type ScuttlebuttValues, SETTINGS } from './parameters.ts';
 import { addKey } from './reconciliation.ts';
 import { runRound } from './round.ts';
+import { maxMembers } from './sizes.ts';
 import type { Message, Node, Rules, State } from './state.ts';
 
 const rulesOf = ({ parameters }: Pick<Node, 'parameters'>): Rules =>
@@ -33,6 +34,12 @@ export default {
   kinds: ['syn', 'syn_ack', 'ack', 'echo', 'shutdown'],
   immutableMessages: true,
   description: DESCRIPTION,
+  estimateCost: ({ interval, fanout, nameBytes, cassandraRules }) => ({
+    heap: { node: 1500 },
+    minCopies: 1,
+    probeInterval: interval,
+    digests: { exchanges: fanout, maxMembers: cassandraRules ? undefined : maxMembers(nameBytes) },
+  }),
 
   start(node) {
     const { id, now, nodeCount } = node;

@@ -1,6 +1,7 @@
 /** A node's state, its messages, and the rules in which chitchat and Cassandra differ. */
 import type { Item, MembershipNode } from '../../protocol.ts';
-import type { Digest, Members } from './members.ts';
+import type { Digest } from './digest.ts';
+import type { Members } from './members.ts';
 import type { ScuttlebuttValues } from './parameters.ts';
 
 /** The state of a node. Times are in milliseconds. */
