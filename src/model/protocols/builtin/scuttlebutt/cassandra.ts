@@ -117,7 +117,8 @@ function applyStates(node: Node, from: number, { nodes, digest, delta }: Endpoin
   let arrivals = 0;
   for (const member of nodes) {
     const life = digest.lives[member];
-    if (life < members.lives[member]) continue;
+    // The answer to a SYN that was held up may be about the node itself.
+    if (member === node.id || life < members.lives[member]) continue;
     const isNew = life > members.lives[member] || heartbeats[member] === 0;
     const isLive = statuses[member] === LIVE;
     if (isNew) addLife(members, life);

@@ -29,6 +29,7 @@ export const SETTINGS = {
       type: 'duration',
       default: 1000,
       minimum: 1,
+      aliases: ['gossip_interval'],
     },
     fanout: {
       description: 'the number of live members that a node contacts per round (fixed in both)',
@@ -141,14 +142,14 @@ export const SETTINGS = {
     values.maxLocalPause > 0 && values.interval > values.maxLocalPause
       ? 'interval is above maxLocalPause, so every round would count as a pause, and no member would ever be convicted: raise maxLocalPause, or set it to 0s'
       : values,
-  defaults: ({ interval, threshold, phiScale, initialInterval, cassandraRules }) => ({
+  defaults: ({ interval, threshold, phiScale, initialInterval }) => ({
     items: 0,
     itemBytes: 8,
     // By then, the mean has all but forgotten `initialInterval`.
     warmUp: 300 * interval,
     afterFaults:
       20 * interval + Math.ceil(threshold * phiScale) * Math.max(initialInterval, interval),
-    // From 30 members on, a digest is larger than an Ethernet frame.
-    ...(!cassandraRules && { mtu: 1500 }),
+    // From 30 members on, chitchat's digest is larger than an Ethernet frame.
+    mtu: 1500,
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, ScuttlebuttValues>>;
