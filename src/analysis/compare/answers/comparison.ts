@@ -18,7 +18,7 @@ import { EXCESS_LOAD } from '../support/scope.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
-import { compareRows, describeTie } from './headline.ts';
+import { compareRows, describeOverallCost } from './headline.ts';
 import {
   namedRows,
   rankingConclusions,
@@ -121,7 +121,7 @@ function withHeadline(parts: AnswerParts, comparison: Comparison, names: Names):
   if (!trend?.findings.length) return parts;
   return {
     ...parts,
-    conclusions: parts.conclusions.toSpliced(1, 0, ...describeTie(design, trend.statistic)),
+    conclusions: parts.conclusions.toSpliced(1, 0, ...describeOverallCost(design, trend.statistic)),
   };
 }
 

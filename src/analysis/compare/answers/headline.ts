@@ -77,15 +77,26 @@ export function compareRows(design: Design): Conclusion[] {
     : [main.sentence];
   const [first, ...more] = conclude(...texts);
   if (failure === undefined) {
-    const cost = isPerCondition ? describeTie(design, statistic) : describeCost(sides, main);
+    const cost = isPerCondition
+      ? describeOverallCost(design, statistic)
+      : describeCost(sides, main);
     return [first, ...cost, ...more];
   }
   const isDecisive = !main.isComplete || (failure.isUnequal && !main.isSignificant);
-  return isDecisive ? [...warn(failure), first] : [first, ...warn(failure)];
+  const candidates = isCrossed(design) ? listCandidates(design) : sides;
+  const warning = warn(failure, compareStandingCosts(candidates, statistic));
+  return isDecisive ? [...warning, first] : [first, ...warning];
 }
 
-function warn({ statistic, sentence }: Failure): Conclusion[] {
-  return about(statistic.name, warnings(statistic.subject, sentence));
+/** A headline has room for only one sentence besides the main one, so a failure shares it with the cost. */
+function warn({ statistic, sentence }: Failure, cost: Difference | null = null): Conclusion[] {
+  const text = cost ? `${capitalized(costText(cost))}; ${uncapitalized(sentence)}` : sentence;
+  return about(statistic.name, warnings(statistic.subject, text));
+}
+
+/** Returns a side for each candidate, with its samples under all conditions. */
+function listCandidates(design: Design): Side[] {
+  return listSides({ ...design, variables: splitRoles(design, null).compared });
 }
 
 /** Whether a few candidates ran under several conditions. They are then compared under each, and not across them. */
@@ -99,10 +110,10 @@ function isCrossed(design: Design): boolean {
   );
 }
 
-/** If the candidates tie on a statistic under every condition, and differ greatly in their overall cost, says so. */
-export function describeTie(design: Design, statistic: Statistic): Conclusion[] {
+/** Says if the candidates differ greatly in their overall cost, and either tie under every condition or pay it all the time. */
+export function describeOverallCost(design: Design, statistic: Statistic): Conclusion[] {
   const { compared: variables, ofPlaces } = splitRoles(design, null);
-  const sides = listSides({ ...design, variables });
+  const sides = listCandidates(design);
   const isEverywhere =
     sides.length > 1 &&
     splitBy(design.placed, ofPlaces).every(({ placed }) => {
@@ -110,7 +121,9 @@ export function describeTie(design: Design, statistic: Statistic): Conclusion[] 
       const main = here.length === sides.length ? compareOn(here, statistic) : null;
       return main?.isComplete && isTie(main);
     });
-  const cost = isEverywhere ? compareCosts(sides, statistic) : null;
+  const cost = isEverywhere
+    ? compareCosts(sides, statistic)
+    : compareStandingCosts(sides, statistic);
   return findings('bytes', cost && `Overall, ${costText(cost)}.`);
 }
 
@@ -118,7 +131,7 @@ export function describeTie(design: Design, statistic: Statistic): Conclusion[] 
 export function describeTradeOff(sides: readonly Side[], statistic: Statistic): Conclusion[] {
   const main = compareOn(sides, statistic);
   const failure = findFailure(sides, statistic, main);
-  if (failure) return warn(failure);
+  if (failure) return warn(failure, compareStandingCosts(sides, statistic));
   return main ? describeCost(sides, main) : [];
 }
 
@@ -131,7 +144,9 @@ function describeCost(sides: readonly Side[], main: Difference): Conclusion[] {
     samples.some(hasAnyFault) &&
     samples.every(({ runs }) => runs.every(({ delivered }) => delivered === 1));
   // If there is a winner, only its own cost speaks against it.
-  const cost = compareCosts(sides, statistic, isTie(main) ? undefined : main.best);
+  const cost =
+    compareCosts(sides, statistic, isTie(main) ? undefined : main.best) ??
+    compareStandingCosts(sides, statistic);
   if (cost) {
     const text = costText(cost);
     return about(
@@ -150,6 +165,14 @@ function costText(cost: Difference): string {
   const factor = Number(ratioOf(cost).toPrecision(2));
   const sent = cost.statistic.dimension === 'messages' ? 'messages' : 'bytes';
   return `nodes send ${factor} times as many ${sent} ${cost.worst.name} as ${cost.best.name}`;
+}
+
+/** Failure detectors send their traffic all the time, so it matters to a choice between protocols, whichever wins. */
+function compareStandingCosts(sides: readonly Side[], main: Statistic): Difference | null {
+  const samples = samplesOf(sides);
+  const isChoice = new Set(samples.map(({ settings }) => settings.protocol)).size > 1;
+  const areDetectors = samples.every(({ timedKind }) => timedKind?.views === 'full');
+  return isChoice && areDetectors ? compareCosts(sides, main) : null;
 }
 
 /**
