@@ -5,39 +5,35 @@ import type { HeapCost, ProtocolCost } from './cost.ts';
 import type { ConditionalText, ProtocolDescription } from './description.ts';
 import { isProgram } from './program-context.ts';
 import { findDescription } from './stored-description.ts';
-import type { MembershipProtocol, TimedProtocol, TimedValues } from './timed-protocol.ts';
+import type {
+  MembershipProtocol,
+  TimedParameter,
+  TimedProtocol,
+  TimedValues,
+} from './timed-protocol.ts';
 
 /** The declarations of the combined protocol, and what its handlers need to know of them. */
 interface Joined {
   readonly declared: Omit<MembershipProtocol, 'receive'>;
-  /** The parameters of the lower protocol that users cannot set, with their defaults. */
-  readonly hidden: TimedValues;
+  /** Takes the combined protocol's parameter values, and returns those that the lower protocol gets. */
+  toLower(values: TimedValues): TimedValues;
   /** Maps each message kind of the lower protocol to its name in the combined protocol. */
   readonly prefixed: ReadonlyMap<string, string>;
 }
 
 /**
- * Merges what the two protocols declare. An optional parameter of `lower` is hidden if `upper` has one of the same name,
- * so that adding it breaks no combination. It is also hidden if it selects how `lower` spreads items, since it has none.
+ * Merges what the two protocols declare.
  *
- * @throws Error if the two protocols share any other name of a parameter or of a counter
+ * @throws Error if the two protocols share the name of a counter, or of a parameter that has no other name
  */
 export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol): Joined {
   const { views, bytesPerMember, addresses } = lower.membership;
   const [upperKinds, lowerKinds] = [upper.kinds ?? ['item'], lower.kinds ?? ['message']];
   const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
-  const hidden = Object.fromEntries(
-    Object.entries(lower.parameters ?? {})
-      .filter(
-        ([name, { optional }]) => optional && name in { ...upper.parameters, ...lower.whenEnabled },
-      )
-      .map(([name, parameter]) => [name, parameter.default]),
-  );
-  const visible = <Entry>(all: Readonly<Record<string, Entry>> = {}) =>
-    Object.fromEntries(Object.entries(all).filter(([name]) => !(name in hidden)));
+  const { parameters, toLower, fromLower, lowerNames } = exposeParameters(upper, lower);
   const presets = Object.keys({ ...upper.presets, ...lower.presets }).map((name) => [
     name,
-    { ...upper.presets?.[name], ...visible(lower.presets?.[name]) },
+    { ...upper.presets?.[name], ...fromLower(lower.presets?.[name]) },
   ]);
   const declared: Joined['declared'] = {
     summary: `${lower.summary}; on top of it, ${upper.summary}`,
@@ -61,7 +57,7 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
         mtu,
         afterFaults,
         warmUp = lower.warmUp ?? 0,
-      } = lower.defaults?.({ ...values, ...hidden }, preset) ?? {};
+      } = lower.defaults?.(toLower(values), preset) ?? {};
       return {
         streamTimeout,
         ...(mtu !== undefined && { mtu }),
@@ -69,20 +65,56 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
         warmUp: warmUp + (upper.warmUp ?? 0),
       };
     },
-    parameters: mergeDisjoint(upper.parameters, visible(lower.parameters), 'parameter'),
+    parameters: mergeDisjoint(upper.parameters, parameters, 'parameter'),
     presets: Object.fromEntries(presets),
     counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
     peakCounters: [upper, lower].flatMap(({ peakCounters = [] }) => peakCounters),
     settle(values, given) {
       const first = upper.settle?.(values, given) ?? values;
       if (typeof first === 'string') return first;
-      const second = lower.settle?.({ ...values, ...first, ...hidden }, given) ?? {};
+      const second = lower.settle?.(toLower({ ...values, ...first }), lowerNames(given)) ?? {};
       return typeof second === 'string'
         ? second
-        : { ...values, ...first, ...visible<number | boolean>(second) };
+        : { ...values, ...first, ...fromLower<number | boolean>(second) };
     },
   };
-  return { declared, hidden, prefixed };
+  return { declared, toLower, prefixed };
+}
+
+/**
+ * Decides how users set the parameters of `lower`. If `upper` has one of the same name, an optional parameter keeps its
+ * default, so that adding it breaks no combination, and any other goes by its first alias. An optional parameter also
+ * keeps its default if it selects how `lower` spreads items, since it has none.
+ */
+function exposeParameters(upper: TimedProtocol, lower: MembershipProtocol) {
+  const parameters: Record<string, TimedParameter> = {};
+  const hidden: Record<string, number | boolean> = {};
+  const names: [inner: string, outer: string][] = [];
+  for (const [name, parameter] of Object.entries(lower.parameters ?? {})) {
+    const isTaken = upper.parameters?.[name] !== undefined;
+    if (parameter.optional && (isTaken || lower.whenEnabled?.[name])) {
+      hidden[name] = parameter.default;
+      continue;
+    }
+    const [alias = name, ...aliases] = parameter.aliases ?? [];
+    const outer = isTaken ? alias : name;
+    parameters[outer] = isTaken ? { ...parameter, aliases } : parameter;
+    names.push([name, outer]);
+  }
+  return {
+    parameters,
+    toLower: (values: TimedValues): TimedValues => ({
+      ...values,
+      ...hidden,
+      ...Object.fromEntries(names.map(([inner, outer]) => [inner, values[outer]])),
+    }),
+    fromLower: <Value>(values: Readonly<Record<string, Value>> = {}): Record<string, Value> =>
+      Object.fromEntries(
+        names.filter(([inner]) => inner in values).map(([inner, outer]) => [outer, values[inner]]),
+      ),
+    lowerNames: (given: ReadonlySet<string>) =>
+      new Set(names.filter(([, outer]) => given.has(outer)).map(([inner]) => inner)),
+  };
 }
 
 /** Leaves out the counters of `whenEnabled`: they do not exist here, and the upper protocol may use their names. */

@@ -56,7 +56,7 @@ export function onMembership(
   upper: TimedProtocol,
   lower: MembershipProtocol,
 ): TimedProtocol & MembershipProtocol {
-  const { declared, hidden, prefixed } = joinDeclarations(upper, lower);
+  const { declared, toLower, prefixed } = joinDeclarations(upper, lower);
   /** The peers that entered (true) or left (false) the view during the current handler of the lower protocol. */
   const changes: [peer: number, hasCome: boolean][] = [];
   let layers: Layers | undefined;
@@ -67,7 +67,7 @@ export function onMembership(
    */
   function getLayers(node: Node): Layers {
     if (layers?.node === node) return layers;
-    const values = Object.freeze({ ...node.parameters, ...hidden });
+    const values = Object.freeze(toLower(node.parameters));
     const { itemBytes = node.itemBytes } = lower.defaults?.(values, undefined) ?? {};
     const pick = () => node.sample(node.neighbors(), 1).at(0);
     const believe = (peer: number, belief: Belief, address = 0) => {
