@@ -520,7 +520,7 @@ export const SETTINGS = {
     schema: amountIn('size', MTU_RANGE, 'none'),
     help: 'the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected',
     // `none` is no `default`, because a spec must keep it where it overrides the default of a protocol.
-    defaultText: 'none, unless one of the listed protocols has its own default',
+    defaultText: 'none; 1500B with scuttlebutt, and with the protocols that are compared with it',
     role: 'condition',
     modes: TIME,
     dimension: 'size',
@@ -550,7 +550,7 @@ export const SETTINGS = {
     help: 'number of items that are published in a run; 0 is only allowed with a membership protocol',
     assumed: 20,
     defaultText:
-      '20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim',
+      '20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocols swim and scuttlebutt',
     role: 'other',
     modes: BROADCASTS,
   },
@@ -558,7 +558,7 @@ export const SETTINGS = {
     schema: amountIn('size', { least: 1, most: 2 ** 30 }),
     help: 'the payload size of an item, or the message size of an exchange protocol',
     assumed: amountText(DEFAULT_ITEM_BYTES, 'size'),
-    defaultText: '200B; 8B with swim',
+    defaultText: '200B; 8B with swim and scuttlebutt',
     role: 'condition',
     modes: TIME,
     dimension: 'size',

@@ -91,8 +91,8 @@ spec:
                 - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm in ["default","default_memory","default_complex_memory","weighted_factor","weighted_factor_memory","weighted_factor_complex_memory","community_probabilities","community_probabilities_memory","community_probabilities_complex_memory","betweenness_weighted","betweenness_weighted_memory","betweenness_weighted_complex_memory","eigenvector_weighted","eigenvector_weighted_memory","eigenvector_weighted_complex_memory","hub_score_weighted","hub_score_weighted_memory","hub_score_weighted_complex_memory","betweenness_community_probabilities","betweenness_community_probabilities_memory","betweenness_community_probabilities_complex_memory","eigenvector_community_probabilities","eigenvector_community_probabilities_memory","eigenvector_community_probabilities_complex_memory","hub_score_community_probabilities","hub_score_community_probabilities_memory","hub_score_community_probabilities_complex_memory","community_based","community_label_propagation","community_label_propagation_memory","community_label_propagation_complex_memory","edge_weighted","edge_weighted_memory","edge_weighted_complex_memory"]
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   fieldPath: .algorithm
-                - rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","flood+swim","flood+hyparview","gossipsub+swim","gossipsub+hyparview","plumtree+swim","plumtree+hyparview"]
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
+                - rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","scuttlebutt","flood+swim","flood+hyparview","flood+scuttlebutt","gossipsub+swim","gossipsub+hyparview","gossipsub+scuttlebutt","plumtree+swim","plumtree+hyparview","plumtree+scuttlebutt"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview, scuttlebutt. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
                   fieldPath: .protocol
                 - rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
                   message: "spec.graphSelector cannot be changed: create a Simulation with another name"
@@ -1737,7 +1737,7 @@ spec:
                     - fair
                     - fifo
                 mtu:
-                  description: 'the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none, unless one of the listed protocols has its own default)'
+                  description: 'the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none; 1500B with scuttlebutt, and with the protocols that are compared with it)'
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -1758,12 +1758,12 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim)"
+                  description: "number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocols swim and scuttlebutt)"
                   type: integer
                   minimum: 0
                   maximum: 1000000
                 itemSize:
-                  description: "the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim)"
+                  description: "the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim and scuttlebutt)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

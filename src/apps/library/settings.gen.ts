@@ -501,15 +501,15 @@ export interface SettingOptions {
   readonly upload?: number | string;
   /** how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair) */
   readonly uplink?: "fair" | "fifo";
-  /** the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none, unless one of the listed protocols has its own default) */
+  /** the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none; 1500B with scuttlebutt, and with the protocols that are compared with it) */
   readonly mtu?: number | string;
   /** the transport model for streams: "tcp" (Linux), "tcp-no-idle-restart" (the same with tcp_slow_start_after_idle=0) and "quic" (quic-go) have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp) */
   readonly streams?: "tcp" | "tcp-no-idle-restart" | "quic" | "retransmitted" | "reliable";
   /** how long a sender keeps retransmitting a message on a stream before it gives up (default: 30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none) */
   readonly streamTimeout?: number | string;
-  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocol swim) */
+  /** number of items that are published in a run; 0 is only allowed with a membership protocol (default: 20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocols swim and scuttlebutt) */
   readonly items?: number;
-  /** the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim) */
+  /** the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim and scuttlebutt) */
   readonly itemSize?: number | string;
   /** the time between two items (default: 3s) */
   readonly itemInterval?: number | string;

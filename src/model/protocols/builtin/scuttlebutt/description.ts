@@ -2,7 +2,6 @@
 import type { ProtocolDescription } from '../../protocol.ts';
 
 const EXCHANGES = 'digests and deltas';
-const DETECTION = ['first_dead_ms', 'all_dead_ms'];
 
 /** The description of scuttlebutt. */
 export const DESCRIPTION: ProtocolDescription = {
@@ -29,17 +28,15 @@ export const DESCRIPTION: ProtocolDescription = {
   ],
   caveats: [
     {
-      text: "bytes are those of chitchat's wire format V0 without compression; format V1 compresses digests, and sends several times less",
+      text: "chitchat's messages have the sizes of its wire format V0; format V1 compresses digests to a third or less",
       when: { cassandraRules: false },
-      about: ['bytes_per_s', 'busiest_bytes_per_s'],
     },
     {
-      text: 'the cluster is only as old as the warm-up, and a young cluster detects failures more slowly',
+      text: 'the cluster is only as old as the warm-up, and a young cluster of chitchat declares nodes dead later and less often than an old one',
       when: { cassandraRules: false, warmUp: { below: 100_000 } },
-      about: DETECTION,
     },
     {
-      text: 'a node that leaves tells nobody, as in chitchat, so its peers take the leave for a crash',
+      text: 'a node of chitchat tells nobody that it leaves, so its peers cannot tell a leave from a crash',
       when: { cassandraRules: false, leave: true },
     },
     {

@@ -145,7 +145,7 @@ export const SETTINGS = {
   defaults: ({ interval, threshold, phiScale, initialInterval }) => ({
     items: 0,
     itemBytes: 8,
-    // By then, the mean has all but forgotten `initialInterval`.
+    // The mean starts near `initialInterval`, and takes hundreds of arrivals to settle.
     warmUp: 300 * interval,
     afterFaults:
       20 * interval + Math.ceil(threshold * phiScale) * Math.max(initialInterval, interval),
