@@ -90,7 +90,8 @@ export function compareRows(design: Design): Conclusion[] {
 
 /** A headline has room for only one sentence besides the main one, so a failure shares it with the cost. */
 function warn({ statistic, sentence }: Failure, cost: Difference | null = null): Conclusion[] {
-  const text = cost ? `${capitalized(costText(cost))}; ${uncapitalized(sentence)}` : sentence;
+  const clause = uncapitalized(sentence).replace('; ', ', but ');
+  const text = cost ? `${capitalized(costText(cost))}; ${clause}` : sentence;
   return about(statistic.name, warnings(statistic.subject, text));
 }
 

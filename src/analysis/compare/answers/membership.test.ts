@@ -43,7 +43,7 @@ test('the fastest detection is named with its false deaths, and with the fewest'
   assert.match(lead, /hasty has the lowest mean time until dead for all: 2\.0\d s/);
   assert.is(
     price,
-    'With calm, no running node was declared dead; with hasty, 0.5 were per node and hour.',
+    'Nodes send 2.5 times as many bytes with hasty as with calm; with calm, no running node was declared dead, but with hasty, 0.5 were per node and hour.',
   );
 });
 

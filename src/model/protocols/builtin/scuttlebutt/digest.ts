@@ -57,14 +57,15 @@ export function align(members: Members, digest: Digest): Digest {
   return { lives: members.lives, heartbeats, versions, size: digest.size };
 }
 
-const SLAB_BYTES = 32_768;
+/** `structuredClone` copies the whole buffer of an array, so only a few share one. */
+const COLUMNS_PER_SLAB = 16;
 let slab = new ArrayBuffer(0);
 let slabUsed = 0;
 
 /** Returns a new array of zeros. Several share a buffer, because one for each digest took a fifth of a run's time. */
 function allocateColumn(rows: number): Int32Array {
   if (slabUsed + 4 * rows > slab.byteLength) {
-    slab = new ArrayBuffer(Math.max(SLAB_BYTES, 4 * rows));
+    slab = new ArrayBuffer(COLUMNS_PER_SLAB * 4 * rows);
     slabUsed = 0;
   }
   const column = new Int32Array(slab, slabUsed, rows);

@@ -1,0 +1,56 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { gossip, inFolder } from '../command.fixture.ts';
+
+const call = (line) =>
+  inFolder({}, (folder) => gossip(...line.split(' '), '--seed', '1', '--results', folder));
+const BOTH =
+  '--protocol swim,scuttlebutt --nodes 12 --latency 1ms --crash 1@5s --warm-up 20s --repetitions 8';
+
+for (const [name, flags, more] of [
+  ['the cheaper protocol is faster too', '--parameter threshold=12', /\.$/],
+  ['one has false deaths', '--parameter threshold=2', /; .*declared dead/],
+  ['they run under several conditions', '--parameter threshold=12 --loss 0,0.01', /^Overall/],
+]) {
+  test(`a headline has the detection time and the traffic if ${name}`, async () => {
+    for (const command of ['run', 'compare']) {
+      const headline = (await call(`${command} ${BOTH} ${flags}`)).stdout.split('\n').slice(0, 2);
+      assert.match(headline.join(), /time until (all know of a crash|dead for all)/);
+      const cost = /odes send [\d.]+ times as many bytes with scuttlebutt.* as with swim/;
+      assert.match(headline.find((sentence) => cost.test(sentence)) ?? '', more, headline.join());
+    }
+  });
+}
+
+test('a cluster whose digest fits no datagram is refused, in any row of a sweep', async () => {
+  for (const [flags, limit] of [
+    ['scuttlebutt --nodes 1309', '1,308'],
+    ['flood+scuttlebutt --nodes 1309', '1,308'],
+    ['scuttlebutt --nodes 63 --parameter nameBytes=9,1000', '62'],
+  ]) {
+    const { code, stderr } = await call(`run --protocol ${flags}`);
+    assert.is(code, 2);
+    assert.match(stderr, `fit into no datagram, which holds ${limit} members at most`);
+  }
+  const short = 'run --protocol scuttlebutt --warm-up 0s --duration 1s --repetitions 1';
+  for (const flags of ['--nodes 62 --parameter nameBytes=1000', '--nodes 1309 --preset cassandra'])
+    assert.is((await call(`${short} ${flags}`)).code, 0);
+});
+
+test('below plumtree, which has a threshold too, that of phi goes by its alias', async () => {
+  const detect = async (parameter) => {
+    const flags = `--nodes 6 --crash 1@1s --repetitions 1 --parameter ${parameter}`;
+    const { stdout } = await call(`run --protocol plumtree+scuttlebutt ${flags}`);
+    return Number(/crash after ([\d.]+) s/.exec(stdout)[1]);
+  };
+  assert.ok((await detect('phi_threshold=32')) > 2 * (await detect('threshold=32')));
+});
+
+test('settings under which no member could be convicted are refused', async () => {
+  const { stderr } = await call(
+    'run --protocol scuttlebutt --nodes 4 --preset cassandra --parameter interval=6s',
+  );
+  assert.match(stderr, 'raise maxLocalPause');
+});
+
+test.run();
