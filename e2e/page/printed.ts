@@ -4,6 +4,7 @@ import {
   BROADCAST_CHARTS,
   CRASH_CHARTS,
   CRASH_COMPARED,
+  withoutSuspicions,
 } from '../../src/apps/web-ui/web/views/ask/outcome-charts.ts';
 import { OUTCOME } from '../../src/simulation/record/outcomes.ts';
 
@@ -17,7 +18,8 @@ export async function unprinted(
   gossip: (...args: string[]) => Promise<string>,
 ): Promise<string[]> {
   const rows: Record<string, string>[] = [];
-  for (const command of await page.locator('pre.command').allTextContents()) {
+  const commands = await page.locator('pre.command').allTextContents();
+  for (const command of commands) {
     const output = await gossip(...command.split(' ').slice(1));
     // A wide table continues in further ones.
     const parts = output
@@ -28,7 +30,9 @@ export async function unprinted(
   }
   const wrong: string[] = [];
   let compared = 0;
-  for (const { title, outcomes } of [...BROADCAST_CHARTS, ...CRASH_CHARTS, ...CRASH_COMPARED]) {
+  const charts = [...BROADCAST_CHARTS, ...CRASH_CHARTS, ...CRASH_COMPARED];
+  const hasScuttlebutt = commands.some((command) => command.includes('scuttlebutt'));
+  for (const { title, outcomes } of hasScuttlebutt ? withoutSuspicions(charts) : charts) {
     const lines = await page
       .getByRole('table', { name: title, exact: true })
       .locator('tbody tr')

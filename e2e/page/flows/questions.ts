@@ -40,6 +40,17 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await page.keyboard.press('Shift+Tab');
       await page.keyboard.press('Home');
       await page.getByText(/in 1\.6 node-hours/).waitFor();
+      await page.getByRole('link', { name: 'SWIM or Scuttlebutt?' }).click();
+      await answer(page, /s with SWIM .*s with Scuttlebutt .* sends \d+ times as many bytes/s);
+      wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-detectors')));
+      await page.getByRole('link', { name: 'A lower phi threshold' }).click();
+      await answer(page, /^With a phi threshold of 4 instead of 8/);
+      wrong.push(...(await differences(stage, page)));
+      await page.getByRole('button', { name: /^Compare .* Phi threshold/ }).click();
+      await page.getByRole('combobox', { name: 'Preset' }).selectOption('Cassandra');
+      await page.getByText(/three real nodes/).waitFor();
+      await answer(page, CRASH);
+      wrong.push(...(await differences(stage, page)));
       await page.goto(`${served.url}#/ask?nodes=20&loss=30&preset=local&suspicionMult=4,1`);
       await answer(page, /^With a suspicion multiplier of 1 instead of 4/);
       wrong.push(...(await differences(stage, page)));

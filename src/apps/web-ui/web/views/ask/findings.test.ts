@@ -50,6 +50,16 @@ test('two values get the estimates of compare in one sentence, and then its conc
   assert.is(details[0], `On 15 nodes, mesh of 8 is fastest: a mean time of ${times[0]}.`);
 });
 
+test('two failure detectors share a network, and get both times and the ratio of bytes', async () => {
+  for (const presets of ['lan,quickwit', 'quickwit,lan']) {
+    const { headline, details, cells } = await ask(crash, `nodes=12&preset=${presets}`);
+    for (const { lines } of cells.all_dead_ms) assert.match(headline, lines[0]);
+    const [ratio] = /[\d.]+ times as many bytes/.exec(`${details}`)!;
+    assert.match(headline, `Scuttlebutt (Quickwit) sends ${ratio}.`);
+    assert.not.match(`${details}`, 'MTU');
+  }
+});
+
 test('a difference that may be chance gets no sentence of its own', async () => {
   const tie = await ask(crash, 'nodes=10&probeTimeout=500,100');
   assert.match(tie.headline, 'no significant difference');

@@ -92,12 +92,14 @@ function describeBacklog({ sides }: Trial, rows: readonly RankedRow[]): string |
  * one of the estimates.
  */
 function describeChange(
-  { trial: { change, charts }, samples: [first, second] }: TrialRuns,
+  { trial: { change, charts, sides }, samples: [first, second] }: TrialRuns,
   rows: readonly RankedRow[],
 ): string | null {
   if (change === undefined) return null;
   const outcomes = charts.flatMap((chart) => chart.outcomes).filter(({ phrase }) => phrase);
   if (!rows.every((row) => outcomes.every(({ name }) => isUnqualified(row, name)))) return null;
+  if (first.settings.protocol !== second.settings.protocol)
+    return describeDetectors(sides, [first, second], rows);
   const clauses = outcomes.flatMap(({ name, phrase }) => {
     const statistic = defaultStatistic(OUTCOME[name]);
     const values = rows.map((row) => estimateIn(row, name)!.value!);
@@ -107,6 +109,26 @@ function describeChange(
   });
   if (clauses.length === 0) return null;
   return `With ${change}, ${clauses.slice(0, MAX_CLAUSES).join(', and ')}.`;
+}
+
+/** States the times of two failure detectors and the ratio of their traffic, since either alone would mislead. */
+function describeDetectors(
+  sides: Trial['sides'],
+  [first, second]: readonly Sample[],
+  rows: readonly RankedRow[],
+): string {
+  const time = defaultStatistic(OUTCOME.all_dead_ms);
+  const times = rows.map(
+    (row, at) =>
+      `${formatValue(estimateIn(row, 'all_dead_ms')!.value!, time)} with ${sides[at].label}`,
+  );
+  const tie = differs([first], [second], time, bonferroniLevel(1))
+    ? ''
+    : ' (no significant difference)';
+  const loads = rows.map((row) => estimateIn(row, 'load_bytes_per_s')!.value!);
+  const costlier = loads[1] > loads[0] ? 1 : 0;
+  const ratio = Number((loads[costlier] / loads[1 - costlier]).toPrecision(2));
+  return `On average, all nodes know of a crash after ${listText(times)}${tie}.\n${sides[costlier].label} sends ${ratio} times as many bytes.`;
 }
 
 function isUnqualified(row: RankedRow, name: OutcomeName): boolean {

@@ -67,3 +67,13 @@ export const CRASH_COMPARED: readonly Chart[] = [
   },
   { title: 'Wrongly suspected, per node and hour', outcomes: [{ name: 'false_suspicions' }] },
 ];
+
+/** Adapts crash detection charts to a protocol that has no suspicions. */
+export function withoutSuspicions(charts: readonly Chart[]): Chart[] {
+  return charts.flatMap((chart) => {
+    const outcomes = chart.outcomes.filter(
+      ({ name }) => name !== 'first_suspect_ms' && name !== 'false_suspicions',
+    );
+    return outcomes.length > 0 ? { ...chart, outcomes } : [];
+  });
+}

@@ -72,6 +72,21 @@ test('presets are compared as they are', () => {
   );
 });
 
+test('a preset selects its protocol, and only the settings and charts of that protocol', () => {
+  const [swim, scuttlebutt] = ['lan', 'cassandra'].map((preset) =>
+    trial(crash, `preset=${preset}&suspicionMult=2&threshold=12`),
+  );
+  assert.equal(
+    [swim, scuttlebutt].map(({ sides: [{ options }] }) => [options.protocol, options.parameters]),
+    [
+      ['swim', { suspicionMult: 2 }],
+      ['scuttlebutt', { threshold: 12 }],
+    ],
+  );
+  assert.match(JSON.stringify(swim.charts), 'suspect');
+  assert.not.match(JSON.stringify(scuttlebutt.charts), 'suspect');
+});
+
 test('each end of each control can be played and put in words, also compared with the other', async () => {
   for (const question of [crash, broadcast]) {
     for (const setting of question.settings) {
@@ -80,8 +95,9 @@ test('each end of each control can be played and put in words, also compared wit
           ? [setting.stops[0], setting.stops.at(-1)]
           : Object.keys(setting.choices);
       const values = setting.name === 'nodes' ? [ends[0], `${ends[0]},6`] : [...ends, `${ends}`];
+      const preset = setting.name === 'threshold' ? '&preset=quickwit' : '';
       for (const value of values) {
-        const query = `${setting.name}=${value}&nodes=8`;
+        const query = `${setting.name}=${value}&nodes=8${preset}`;
         const { headline, details, warnings } = await runTrial(trial(question, query), 1);
         assert.not.match(`${headline} ${details} ${warnings}`, /undefined|NaN|null/, query);
       }

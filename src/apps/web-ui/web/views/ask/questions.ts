@@ -1,8 +1,15 @@
 /** Defines the questions: their settings, and the simulations that answer them. */
 import type { UnknownRecord } from '../../../../../base/schema/record.ts';
+import { SETTINGS as SCUTTLEBUTT } from '../../../../../model/protocols/builtin/scuttlebutt/parameters.ts';
 import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
-import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './outcome-charts.ts';
+import {
+  BROADCAST_CHARTS,
+  type Chart,
+  CRASH_CHARTS,
+  CRASH_COMPARED,
+  withoutSuspicions,
+} from './outcome-charts.ts';
 import {
   type QuestionInput,
   resolveValues,
@@ -30,8 +37,8 @@ export interface Question {
   readonly examples: Readonly<Record<string, string>>;
   /** Returns the simulations (sides) to run for these setting values, one per protocol. */
   sides(values: Values, isCompared: boolean): Side[];
-  /** Returns the charts for one value of each setting, or for two values of one. */
-  charts(hasChange: boolean): readonly Chart[];
+  /** Returns the charts for these simulations. */
+  charts(sides: readonly Side[]): readonly Chart[];
   /** Returns notes on what is simulated, and on what the results do not account for. */
   notes(sides: readonly Side[]): string[];
 }
@@ -73,17 +80,22 @@ const PRESET_PARAMETERS = ['probeInterval', 'probeTimeout', 'suspicionMult'] as 
 
 function presetValue(name: (typeof PRESET_PARAMETERS)[number], { preset }: Values): number {
   const presets: Readonly<Record<string, UnknownRecord>> = SWIM.presets;
-  return Number(presets[preset][name] ?? SWIM.parameters[name].default);
+  return Number(presets[preset]?.[name] ?? SWIM.parameters[name].default);
 }
 
-/**
- * Creates a setting whose default value comes from the selected SWIM preset. While the user compares two presets, the
- * setting is hidden and ignored, so that both presets are simulated unmodified.
- */
+/** Without a preset, the question is about SWIM. */
+const protocolOf = ({ preset }: Values): string =>
+  Object.hasOwn(SCUTTLEBUTT.presets, preset) ? 'scuttlebutt' : 'swim';
+
+/** Whether the user can tune this protocol. Two presets are compared unmodified. */
+const isTunable = (protocol: string, { given, other }: QuestionInput): boolean =>
+  other?.name !== 'preset' && protocolOf(given) === protocol;
+
+/** Creates a setting whose default value comes from the selected SWIM preset. */
 const presetSetting = (name: (typeof PRESET_PARAMETERS)[number]) => ({
   name,
   defaultValue: (before: Values) => presetValue(name, before),
-  matters: ({ other }: QuestionInput) => other?.name !== 'preset',
+  matters: (input: QuestionInput) => isTunable('swim', input),
 });
 
 const CRASH: Question = {
@@ -102,8 +114,10 @@ const CRASH: Question = {
         local: 'Local',
         'consul-lan': 'Consul LAN',
         'consul-wan': 'Consul WAN',
+        quickwit: 'Quickwit',
+        cassandra: 'Cassandra',
       },
-      resets: PRESET_PARAMETERS,
+      resets: [...PRESET_PARAMETERS, 'threshold'],
     },
     {
       ...presetSetting('probeInterval'),
@@ -125,27 +139,56 @@ const CRASH: Question = {
       phrase: 'a suspicion multiplier of #',
       stops: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
     },
+    {
+      name: 'threshold',
+      label: 'Phi threshold',
+      phrase: 'a phi threshold of #',
+      defaultValue: SCUTTLEBUTT.parameters.threshold.default,
+      stops: [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16],
+      matters: (input) => isTunable('scuttlebutt', input),
+    },
   ],
   examples: {
     '500 nodes': 'nodes=500',
     'WAN instead of LAN': 'latency=50&preset=lan,wan',
     'Shorter suspicion on a lossy network': 'nodes=30&loss=30&suspicionMult=4,1',
+    'SWIM or Scuttlebutt?': 'nodes=32&loss=10&preset=lan,quickwit',
+    'A lower phi threshold': 'nodes=32&loss=10&preset=quickwit&threshold=8,4',
   },
   sides(values) {
     const changed = PRESET_PARAMETERS.filter((name) => values[name] !== presetValue(name, values));
     const parameters = Object.fromEntries(
       changed.map((name) => [name, name === 'suspicionMult' ? values[name] : `${values[name]}ms`]),
     );
+    if (values.threshold !== SCUTTLEBUTT.parameters.threshold.default)
+      parameters.threshold = values.threshold;
     const network = toNetworkOptions(values, { crash: { count: 1, at: '10s' } });
     const preset = `${values.preset}`;
-    const options = { protocol: 'swim', ...network, preset, parameters, repetitions: 20, seed: 1 };
-    return [{ label: 'SWIM', options }];
+    const protocol = protocolOf(values);
+    const options = { protocol, ...network, preset, parameters, repetitions: 20, seed: 1 };
+    return [{ label: protocol === 'swim' ? 'SWIM' : 'Scuttlebutt', options }];
   },
-  charts: (hasChange) => (hasChange ? CRASH_COMPARED : CRASH_CHARTS),
-  notes: () => [
-    'The nodes run SWIM as implemented in the memberlist library. In each run, one node crashes.',
-    'Each message is lost independently. In a real network, bursts of loss and overloaded nodes cause more false alarms. Byte counts exclude transport headers and assume no compression.',
-  ],
+  charts(sides) {
+    const charts = sides.length > 1 ? CRASH_COMPARED : CRASH_CHARTS;
+    return sides.every(({ options }) => options.protocol === 'swim')
+      ? charts
+      : withoutSuspicions(charts);
+  },
+  notes(sides) {
+    const uses = (name: string): boolean =>
+      sides.some(({ options }) => options.protocol === name || options.preset === name);
+    return [
+      'In each run, one node crashes.',
+      uses('swim') && 'SWIM runs as implemented in the memberlist library.',
+      uses('scuttlebutt') &&
+        'Scuttlebutt has no suspicions: each node judges the heartbeats of the others with a phi accrual detector.',
+      uses('quickwit') &&
+        'Quickwit uses the chitchat library. Its datagrams travel in fragments of up to 1,500 bytes. The loss applies to each fragment, and a datagram arrives only if all of them do.',
+      uses('cassandra') &&
+        'Cassandra gossips over TCP, which retransmits lost packets. Retransmissions take time, but are not included in the byte counts.',
+      'Losses are independent of each other. In a real network, bursts of loss and overloaded nodes cause more false alarms. Byte counts exclude transport headers and assume no compression.',
+    ].filter((note) => note !== false);
+  },
 };
 
 const PROTOCOLS = {
@@ -244,21 +287,29 @@ export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
 
 /**
  * Returns the simulations to run. Normally there is one for each protocol of the question. If the user compares two
- * values of a setting, there is one for each value, both with the same protocol.
+ * values of a setting, there is one for each value.
  */
 export function createTrial({ settings, sides, charts }: Question, input: QuestionInput): Trial {
   const both = [resolveValues(settings, input), resolveValues(settings, input, true)];
   const setting = settings.find(({ name }) => name === input.other?.name);
-  if (setting === undefined) return { sides: sides(both[0], false), charts: charts(false) };
+  const toTrial = (all: Side[]): Trial => ({ sides: all, charts: charts(all) });
+  if (setting === undefined) return toTrial(sides(both[0], false));
   const texts = both.map((values) => valueText(setting, values[setting.name]));
-  if (texts[0] === texts[1]) return { sides: sides(both[0], true), charts: charts(false) };
+  if (texts[0] === texts[1]) return toTrial(sides(both[0], true));
+  const pair = both.map((values) => sides(values, true)[0]);
+  if (pair[0].label !== pair[1].label) {
+    // SWIM gets the MTU of Scuttlebutt, as in `gossip run`. Otherwise, the two would run on different networks.
+    const named = pair.map(({ label, options }, at) => ({
+      label: `${label} (${texts[at]})`,
+      options: { ...options, mtu: '1500B' },
+    }));
+    return { ...toTrial(named), change: `${named[1].label} instead of ${named[0].label}` };
+  }
   const phrases = texts.map((text) => setting.phrase!.replace('#', text));
   return {
-    sides: both.map((values, at) => ({
-      ...sides(values, true)[0],
-      label: phrases[at].replace(/^(an?|the) /, ''),
-    })),
-    charts: charts(true),
+    ...toTrial(
+      pair.map((side, at) => ({ ...side, label: phrases[at].replace(/^(an?|the) /, '') })),
+    ),
     change: `${phrases[1]} instead of ${texts[0]}`,
   };
 }
