@@ -94,6 +94,21 @@ test('timed simulations are named by their protocol, also those of an exchange p
   assert.is(named('karate-by-default', 'push', 'by_default'), 'karate-by-default');
 });
 
+test('a title omits the parameters in which only the presets of another protocol differ', () => {
+  const [layered] = texts(
+    inTime({ protocol: 'flood+scuttlebutt', fanout: '3' }),
+    inTime({ protocol: 'scuttlebutt', preset: 'cassandra', fanout: '1' }),
+  );
+  assert.is(layered, 'Flood+scuttlebutt');
+});
+
+test('long values of parameters are shortened', () => {
+  assert.equal(
+    [`${Math.LN10}`, '0.12345', '86400s', '3601s'].flatMap((value) => fieldTexts('x', value)),
+    ['x = 2.303', 'x = 0.12345', 'x = 24 h', 'x = 3601 s'],
+  );
+});
+
 test('names keep their words, also those of custom strategies', () => {
   assert.is(nameText('default_complex_memory'), 'default with complex memory');
   assert.is(nameText('least_recently_met'), 'least recently met');

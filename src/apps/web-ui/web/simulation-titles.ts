@@ -140,13 +140,14 @@ function buildTitles(
 }
 
 /**
- * Checks whether the simulations have different values for a field. If the field is a parameter that only some
- * strategies have, the simulations without that parameter are ignored.
+ * Checks whether the simulations have different values for a field that no other field, such as the preset, explains.
+ * If the field is a parameter that only some strategies have, the simulations without that parameter are ignored.
  */
 function differs(all: readonly Titled[], name: string): boolean {
-  const values = new Set(all.map((simulation) => valueIn(simulation, name)));
-  if (!NOTABLE_SETTINGS.has(name)) values.delete(NONE);
-  return values.size > 1;
+  const having = all.filter(
+    (simulation) => NOTABLE_SETTINGS.has(name) || valueIn(simulation, name) !== NONE,
+  );
+  return findDifferingFields(having, [name]).get(name) ?? false;
 }
 
 /**
@@ -324,7 +325,7 @@ export function fieldTexts(name: string, value: string): string[] {
   if (name.startsWith('graph ')) return [`${name} ${value}`];
   const unit = UNITS.get(name.split('_').at(-1)!);
   if (unit !== undefined && name.includes('_')) return [`${fieldName(name)} ${value} ${unit}`];
-  return [`${fieldName(name)} = ${spaced(value)}`];
+  return [`${fieldName(name)} = ${spaced(shortened(value))}`];
 }
 
 /** Returns the name of a field in words, without its unit: "probe interval", "fan-out". */
@@ -334,6 +335,14 @@ export function fieldName(name: string): string {
     .replace(/^(fan|warm)_/, '$1-')
     .replaceAll(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`)
     .replaceAll('_', ' ');
+}
+
+/** Rounds irrational numbers such as ln 10, and gives whole hours as such: "24h" instead of "86400s". */
+function shortened(value: string): string {
+  if (/^\d+\.\d{10,}$/.test(value)) return `${Number(Number(value).toPrecision(4))}`;
+  return value.replace(/^(\d{4,})s$/, (text, seconds) =>
+    seconds % 3600 === 0 ? `${seconds / 3600}h` : text,
+  );
 }
 
 /** Inserts a space between the number and the unit of each duration: "50 ms". */
