@@ -3,7 +3,7 @@ import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.t
 import type { RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 import { count } from '../../format.ts';
 import { type Option, Select } from '../../select.tsx';
-import { isNotReached, listShownOutcomes, outcomeTitle } from './outcomes.ts';
+import { isNotReached, listShownOutcomes, outcomeTitle, shownValue } from './outcomes.ts';
 import { timeText } from './words.ts';
 
 /** A dropdown that is shown only if there is a choice. */
@@ -108,6 +108,6 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
 
 function formatOutcome(recording: Recording, outcome: RunOutcome): string {
   if (isNotReached(recording, outcome)) return NOT_REACHED;
-  const value = recording.outcomes[outcome.name];
+  const value = shownValue(recording, outcome);
   return value === undefined ? '–' : formatValue(value, outcome);
 }

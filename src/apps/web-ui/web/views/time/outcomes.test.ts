@@ -28,4 +28,13 @@ test('a stored run that lacks them shows means, and says so', () => {
   ]);
 });
 
+test('a run whose first suspicion is its first verdict shows no suspicions', () => {
+  const names = (first_suspect_ms: number): string[] =>
+    listShownOutcomes([
+      { ...STORED, outcomes: { first_suspect_ms, first_dead_ms: 7000, false_suspicions: 0 } },
+    ]).map(({ name }) => name);
+  assert.equal(names(7000), ['first_dead_ms']);
+  assert.equal(names(1000), ['first_suspect_ms', 'first_dead_ms', 'false_suspicions']);
+});
+
 test.run();

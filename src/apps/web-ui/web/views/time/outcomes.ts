@@ -29,13 +29,23 @@ export function isNotReached(run: RunResults, outcome: RunOutcome): boolean {
   return isTime && Boolean(run.deliveryHistogram) && !(outcome.name in run.outcomes);
 }
 
+/** Returns a run's value of an outcome. A protocol without suspicions stores its first verdict as one, which is hidden. */
+export function shownValue({ outcomes }: RunResults, { name }: RunOutcome): number | undefined {
+  const { first_suspect_ms, first_dead_ms, false_suspicions } = outcomes;
+  const neverSuspects =
+    first_dead_ms !== undefined && first_suspect_ms === first_dead_ms && !false_suspicions;
+  return neverSuspects && (name === 'first_suspect_ms' || name === 'false_suspicions')
+    ? undefined
+    : outcomes[name];
+}
+
 /**
  * Returns the outcomes worth showing for single runs. An outcome that another one replaces is shown only for the sake
  * of stored runs that lack the replacement.
  */
 export function listShownOutcomes(runs: readonly RunResults[]): RunOutcome[] {
   const has = (run: RunResults, outcome: RunOutcome | undefined) =>
-    outcome !== undefined && (outcome.name in run.outcomes || isNotReached(run, outcome));
+    outcome !== undefined && (shownValue(run, outcome) !== undefined || isNotReached(run, outcome));
   return TABLE_OUTCOMES.filter((outcome) => {
     const replacement = OUTCOME[outcome.replacedBy as OutcomeName];
     const isInformative = (run: RunResults) =>

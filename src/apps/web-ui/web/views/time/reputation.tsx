@@ -38,7 +38,7 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
         )}
         none={
           hasFullViews
-            ? 'This node stays up, and no other node reports it as suspect.'
+            ? 'This node stays up, and no other node reports it as suspect or dead.'
             : 'It stays up.'
         }
         onTime={onTime}
