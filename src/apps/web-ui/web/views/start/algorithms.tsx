@@ -82,7 +82,7 @@ export function Algorithms({
 
 /** Inputs for the parameters of the selected protocols and algorithms. Those with the same name share one input. */
 export function ParameterFields({
-  form: { parameters },
+  form: { parameters, fields },
   applicable,
   findProblem,
   onChange,
@@ -100,6 +100,12 @@ export function ParameterFields({
           name={name}
           // A dropdown cannot hold a list of values to sweep.
           schema={schema['x-list'] ? { ...schema, enum: undefined } : schema}
+          // The server sends only the names of presets, so the schema's default may not be what an empty field means.
+          defaultValue={
+            fields.preset && schema.default !== undefined
+              ? `${schema.default}, unless the preset sets it`
+              : undefined
+          }
           value={parameters[name] ?? ''}
           problem={findProblem(`parameter.${name}`)}
           help={formatParameterHelp(schema, of)}
