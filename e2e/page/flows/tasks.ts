@@ -101,7 +101,7 @@ async function perform(
       await page.getByLabel('Nodes', { exact: true }).fill('30');
       await page.getByLabel('Share of lost messages').fill('0, 0.05');
       await page.getByLabel('Repetitions').fill('12');
-      await page.getByLabel('Seed').fill('1');
+      await page.getByLabel('Seed', { exact: true }).fill('1');
       await page
         .locator('.outcome[aria-busy=false]')
         .getByText('4 simulations with 48 runs')
