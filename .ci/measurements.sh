@@ -97,7 +97,7 @@ suite_long-audit() {
   shown=yes lines 'confidence' node e2e/audit/run.ts --relations confidence --requests 40
 }
 
-suite long-libraries long 45 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'
+suite long-libraries long 49 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'
 suite_long-libraries() {
   measure 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
   measure 'memberlist beside swim' node e2e/programs/memberlist.ts all

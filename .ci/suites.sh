@@ -125,7 +125,7 @@ suite_published() {
   on_node_and_deno 'tests of public networks and of the original wire protocol' e2e/published/
 }
 
-suite libraries all 3 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
+suite libraries all 4 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
 suite_libraries() {
   lines 'a sample of the measured cases' node e2e/real-libraries/sample.ts
 }

@@ -2,6 +2,7 @@
 // if docs/appendix/real-libraries.md has other numbers. With --update, writes that page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { compareCassandra, compareChitchat } from './chitchat.ts';
 import { compareGossipsub } from './gossipsub.ts';
 import { compareHyparview } from './hyparview.ts';
 import { compareIroh } from './iroh.ts';
@@ -24,6 +25,8 @@ const sections = [
   compareHyparview(),
   await compareSwim(),
   await compareLifeguard(),
+  compareChitchat(),
+  compareCassandra(),
 ];
 const page = `# How close to the real libraries
 
@@ -33,7 +36,7 @@ overview, and lists what was not compared.
 The [timed protocols](../reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. No
 constant is fitted to the numbers below. Where a rule was chosen after measuring, its section says so.
 
-\`${COMMAND}\` runs all cases in about ten minutes, and fails if they miss their tolerances.
+\`${COMMAND}\` runs all cases in about fifteen minutes, and fails if they miss their tolerances.
 With \`--update\`, it writes this page.
 
 ${sections.map(({ text }) => text).join('\n')}`;

@@ -14,16 +14,22 @@ export function play(
   flags: Record<string, unknown>,
   ...files: string[]
 ): (column: string) => number {
+  const runs = playRuns(flags, ...files);
+  return (column) => runs.reduce((sum, run) => sum + Number(run[column]), 0) / runs.length;
+}
+
+/** Like `play`, but returns the rows of runs.csv. */
+export function playRuns(
+  flags: Record<string, unknown>,
+  ...files: string[]
+): Record<string, string>[] {
   const results = mkdtempSync(join(tmpdir(), 'gossip-real-libraries-'));
   const words = Object.entries({ ...flags, seed: 1, format: 'csv', results }).flatMap(
     ([flag, values]) => [values ?? []].flat().flatMap((value) => [`--${flag}`, String(value)]),
   );
   try {
     const command = ['bin/gossip.js', 'run', ...files, ...words];
-    const runs = rowsOf(
-      execFileSync(process.execPath, command, { encoding: 'utf8', stdio: 'pipe' }),
-    );
-    return (column) => runs.reduce((sum, run) => sum + Number(run[column]), 0) / runs.length;
+    return rowsOf(execFileSync(process.execPath, command, { encoding: 'utf8', stdio: 'pipe' }));
   } finally {
     rmSync(results, { recursive: true });
   }

@@ -2,6 +2,7 @@
 // the numbers in docs/appendix/real-libraries.md.
 import { readFileSync } from 'node:fs';
 import { check, exitCode } from '../../testing/report.ts';
+import { compareCassandra, compareChitchat } from './chitchat.ts';
 import { compareGossipsub } from './gossipsub.ts';
 import { compareHyparview, iroh } from './hyparview.ts';
 import { compareIroh, LISTED } from './iroh.ts';
@@ -31,6 +32,8 @@ await check("Plumtree on HyParView, iroh-gossip's bounds", async () =>
 await check(`iroh-gossip, one case in ${LISTED}`, async () =>
   findProblems(compareIroh(LISTED), PAIRS),
 );
+await check('chitchat, one case in 5', async () => findProblems(compareChitchat(5), PAIRS));
+await check('three Cassandra nodes', async () => findProblems(compareCassandra(), TABLE_ROWS));
 process.exitCode = exitCode();
 
 function findProblems({ text, misses }: Section, numbers: RegExp): string[] {
