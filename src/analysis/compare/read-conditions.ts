@@ -102,7 +102,9 @@ export function otherConditions(spec: Manifest['spec']): Record<string, string> 
 
 function formatSettings(spec: Manifest['spec'], settings: typeof OTHERS): Record<string, string> {
   // Only a protocol with a default MTU records `none`, yet its network is that of the others.
-  const given = settings.filter(([name]) => (spec[name] ?? 'none') !== 'none');
+  const given = settings.filter(
+    ([name]) => spec[name] !== undefined && !(name === 'mtu' && spec.mtu === 'none'),
+  );
   return Object.fromEntries(
     given.map(([name, setting]) => [splitCamelCase(name, ' '), settingText(setting, spec[name])]),
   );

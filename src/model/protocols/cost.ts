@@ -59,7 +59,7 @@ export interface ProtocolCost {
   /**
    * For a membership protocol with full views: the bytes that a node stores per member, in runs without message loss,
    * churn, pauses or slow nodes. In such runs, nodes do not have to refute suspicions, so they may need less memory.
-   * Default: `membership.bytesPerMember`.
+   * Other runs need at least as much. Default: `membership.bytesPerMember`.
    */
   readonly calmBytesPerMember?: number;
   /**

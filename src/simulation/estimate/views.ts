@@ -167,7 +167,7 @@ function estimateRun(sizes: ViewSizes, nodes: number) {
   const gossip = sizes.cost.digests ? estimateDigests(sizes, nodes) : estimateNews(sizes, nodes);
   return {
     // The + 1 is for the simulator itself, which stores one more byte per pair of nodes.
-    lists: pairs * ((isCalm ? calmBytesPerMember : bytesPerMember) + 1),
+    lists: pairs * (Math.max(calmBytesPerMember, isCalm ? 0 : bytesPerMember) + 1),
     objects: nodes * VIEWS.full + gossip.bytes + pairs * (upper?.bytes ?? 0),
     waiting: gossip.waiting + pairs * (upper?.waiting ?? 0),
     newsBytes: gossip.newsBytes,

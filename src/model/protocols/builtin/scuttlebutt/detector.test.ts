@@ -33,9 +33,10 @@ test("chitchat's mean includes five initial intervals, and none above maxInterva
   assert.is(convictsAfter(CHITCHAT, repeat(5, 10_000).with(0, 5000)), 8 * 7000 + 1);
 });
 
-test('a full window forgets earlier intervals', () => {
-  const intervals = [...repeat(100, 9000), ...repeat(100, 1000)];
-  assert.is(convictsAfter({ ...CHITCHAT, window: 5 }, intervals), 8 * 3000 + 1);
+test('a short window drops exactly its oldest interval, and a long one forgets gradually', () => {
+  const after = (count) => [...repeat(200, 9000), ...repeat(count, 1000)];
+  assert.is(convictsAfter({ ...CHITCHAT, window: 5 }, after(5)), 8 * 3000 + 1);
+  assert.is(convictsAfter({ ...CHITCHAT, window: 195 }, after(3000)), 8 * 1100 + 1);
 });
 
 // Measured on the class ArrivalWindow. In 5.0.5, the longest interval that counts is 23 days (CASSANDRA-21025).

@@ -6,16 +6,20 @@
 import type { ScuttlebuttValues } from './parameters.ts';
 
 /**
- * The sampling window of each member. The intervals themselves would take 8 kB for each pair of nodes, so a full window
- * drops a mean interval instead of its oldest one.
+ * The sampling window of each member. The default of 1,000 intervals would take 8 kB for each pair of nodes, so a long
+ * window keeps only their sum. Once it is full, it drops a mean interval instead of its oldest one.
  */
 export interface Windows {
   /** The time of the last arrival, or `NEVER`. */
   arrivals: Float64Array;
   sums: Float64Array;
   counts: Int32Array;
+  /** The intervals of each member, oldest first. Only short windows keep them. */
+  readonly intervals: number[][];
 }
 
+/** Dropping the mean halves the variance of a window's mean, which hides false deaths if the window is short. */
+export const MAX_EXACT_WINDOW = 128;
 const NEVER = -Infinity;
 /** chitchat adds this many intervals of `initialInterval` to every mean. */
 const PRIOR_WEIGHT = 5;
@@ -25,19 +29,26 @@ export const ARRIVALS: Int32Array = new Int32Array(2 ** 16);
 
 /** Records an arrival for the first `count` of `members`: the node has learned of a higher heartbeat, whoever relayed it. */
 export function reportHeartbeats(
-  { arrivals, sums, counts }: Windows,
+  { arrivals, sums, counts, intervals }: Windows,
   members: Int32Array,
   count: number,
   now: number,
   { window, maxInterval }: ScuttlebuttValues,
 ): void {
+  const isExact = window <= MAX_EXACT_WINDOW;
   const kept = 1 - 1 / window;
   for (let index = 0; index < count; index++) {
     const member = members[index];
     const interval = now - arrivals[member];
     arrivals[member] = now;
     if (interval > maxInterval) continue;
+    if (isExact) {
+      // A window that was just emptied or started has no interval, or one that equals its sum.
+      if (counts[member] <= 1) intervals[member] = counts[member] === 1 ? [sums[member]] : [];
+      intervals[member].push(interval);
+    }
     if (counts[member] < window) counts[member]++;
+    else if (isExact) sums[member] -= intervals[member].shift()!;
     else sums[member] *= kept;
     sums[member] += interval;
   }

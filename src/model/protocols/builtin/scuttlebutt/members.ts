@@ -53,6 +53,7 @@ export function createMembers(nodeCount: number): Members {
     arrivals: new Float64Array(nodeCount),
     sums: new Float64Array(nodeCount),
     counts: new Int32Array(nodeCount),
+    intervals: [],
     size: 0,
     keys: new Map(),
     unjudged: [],

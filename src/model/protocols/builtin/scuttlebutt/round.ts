@@ -13,7 +13,7 @@ export function runRound(node: Node, rules: Rules): void {
   state.lastRound = now;
 
   state.members.heartbeats[state.self]++;
-  // The node may have drawn an earlier life of its own.
+  // The node may have drawn an earlier life of its own. That exchange would not leave its machine.
   const peers = choosePeers(node).filter((peer) => peer !== node.id);
   rules.sendSyns(node, peers);
   rules.judge(node);

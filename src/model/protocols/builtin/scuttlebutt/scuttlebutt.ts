@@ -15,13 +15,16 @@ import type { MembershipProtocol } from '../../protocol.ts';
 import { cassandra } from './cassandra.ts';
 import { chitchat } from './chitchat.ts';
 import { DESCRIPTION } from './description.ts';
-import { startWindow } from './detector.ts';
+import { MAX_EXACT_WINDOW, startWindow } from './detector.ts';
 import { createMembers, LIVE, lifeOf, SELF, setStatus } from './members.ts';
 import { type ScuttlebuttValues, SETTINGS } from './parameters.ts';
 import { addKey } from './reconciliation.ts';
 import { runRound } from './round.ts';
 import { maxMembers } from './sizes.ts';
 import type { Message, Node, Rules, State } from './state.ts';
+
+/** The memory for a row of the member list, and for each interval of a short window. */
+const [MEMBER_BYTES, INTERVAL_BYTES] = [35, 16];
 
 const rulesOf = ({ parameters }: Pick<Node, 'parameters'>): Rules =>
   parameters.cassandraRules ? cassandra : chitchat;
@@ -30,14 +33,15 @@ export default {
   summary:
     'the protocol of chitchat and Cassandra: nodes gossip heartbeats, and a phi accrual detector judges their silence',
   ...SETTINGS,
-  membership: { views: 'full', bytesPerMember: 35 },
+  membership: { views: 'full', bytesPerMember: MEMBER_BYTES },
   kinds: ['syn', 'syn_ack', 'ack', 'echo', 'shutdown'],
   immutableMessages: true,
   description: DESCRIPTION,
-  estimateCost: ({ interval, fanout, nameBytes, cassandraRules }) => ({
+  estimateCost: ({ interval, fanout, window, nameBytes, cassandraRules }) => ({
     heap: { node: 1500 },
     minCopies: 1,
     probeInterval: interval,
+    calmBytesPerMember: MEMBER_BYTES + (window > MAX_EXACT_WINDOW ? 0 : window * INTERVAL_BYTES),
     digests: { exchanges: fanout, maxMembers: cassandraRules ? undefined : maxMembers(nameBytes) },
   }),
 
