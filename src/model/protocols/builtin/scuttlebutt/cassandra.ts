@@ -21,6 +21,8 @@ export const cassandra: Rules<CassandraMessage> = { addLife, sendSyns, receive, 
 const SHUTDOWN = 2 ** 30;
 /** How long a node goes on gossiping after its announcement, in milliseconds (cassandra.shutdown_announce_in_ms). */
 const SHUTDOWN_DELAY = 2000;
+/** When an echo request and its reply expire, in milliseconds (request_timeout). */
+const ECHO_TIMEOUT = 10_000;
 
 function addLife(members: Members, life: number): number {
   const member = life % members.nodeCount;
@@ -59,8 +61,9 @@ function receive(node: Node, from: number, message: CassandraMessage): void {
       if (hasShutDown(node, from)) markDead(node, from);
       break;
     case 'echo':
+      if (node.now > message.deadline) break;
       if (message.isReply) markAlive(node, from);
-      else if (!hasShutDown(node, node.id)) send(node, from, { kind: 'echo', isReply: true });
+      else if (!hasShutDown(node, node.id)) send(node, from, { ...message, isReply: true });
   }
 }
 
@@ -141,7 +144,7 @@ function applyStates(node: Node, from: number, { nodes, digest, delta }: Endpoin
 /** Asks a member whether it is up, since its state may have come through others. */
 function confirm(node: Node, member: number): void {
   if (hasShutDown(node, member)) markDead(node, member);
-  else send(node, member, { kind: 'echo', isReply: false });
+  else send(node, member, { kind: 'echo', isReply: false, deadline: node.now + ECHO_TIMEOUT });
 }
 
 const hasShutDown = ({ state }: Node, member: number): boolean =>

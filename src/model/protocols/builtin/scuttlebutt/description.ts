@@ -40,6 +40,10 @@ export const DESCRIPTION: ProtocolDescription = {
       when: { cassandraRules: false, leave: true },
     },
     {
+      text: 'a restart of a Cassandra node erases its keys everywhere, but those that had arrived count as delivered',
+      when: { cassandraRules: true, items: true, restart: true },
+    },
+    {
       text: 'late nodes join through the seeds, which are the first nodes, and not through a contact',
       when: { join: true },
     },

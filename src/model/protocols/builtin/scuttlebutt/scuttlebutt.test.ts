@@ -52,6 +52,15 @@ test('a Cassandra node convicts nobody after its own pause, and is up again afte
   assert.is(strict.membership.falseDeaths, 3);
 });
 
+test('a convicted Cassandra node stays down while its echoes take over 10 s', () => {
+  const isWhole = (seconds) => {
+    const nodes = { kind: 'nodes', nodes: [1] };
+    const slow = [{ nodes, delay: seconds * 1e6, from: 0, until: Infinity }];
+    return runCassandra(3, { duration: 120e6, faults: { ...PAUSE, slow } }).membership.isWhole;
+  };
+  assert.equal([9, 11].map(isWhole), [true, false]);
+});
+
 test('a Cassandra node answers a request for its heartbeat with its whole state, on a stream', () => {
   const { trace } = runCassandra(2);
   const sizes = new Set(

@@ -47,7 +47,7 @@ export type CassandraMessage =
       readonly requests: readonly number[];
     }
   | { readonly kind: 'ack' | 'shutdown'; readonly states: EndpointStates }
-  | { readonly kind: 'echo'; readonly isReply: boolean };
+  | { readonly kind: 'echo'; readonly isReply: boolean; readonly deadline: number };
 
 /** What nodes send each other. */
 export type Message = ChitchatMessage | CassandraMessage;
