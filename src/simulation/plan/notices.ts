@@ -211,15 +211,12 @@ function lateFaults({ spec }: Planned): Message[] {
       const lasts = times.filter((time) => time.listed === listed && time.role === 'last');
       const isStaggered = role === 'last' && lasts.length > 1;
       const value = isStaggered ? lasts[1].value : first;
-      const when = isStaggered ? 'may last until' : role === 'last' ? 'lasts until' : 'begins at';
-      const never =
-        listed.kind === 'join'
-          ? 'nodes that are scheduled to join after the end never join'
-          : role === 'last'
-            ? isStaggered && first === value
-              ? 'some of its nodes may not restart'
-              : 'not all of its nodes restart'
-            : 'this fault never happens';
+      let [when, never] = ['begins at', 'this fault never happens'];
+      if (role === 'last') [when, never] = ['lasts until', 'not all of its nodes restart'];
+      if (isStaggered) when = 'may last until';
+      if (isStaggered && first === value) never = 'some of its nodes may not restart';
+      if (listed.kind === 'join')
+        never = 'nodes that are scheduled to join after the end never join';
       const text = msg`${setting(listed.path)} ${when} ${value}, but runs end at ${duration}, so ${never}: raise ${setting('duration')}`;
       return listed.isScheduled ? withEntry(text, listed.fault) : text;
     },
