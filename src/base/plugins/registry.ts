@@ -21,7 +21,7 @@ export interface PluginKind<Code, Builtin = Code> {
    */
   readonly replaceable?: readonly string[];
   /**
-   * Maps lowercase names that users may try by mistake to the built-in names that they probably meant. Used only for
+   * Maps lowercase names that users may try by mistake to what they probably meant. Used only for
    * suggestions in error messages.
    */
   readonly meant?: ReadonlyMap<string, string>;
@@ -115,8 +115,9 @@ export function createRegistry<Code extends object>(
 
   function fileOf(name: string): string {
     if (names.includes(name)) return custom.get(name)?.file ?? fileOfBuiltin(name);
+    const hint = meant?.get(name.toLowerCase());
     throw inputError(
-      `unknown ${noun} ${JSON.stringify(name.slice(0, 100))}${suggestion(meant?.get(name.toLowerCase()) ?? name, names)} Available: ${names.join(', ')}`,
+      `unknown ${noun} ${JSON.stringify(name.slice(0, 100))}${hint ? `; did you mean ${hint}?` : suggestion(name, names)} Available: ${names.join(', ')}`,
     );
   }
 

@@ -30,7 +30,7 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
   const { views, bytesPerMember, addresses } = lower.membership;
   const [upperKinds, lowerKinds] = [upper.kinds ?? ['item'], lower.kinds ?? ['message']];
   const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
-  const { parameters, toLower, fromLower, lowerNames } = exposeParameters(upper, lower);
+  const { parameters, caveats, toLower, fromLower, lowerNames } = exposeParameters(upper, lower);
   const presets = Object.keys({ ...upper.presets, ...lower.presets }).map((name) => [
     name,
     { ...upper.presets?.[name], ...fromLower(lower.presets?.[name]) },
@@ -46,7 +46,7 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
     libraryLimits: upper.libraryLimits,
     description: joinDescriptions(
       findDescription(upper),
-      describeLower(lower),
+      describeLower(lower, caveats),
       prefixed,
       upper.kinds ? undefined : { item: 'items' },
     ),
@@ -103,6 +103,11 @@ function exposeParameters(upper: TimedProtocol, lower: MembershipProtocol) {
   }
   return {
     parameters,
+    caveats: names
+      .filter(([inner, outer]) => inner !== outer)
+      .map(([inner, outer]) => ({
+        text: `${inner} belongs to the broadcast protocol, and that of the membership protocol is called ${outer}`,
+      })),
     toLower: (values: TimedValues): TimedValues => ({
       ...values,
       ...hidden,
@@ -118,12 +123,16 @@ function exposeParameters(upper: TimedProtocol, lower: MembershipProtocol) {
 }
 
 /** Leaves out the counters of `whenEnabled`: they do not exist here, and the upper protocol may use their names. */
-function describeLower(lower: MembershipProtocol): ProtocolDescription | undefined {
+function describeLower(
+  lower: MembershipProtocol,
+  added: readonly ConditionalText[],
+): ProtocolDescription | undefined {
   const description = findDescription(lower as TimedProtocol);
   const outcomes = Object.entries(description?.outcomes ?? {}).filter(
     ([name]) => lower.counters?.[name],
   );
-  return description && { ...description, outcomes: Object.fromEntries(outcomes) };
+  const caveats = [...(description?.caveats ?? []), ...added];
+  return description && { ...description, caveats, outcomes: Object.fromEntries(outcomes) };
 }
 
 function mergeDisjoint<Entry>(

@@ -86,12 +86,14 @@ const exchangeShape = z.object(
 /** The plugin definition for protocols. */
 export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   noun: 'protocol',
-  meant: new Map(
-    Object.entries({
-      swim: ['memberlist', 'consul', 'serf', 'nomad', 'lifeguard'],
-      scuttlebutt: ['chitchat', 'quickwit', 'cassandra'],
-    }).flatMap(([name, words]) => words.map((word) => [word, name])),
-  ),
+  meant: new Map([
+    ...['memberlist', 'consul', 'serf', 'nomad', 'lifeguard'].map(
+      (word) => [word, 'swim'] as const,
+    ),
+    ['chitchat', 'scuttlebutt'],
+    ['quickwit', 'scuttlebutt with the preset quickwit'],
+    ['cassandra', 'scuttlebutt with the preset cassandra'],
+  ]),
   builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
   replaceable: Object.keys(TIMED_PROTOCOLS),
   shape: z.unknown().superRefine((code, context) => {

@@ -143,6 +143,7 @@ export async function estimateTimedByPilot(
     seconds === Infinity ? Infinity : SLICE * Math.min(1, EVENT / ((cpu?.event ?? 0) / 1000));
   const isSmall = ({ nodes, inTime }: GraphSizes) =>
     nodes <= budget / 10 &&
+    nodes <= (views?.cost.digests?.maxMembers ?? Infinity) &&
     (views ? viewBytes(views, nodes) : 0) + nodes * externalBytes <= MAX_BYTES &&
     // A pilot run that does little more than start its nodes would tell nothing about their events.
     (inTime!.startSeconds ?? 0) <= seconds / 2;

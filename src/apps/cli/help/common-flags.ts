@@ -32,6 +32,6 @@ export const SIMULATION_SECTIONS = [
   `Protocols ("gossip protocols" describes them):
   exchange    push-pull, push, pull, push-sum, flow-updating
   broadcast   flood, gossipsub, plumtree
-  membership  swim, scuttlebutt, hyparview`,
+  membership  swim, hyparview, scuttlebutt`,
   TOPICS_SECTION,
 ];
