@@ -122,9 +122,9 @@ export function describeOverallCost(design: Design, statistic: Statistic): Concl
       const main = here.length === sides.length ? compareOn(here, statistic) : null;
       return main?.isComplete && isTie(main);
     });
-  const cost = isEverywhere
-    ? compareCosts(sides, statistic)
-    : compareStandingCosts(sides, statistic);
+  const cost =
+    compareStandingCosts(sides, statistic) ??
+    (isEverywhere ? compareCosts(sides, statistic) : null);
   return findings('bytes', cost && `Overall, ${costText(cost)}.`);
 }
 
@@ -173,7 +173,16 @@ function compareStandingCosts(sides: readonly Side[], main: Statistic): Differen
   const samples = samplesOf(sides);
   const isChoice = new Set(samples.map(({ settings }) => settings.protocol)).size > 1;
   const areDetectors = samples.every(({ timedKind }) => timedKind?.views === 'full');
-  return isChoice && areDetectors ? compareCosts(sides, main) : null;
+  if (!isChoice || !areDetectors) return null;
+  const sizes = new Set(samples.map(({ conditions }) => conditions.nodes!));
+  if (sizes.size === 1) return compareCosts(sides, main);
+  // The ratio depends on the size of the cluster.
+  const largest = Math.max(...sizes);
+  const onLargest = sides.map((side) => ({
+    name: `${side.name} on ${largest} nodes`,
+    samples: side.samples.filter(({ conditions }) => conditions.nodes === largest),
+  }));
+  return onLargest.every((side) => side.samples.length > 0) ? compareCosts(onLargest, main) : null;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Describes the results of membership protocols in terms that are familiar to cluster operators. */
+
 import {
   formatCount,
   type Message,
@@ -29,6 +30,7 @@ import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
+import { describeCollapse } from '../support/alarms.ts';
 import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
 import { chooseAlarmUnit } from './difference.ts';
@@ -105,6 +107,20 @@ export function describeBlackout(rows: readonly OutcomeRow[]): string | null {
   return null;
 }
 
+function findCollapse(row: OutcomeRow): string | null {
+  if (row.timedKind?.views !== 'full') return null;
+  const meanOf = (name: OutcomeName) => knownMean(row, name).value ?? 0;
+  return describeCollapse(row, meanOf('wrong_views'), meanOf('false_deaths'));
+}
+
+/** Warns about a cluster that has fallen apart, whose detection times and false alarms both look good. */
+export function collapseText(rows: readonly OutcomeRow[]): string | null {
+  const [row, ...others] = rows.filter(findCollapse);
+  if (row === undefined) return null;
+  const more = others.length > 0 ? `, one of ${others.length + 1} such rows` : '';
+  return `With ${row.name}${more}, ${findCollapse(row)}.`;
+}
+
 function leavesText(row: OutcomeRow): string | null {
   const { value: known } = knownMean(row, 'leaves_known');
   if (known === null) return null;
@@ -167,7 +183,7 @@ function pluralize(count: number, noun: string): string {
 
 function falseDeathsText(row: OutcomeRow): string | null {
   const { value, interval, events, nodeHours } = row.estimates.false_deaths ?? {};
-  if (!interval) return null;
+  if (!interval || findCollapse(row)) return null;
   const per = chooseAlarmUnit([row]);
   const isRate = per === 'node and hour';
   if (!events)

@@ -1,5 +1,5 @@
 /** The notes and tables that all answers have in common, regardless of the question. */
-import type { Message, Spelling } from '../../../base/errors/index.ts';
+import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
@@ -58,11 +58,12 @@ export function assembleAnswer(
   const wording = wordingOf(rows[0]);
   const objections = warnings('objection', ...parts.objections);
   const further = [...parts.conclusions.slice(1), ...objections.slice(1), ...wording.caveats(rows)];
+  const objected = objections.map(({ text }) => render(text, spell));
   const isWarning = ({ level }: DraftNote) => level === 'warning';
   const conclusions = [
     ...objections.slice(0, 1),
     ...parts.conclusions.slice(0, 1),
-    ...(wording.restrictions?.(rows) ?? []),
+    ...(wording.restrictions?.(rows, objected) ?? []),
     ...further.filter(isWarning),
     ...further.filter((note) => !isWarning(note)),
   ];

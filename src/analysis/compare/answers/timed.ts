@@ -1,4 +1,5 @@
 /** The table columns and sentences for timed runs. */
+
 import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { EXAMPLE_FAULTS, hasAnyFault, isSteady } from '../../../simulation/evidence/faults.ts';
 import {
@@ -36,6 +37,7 @@ import {
   type Statistic,
 } from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
+import { COLLAPSE } from '../support/alarms.ts';
 import {
   caveatSentences,
   describeSurvivors,
@@ -55,6 +57,7 @@ import {
 } from './columns.ts';
 import { describeTradeOff } from './headline.ts';
 import {
+  collapseText,
   configSentences,
   describeBlackout,
   describeMembership,
@@ -148,9 +151,10 @@ export const TIMED_WORDING: Wording = {
       rows.map((row) => ({ name: `with ${rowName(row)}`, samples: [row.sample] })),
       defaultStatistic(OUTCOME[rankedBy]),
     ),
-  restrictions: (rows) =>
+  restrictions: (rows, objections) =>
     warnings(
       'caveat',
+      !objections.some((text) => text.includes(COLLAPSE)) && collapseText(rows),
       describeBlackout(rows),
       describeSurvivors(rows),
       ...supersededSentences(rows),

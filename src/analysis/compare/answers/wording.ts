@@ -36,8 +36,8 @@ export interface Wording {
   tradeOffs(table: RankedTable, leaders: readonly RankedRow[], names: Names): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
-  /** Returns the caveats without which the first conclusion would mislead. They follow it at once. */
-  restrictions?(rows: readonly OutcomeRow[]): Note[];
+  /** Returns the caveats without which the first conclusion would mislead. They follow it at once, and repeat no objection. */
+  restrictions?(rows: readonly OutcomeRow[], objections: readonly string[]): Note[];
   /**
    * Returns the notes needed by any table that shows these statistics for these rows.
    *

@@ -11,6 +11,7 @@ import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { percentText } from '../../answer/format.ts';
 import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
+import { findUncountedAlarms } from './alarms.ts';
 import {
   type Claim,
   type Experiment,
@@ -43,6 +44,7 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
       (claim.isPass ? findMissingEvidence : findMissedFault)(observe(experiment, claim)),
     ) ??
     inAny(findCutShort) ??
+    inAny(findUncountedAlarms) ??
     inAny(findEarlyEnd) ??
     findIncomplete(experiments, claim) ??
     inAny(findIdleTail) ??

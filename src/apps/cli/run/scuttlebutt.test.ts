@@ -22,6 +22,14 @@ for (const [name, flags, more] of [
   });
 }
 
+test('in a sweep of sizes, it has the traffic of the largest', async () => {
+  const { stdout } = await call(`run ${BOTH.replace('12', '6,12')}`);
+  assert.match(
+    stdout.split('\n')[1],
+    'bytes with scuttlebutt on 12 nodes as with swim on 12 nodes',
+  );
+});
+
 test('a cluster whose digest fits no datagram is refused, in any row of a sweep', async () => {
   for (const [flags, limit] of [
     ['scuttlebutt --nodes 1309', '1,308'],
@@ -37,10 +45,39 @@ test('a cluster whose digest fits no datagram is refused, in any row of a sweep'
     assert.is((await call(`${short} ${flags}`)).code, 0);
 });
 
+test('plan reports that refusal too', async () => {
+  const { stdout } = await gossip('plan', '--protocol', 'scuttlebutt', '--nodes', '1309');
+  assert.match(stdout, /Does not fit: .* fit into no datagram/);
+});
+
+test('a cluster that fell apart in the warm-up meets no limit on false deaths', async () => {
+  const flags = '--protocol scuttlebutt --nodes 8 --repetitions 10 --duration 10min';
+  const limited = (interval) =>
+    call(`compare ${flags} --parameter interval=${interval} --require false_deaths<=5`);
+  assert.match((await limited('3s')).stdout, /^With 95 % confidence/);
+  assert.match((await limited('60s')).stdout, /^No verdict: .* stayed declared dead/);
+  for (const fault of ['0', '1@10s']) {
+    const { stdout } = await call(`run ${flags} --parameter interval=60s --crash ${fault}`);
+    assert.is(stdout.split('\n\n')[0].match(/stayed declared dead/g).length, 1);
+    assert.not.match(stdout, 'No running node');
+  }
+});
+
+test('a run that ends before the detector can react to a lasting fault gets no verdict', async () => {
+  const flags =
+    '--protocol scuttlebutt --preset cassandra --nodes 8 --slow 2:30s --repetitions 10 --require false_deaths<=20';
+  assert.match(
+    (await call(`compare ${flags} --duration 15s`)).stdout,
+    /^No verdict: .*--duration 1min/,
+  );
+  assert.match((await call(`compare ${flags} --duration 1min`)).stdout, /^fails /m);
+});
+
 test('below plumtree, which has a threshold too, that of phi goes by its alias', async () => {
   const detect = async (parameter) => {
     const flags = `--nodes 6 --crash 1@1s --repetitions 1 --parameter ${parameter}`;
     const { stdout } = await call(`run --protocol plumtree+scuttlebutt ${flags}`);
+    assert.match(stdout, 'membership protocol is called phi_threshold');
     return Number(/crash after ([\d.]+) s/.exec(stdout)[1]);
   };
   assert.ok((await detect('phi_threshold=32')) > 2 * (await detect('threshold=32')));
