@@ -1,5 +1,5 @@
 // node e2e/live/accuracy.ts [PROTOCOL…] [--repetitions N]: 100 nodes on 4 processes, with 50 ms emulated. Mean times must
-// be within 10 % of the prediction, and bytes within 5 %. All four protocols take about 5 minutes.
+// be within 10 % of the prediction, and bytes within 5 %. All five protocols take about 7 minutes.
 import { check, exitCode } from '../../testing/report.ts';
 import { ARGUMENTS, measure } from './measure.ts';
 import { type Bounds, compare } from './prediction.ts';
@@ -16,6 +16,10 @@ const PROTOCOLS: Record<string, [flags: string, bounds: Bounds]> = {
   swim: [
     '--warm-up 5s --items 10 --item-interval 1s --crash 1@1s --duration 20s',
     { ...BOUNDS, ...DETECTION },
+  ],
+  scuttlebutt: [
+    '--warm-up 5s --items 10 --item-interval 1s --crash 1@1s --duration 20s --parameter initialInterval=1s',
+    { ...BOUNDS, first_dead_ms: 0.1, all_dead_ms: 0.1 },
   ],
 };
 

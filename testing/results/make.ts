@@ -2,7 +2,7 @@
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
-// final-reads, early-topology, common-topology, exact-rollouts, stagger or addresses.
+// final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses or scuttlebutt.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -68,6 +68,7 @@ try {
   else if (process.argv[4] === 'schedules') makeSchedules();
   else if (process.argv[4] === 'exact-rollouts') makeSweeps({ rollouts: EXACT_ROLLOUTS });
   else if (process.argv[4] === 'addresses') makeWithAddresses();
+  else if (process.argv[4] === 'scuttlebutt') makeScuttlebutt();
   else if (process.argv[4] === 'stagger') makeStaggered();
   else if (process.argv[4] === 'forgotten')
     await makeModule('forgotten', 1, '--restart name=2@1s-2s');
@@ -169,6 +170,18 @@ function makeWithAddresses(): void {
       ' ',
     ),
   );
+}
+
+/** These also have an MTU: the protocol's default, none, and one that splits every digest. */
+function makeScuttlebutt(): void {
+  const flags =
+    '--nodes 6 --protocol scuttlebutt --repetitions 2 --items 3 --loss 0.1 --leave 1@1s-3s --crash 1@1s';
+  const live =
+    '--live --on processes --processes 2 --latency 20ms --warm-up 1s --duration 4s --item-interval 500ms';
+  play('time-chitchat', ...`${flags} --mtu none --parameter deadGrace=20s`.split(' '));
+  play('time-fragments', ...`${flags} --mtu 200B`.split(' '));
+  play('time-cassandra', ...`${flags} --preset cassandra`.split(' '));
+  play('live-scuttlebutt', ...`${flags} ${live}`.split(' '));
 }
 
 function makeLive(): void {
