@@ -246,10 +246,10 @@ export const VIEWS = {
 export const DIGESTS = {
   /** The events of an exchange, and its seconds per member. */
   events: 3,
-  memberSeconds: 1.5e-8,
-  /** Bytes of digests that wait for the garbage collector: per pair of nodes, and at most. */
-  garbage: 4000,
-  maxGarbage: 100e6,
+  memberSeconds: 5e-9,
+  /** Bytes that wait for the garbage collector: per pair of nodes, and at most. Streams double them. */
+  garbage: 30_000,
+  maxGarbage: 110e6,
   /** The bytes of a stream, and the most peers to which a node opens one in a run of the default length. */
   stream: 500,
   maxStreams: 700,

@@ -61,7 +61,7 @@ export function declaredCost(
   );
 }
 
-/** Returns the cost of a built-in protocol with its default parameters. */
-export function defaultCost(protocol: TimedProtocol): ProtocolCost {
-  return protocol.estimateCost?.(presetValues(protocol)) ?? {};
+/** Returns the cost of a built-in protocol with its default parameters, or with those of a preset. */
+export function defaultCost(protocol: TimedProtocol, preset?: string): ProtocolCost {
+  return protocol.estimateCost?.(presetValues(protocol, preset)) ?? {};
 }

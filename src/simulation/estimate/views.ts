@@ -41,7 +41,7 @@ export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
   const { protocol: name = '' } = spec;
   if (!MEMBERSHIP_PROTOCOLS.includes(name.split('+').at(-1)!)) return undefined;
   const protocol = findBuiltIn(name);
-  return protocol && describeViews(spec, protocol, defaultCost(protocol));
+  return protocol && describeViews(spec, protocol, defaultCost(protocol, spec.preset));
 }
 
 /** Returns the `ViewSizes` of a plan's membership protocol, or undefined if the plan has no membership protocol. */
@@ -187,7 +187,11 @@ function estimateNews(sizes: ViewSizes, nodes: number) {
 function estimateDigests({ cost }: ViewSizes, nodes: number) {
   const streams = maxMembersOf(cost) < Infinity ? 0 : nodes * Math.min(nodes, DIGESTS.maxStreams);
   const garbage = Math.min(nodes * nodes * DIGESTS.garbage, DIGESTS.maxGarbage);
-  return { bytes: streams * DIGESTS.stream + garbage, waiting: 0, newsBytes: 0 };
+  return {
+    bytes: streams * DIGESTS.stream + (streams > 0 ? 2 : 1) * garbage,
+    waiting: 0,
+    newsBytes: 0,
+  };
 }
 
 /**
