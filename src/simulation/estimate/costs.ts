@@ -247,6 +247,8 @@ export const DIGESTS = {
   /** The events of an exchange, and its seconds per member. */
   events: 3,
   memberSeconds: 5e-9,
+  /** Its seconds for each node that has restarted, which a digest in datagrams then lists twice. */
+  restartSeconds: 4e-8,
   /** Bytes that wait for the garbage collector: per pair of nodes, and at most. Streams double them. */
   garbage: 30_000,
   maxGarbage: 110e6,

@@ -5,7 +5,7 @@
 import { formatCount, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { MemoryLimits } from '../../base/runtime/memory.ts';
 import { parseAmount } from '../../base/schema/units.ts';
-import { type ListedFault, listFaults } from '../../model/faults/fault-list.ts';
+import { isAmnesia, type ListedFault, listFaults } from '../../model/faults/fault-list.ts';
 import { countAffected, timeRollout } from '../../model/faults/rollout.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
 import {
@@ -183,7 +183,7 @@ function estimateNews(sizes: ViewSizes, nodes: number) {
   return { bytes: newsBytes + garbage, waiting: news * VIEWS.newsWaiting, newsBytes };
 }
 
-/** Digests cost the same with and without faults. */
+/** Faults add little to the memory of digests. */
 function estimateDigests({ cost }: ViewSizes, nodes: number) {
   const streams = maxMembersOf(cost) < Infinity ? 0 : nodes * Math.min(nodes, DIGESTS.maxStreams);
   const garbage = Math.min(nodes * nodes * DIGESTS.garbage, DIGESTS.maxGarbage);
@@ -246,7 +246,11 @@ export function guessViewEvents(
     const exchanges = rounds * Math.min(nodes, digests.exchanges);
     const copies = onFullViews ? items * nodes * nodes : 0;
     const events = Math.ceil(rounds + exchanges * DIGESTS.events + copies);
-    const secondsEach = EVENT + (exchanges * nodes * DIGESTS.memberSeconds) / events;
+    const restarts = listFaults(digests.maxMembers ? sizes.faults : undefined)
+      .filter(isAmnesia)
+      .reduce((sum, listed) => sum + countChanges(listed, nodes, duration), 0);
+    const ofRestarts = (restarts * DIGESTS.restartSeconds * duration) / (warmUp + duration);
+    const secondsEach = EVENT + (exchanges * (nodes * DIGESTS.memberSeconds + ofRestarts)) / events;
     return { events, inFlight: nodes, secondsEach };
   }
   const { quiet, item, change } = VIEWS.events[sizes.membership.views];
