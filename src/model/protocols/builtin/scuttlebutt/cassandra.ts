@@ -7,7 +7,7 @@
  *
  * The detector only convicts. A member becomes live by answering an echo request.
  */
-import { ARRIVALS, findSilent, reportHeartbeats, startWindow } from './detector.ts';
+import { ARRIVALS, reportHeartbeats, startWindow } from './detector.ts';
 import { createDigest, type Digest, versionIn } from './digest.ts';
 import { DEAD, LIVE, listNodes, type Members, NEW, setStatus, UNKNOWN } from './members.ts';
 import { applyKeys } from './reconciliation.ts';
@@ -163,11 +163,9 @@ function markDead(node: Node, member: number): void {
   node.believe(member, hasShutDown(node, member) ? 'left' : 'dead');
 }
 
-function judge(node: Node): void {
-  const { state, now, parameters } = node;
-  if (now < state.lenientUntil) return;
-  for (const member of findSilent(state.members, now, parameters))
-    if (state.members.statuses[member] === LIVE) markDead(node, member);
+function judge(node: Node, silent: readonly number[]): void {
+  const { statuses } = node.state.members;
+  for (const member of silent) if (statuses[member] === LIVE) markDead(node, member);
 }
 
 /**

@@ -7,13 +7,7 @@
  *
  * Heartbeats travel in the digests. The detector alone decides who is live and who is dead.
  */
-import {
-  ARRIVALS,
-  clearArrival,
-  clearIntervals,
-  findSilent,
-  reportHeartbeats,
-} from './detector.ts';
+import { ARRIVALS, clearArrival, clearIntervals, reportHeartbeats } from './detector.ts';
 import { align, createDigest, type Digest } from './digest.ts';
 import {
   DEAD,
@@ -114,16 +108,15 @@ function mergeHeartbeats(mine: Int32Array, theirs: Int32Array, risen: Int32Array
 function applyDelta(node: Node, from: number, delta: readonly KeyRange[]): void {
   const { members } = node.state;
   for (const range of delta) {
-    const [member] = findRows(members, [range.life]);
+    const member = addLife(members, range.life);
     if (members.statuses[member] !== UNKNOWN) applyKeys(node, from, member, range);
   }
 }
 
-function judge(node: Node): void {
+function judge(node: Node, silent: readonly number[]): void {
   const { state, now, parameters } = node;
   const { members } = state;
   const { statuses, deaths, counts } = members;
-  const silent = now < state.lenientUntil ? [] : findSilent(members, now, parameters);
   // Each verdict of dead empties the window, so a member that returns has a long mean for a while.
   for (const member of silent) clearIntervals(members, member);
   const changed: number[] = [];

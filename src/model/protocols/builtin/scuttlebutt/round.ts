@@ -1,4 +1,5 @@
 /** A round of gossip: a heartbeat, exchanges with a few peers, and the verdicts of the detector. */
+import { findSilent } from './detector.ts';
 import { DEAD, LIVE, listNodes, NEW } from './members.ts';
 import type { Node, Rules } from './state.ts';
 
@@ -16,7 +17,8 @@ export function runRound(node: Node, rules: Rules): void {
   // The node may have drawn an earlier life of its own. That exchange would not leave its machine.
   const peers = choosePeers(node).filter((peer) => peer !== node.id);
   rules.sendSyns(node, peers);
-  rules.judge(node);
+  const silent = now < state.lenientUntil ? [] : findSilent(state.members, now, node.parameters);
+  rules.judge(node, silent);
 }
 
 /** Chooses live peers, sometimes a dead one in case it is back, and sometimes a seed, which keeps the cluster in one piece. */

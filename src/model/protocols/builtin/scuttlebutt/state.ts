@@ -62,7 +62,7 @@ export interface Rules<Own extends Message = Message> {
   /** Starts an exchange with each of these peers. */
   sendSyns(node: Node, peers: readonly number[]): void;
   receive(node: Node, from: number, message: Own): void;
-  /** Applies the detector to all members. */
-  judge(node: Node): void;
+  /** Updates the statuses of members. `silent` has those whose phi is above the threshold. */
+  judge(node: Node, silent: readonly number[]): void;
   leave?(node: Node): void;
 }
