@@ -114,8 +114,8 @@ function isCrossed(design: Design): boolean {
 /** Says if the candidates differ greatly in their overall cost, and either tie under every condition or pay it all the time. */
 export function describeOverallCost(design: Design, statistic: Statistic): Conclusion[] {
   const { compared: variables, ofPlaces } = splitRoles(design, null);
-  const sides = listCandidates(design);
-  const isEverywhere =
+  const sides = listSides({ ...design, variables });
+  const isTieEverywhere = () =>
     sides.length > 1 &&
     splitBy(design.placed, ofPlaces).every(({ placed }) => {
       const here = listSides({ placed, variables });
@@ -124,7 +124,7 @@ export function describeOverallCost(design: Design, statistic: Statistic): Concl
     });
   const cost =
     compareStandingCosts(sides, statistic) ??
-    (isEverywhere ? compareCosts(sides, statistic) : null);
+    (isTieEverywhere() ? compareCosts(sides, statistic) : null);
   return findings('bytes', cost && `Overall, ${costText(cost)}.`);
 }
 

@@ -24,7 +24,7 @@ const MIN_COLLAPSE = 0.1;
 /** The clause that every sentence about a collapse has. */
 export const COLLAPSE = 'running nodes stayed declared dead, which raises no further false alarm';
 
-const isLasting = ({ kind, until }: FaultWindow): boolean =>
+const isEndless = ({ kind, until }: FaultWindow): boolean =>
   until === Infinity && ['loss', 'slow', 'partition'].includes(kind);
 
 /**
@@ -41,7 +41,7 @@ export function describeCollapse(
 ): string | null {
   const nodes = scenario.conditions.nodes!;
   const faulty = faultWindows(scenario)
-    .filter((window) => window.kind !== 'loss' || !isLasting(window))
+    .filter((window) => window.kind !== 'loss' || !isEndless(window))
     .reduce((sum, window) => sum + window.nodes, 0);
   // A faulty node can be wrong about all others, and they about it.
   const unexplained = wrongViews - (2 * faulty) / nodes - deaths * MAX_DEATH_HOURS;
@@ -69,7 +69,7 @@ function findLateFault(experiment: Experiment): Objection | null {
   const { duration } = readWorkload(experiment);
   // The default recovery has a margin of at least two.
   const late = faultWindows(experiment).find(
-    (window) => isLasting(window) && duration - window.from < afterFaults / 2,
+    (window) => isEndless(window) && duration - window.from < afterFaults / 2,
   );
   if (late === undefined) return null;
   return {
