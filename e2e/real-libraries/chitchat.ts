@@ -84,7 +84,8 @@ The differences leave out the cases in which the crate's value is 0, or rests on
 ${misses.length === 0 ? 'Every outcome of every case is within its tolerance.' : `These miss their tolerance:\n\n${misses.map((miss) => `- ${miss}.`).join('\n')}`}
 
 In \`restart-3\`, the restarted node of the crate also gossips with its own earlier life. The measurement counts these datagrams to
-itself, which the model leaves out. \`window-20-false\` is no longer an independent test: it first had 38 % too few false deaths, and
+itself, which the model leaves out, so the check allows this miss.
+\`window-20-false\` is no longer an independent test: it first had 38 % too few false deaths, and
 the rule that short windows keep their intervals was chosen after that.
 
 ### Method
