@@ -64,7 +64,11 @@ export function findUncountedAlarms(experiment: Experiment, claim: Claim): Objec
 function findLateFault(experiment: Experiment): Objection | null {
   const protocol = findBuiltIn(String(experiment.settings.protocol));
   if (!isMembership(protocol)) return null;
-  const values = parseTimedValues(protocol, experiment.parameterValues ?? {});
+  // Optional features, such as rejoining, lengthen the recovery but do not slow the detector.
+  const required = Object.entries(experiment.parameterValues ?? {}).filter(
+    ([name]) => !protocol.parameters?.[name]?.optional,
+  );
+  const values = parseTimedValues(protocol, Object.fromEntries(required));
   const { afterFaults = 0 } = protocol.defaults?.(values, undefined) ?? {};
   const { duration } = readWorkload(experiment);
   // The default recovery has a margin of at least two.

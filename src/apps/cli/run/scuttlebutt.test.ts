@@ -73,6 +73,13 @@ test('a run that ends before the detector can react to a lasting fault gets no v
   assert.match((await call(`compare ${flags} --duration 1min`)).stdout, /^fails /m);
 });
 
+test("the time for swim's repairs does not count toward that reaction", async () => {
+  const flags =
+    '--protocol swim --preset alertmanager --nodes 8 --slow 1:100ms --repetitions 10 --require false_deaths<=20';
+  assert.match((await call(`compare ${flags} --duration 29s`)).stdout, /^No verdict: runs ended/);
+  assert.match((await call(`compare ${flags} --duration 30s`)).stdout, /^With 95 % confidence/);
+});
+
 test('below plumtree, which has a threshold too, that of phi goes by its alias', async () => {
   const detect = async (parameter) => {
     const flags = `--nodes 6 --crash 1@1s --repetitions 1 --parameter ${parameter}`;
