@@ -76,7 +76,7 @@ const oneChunkForRun: Plugin = {
         : null,
     );
     onLoad({ filter: /.*/, namespace: 'lazy' }, ({ path }) => ({
-      contents: `import './src/apps/cli/run.ts'; export * from './${path}';`,
+      contents: `import './src/apps/cli/run/command.ts'; export * from './${path}';`,
       resolveDir: '.',
     }));
   },

@@ -51,7 +51,7 @@ suite_deno() {
   tests 'a checkout with only Deno on the PATH' node e2e/deno/alone.test.ts
   tests 'how the node service ends, on both entries' node e2e/deno/entries.test.ts
   tests 'gRPC servers and clients survive the end of connections' node e2e/deno/connections.test.ts
-  alone tests 'unit tests' deno task test golden cli/earlier- \
+  alone tests 'unit tests' deno task test golden across-commands/earlier- \
     src/base/{plugins,random,runtime}/ src/graph/formats/{index,read-} src/graph/measures/betweenness/ \
     src/simulation/{pictures,programs,run/executors,storage}/ src/analysis/results/archive/ \
     src/cluster/{host,http,kubernetes/api,node-runner,node-service,processes,telemetry,tls,transport}/ \
@@ -103,7 +103,7 @@ suite_theory() {
   check "swim's views agree after a thousand random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/swim/swim.test.ts
   check "hyparview's views are symmetric after thousands of random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/hyparview/hyparview.test.ts
   check 'verdicts of random commands hold in other lists and longer runs' env GOSSIP_RUNS=full node src/apps/cli/compare/metamorphic.test.ts
-  check 'a changed input file never yields a skipped run' env GOSSIP_RUNS=full node src/apps/cli/changed-input.test.ts
+  check 'a changed input file never yields a skipped run' env GOSSIP_RUNS=full node src/apps/cli/run/changed-input.test.ts
   check 'the measured heap of timed runs is within its estimate' env GOSSIP_RUNS=full node src/simulation/estimate/heap.test.ts
   tests 'properties of recordings, trends, latency tables and steps, on more cases' env GOSSIP_RUNS=full node testing/run.ts time/record.test trend/trend.test latency/read-table.test rounds/steps.test
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy

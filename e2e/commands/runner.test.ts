@@ -9,7 +9,7 @@ import {
   KARATE,
   type Said,
 } from '../../src/apps/cli/command.fixture.ts';
-import { withPublishedNodes } from '../../src/apps/cli/published-nodes.fixture.ts';
+import { withPublishedNodes } from '../../src/apps/cli/runner/published-nodes.fixture.ts';
 import { VERSION } from '../../src/base/runtime/version.ts';
 import { type ServedHost, serveHost } from '../../src/cluster/host/server/serve-host.ts';
 import { timedTest } from '../../src/cluster/transport/within.fixture.ts';

@@ -1,10 +1,12 @@
 /**
  * The entry points for users and for other programs.
  *
- * cli/ is the `gossip` command, with one file per subcommand; bin/gossip.js starts it. library/ is the `gossip`
- * package, server-library/ has its entries that need Node or Deno, and deprecated/ keeps the exports of earlier
- * releases working. web-ui/ is the web UI: server/ serves the browser code in web/, and replay/ replays stored runs, both
- * on the server and in the browser.
+ * - cli/ is the `gossip` command, which bin/gossip.js starts. Each subcommand has a folder with its command.ts and its
+ *   tests. They share flags/, help/ and terminal/, and across-commands/ has the tests that span several of them.
+ * - library/ is the `gossip` package, server-library/ has its entries that need Node or Deno, and deprecated/ keeps the
+ *   exports of earlier releases working.
+ * - web-ui/ is the web UI: server/ serves the browser code in web/, and replay/ replays stored runs, both on the server
+ *   and in the browser.
  *
  * Each app has a separate entry point, which is listed in package.json or build.ts.
  */

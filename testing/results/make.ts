@@ -21,7 +21,7 @@ import {
   SCHEDULED_RESETS,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
-} from '../../src/apps/cli/corrected.fixture.ts';
+} from '../../src/apps/cli/across-commands/corrected.fixture.ts';
 import { moduleFromText } from '../../src/simulation/programs/programs.fixture.ts';
 
 /**

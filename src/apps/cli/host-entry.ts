@@ -2,7 +2,7 @@
  * The entry point of `gossip host` and `gossip node`, which bin/gossip.js imports as `#host`. Hundreds of these
  * processes may start at once, so it is bundled without the other commands.
  */
-import { hostCommand, nodeCommand } from './node.ts';
+import { hostCommand, nodeCommand } from './node/command.ts';
 import { runProcess } from './process.ts';
 import { runProgram } from './program.ts';
 

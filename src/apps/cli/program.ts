@@ -2,7 +2,7 @@ import { type Command, CommanderError } from 'commander';
 import { GossipError, MAX_ERRORS, withPlace } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { addFlagValidation } from './flags/validate-flags.ts';
-import { DocumentedCommand } from './help/command.ts';
+import { DocumentedCommand } from './help/documented-command.ts';
 import { TOPICS_SECTION } from './help/topics.ts';
 import { describeUsageError, UsageError } from './help/usage-error.ts';
 import { notice } from './terminal/print.ts';

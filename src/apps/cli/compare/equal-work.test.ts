@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { compare } from '../../library/index.ts';
+import { FORMER_SWEEPS, UNEQUAL_SWEEPS } from '../across-commands/corrected.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
-import { FORMER_SWEEPS, UNEQUAL_SWEEPS } from '../corrected.fixture.ts';
 
 const SWEEPS = fileURLToPath(new URL('../../../../testing/results/sweeps', import.meta.url));
 

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 import { COMMANDS } from '../main.ts';
 import { createProgram } from '../program.ts';
-import { MAX_SHORT_HELP_LINES } from './command.ts';
+import { MAX_SHORT_HELP_LINES } from './documented-command.ts';
 import { TOPICS } from './topics.ts';
 
 const program = await createProgram(COMMANDS, '', {}, () => {});

@@ -1,6 +1,6 @@
 /** The help topics, which group the simulation flags. `gossip help TOPIC` prints the flags of one topic. */
 import type { Command } from 'commander';
-import { createHelp, formatList } from './command.ts';
+import { createHelp, formatList } from './documented-command.ts';
 
 /**
  * The heading of each topic. A topic must not have the same name as a command, because `gossip help` accepts both topic

@@ -4,7 +4,7 @@
  */
 import type { Command } from 'commander';
 import { nearest } from '../../../base/errors/index.ts';
-import { formatCommandPath } from './command.ts';
+import { formatCommandPath } from './documented-command.ts';
 
 /** An invalid command line. */
 export class UsageError extends Error {

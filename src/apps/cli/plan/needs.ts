@@ -22,9 +22,9 @@ import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run/command.ts';
 import { findNodeDeployment } from '../run/on-node-services.ts';
 import type { SimulationRequest } from '../run/resume.ts';
-import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run.ts';
 
 /** A simulation and where it will run. */
 export interface Planned {

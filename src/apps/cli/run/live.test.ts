@@ -9,8 +9,8 @@ import { drawMeasurement, withMeasurement } from '../../../simulation/plan/index
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { simulate } from '../../library/index.ts';
 import { gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
-import { resolveProcessSettings } from '../run.ts';
 import { createProgressBar } from '../terminal/progress-bar.ts';
+import { resolveProcessSettings } from './command.ts';
 import { openCountdown } from './live.ts';
 import { planFromFlags } from './plan-from-flags.ts';
 

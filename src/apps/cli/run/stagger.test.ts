@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { EXACT_ROLLOUTS } from '../across-commands/corrected.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
-import { EXACT_ROLLOUTS } from '../corrected.fixture.ts';
 
 const RESULTS = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
 const SWEEP = join(RESULTS, 'sweeps/rollouts');

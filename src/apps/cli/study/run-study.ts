@@ -28,9 +28,9 @@ import {
   toExitCode,
 } from '../compare/question.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
+import { resolveExecutors, type WhereFlags } from '../run/command.ts';
 import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
 import { type RunPlannedRequest, runPlanned } from '../run/run-planned.ts';
-import { resolveExecutors, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
 import { findEarlierStudy } from './earlier.ts';
 import { pathFrom } from './graphs.ts';

@@ -1,0 +1,115 @@
+/** A protocol's default MTU, from the command line to stored results and comparisons. */
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
+
+const BULKY = `export default {
+  summary: 'sends large heartbeats, and gives up on silent peers',
+  membership: { views: 'full' },
+  presets: { whole: {} },
+  defaults: (_, preset) => ({ items: 0, ...(preset !== 'whole' && { mtu: 1500 }) }),
+  start(node) {
+    node.setTimer(1000, 0);
+    return Array(node.nodeCount).fill(0);
+  },
+  timeout(node) {
+    for (const [peer, heard] of node.state.entries()) {
+      if (peer === node.id) continue;
+      node.believe(peer, node.now - heard > 3000 ? 'dead' : 'alive');
+      node.sendDatagram(peer, 0, 5000);
+    }
+    node.setTimer(1000, 0);
+  },
+  receive(node, from) {
+    node.state[from] = node.now;
+  },
+};`;
+const FLAGS = '--nodes 4 --loss 0.2 --crash 1@5s --seed 1 --repetitions 2';
+
+/** Declares a test that gets a folder of results, and functions that run commands on it and read its manifests. */
+function testWithBulky(name: string, use: (tools) => Promise<void>): void {
+  test(name, () =>
+    inFolder({ 'code/bulky.js': BULKY }, (folder) => {
+      const results = join(folder, 'results');
+      async function call(...words: string[]): Promise<string> {
+        const { code, stdout, stderr } = await gossip(
+          ...words,
+          '--protocols',
+          join(folder, 'code'),
+        );
+        assert.is(code, 0, stderr);
+        return stdout + stderr;
+      }
+      const simulate = (line: string) =>
+        call(...`${line} ${FLAGS}`.split(' '), '--results', results);
+      const stored = () =>
+        Object.entries(filesBelow(results))
+          .filter(([path]) => path.endsWith('manifest.json'))
+          .map(([, text]) => JSON.parse(text).spec)
+          .map(({ protocol, mtu }) => `${protocol} ${mtu}`)
+          .sort();
+      return use({ results, call, simulate, stored });
+    }),
+  );
+}
+
+const RANKED = 'speed-up';
+
+testWithBulky(
+  'listed protocols share a default MTU, and are ranked together',
+  async ({ simulate, stored }) => {
+    const said = await simulate('compare --protocol swim,bulky');
+    assert.equal(stored(), ['bulky 1500B', 'swim 1500B']);
+    assert.match(said, 'swim runs with --mtu 1500B');
+    assert.match(said, '; MTU 1500B;');
+    assert.match(said, RANKED);
+  },
+);
+
+testWithBulky(
+  '"none" is stored only where it overrides a default',
+  async ({ results, call, simulate, stored }) => {
+    const command = 'compare --protocol swim,bulky --mtu none';
+    assert.match(await simulate(command), RANKED);
+    await simulate(`${command} --resume`);
+    await call('verify', results);
+    assert.equal(stored(), ['bulky none', 'swim undefined']);
+  },
+);
+
+testWithBulky(
+  'stored runs with different MTUs are not ranked together',
+  async ({ results, simulate }) => {
+    await simulate('run --protocol swim');
+    await simulate('run --protocol bulky');
+    const { stdout } = await gossip('compare', results);
+    assert.match(stdout, 'MTU');
+    assert.not.match(stdout, RANKED);
+  },
+);
+
+testWithBulky(
+  'the default depends on the preset, and passes through a layer',
+  async ({ simulate, stored }) => {
+    await simulate('run --protocol bulky --preset whole');
+    await simulate('run --protocol flood+bulky');
+    assert.equal(stored(), ['bulky undefined', 'flood+bulky 1500B']);
+  },
+);
+
+testWithBulky('a sweep has one column for the MTU', async ({ simulate }) => {
+  const [header] = (await simulate('run --protocol bulky --mtu none,1500B --format csv')).split(
+    '\n',
+  );
+  assert.equal(header.match(/mtu\w*/g), ['mtu_bytes']);
+});
+
+test('an MTU needs a unit, and has limits', async () => {
+  const refuse = async (mtu: string) =>
+    (await gossip('plan', '--nodes', '4', '--protocol', 'swim', '--mtu', mtu)).stderr;
+  assert.match(await refuse('1500'), 'add a unit');
+  assert.match(await refuse('67B'), 'from 68B to 64KiB');
+});
+
+test.run();

@@ -1,0 +1,101 @@
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { render } from '../../../base/errors/index.ts';
+import { VERSION } from '../../../base/runtime/version.ts';
+import { withHosts } from '../../../cluster/host/server/host.fixture.ts';
+import type { Credentials } from '../../../cluster/tls/credentials.ts';
+import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
+import { findTlsMismatch } from '../../../cluster/tls/mismatch.ts';
+import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { gossip, inFolder, KARATE } from '../command.fixture.ts';
+
+const soon = new Date(Date.now() + 3_600_000);
+const [ours, other, old] = await Promise.all(
+  [soon, soon, new Date(Date.now() - 1000)].map((until) => makeCertificates(until)),
+);
+
+type Shown = Required<Credentials> | undefined;
+/** The credentials of a host and of its caller, and the message; null: the command succeeds. */
+const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]> = {
+  'matching certificates': [ours.host, ours.runner, null],
+  'no certificates': [ours.host, undefined, /uses TLS: add --tls-cert, --tls-key and --tls-ca/],
+  'a host without TLS': [undefined, ours.runner, /does not use TLS: remove --tls-cert/],
+  'another authority': [
+    ours.host,
+    other.runner,
+    /certificate that cannot be verified with --tls-ca \(\w+/,
+  ],
+  'a wrong name': [
+    ours.runner,
+    ours.runner,
+    /without the name host\.gossip\.internal: start the host/,
+  ],
+  'an expired host': [
+    old.host,
+    ours.runner,
+    /certificate that expired at \d{4}-.*: run "gossip certificates" to create new/,
+  ],
+  'a caller with the role of a host': [
+    ours.host,
+    ours.host,
+    /was issued for another role; use runner\.pem/,
+  ],
+  'a caller from another authority': [
+    ours.host,
+    { ...other.runner, ca: ours.runner.ca },
+    /signed by the certificate authority that the host trusts \(its --tls-ca|issued by the authority that the server trusts \(see gossip host --tls-ca/,
+  ],
+};
+
+for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
+  timedTest(`the callers of hosts with ${name}`, () =>
+    inFolder({ ...caller }, (folder) =>
+      withHosts(
+        1,
+        async ([{ port }]) => {
+          const address = `127.0.0.1:${port}`;
+          const flags = Object.keys(caller ?? {}).flatMap((file) => [
+            `--tls-${file}`,
+            join(folder, file),
+          ]);
+          const play = ['--seed', '1', '--repetitions', '1', '--results', join(folder, 'results')];
+          for (const command of [
+            ['inspect', address],
+            ['runner', KARATE, '--hosts', address, ...play],
+            ...(message === null ? [] : [['inspect', address, '--watch']]),
+          ]) {
+            const { code, stderr } = await gossip(...command, ...flags);
+            assert.is(code === 0, message === null, stderr);
+            if (message !== null) assert.match(stderr, message, stderr);
+          }
+        },
+        { credentials, version: VERSION.gossip },
+      ),
+    ),
+  );
+}
+
+timedTest("if a host only closes the connection, the caller's own certificate is examined", () =>
+  withHosts(
+    1,
+    async ([{ port }]) => {
+      const cause = (caller: Required<Credentials>, ca = ours.runner.ca) =>
+        findTlsMismatch(`127.0.0.1:${port}`, { ...caller, ca });
+      assert.is(await cause(ours.runner), null);
+      assert.match(
+        render((await cause(other.runner))!, spellFlag),
+        /--tls-cert must be currently valid, and signed by/,
+      );
+      const both = `${ours.runner.ca}\n${old.runner.ca}`;
+      assert.match(
+        render((await cause(old.runner, both))!, spellFlag),
+        /--tls-cert must be currently valid, and signed by/,
+      );
+    },
+    { credentials: ours.host, version: VERSION.gossip },
+  ),
+);
+
+test.run();

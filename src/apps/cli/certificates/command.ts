@@ -1,0 +1,76 @@
+import { existsSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import { inputError, shellWord } from '../../../base/errors/index.ts';
+import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
+import { integerFlag } from '../flags/flags.ts';
+import { DocumentedCommand } from '../help/documented-command.ts';
+
+interface CertificatesFlags {
+  readonly days: number;
+  readonly name: readonly string[];
+}
+
+const DAY = 86_400_000;
+
+/** Creates the command `gossip certificates FOLDER`, which writes the TLS certificates for a runner and its hosts. */
+export function certificatesCommand(): Command {
+  return new DocumentedCommand('certificates')
+    .description('create TLS certificates for a runner and its hosts')
+    .argument('<folder>', 'folder for the files; existing files are not overwritten')
+    .option('--days <n>', 'number of days until the certificates expire', integerFlag(1, 3650), 90)
+    .option(
+      '--name <name,…>',
+      'DNS names and IP addresses that browsers use to connect to the hosts',
+      namesFlag,
+      ['localhost'],
+    )
+    .examples('gossip certificates certificates --name lab.example.org')
+    .action(async (folder: string, { days, name }: CertificatesFlags) => {
+      const { runner, host } = await makeCertificates(new Date(Date.now() + days * DAY), name);
+      await writeNew(folder, {
+        'ca.pem': runner.ca,
+        'runner.pem': runner.cert,
+        'runner-key.pem': runner.key,
+        'host.pem': host.cert,
+        'host-key.pem': host.key,
+      });
+      console.log(`Created certificates in ${folder}, valid for ${days} days.
+
+Start each host with ca.pem, host.pem and host-key.pem:
+  gossip host --host 0.0.0.0 ${flagsFor(folder, 'host')}
+
+Start the runner with ca.pem, runner.pem and runner-key.pem:
+  gossip runner PATH --hosts HOST:50051,… ${flagsFor(folder, 'runner')}`);
+    });
+}
+
+/**
+ * Writes files that only their owner can read. If any of the files already exists, throws GossipError `input` before
+ * writing anything.
+ */
+async function writeNew(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
+  const old = Object.keys(files).find((name) => existsSync(join(folder, name)));
+  if (old !== undefined) {
+    throw inputError(`${join(folder, old)} already exists: choose another folder`);
+  }
+  await mkdir(folder, { recursive: true });
+  for (const [name, text] of Object.entries(files)) {
+    await writeFile(join(folder, name), text, { mode: 0o600, flag: 'wx' });
+  }
+}
+
+function flagsFor(folder: string, role: string): string {
+  const file = (name: string) => shellWord(join(folder, `${name}.pem`));
+  return `--tls-cert ${file(role)} --tls-key ${file(`${role}-key`)} --tls-ca ${file('ca')}`;
+}
+
+function namesFlag(text: string, before: readonly string[] = []): string[] {
+  const names = text.split(',').map((name) => name.trim());
+  if (names.every((name) => /^(\*\.)?[\w-]+(\.[\w-]+)*$|^[\da-f:]+$/i.test(name)))
+    return [...before, ...names];
+  throw new InvalidArgumentError(
+    'It must be a list of host names or IP addresses, such as lab.example.org,10.0.0.7.',
+  );
+}

@@ -1,0 +1,109 @@
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { needs } from '../../../base/needs.fixture.ts';
+import { startNode } from '../../../cluster/node-service/served-node.fixture.ts';
+import { within } from '../../../cluster/transport/within.fixture.ts';
+import { gossip, gossipWith, inFolder, startGossip } from '../command.fixture.ts';
+
+/** Starts a host as a child process with open standard input. `stop` calls its method Stop. */
+async function startHost() {
+  const { child, ended } = startGossip('host', '--with-parent', '--port', '0', '--peer-port', '0');
+  const [line] = await within('a host says its ports', once(child.stdout!, 'data'));
+  const url = `http://127.0.0.1:${JSON.parse(String(line)).port}/gossip.v1.HostService/Stop`;
+  const headers = { 'content-type': 'application/json' };
+  const stop = async () => (await fetch(url, { method: 'POST', headers, body: '{}' })).text();
+  return { child, ended, stop };
+}
+
+/** Kills a host that is still running. Does not use child.kill, which on Deno also closes standard input. */
+function end({ exitCode, signalCode, pid }: ChildProcess): void {
+  if (exitCode === null && signalCode === null) process.kill(pid!, 'SIGKILL');
+}
+
+test('a host exits with 0 after a stop request while its parent runs', async () => {
+  const { child, ended, stop } = await startHost();
+  try {
+    assert.is(await stop(), '{}');
+    assert.is((await within('leaving after Stop', ended)).code, 0);
+  } finally {
+    end(child);
+  }
+});
+
+needs(test, 'POSIX')('a host exits with 143 after SIGTERM while its parent runs', async () => {
+  const { child, ended } = await startHost();
+  try {
+    process.kill(child.pid!, 'SIGTERM');
+    assert.is((await within('leaving after SIGTERM', ended)).code, 143);
+  } finally {
+    end(child);
+  }
+});
+
+test('a host exits when its parent is gone', async () => {
+  const { child, ended } = await startHost();
+  try {
+    child.stdin!.end();
+    assert.is((await within('leaving with its parent', ended)).code, 1);
+  } finally {
+    end(child);
+  }
+});
+
+test('a host that other machines can reach requires a token, certificates or --no-token', async () => {
+  const ports = ['--port', '0', '--peer-port', '0', '--host', '0.0.0.0'];
+  const { code, stderr } = await gossip('host', ...ports);
+  assert.is(code, 2);
+  assert.match(
+    stderr,
+    /^gossip: everyone who can reach 0\.0\.0\.0 .* require authentication with GOSSIP_TOKEN .* --no-token\n$/,
+  );
+  const { child, ended } = startGossip('node', '--with-parent', '--no-token', ...ports);
+  await within('a host says its ports', once(child.stdout!, 'data'));
+  child.stdin!.end();
+  assert.is((await within('leaving with its parent', ended)).code, 1);
+});
+
+test('gossip node says when it is a host, and names a near miss of NEIGHBORS', async () => {
+  // A host refuses this address without a token, which ends the command.
+  const start = async (command, variables) =>
+    (await gossipWith(variables, command, '--host', '0.0.0.0')).stderr;
+  assert.match(
+    await start('node', {}),
+    /this process is a host.* set NEIGHBORS; for a host, run gossip host/,
+  );
+  assert.match(
+    await start('node', { NEIGHBOURS: 'b' }),
+    /NEIGHBOURS is ignored: .* rename it to NEIGHBORS/,
+  );
+  assert.match(await start('host', { NEIGHBORS: 'b' }), /^gossip: everyone who can reach/);
+});
+
+test('flags replace the variables of a node, even invalid ones such as service links', async () => {
+  const link = 'tcp://127.0.0.1:23811';
+  const invalid = { GRPC_PORT: link, PEER_PORT: link, PEER_HOST: '', ALLOW_ORIGINS: '*' };
+  const { child, listening, ended } = startNode(
+    { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:23912', ...invalid },
+    '--port=0',
+    '--peer-port=0',
+    '--host=127.0.0.1',
+    '--allow-origin=http://localhost',
+  );
+  await Promise.race([listening, ended]);
+  child.kill();
+  assert.match((await ended).said, '"listening"');
+});
+
+test('--variables: names near misses in the file and in the environment', () =>
+  inFolder({ 'a.env': 'NODE_VAL=7' }, async (folder) => {
+    const { stderr } = await gossipWith(
+      { REQUIRE_TOKN: 'True' },
+      'node',
+      `--variables=${folder}/a.env`,
+    );
+    assert.match(stderr, /REQUIRE_TOKN is ignored.*NODE_VAL is ignored/s);
+  }));
+
+test.run();

@@ -1,0 +1,232 @@
+import { type Command, InvalidArgumentError } from 'commander';
+import { inputError, render } from '../../../base/errors/index.ts';
+import { VERSION } from '../../../base/runtime/index.ts';
+import { readSecret } from '../../../base/schema/secret.ts';
+import { serveHost } from '../../../cluster/host/server/serve-host.ts';
+import { jsonLog } from '../../../cluster/http/index.ts';
+import { findNearMisses } from '../../../cluster/node-service/warnings.ts';
+import { isLoopback, isOrigin } from '../../../cluster/transport/address.ts';
+import type { NodeCode } from '../../../model/setup.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import {
+  type CodeFlags,
+  codeArguments,
+  codeFolders,
+  PROGRAMS_FLAG,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from '../flags/code-folders.ts';
+import { integerFlag } from '../flags/flags.ts';
+import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from '../flags/tls-flags.ts';
+import { DocumentedCommand } from '../help/documented-command.ts';
+import { spellInPod } from '../runner/spelling.ts';
+import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
+
+const HOST_PORT = 50051;
+const HOST_PEER_PORT = 50052;
+/** Maximum time for a graceful shutdown, in milliseconds. */
+const STOP_DEADLINE_MS = 1500;
+/** The flags that set an option of a node service in place of its variable. */
+const NODE_FLAGS = [
+  { flag: '--port', key: 'port', option: 'port', variable: 'GRPC_PORT' },
+  { flag: '--peer-port', key: 'peerPort', option: 'peerPort', variable: 'PEER_PORT' },
+  { flag: '--host', key: 'host', option: 'peerHost', variable: 'PEER_HOST' },
+  { flag: '--allow-origin', key: 'allowOrigin', option: 'allowOrigins', variable: 'ALLOW_ORIGINS' },
+] as const;
+
+interface NodeFlags extends TlsFlags, CodeFlags {
+  readonly withParent?: boolean;
+  /** False if --no-token is given. */
+  readonly token: boolean;
+  readonly port?: number;
+  readonly peerPort?: number;
+  readonly host?: string;
+  readonly allowOrigin?: string[];
+  readonly variables?: string;
+}
+
+/** A running host or node service. */
+interface Server {
+  readonly port: number;
+  readonly peerAddress?: string;
+  readonly stopped: Promise<unknown>;
+  stop(deadline: number): Promise<void>;
+}
+
+/** Creates the command `gossip host`. */
+export function hostCommand(done: (code: number) => void): Command {
+  const command = new DocumentedCommand('host')
+    .summary('start a host for a runner to use')
+    .description(
+      'start a host\n\nA host is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). It does not serve gossip.Gossip; for that, start a node service with gossip node.',
+    )
+    .examples('gossip host', 'gossip host --port 50061 --peer-port 50062');
+  return serverOptions(command).action(async (flags: NodeFlags) => done(await serve(host, flags)));
+}
+
+/** Creates the command `gossip node`. Without a node's variables, it starts a host, as released programs expect. */
+export function nodeCommand(done: (code: number) => void): Command {
+  const command = new DocumentedCommand('node')
+    .summary('start a node service')
+    .description(
+      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph (see docs/guides/node-service.md).\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
+    )
+    .option(
+      '--variables <file>',
+      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, STRATEGY_DIR, ALLOW_ORIGINS and GOSSIP_PATH_PREFIX; a pod gives the URL of its runner",
+    )
+    .examples('gossip node --variables nodes/node-0.env');
+  return serverOptions(command).action(async (flags: NodeFlags) => {
+    const isNodeService =
+      (flags.variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
+    if (!isNodeService) explainMissingNeighbors();
+    done(await serve(isNodeService ? nodeService : host, flags));
+  });
+}
+
+function explainMissingNeighbors(): void {
+  for (const warning of findNearMisses(process.env, ['NEIGHBORS', 'ALGORITHM'])) jsonLog(warning);
+  jsonLog(
+    'NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, set NEIGHBORS; for a host, run gossip host',
+  );
+}
+
+function serverOptions(command: Command): Command {
+  const port = integerFlag(0, 65535);
+  command
+    .option(
+      '--port <n>',
+      `port that the runner connects to; it accepts the protocols gRPC, gRPC-web and Connect (default: ${HOST_PORT})`,
+      port,
+    )
+    .option(
+      '--peer-port <n>',
+      `port for exchanges between nodes (default: ${HOST_PEER_PORT})`,
+      port,
+    )
+    .option('--host <address>', 'address to listen on (default: 127.0.0.1)')
+    .option(
+      '--allow-origin <origin...>',
+      'allow browser requests from these origins',
+      parseOriginFlag,
+    )
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
+    .option(...PROGRAMS_FLAG)
+    .option('--no-token', 'allow anyone who can reach this host to control it')
+    .option(
+      '--with-parent',
+      'run as a child process: print the ports when ready, and exit when standard input closes',
+    );
+  return tlsOptions(command);
+}
+
+async function serve(
+  start: (flags: NodeFlags, signal: AbortSignal) => Promise<Server>,
+  flags: NodeFlags,
+): Promise<number> {
+  const { signal, stop } = onSignals();
+  const interrupted = Promise.withResolvers<number>();
+  signal.addEventListener('abort', () => interrupted.resolve(exitCodeOf(signal)));
+  let code: number;
+  try {
+    const node = await start(flags, signal);
+    if (flags.withParent) {
+      // The parent can wait for this line to learn that the process is ready.
+      console.log(JSON.stringify({ port: node.port, peerAddress: node.peerAddress }));
+      exitWithParent();
+    }
+    code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
+    // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
+    // closes that stream now.
+    if (flags.withParent) process.stdin.removeAllListeners();
+    await node.stop(STOP_DEADLINE_MS);
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    code = exitCodeOf(signal);
+  } finally {
+    stop();
+  }
+  // Exit explicitly: standard input stays open as long as the parent runs, and would keep this process alive.
+  if (flags.withParent) process.exit(code);
+  return code;
+}
+
+async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
+  const cause = `${flags.variables === undefined ? 'ALGORITHM or NEIGHBORS' : '--variables'} is set, so this process is a node service`;
+  const [flag] = codeArguments(flags);
+  if (flag !== undefined) {
+    throw inputError(
+      `${cause}, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
+    );
+  }
+  const { readNodeOptions, serveNode } = await import('../../../cluster/node-service/index.ts');
+  const { readServerCredentials } = await import('../../../cluster/tls/read-credentials.ts');
+  const credentials = await readServerCredentials(flags);
+  let variables = process.env;
+  if (flags.variables !== undefined) {
+    const { readVariables } = await import('./variables.ts');
+    variables = await readVariables(flags.variables, flags, signal, credentials);
+  }
+  if (flags.insecure) variables = { ...variables, PEER_INSECURE: 'True' };
+  const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
+  const ignored = given.map(({ variable }) => variable);
+  const options = readNodeOptions(variables, jsonLog, ignored);
+  const overrides = Object.fromEntries(given.map(({ key, option }) => [option, flags[key]]));
+  const nameOption = (name: string): string => {
+    const row = NODE_FLAGS.find(({ option }) => option === name);
+    return row ? `${row.variable} or ${row.flag}` : options.nameOption!(name);
+  };
+  return serveNode({ ...options, ...overrides, nameOption }, flags.host, credentials);
+}
+
+async function host(flags: NodeFlags): Promise<Server> {
+  const { port, peerPort, host = '127.0.0.1', allowOrigin = [] } = flags;
+  const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
+  const credentials = await loadCredentials(flags);
+  if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
+    throw inputError(
+      `everyone who can reach ${host} could control this host: require authentication with GOSSIP_TOKEN or with TLS (--tls-cert, --tls-key and --tls-ca), or allow open access with --no-token`,
+    );
+  }
+  guardToken({ token, addresses: [{ host }], credentials }, flags, (text) =>
+    jsonLog(render(text, spellFlag)),
+  );
+  return serveHost({
+    port: port ?? HOST_PORT,
+    peerPort: peerPort ?? HOST_PEER_PORT,
+    host,
+    token,
+    credentials,
+    code: await openNodeCode(flags),
+    version: VERSION.gossip,
+    allowOrigins: allowOrigin,
+    log: jsonLog,
+    // Kubernetes sets this variable in the pods of a Simulation.
+    spell: process.env.JOB_COMPLETION_INDEX === undefined ? spellFlag : spellInPod,
+  });
+}
+
+/**
+ * Opens the custom strategies and protocols that a runner may ask this host to use. If no custom code is configured,
+ * returns undefined and skips a slow import, so that hosts start fast.
+ */
+async function openNodeCode(flags: CodeFlags): Promise<NodeCode | undefined> {
+  const folders = codeFolders(flags);
+  if (folders.strategies.length + folders.protocols.length === 0 && !folders.programs)
+    return undefined;
+  const { openCode } = await import('../../../simulation/plugins/index.ts');
+  return openCode(folders);
+}
+
+function exitWithParent(): void {
+  const leave = () => process.exit(1);
+  process.stdin.on('end', leave).on('error', leave).on('close', leave).resume();
+}
+
+function parseOriginFlag(text: string, before: string[] = []): string[] {
+  if (!isOrigin(text)) {
+    throw new InvalidArgumentError('It must be an origin, such as http://localhost:8080.');
+  }
+  return [...before, text];
+}

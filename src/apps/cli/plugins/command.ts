@@ -1,0 +1,190 @@
+/**
+ * The commands `gossip strategies` and `gossip protocols`. Each lists the available strategies or protocols, and has a
+ * subcommand that checks a file with custom code.
+ */
+
+import type { Command } from 'commander';
+import { CHECK_TIMEOUT_SECONDS } from '../../../base/plugins/index.ts';
+import { checkProtocolFile, checkStrategyFile } from '../../../simulation/plugins/index.ts';
+import {
+  type CodeFlags,
+  codeFolders,
+  PROTOCOLS_FLAG,
+  STRATEGIES_FLAG,
+} from '../flags/code-folders.ts';
+import { createChoiceOption } from '../flags/flags.ts';
+import { DocumentedCommand } from '../help/documented-command.ts';
+import { notice } from '../terminal/print.ts';
+import { boxedTable, wrap } from '../terminal/table.ts';
+import {
+  describeFeatures,
+  describeSettings,
+  describeStrategyParameter,
+  listProtocols,
+  listStrategies,
+  type ProtocolRow,
+} from './catalog.ts';
+
+/**
+ * The parts that differ between `gossip strategies` and `gossip protocols`. `Row` describes one strategy or protocol,
+ * as `--format json` prints it.
+ */
+interface PluginCommand<Row> {
+  readonly name: string;
+  readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
+  readonly folderFlag: readonly [flags: string, description: string];
+  list(flags: CodeFlags): Promise<Row[]>;
+  readonly tables: readonly {
+    /** The width of each column in characters, keyed by its heading. */
+    readonly columns: Readonly<Record<string, number>>;
+    /** Returns the cells of a row, or null if the row belongs to another table. */
+    cellsOf(row: Row): string[] | null;
+    /** Text to print after the table. */
+    readonly note?: string;
+  }[];
+  /**
+   * Checks a file with a custom strategy or protocol, and returns one line of output for each rule that the code
+   * violates.
+   */
+  check(file: string): Promise<{ readonly line: string; readonly isHarmless?: boolean }[]>;
+}
+
+/** Creates `gossip strategies` and `gossip strategies check FILE`. */
+export function strategiesCommand(done: (code: number) => void): Command {
+  return createCommand(done, {
+    name: 'strategies',
+    help: {
+      command: 'list all algorithms, or check a custom strategy',
+      list: 'list all algorithms with their parameters, and show how much each node must know about the graph',
+      check:
+        'check that a strategy gives every neighbor a finite, non-negative and reproducible weight',
+      file: 'strategy file (.ts, .js)',
+      exampleFile: 'strategies/low_degree.ts',
+    },
+    folderFlag: STRATEGIES_FLAG,
+    list: (flags) => listStrategies(codeFolders(flags).strategies),
+    tables: [
+      {
+        columns: {
+          algorithm: 52,
+          'what it does': 44,
+          'each node must know': 14,
+          'parameters (default)': 34,
+        },
+        cellsOf: ({ name, summary, knows, parameters }) => [
+          name,
+          summary,
+          knows,
+          Object.entries(parameters).map(describeStrategyParameter).join('\n'),
+        ],
+      },
+    ],
+    check: async (file) =>
+      (await checkStrategyFile(file)).map(({ check, message, view }) => ({
+        line: `${check}: ${message} (${view})`,
+      })),
+  });
+}
+
+/** The line width for the description of a timed protocol, in characters. */
+const TIMED_WIDTH = 96;
+
+/** Creates `gossip protocols` and `gossip protocols check FILE`. */
+export function protocolsCommand(done: (code: number) => void): Command {
+  return createCommand(done, {
+    name: 'protocols',
+    help: {
+      command: 'list all protocols, or check a custom one',
+      list: 'list all protocols: exchange protocols with the aggregates and flags that they support, and timed protocols with their parameters and presets',
+      check: 'run a protocol on small graphs, and report the rules that it violates',
+      file: 'protocol file (.ts, .js), or a program as a WASI module (.wasm)',
+      exampleFile: 'protocols/hear-twice.ts',
+    },
+    folderFlag: PROTOCOLS_FLAG,
+    list: (flags) => listProtocols(codeFolders(flags).protocols, notice),
+    tables: [
+      {
+        columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },
+        cellsOf(row) {
+          if (row.timed) return null;
+          const { computed, features } = describeFeatures(row);
+          return [row.name, row.summary, computed.join('\n'), features.join('\n')];
+        },
+      },
+      {
+        columns: {
+          'timed protocol': 24,
+          'description, parameters (with defaults), and presets': TIMED_WIDTH + 2,
+        },
+        cellsOf: ({ name, summary, timed }) =>
+          timed && !timed.membership ? [name, [summary, ...timedLines(timed)].join('\n')] : null,
+      },
+      {
+        columns: {
+          'membership protocol': 24,
+          'description, parameters (with defaults), presets, and default values of flags':
+            TIMED_WIDTH + 2,
+        },
+        cellsOf: ({ name, summary, timed }) =>
+          timed?.membership ? [name, [summary, ...timedLines(timed)].join('\n')] : null,
+        note: 'To run a broadcast protocol on top of a membership protocol, join their names with +, as in\n--protocol plumtree+hyparview. The combination accepts the parameters of both.',
+      },
+    ],
+    check: async (file) =>
+      (await checkProtocolFile(file)).map(({ check, message, testCase, ...more }) => ({
+        ...more,
+        line: `${check}: ${message} (${testCase})`,
+      })),
+  });
+}
+
+/** Returns a line for each parameter and each preset. */
+function timedLines(timed: NonNullable<ProtocolRow['timed']>): string[] {
+  const { parameters, presets, flags } = describeSettings(timed);
+  const pairs = [...parameters, ...presets, ...(flags ? [['flags', flags]] : [])];
+  const width = Math.max(...pairs.map(([left]) => left.length));
+  return pairs.flatMap(([left, right]) =>
+    wrap(right, TIMED_WIDTH - width - 4)
+      .split('\n')
+      .map((line, index) => `  ${(index === 0 ? left : '').padEnd(width)}  ${line}`),
+  );
+}
+
+function createCommand<Row>(
+  done: (code: number) => void,
+  { name, help, folderFlag, list, tables, check }: PluginCommand<Row>,
+): Command {
+  const command = new DocumentedCommand(name)
+    .description(help.command)
+    .examples(`gossip ${name}`, `gossip ${name} check ${help.exampleFile}`);
+  command
+    .command('list', { isDefault: true })
+    .description(help.list)
+    .option(...folderFlag)
+    .addOption(
+      createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
+    )
+    .action(async (flags: CodeFlags & { readonly format: string }) => {
+      const rows = await list(flags);
+      if (flags.format === 'json') return console.log(JSON.stringify(rows, null, 2));
+      for (const { columns, cellsOf, note } of tables) {
+        const body = rows.map(cellsOf).filter((cells) => cells !== null);
+        console.log(boxedTable([Object.keys(columns), ...body], Object.values(columns)));
+        if (note !== undefined) console.log(note);
+      }
+    });
+  command
+    .command('check')
+    .argument('<file>', help.file)
+    .description(
+      `${help.check} (the check is aborted if the code hangs for ${CHECK_TIMEOUT_SECONDS} s of CPU time)`,
+    )
+    .action(async (file: string) => {
+      const findings = await check(file);
+      for (const { line } of findings) console.log(`${file}: ${line}`);
+      const isGood = findings.every(({ isHarmless }) => isHarmless);
+      if (isGood) console.log(`${file}: no problems found`);
+      done(isGood ? 0 : 1);
+    });
+  return command;
+}
