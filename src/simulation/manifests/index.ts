@@ -3,7 +3,6 @@ export {
   claim,
   isSameSimulation,
   rejectNewerRules,
-  withStoredCutOffRule,
 } from './claim-manifest.ts';
 export {
   alignPart,

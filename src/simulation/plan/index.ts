@@ -26,6 +26,7 @@ export {
   type PlannedSimulation,
   type Planning,
   planResources,
+  type SimulationRequest,
 } from './plan-resources.ts';
 export { summarizeReadGraphs } from './read-summary.ts';
 export {

@@ -66,6 +66,10 @@ export interface PlannedSimulation {
   readonly shared?: SharedWork;
 }
 
+/** A simulation to run. One that is repeated from its manifest has only its plan. */
+export type SimulationRequest = Pick<PlannedSimulation, 'plan' | 'drawn'> &
+  Partial<PlannedSimulation>;
+
 /** The result of planning resources. */
 export interface Planning {
   readonly planned: readonly PlannedSimulation[];

@@ -7,6 +7,7 @@ import {
   withPlace,
 } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
+import { withStoredCutOffRule } from '../earlier-versions/index.ts';
 import { guessEvents, workOfTimedRun } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
 import { declaredCost } from '../estimate/protocol-cost.ts';
@@ -18,7 +19,6 @@ import {
   type Manifest,
   type MeasuredGraph,
   resolveHistory,
-  withStoredCutOffRule,
 } from '../manifests/index.ts';
 import {
   intersectParts,

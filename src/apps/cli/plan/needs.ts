@@ -17,14 +17,17 @@ import {
 } from '../../../simulation/estimate/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import type { HistoryKind } from '../../../simulation/manifests/index.ts';
-import type { PlannedSimulation, SimulationPlan } from '../../../simulation/plan/index.ts';
+import type {
+  PlannedSimulation,
+  SimulationPlan,
+  SimulationRequest,
+} from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run/command.ts';
 import { findNodeDeployment } from '../run/on-node-services.ts';
-import type { SimulationRequest } from '../run/resume.ts';
 
 /** A simulation and where it will run. */
 export interface Planned {

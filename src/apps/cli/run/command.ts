@@ -4,7 +4,7 @@ import { inputError, type Message } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses } from '../../../cluster/processes/on-processes.ts';
 import { MAX_LIVE_HOSTS } from '../../../model/time/settings.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
 import { checkOptions } from '../flags/check-flags.ts';
 import { type CodeFlags, codeArguments } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
@@ -21,7 +21,6 @@ import { DocumentedCommand } from '../help/documented-command.ts';
 import { TOPICS } from '../help/topics.ts';
 import { findNodeDeployment, onLocalNodeServices } from './on-node-services.ts';
 import { planFromFlags } from './plan-from-flags.ts';
-import type { SimulationRequest } from './resume.ts';
 import { type CommandExecutors, runFromFlags } from './run-planned.ts';
 
 /** The flags of `gossip run` that select where nodes run, as commander parses them. */

@@ -4,6 +4,7 @@ import { getMemoryLimits } from '../../../base/runtime/memory.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import type { RetrySettings } from '../../../cluster/processes/retry.ts';
 import { NODE_SERVICE } from '../../../simulation/estimate/costs.ts';
+import type { SimulationRequest } from '../../../simulation/plan/index.ts';
 import {
   MAX_LOCAL_NODE_SERVICES,
   validateForNodeServices,
@@ -15,7 +16,6 @@ import {
   rejectMismatchedFlags,
 } from '../flags/on-kubernetes-flags.ts';
 import { withInterruption } from '../terminal/interruption.ts';
-import type { SimulationRequest } from './resume.ts';
 import type { CommandExecutors } from './run-planned.ts';
 
 /**

@@ -1,40 +1,21 @@
 import { inputError, type Message } from '../../../base/errors/index.ts';
-import { hasWindow } from '../../../model/time/settings.ts';
 import {
-  defaultedStreams,
   findEarlierPlan,
-  planWithoutWindow,
-  planWithPathNames,
-  planWithRules,
-} from '../../../simulation/manifests/earlier-plan.ts';
+  findStartedVersion,
+  withStartedRules,
+} from '../../../simulation/earlier-versions/index.ts';
 import { type Manifest, parseManifest } from '../../../simulation/manifests/index.ts';
 import {
   isDrawnMeasurement,
-  type PlannedSimulation,
   type SimulationPlan,
+  type SimulationRequest,
   withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
-import {
-  withFormerSharedWork,
-  withoutSharedWork,
-  withoutStagger,
-} from '../../../simulation/plan/model/former-work.ts';
-import { asksForSparseReads } from '../../../simulation/plan/model/read-interval.ts';
-import {
-  ADDED_PARAMETERS,
-  CORRECTIONS,
-  LATEST_RULES,
-  missingCorrections,
-} from '../../../simulation/plan/rules.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
 
 /** Maximum number of simulations that a message names. */
 const MAX_NAMED = 6;
-
-/** A simulation to resume. */
-export type SimulationRequest = Pick<PlannedSimulation, 'plan' | 'drawn'> &
-  Partial<PlannedSimulation>;
 
 /**
  * The random values with which a stored simulation was started: its seed and, for live runs, its measurement id.
@@ -63,22 +44,12 @@ export function isNewMeasurement({ plan, simulation }: SimulationRequest): boole
  * @throws GossipError `input` if none of the simulations was started, or if they were started with several seeds
  */
 export async function resumePlans(
-  given: readonly SimulationRequest[],
+  command: readonly SimulationRequest[],
   storage: Storage,
   notice: (text: Message) => void,
 ): Promise<SimulationPlan[]> {
-  const current = await withStoredNames(given, storage);
-  const { requests, stored, exact } = await findSweep(current, storage);
-  if (requests !== current && exact !== current) {
-    notice(
-      '--resume: an earlier version of Gossip started this command, so its rolling restarts keep their exact times, as with stagger=0s. Without --resume, this command starts a new simulation',
-    );
-  }
-  if (requests !== current && requests !== exact) {
-    notice(
-      '--resume: an earlier version of Gossip started this command, so each row keeps the default items of that version, and rows with different items are not ranked. Without --resume, this command uses the current defaults',
-    );
-  }
+  const findStored = (request: SimulationRequest) => findStarts(request, command, storage);
+  const { requests, stored } = await findStartedVersion(command, findStored, notice);
   // Look for the latest measurement id only in the results of the first live simulation. Simulations start in order, so
   // a measurement without that simulation comes from a different command.
   const latest = stored[requests.findIndex(isNewMeasurement)]?.starts
@@ -112,87 +83,7 @@ export async function resumePlans(
       ({ seed, measurement = latest }) => seed === plan.seed && measurement === latest,
     ),
   );
-  const lacksWindow = starts.some(
-    (start) => start?.earlier?.timedKind?.isBroadcast && !hasWindow(start.earlier.spec.streams),
-  );
-  // The version that started the command knew none of the corrections that its simulations lack.
-  const missing = starts.flatMap((start, index) =>
-    start?.earlier ? missingCorrections(plans[index], start.earlier.rules) : [],
-  );
-  const latestRules = Math.min(LATEST_RULES, ...missing.map(({ revision }) => revision - 1));
-  /** Gives a simulation that never started the model of those that did, so that they stay comparable. */
-  const planUnstarted = (plan: SimulationPlan, given: SimulationPlan['spec']) => {
-    const former = lacksWindow ? planWithoutWindow(plan, given, plan.rules) : plan;
-    return planWithRules(former, Math.max(latestRules, CORRECTIONS.windows.revision - 1));
-  };
-  return plans.map((plan, index) => {
-    const given = requests[index].simulation?.spec ?? plan.spec;
-    const resumed =
-      starts[index] === undefined ? planUnstarted(plan, given) : (starts[index].earlier ?? plan);
-    if (resumed.id !== plan.id) notice(describeEarlier(resumed, plan));
-    return resumed;
-  });
-}
-
-/** Names the graphs after their whole paths, if only simulations with such names have started. */
-async function withStoredNames(
-  current: readonly SimulationRequest[],
-  storage: Storage,
-): Promise<readonly SimulationRequest[]> {
-  const earlier = current.map((request) => ({ ...request, plan: planWithPathNames(request.plan) }));
-  if (earlier.every(({ plan }, at) => plan === current[at].plan)) return current;
-  const hasStarted = async (requests: readonly SimulationRequest[]) =>
-    (await findSweep(requests, storage)).stored.some(({ starts }) => starts.length > 0);
-  return !(await hasStarted(current)) && (await hasStarted(earlier)) ? earlier : current;
-}
-
-/**
- * Finds what is stored of each simulation of a command. If an earlier version started the command and gave its rows
- * other work, `requests` has that work, also for the rows that never started. `exact` differs from `current` only
- * in that its rolling restarts predate `stagger`.
- */
-async function findSweep(current: readonly SimulationRequest[], storage: Storage) {
-  const hasMembership = current.some(({ plan }) => plan.timedKind?.views);
-  const find = async (requests: readonly SimulationRequest[]) => ({
-    requests,
-    stored: await Promise.all(
-      requests.map((request) => findStarts(request, storage, hasMembership)),
-    ),
-  });
-  let sweep = await find(current);
-  const exact = withoutStagger(current);
-  for (const former of [exact, withFormerSharedWork(exact), withoutSharedWork(exact)]) {
-    const changed = [...current.keys()].filter(
-      (at) => former[at].plan.id !== sweep.requests[at].plan.id,
-    );
-    const hasStarted = ({ stored }: typeof sweep) =>
-      changed.some((at) => stored[at].starts.length > 0);
-    if (changed.length === 0 || hasStarted(sweep)) continue;
-    const earlier = await find(former);
-    if (hasStarted(earlier)) sweep = earlier;
-  }
-  return { ...sweep, exact };
-}
-
-function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): string {
-  const differences = [
-    earlier.rules !== current.rules && `version ${earlier.rules} of the simulation rules`,
-    ...(['items', 'duration', 'streamTimeout'] as const).map(
-      (field) =>
-        earlier.spec[field] !== current.spec[field] && `"${field}: ${earlier.spec[field]}"`,
-    ),
-    earlier.spec.streams !== current.spec.streams && '"streams: retransmitted"',
-    earlier.spec.readInterval !== current.spec.readInterval && '"readInterval: 0ms"',
-    ...Object.entries(ADDED_PARAMETERS).map(
-      ([name, value]) =>
-        name in current.executions[0] && !(name in earlier.executions[0]) && `"${name}: ${value}"`,
-    ),
-    (['algorithm', 'protocol'] as const).some(
-      (code) => current[code].imports && !earlier[code].imports,
-    ) &&
-      'no record of the files that its custom code imports (changes to those files are not detected)',
-  ];
-  return `--resume: ${earlier.folder} was started by an earlier version of Gossip and continues with its original settings, namely ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
+  return withStartedRules(requests, plans, starts, notice);
 }
 
 /** Returns the plan with its randomly drawn seed and measurement id replaced by the given values. */
@@ -210,18 +101,10 @@ function planWith(
  */
 async function findStarts(
   request: SimulationRequest,
+  command: readonly SimulationRequest[],
   storage: Storage,
-  hasMembership: boolean,
 ): Promise<{ starts: Start[]; others: number }> {
   const { name } = request.plan;
-  const given = request.simulation?.spec ?? request.plan.spec;
-  const defaulted = {
-    items: given.items === undefined,
-    duration: given.duration === undefined,
-    readInterval: !asksForSparseReads(given.readInterval),
-    ...defaultedStreams(request.plan, given),
-    hasMembership,
-  };
   const starts: Start[] = [];
   let others = 0;
   for await (const folder of storage.folders(`${name}-`)) {
@@ -234,7 +117,7 @@ async function findStarts(
     const isDrawn = isNewMeasurement(request) && isDrawnMeasurement(measurement);
     const start = manifest && { seed: manifest.seed, ...(isDrawn && { measurement }) };
     const plan = start && planWith(request, start);
-    const recorded = plan && findEarlierPlan(plan, manifest, defaulted);
+    const recorded = plan && findEarlierPlan({ ...request, plan }, manifest, command);
     if (plan?.folder === folder) starts.push(start!);
     else if (recorded?.folder === folder) starts.push({ ...start!, earlier: recorded });
     else others++;

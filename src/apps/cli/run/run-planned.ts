@@ -19,7 +19,7 @@ import {
   timestamp,
 } from '../../../simulation/manifests/index.ts';
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { RemoteExecutors } from '../../../simulation/run/run-options.ts';
 import {
@@ -36,7 +36,7 @@ import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
 import { answerSettings, type Printer, printAnswer, printResults } from './answer.ts';
 import { openCountdown } from './live.ts';
 import { planFromFlags } from './plan-from-flags.ts';
-import { isNewMeasurement, resumePlans, type SimulationRequest } from './resume.ts';
+import { isNewMeasurement, resumePlans } from './resume.ts';
 import {
   describeRepeat,
   describeRun,

@@ -3,6 +3,7 @@ import { buildCompletedSamples, type Comparison } from '../../../analysis/compar
 import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/registry.ts';
 import type { MeasureName } from '../../../graph/measures/index.ts';
+import { findEarlierStudy } from '../../../simulation/earlier-versions/index.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
@@ -32,7 +33,6 @@ import { resolveExecutors, type WhereFlags } from '../run/command.ts';
 import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
 import { type RunPlannedRequest, runPlanned } from '../run/run-planned.ts';
 import { notice } from '../terminal/print.ts';
-import { findEarlierStudy } from './earlier.ts';
 import { pathFrom } from './graphs.ts';
 import {
   loadStudyRepetition,
@@ -84,15 +84,10 @@ export async function runStudy(
   const storage = await openResultsStorage(flags);
   // On Kubernetes, a study that an earlier version of Gossip started cannot be continued. The operator plans the
   // Simulations itself, and always uses the current defaults.
-  const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
-  if (earlier !== null) {
-    notice(
-      'this study was started by an earlier version of Gossip, so it continues with the simulation rules and defaults of that version. To get results for the current version, either let the study finish and then run the command again, or choose another location with --results',
-    );
-  }
-  const manifest = await openStudyManifest(earlier ?? planned, storage, flags, spell);
+  const started = flags.on === 'kubernetes' ? planned : await findStarted(planned, storage);
+  const manifest = await openStudyManifest(started, storage, flags, spell);
   const { repetitions, measures } = manifest;
-  const requested = (earlier ?? planned).simulations.map(({ simulation, plan, ...rest }) => ({
+  const requested = started.simulations.map(({ simulation, plan, ...rest }) => ({
     ...rest,
     simulation: { ...simulation, spec: { ...simulation.spec, repetitions } },
     plan: withRepetitions(plan, repetitions),
@@ -194,6 +189,19 @@ function resolveOutputFiles({
     allFigures,
     table: table && pathFrom(folder, table),
   };
+}
+
+/** Returns the study as it was planned by the version that started it. */
+async function findStarted(planned: PlannedStudy, storage: Storage): Promise<PlannedStudy> {
+  const { study } = planned;
+  const readManifest = (simulations: PlannedStudy['simulations']) =>
+    readStudyManifest(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
+  const simulations = await findEarlierStudy(planned.simulations, readManifest, storage);
+  if (simulations === null) return planned;
+  notice(
+    'this study was started by an earlier version of Gossip, so it continues with the simulation rules and defaults of that version. To get results for the current version, either let the study finish and then run the command again, or choose another location with --results',
+  );
+  return { study, simulations };
 }
 
 /** Returns the stored manifest of a study that was started before, or creates and stores a new manifest. */

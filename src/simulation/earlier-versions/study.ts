@@ -1,32 +1,23 @@
-import {
-  planWithoutWindow,
-  planWithPathNames,
-  planWithRules,
-} from '../../../simulation/manifests/earlier-plan.ts';
-import {
-  withFormerSharedWork,
-  withoutSharedWork,
-  withoutStagger,
-} from '../../../simulation/plan/model/former-work.ts';
-import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
-import { runsCsvKey } from '../../../simulation/storage/layout.ts';
-import { readStudyManifest, studyId, studyKey } from './manifest.ts';
-import type { PlannedStudy } from './simulations.ts';
+import type { PlannedSimulation } from '../plan/index.ts';
+import { LATEST_RULES } from '../plan/rules.ts';
+import type { Storage } from '../storage/index.ts';
+import { runsCsvKey } from '../storage/layout.ts';
+import { planWithoutWindow, planWithPathNames, planWithRules } from './plan.ts';
+import { withFormerSharedWork, withoutSharedWork, withoutStagger } from './work.ts';
 
-type Simulations = PlannedStudy['simulations'];
+type Simulations = readonly PlannedSimulation[];
 
 /**
- * Looks for an unfinished copy of this study that an earlier version of Gossip started, with earlier rules, without
- * congestion windows, or with graphs named after their paths. Returns the study as that version planned it. Returns null
- * if there is no such copy, or if the current version has already started the study.
+ * Finds an unfinished copy of a study that an earlier version of Gossip started, and returns its simulations as that
+ * version planned them. Returns null if there is no such copy, or if the current version has already started the study.
+ *
+ * @param readManifest reads the manifest that the study has with these simulations, which lists their folders
  */
 export async function findEarlierStudy(
-  { study, simulations: current }: PlannedStudy,
+  current: Simulations,
+  readManifest: (planned: Simulations) => Promise<{ simulations: readonly string[] } | null>,
   storage: Storage,
-): Promise<PlannedStudy | null> {
-  const readManifest = (simulations: Simulations) =>
-    readStudyManifest(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
+): Promise<Simulations | null> {
   const named = current.map((planned) => ({ ...planned, plan: planWithPathNames(planned.plan) }));
   const hasPathNames = named.some(({ plan }, at) => plan !== current[at].plan);
   if (!hasPathNames && !current.some(({ plan }) => plan.timedKind)) return null;
@@ -36,7 +27,7 @@ export async function findEarlierStudy(
     ...(hasPathNames ? listVersions(named) : []),
   ]) {
     for (const folder of (await readManifest(simulations))?.simulations ?? [])
-      if ((await storage.get(runsCsvKey(folder))) === null) return { study, simulations };
+      if ((await storage.get(runsCsvKey(folder))) === null) return simulations;
   }
   return null;
 }

@@ -1,14 +1,13 @@
-/**
- * Recognizes simulations that an earlier version of Gossip started for the same command, by reconstructing that
- * version's rules and defaults.
- */
+/** Rebuilds the plan of one simulation with the rules and defaults of an earlier version of Gossip. */
 
 import { microseconds } from '../../base/schema/units.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { nameFromGraphFile } from '../../graph/formats/name.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import { hasWindow } from '../../model/time/settings.ts';
-import type { SimulationPlan } from '../plan/plan.ts';
+import { type Manifest, rulesOf, timedKindOf } from '../manifests/manifest.ts';
+import type { SimulationPlan, SimulationRequest } from '../plan/index.ts';
+import { asksForSparseReads } from '../plan/model/read-interval.ts';
 import {
   ADDED_PARAMETERS,
   CORRECTIONS,
@@ -21,7 +20,6 @@ import { simulationId } from '../plan/simulation-id.ts';
 import { withAddedOutcomes } from '../record/outcomes.ts';
 import { isYaml } from '../requests/read-file.ts';
 import { simulationFolder } from '../storage/layout.ts';
-import { type Manifest, rulesOf, timedKindOf } from './manifest.ts';
 
 /**
  * The default workload of earlier versions, which did not take faults into account. It published `FORMER_ITEMS` items,
@@ -33,7 +31,7 @@ const FORMER_TAIL = 10e6;
 const FORMER_STREAM_TIMEOUT = '10s';
 
 /** Which settings a command left at their defaults. */
-export interface Defaulted {
+interface Defaulted {
   readonly items: boolean;
   readonly duration: boolean;
   readonly streams: boolean;
@@ -51,12 +49,22 @@ type DefaultedStreams = Pick<Defaulted, 'streams' | 'streamTimeout'>;
 /**
  * Adjusts a plan to the rules and defaults that a manifest recorded. Returns null if the manifest belongs to a
  * different simulation.
+ *
+ * @param command all simulations of the command
  */
 export function findEarlierPlan(
-  plan: SimulationPlan,
+  { plan, simulation }: SimulationRequest,
   manifest: Manifest,
-  defaulted: Defaulted,
+  command: readonly SimulationRequest[],
 ): SimulationPlan | null {
+  const given = simulation?.spec ?? plan.spec;
+  const defaulted: Defaulted = {
+    items: given.items === undefined,
+    duration: given.duration === undefined,
+    readInterval: !asksForSparseReads(given.readInterval),
+    ...defaultedStreams(plan, given),
+    hasMembership: command.some((request) => request.plan.timedKind?.views),
+  };
   const rules = rulesOf(manifest);
   // Versions that did not record a custom file's imports did not include them in the id either.
   const earlier = {
@@ -173,10 +181,7 @@ export function planWithoutWindow(
  * Returns whether a spec relies on the defaults of `streams` and `streamTimeout`. Both defaults have changed between
  * versions.
  */
-export function defaultedStreams(
-  { timedKind }: SimulationPlan,
-  given: SimulationSpec,
-): DefaultedStreams {
+function defaultedStreams({ timedKind }: SimulationPlan, given: SimulationSpec): DefaultedStreams {
   return {
     streams: given.streams === undefined,
     streamTimeout:

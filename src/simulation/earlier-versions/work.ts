@@ -1,33 +1,28 @@
 /** Reconstructs the defaults that earlier versions of Gossip gave the rows of a command, so that it can be resumed. */
-import { GossipError } from '../../../base/errors/index.ts';
-import { amountText, microseconds } from '../../../base/schema/units.ts';
-import { changeFaults, listFaults } from '../../../model/faults/fault-list.ts';
+import { GossipError } from '../../base/errors/index.ts';
+import { amountText, microseconds } from '../../base/schema/units.ts';
+import { changeFaults, listFaults } from '../../model/faults/fault-list.ts';
 import {
   isMembership,
   isTimedProtocol,
   type TimedDefaults,
-} from '../../../model/protocols/timed-protocol.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
-import {
-  findOwnWork,
-  type OwnWork,
-  type SharedWork,
-  shareWork,
-} from '../../requests/shared-work.ts';
-import { simulationFolder } from '../../storage/layout.ts';
-import type { PlannedGraph, SimulationPlan } from '../plan.ts';
-import type { PlannedSimulation } from '../plan-resources.ts';
-import { currentRules } from '../rules.ts';
-import { simulationId } from '../simulation-id.ts';
-import { withRolloutSizes } from './fault-times.ts';
-import { resolveReadInterval } from './read-interval.ts';
-import { inferTimedKind, withTime } from './time-settings.ts';
+} from '../../model/protocols/timed-protocol.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
+import { withRolloutSizes } from '../plan/model/fault-times.ts';
+import { resolveReadInterval } from '../plan/model/read-interval.ts';
+import { inferTimedKind, withTime } from '../plan/model/time-settings.ts';
 import {
   maxDefaults,
   resolveItemCount,
   resolveProtocolDefaults,
   resolveWorkload,
-} from './workload.ts';
+} from '../plan/model/workload.ts';
+import type { PlannedGraph, SimulationPlan } from '../plan/plan.ts';
+import type { PlannedSimulation } from '../plan/plan-resources.ts';
+import { currentRules } from '../plan/rules.ts';
+import { simulationId } from '../plan/simulation-id.ts';
+import { findOwnWork, type OwnWork, type SharedWork, shareWork } from '../requests/shared-work.ts';
+import { simulationFolder } from '../storage/layout.ts';
 
 type Row = Pick<PlannedSimulation, 'plan'> & Partial<PlannedSimulation>;
 
