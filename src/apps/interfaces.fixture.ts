@@ -11,7 +11,7 @@ import { toYaml } from '../simulation/requests/to-yaml.ts';
 import { inFolder } from './cli/command.fixture.ts';
 import { runOptions } from './cli/flags/run-flags.ts';
 import { planFromFlags } from './cli/run/plan-from-flags.ts';
-import { planStudy } from './cli/study/simulations.ts';
+import { openStudy } from './cli/study/open-study.ts';
 import { compare } from './library/compare.ts';
 import { simulate } from './library/simulate.ts';
 import { prepare } from './web-ui/server/jobs/prepare.ts';
@@ -62,7 +62,7 @@ export const INTERFACES: Readonly<Record<string, (settings: Settings) => Promise
   },
   study: (settings) =>
     inFolder({ 'study.yaml': stringify(settings) }, (folder) =>
-      attempt(async () => idsOf((await planStudy(join(folder, 'study.yaml'), {})).simulations)),
+      attempt(async () => idsOf((await openStudy(join(folder, 'study.yaml'), {})).simulations)),
     ),
   simulate: (settings) => attempt(async () => idsOfRows(await simulate(settings as never))),
   compare: (settings) => attempt(async () => idsOfRows(await compare(settings as never))),

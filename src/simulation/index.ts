@@ -4,6 +4,7 @@
  * - requests/ reads resources, validates a request, expands its lists, and writes it as flags or YAML.
  * - networks/ resolves the graphs, nodes and latencies that a Simulation runs on.
  * - plan/ turns each Simulation into a plan, with all defaults resolved.
+ * - studies/ reads and plans a study file, and generate/ makes the series of graphs that a study or a command asks for.
  * - manifests/ stores plans with their results, and rebuilds them from there.
  * - earlier-versions/ recognizes the results that an earlier version stored for a command, so that they are resumed.
  * - plugins/ loads the code that plans refer to.

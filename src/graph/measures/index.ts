@@ -1,7 +1,12 @@
 export { betweenness } from './betweenness/betweenness.ts';
 export { estimateBetweennessSeconds } from './betweenness/betweenness-seconds.ts';
 export { cachedMeasures } from './cache/cache.ts';
-export { knownMeasures, loadMeasures, type Measures } from './custom/known-measures.ts';
+export {
+  knownMeasures,
+  loadMeasures,
+  type Measures,
+  parseMeasureNames,
+} from './custom/known-measures.ts';
 export { eigenvector } from './eigenvector.ts';
 export type { Finding, Scores } from './finding.ts';
 export { hubScore } from './hub-score.ts';

@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { inFolder, KARATE } from '../../apps/cli/command.fixture.ts';
 import { runOptions } from '../../apps/cli/flags/run-flags.ts';
 import { planFromFlags } from '../../apps/cli/run/plan-from-flags.ts';
-import { planStudy } from '../../apps/cli/study/simulations.ts';
+import { openStudy } from '../../apps/cli/study/open-study.ts';
 
 async function plans(flags: string, path = KARATE) {
   const command = runOptions(new Command()).exitOverride();
@@ -110,14 +110,14 @@ test('a study and a Simulation give the simulations of the same flags', () =>
       'faults: {crash: {count: [0, 1], at: [1s, 0.5min]}}',
     ];
     writeFileSync(file, [`graphs: ${KARATE}`, ...fields].join('\n'));
-    const { simulations } = await planStudy(file, {});
+    const { simulations } = await openStudy(file, {});
     const flags =
       '--protocol push-pull,gossipsub --latency 50ms,10ms..150ms --parameter d=4,5 --parameter idontwant=1,0 --crash 0,1@1s,1@30s';
     assert.equal(ids(simulations.map(({ plan }) => plan)), ids(await plans(flags)));
     assert.is(simulations.length, 12);
 
     writeFileSync(file, `graphs: ${KARATE}\nlatency: 50\nfaults: {crash: {count: 1, at: 3x}}`);
-    const error = await planStudy(file, {}).catch((thrown) => thrown);
+    const error = await openStudy(file, {}).catch((thrown) => thrown);
     const messages = [error, ...error.others].map(({ message }) => message).join('\n');
     assert.match(messages, /line 2: "latency": 50 is not valid: add a unit/);
     assert.match(messages, /line 3: "faults.crash.at": .* it must be a number with a unit/);

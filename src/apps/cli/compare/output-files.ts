@@ -10,6 +10,7 @@ import {
   type Storage,
   writeAtomically,
 } from '../../../simulation/storage/index.ts';
+import { OUTPUT_TABLE } from '../../../simulation/studies/spec.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { notice } from '../terminal/print.ts';
@@ -17,9 +18,6 @@ import { formatComparison } from './print.ts';
 
 /** Names of the flags in OutputFileFlags. */
 export const OUTPUT_FILE_FLAGS = ['report', 'figures', 'allFigures', 'table'] as const;
-
-/** Matches the file extensions that --table supports. */
-export const TABLE_FILE = /\.(tex|md|csv)$/;
 
 /** Adds the flags of all commands that write reports. */
 export function addOutputFileOptions(command: Command): Command {
@@ -35,7 +33,7 @@ export function addOutputFileOptions(command: Command): Command {
       'with --figures: write all figures, in both one-column and two-column widths',
     )
     .option('--table <file>', 'write the tables for a paper, as .tex, .md or .csv', (file) => {
-      if (TABLE_FILE.test(file)) return file;
+      if (OUTPUT_TABLE.test(file)) return file;
       throw new InvalidArgumentError('It must end in .tex, .md or .csv.');
     });
 }

@@ -73,3 +73,6 @@ export const RESULTS_FLAG = [
   '--results <where>',
   `results folder or s3://bucket[/prefix]; the MINIO_* or AWS_* environment variables configure access to the bucket (default: ${DEFAULT_RESULTS})`,
 ] as const;
+
+/** The flag of all commands that load custom measures. */
+export const MEASURES_FLAG = ['--measures <dir>', 'load custom measures from this folder'] as const;

@@ -17,7 +17,7 @@ import { type SettingFlags, settingOptions, toSettings } from '../flags/setting-
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { TOPICS } from '../help/topics.ts';
 import { withInterruption } from '../terminal/interruption.ts';
-import { fileContext, notice } from '../terminal/print.ts';
+import { FLAG_FILES, notice } from '../terminal/print.ts';
 import { createProgress } from '../terminal/progress.ts';
 import { writeDiagram } from './report.ts';
 import { describeFound, describeResult } from './summary.ts';
@@ -141,10 +141,7 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
     programs,
   } = flags;
   const settings = toSettings({ ...flags, faults: undefined, seed: undefined });
-  const { tables } = await readTables(
-    parseRequest(settings),
-    fileContext((path) => path),
-  );
+  const { tables } = await readTables(parseRequest(settings), FLAG_FILES);
   const request = { settings, check, faults, quiet, tables };
   const code = { protocols, programs };
   const target = await resolveTarget(request, openCustomCode(code));

@@ -15,30 +15,25 @@ import {
 } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { WRITERS } from '../../../graph/writers.ts';
-import { drawSeed, summarizeReadGraphs } from '../../../simulation/plan/index.ts';
-import { isYaml, readResources } from '../../../simulation/requests/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { createChoiceOption, integerFlag } from '../flags/flags.ts';
-import { MEASURES_FLAG } from '../flags/measure-names.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
-import { notice, printRead } from '../terminal/print.ts';
-import { writeTexts } from '../terminal/write-texts.ts';
 import {
   createGraphRequests,
   type GeneratedGraphSource,
   makeGraphs,
-  type NamingFlags,
+  type NamingOptions,
   validateGraphName,
-} from './graphs.ts';
-import {
-  type GivenParameters,
-  parameterFlags,
-  promptForMissing,
-  terminalStreams,
-} from './parameters.ts';
+} from '../../../simulation/generate/graphs.ts';
+import type { GivenParameters } from '../../../simulation/generate/parameter-sets.ts';
+import { drawSeed, summarizeReadGraphs } from '../../../simulation/plan/index.ts';
+import { isYaml, readResources } from '../../../simulation/requests/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { createChoiceOption, integerFlag, MEASURES_FLAG } from '../flags/flags.ts';
+import { DocumentedCommand } from '../help/documented-command.ts';
+import { notice, printRead } from '../terminal/print.ts';
+import { writeTexts } from '../terminal/write-texts.ts';
+import { parameterFlags, promptForMissing, terminalStreams } from './parameters.ts';
 
 /** The flags that all graph families share. In addition, each parameter of a family has a flag of the same name. */
-interface GenerateFlags extends Destination, NamingFlags {
+interface GenerateFlags extends Destination, NamingOptions {
   readonly seed?: number;
   readonly count?: string;
   readonly near?: string;
@@ -129,7 +124,7 @@ function familyCommand(name: string, family: Family): Command {
       const { seed = drawSeed() % 2 ** 52, connect, near } = flags;
       validateGraphName(flags.name);
       const given = await promptForMissing(parameters, flags, terminalStreams());
-      const { requests, near: chosenBy } = await createGraphRequests(name, parameters, given, {
+      const { requests, near: chosenBy } = await createGraphRequests(name, given, {
         count: flags.count,
         near,
         measures: flags.measures,

@@ -14,6 +14,7 @@ import {
   measureNodes,
   NODE_MEASURES,
   type NodeMeasureName,
+  parseMeasureNames,
   roundTo,
 } from '../../../graph/measures/index.ts';
 import { WRITERS } from '../../../graph/writers.ts';
@@ -22,9 +23,8 @@ import { connectionText, prepareSimulatedGraph } from '../../../simulation/netwo
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { plainSimulation, readResources } from '../../../simulation/requests/index.ts';
 import { guardedField, pythonFloat, writeAtomically } from '../../../simulation/storage/index.ts';
-import { createChoiceOption, integerFlag, listFlag } from '../flags/flags.ts';
+import { createChoiceOption, integerFlag, listFlag, MEASURES_FLAG } from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
-import { MEASURES_FLAG, measureNames } from '../flags/measure-names.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { notice, printRead } from '../terminal/print.ts';
@@ -135,14 +135,14 @@ function needsExactBetweenness({ exact, sample, only }: MeasureFlags): boolean {
 
 /**
  * Returns the measures that --only names (default: all), in the order of `measures`. Throws the same errors as
- * `measureNames`.
+ * `parseMeasureNames`.
  */
 function chosenMeasures<Name extends string>(
   { only }: MeasureFlags,
   measures: Readonly<Record<Name, unknown>>,
 ): readonly Name[] {
   const known = Object.keys(measures) as Name[];
-  const chosen = only === undefined ? known : measureNames('--only', only, measures);
+  const chosen = only === undefined ? known : parseMeasureNames('--only', only, measures);
   return known.filter((name) => chosen.includes(name));
 }
 

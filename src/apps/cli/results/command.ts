@@ -11,8 +11,13 @@ import { formatCount, inputError, shellWord } from '../../../base/errors/index.t
 import { listCustomCode, type Manifest } from '../../../simulation/manifests/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
-import { createChoiceOption, DEFAULT_RESULTS, listFlag, numberFlag } from '../flags/flags.ts';
-import { MEASURES_FLAG } from '../flags/measure-names.ts';
+import {
+  createChoiceOption,
+  DEFAULT_RESULTS,
+  listFlag,
+  MEASURES_FLAG,
+  numberFlag,
+} from '../flags/flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { notice } from '../terminal/print.ts';
 import { OUTPUT_FLAG } from '../terminal/write-texts.ts';

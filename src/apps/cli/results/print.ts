@@ -16,14 +16,13 @@ import {
 } from '../../../analysis/results/index.ts';
 import { writeParquet } from '../../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
-import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
+import { knownMeasures, loadMeasures, parseMeasureNames } from '../../../graph/measures/index.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { connectionNote } from '../../../simulation/networks/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
 import { type DescribedRow, writeAtomically } from '../../../simulation/storage/index.ts';
-import { measureNames } from '../flags/measure-names.ts';
 import { notice } from '../terminal/print.ts';
 import { displayWidth, plainTable } from '../terminal/table.ts';
 import { writeTexts } from '../terminal/write-texts.ts';
@@ -73,7 +72,7 @@ export async function writeRuns(
   }
   const { storage } = location;
   const known = knownMeasures(flags.measures);
-  const names = measureNames('--with-measures', flags.withMeasures ?? [], known);
+  const names = parseMeasureNames('--with-measures', flags.withMeasures ?? [], known);
   const manifests = simulations.map(({ manifest }) => manifest);
   const tidy = format === 'table' ? undefined : tidyRuns(manifests, names, format === 'json');
   const plain = runsTable(storage, simulations, flags.graph ?? null, tidy);

@@ -7,12 +7,11 @@ import { buildCompletedSamples } from '../../../analysis/compare/samples.ts';
 import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
 import { timedRows } from '../../../analysis/compare/timed-rows.ts';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
-import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
+import { MEASURES, type MeasureName, parseMeasureNames } from '../../../graph/measures/index.ts';
 import { type CompletedSimulation, formatExportCsv } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
-import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
@@ -51,7 +50,7 @@ export function answerSettings(
       '--baseline requires --format table or --format json: the baseline only affects speed-ups, which CSV output does not include',
     );
   }
-  const measures = measureNames('--with-measures', withMeasures ?? [], MEASURES);
+  const measures = parseMeasureNames('--with-measures', withMeasures ?? [], MEASURES);
   const parameters = plans.flatMap(({ executions }) => executions.flatMap(Object.keys));
   const twice = measures.find((name) => parameters.includes(name));
   if (twice !== undefined && format === 'csv') {

@@ -36,7 +36,7 @@ import { openCustomCode } from '../flags/named-code.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toSettings } from '../flags/setting-flags.ts';
 import { COMMAND_LINE, spellFor } from '../flags/spelling.ts';
-import { fileContext, notice, printRead } from '../terminal/print.ts';
+import { FLAG_FILES, notice, printRead } from '../terminal/print.ts';
 import { checkExecutables } from './executables.ts';
 import { checkLivePlans } from './live.ts';
 
@@ -75,10 +75,7 @@ export async function planFromFlags(
     planning = await planResources({
       resources: withSimulation(resources, request, paths),
       request,
-      ...(await readTables(
-        request,
-        fileContext((path) => path),
-      )),
+      ...(await readTables(request, FLAG_FILES)),
       strategies,
       complete,
     });

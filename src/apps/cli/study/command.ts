@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { GossipError, inputError, spellError, splitCamelCase } from '../../../base/errors/index.ts';
+import { isStudyManifest } from '../../../simulation/studies/manifest.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from '../compare/output-files.ts';
 import { COMPARISON_FORMATS } from '../compare/print.ts';
 import { QUESTION_FLAGS, questionOptions } from '../compare/question.ts';
@@ -14,9 +15,8 @@ import { whereOptions } from '../run/command.ts';
 import { notice } from '../terminal/print.ts';
 import { estimateStudy } from './estimate.ts';
 import { initStudy, studyCommandLine } from './init.ts';
-import { isStudyManifest } from './manifest.ts';
+import { openStudy } from './open-study.ts';
 import { repeatStudy, runStudy, type StudyFlags } from './run-study.ts';
-import { planStudy } from './simulations.ts';
 import { spellStudyWith } from './spelling.ts';
 
 interface DryRun {
@@ -66,7 +66,7 @@ export function studyCommand(done: (code: number) => void): Command {
           `created ${file}; run it with ${studyCommandLine(file)}, or add --dry-run to that command to estimate how long it takes`,
         );
         // Plan the study to report invalid answers now, instead of on the first run.
-        await planStudy(file, {});
+        await openStudy(file, {});
       }),
   );
   return whereOptions(command).action(
@@ -92,7 +92,7 @@ export function studyCommand(done: (code: number) => void): Command {
       );
       try {
         if (isRepeated) return done(await repeatStudy(file, flags, spell));
-        const planned = await planStudy(file, flags);
+        const planned = await openStudy(file, flags);
         done(await (flags.dryRun ? estimateStudy : runStudy)(planned, flags, spell));
       } catch (error) {
         throw error instanceof GossipError ? spellError(error, spell) : error;

@@ -5,10 +5,10 @@ import {
   type Needs,
   secondsText,
 } from '../../../simulation/estimate/index.ts';
+import type { PlannedStudy } from '../../../simulation/studies/plan-study.ts';
 import { estimateEach, resolveCapacity, resolvePlacements } from '../plan/needs.ts';
 import { plainTable } from '../terminal/table.ts';
 import type { StudyFlags } from './run-study.ts';
-import type { PlannedStudy } from './simulations.ts';
 
 const BAD_INPUT = 2;
 

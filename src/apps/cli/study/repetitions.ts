@@ -20,7 +20,7 @@ import {
 } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
-import type { Accuracy } from './spec.ts';
+import type { Accuracy } from '../../../simulation/studies/spec.ts';
 
 interface RepetitionSearchOptions {
   readonly baseline: string | undefined;

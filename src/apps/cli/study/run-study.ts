@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { buildCompletedSamples, type Comparison } from '../../../analysis/compare/index.ts';
 import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/registry.ts';
@@ -14,6 +14,17 @@ import {
   withRepetitions,
 } from '../../../simulation/plan/index.ts';
 import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
+import { pathFrom } from '../../../simulation/studies/graphs.ts';
+import {
+  readStudyManifest,
+  readStudyManifestFile,
+  type StudyManifest,
+  studyId,
+  studyKey,
+  writeStudyManifest,
+} from '../../../simulation/studies/manifest.ts';
+import type { PlannedStudy } from '../../../simulation/studies/plan-study.ts';
+import type { Study } from '../../../simulation/studies/spec.ts';
 import {
   checkOutputFiles,
   type OutputFileFlags,
@@ -30,21 +41,11 @@ import {
 } from '../compare/question.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { resolveExecutors, type WhereFlags } from '../run/command.ts';
+import { loadRepetition, type Repetition } from '../run/from-manifest.ts';
 import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
 import { type RunPlannedRequest, runPlanned } from '../run/run-planned.ts';
 import { notice } from '../terminal/print.ts';
-import { pathFrom } from './graphs.ts';
-import {
-  loadStudyRepetition,
-  readStudyManifest,
-  type StudyManifest,
-  studyId,
-  studyKey,
-  writeStudyManifest,
-} from './manifest.ts';
 import { describeAccuracy, findRepetitionCount } from './repetitions.ts';
-import type { PlannedStudy } from './simulations.ts';
-import type { Study } from './spec.ts';
 
 /** The flags of `gossip study`. */
 export interface StudyFlags extends WhereFlags, QuestionFlags, OutputFileFlags {
@@ -138,7 +139,15 @@ export async function repeatStudy(
   spell: Spelling,
 ): Promise<number> {
   checkOutputFiles(flags);
-  const { manifest, simulations } = await loadStudyRepetition(file, flags);
+  const manifest = await readStudyManifestFile(file);
+  const { jobs, strategies, protocols } = flags;
+  const simulations: Repetition[] = [];
+  for (const folder of manifest.simulations) {
+    const manifestFile = join(dirname(file), folder, 'manifest.json');
+    simulations.push(
+      await loadRepetition(manifestFile, [], { jobs, strategies, protocols, format: 'table' }),
+    );
+  }
   const plans = simulations.map(({ plan }) => plan);
   checkQuestion(flags, plans);
   checkRunnable(plans, flags);

@@ -1,7 +1,7 @@
 import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
 import { READING_FIELDS } from '../../../graph/formats/index.ts';
+import { STUDY_FIELDS } from '../../../simulation/studies/spec.ts';
 import { spellFieldsOrFlags } from '../flags/spelling.ts';
-import { STUDY_FIELDS } from './spec.ts';
 
 /** The fields of a study file, and of its entries in `graphs`. */
 const FIELDS = new Set([...STUDY_FIELDS, ...READING_FIELDS, 'values']);

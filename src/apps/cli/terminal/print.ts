@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
+import { type Message, render } from '../../../base/errors/index.ts';
 import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
@@ -95,17 +95,9 @@ export function printRead(lines: readonly Message[]): void {
   for (const line of lines) console.error(render(line, spellFlag));
 }
 
-/**
- * Returns the callbacks for reading table files that flags refer to, such as a latency table. `resolvePath` converts
- * the value of a flag to a file path.
- */
-export function fileContext(
-  resolvePath: (text: string) => string,
-  spell: Spelling = spellFlag,
-): FileContext {
-  return {
-    pathOf: resolvePath,
-    onRead: (line) => printRead([render(line, spell)]),
-    warn: (text) => notice(render(text, spell)),
-  };
-}
+/** The callbacks for reading the table files that flags refer to, such as a latency table. */
+export const FLAG_FILES: FileContext = {
+  pathOf: (path) => path,
+  onRead: (line) => printRead([line]),
+  warn: notice,
+};

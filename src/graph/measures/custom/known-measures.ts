@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, nearest } from '../../../base/errors/index.ts';
 import {
   describeThrown,
   findPluginFiles,
@@ -112,4 +112,24 @@ async function loadMeasureFile(file: string): Promise<Measure> {
 
 function shown(value: unknown): string {
   return typeof value === 'number' ? String(value) : `a value of type ${typeof value}`;
+}
+
+/**
+ * Returns the measures that a setting names, without duplicates.
+ *
+ * @param named the setting, for messages
+ * @param measures all known measures, by name
+ * @throws GossipError `input` for an unknown name
+ */
+export function parseMeasureNames<Name extends string>(
+  named: Message,
+  names: readonly string[],
+  measures: Readonly<Record<Name, unknown>>,
+): readonly Name[] {
+  const known = Object.keys(measures) as Name[];
+  const unknown = names.find((name) => !known.includes(name as Name));
+  if (unknown === undefined) return [...new Set(names as readonly Name[])];
+  const near = nearest(unknown, known);
+  const hint = near === null ? `choose from ${known.join(', ')}` : `did you mean ${near}?`;
+  throw inputError(msg`${named}: unknown measure ${JSON.stringify(unknown)}; ${hint}`);
 }

@@ -1,41 +1,39 @@
 import { dirname } from 'node:path';
-import { resolveBaseline } from '../../../analysis/compare/index.ts';
 import {
   collectErrors,
   copyError,
   type GossipError,
   inputError,
   joinErrors,
+  type Message,
   msg,
   partsOf,
   render,
+  type Spelling,
   spellError,
   withPlace,
-} from '../../../base/errors/index.ts';
-import { locateField } from '../../../graph/formats/index.ts';
-import type { GraphSource } from '../../../graph/index.ts';
-import type { Strategies } from '../../../model/strategies/index.ts';
+} from '../../base/errors/index.ts';
+import { locateField } from '../../graph/formats/index.ts';
+import type { FileContext } from '../../graph/formats/tables/table-file.ts';
+import type { GraphSource } from '../../graph/index.ts';
+import type { Strategies } from '../../model/strategies/index.ts';
 import {
   type PlannedSimulation,
   type Planning,
   planResources,
+  type SimulationPlan,
   summarizeReadGraphs,
-} from '../../../simulation/plan/index.ts';
-import { plainSimulation, type Request, readTables } from '../../../simulation/requests/index.ts';
-import { describeList } from '../../../simulation/requests/list-values.ts';
-import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
-import type { CodeFlags } from '../flags/code-folders.ts';
-import { fileContext, notice, printRead } from '../terminal/print.ts';
-import { openStudyCode } from './code.ts';
+} from '../plan/index.ts';
+import { plainSimulation, type Request, readTables } from '../requests/index.ts';
+import { describeList } from '../requests/list-values.ts';
 import { loadStudyGraphs, pathFrom } from './graphs.ts';
 import {
   parseStudyRequest,
   parseStudySpec,
-  readStudy,
   type Study,
   type StudyFile,
+  type StudySpec,
 } from './spec.ts';
-import { spellStudy } from './spelling.ts';
 
 /**
  * A study and its planned simulations. If the study requests an accuracy with `until`, the simulations are planned with
@@ -46,18 +44,36 @@ export interface PlannedStudy {
   readonly simulations: readonly PlannedSimulation[];
 }
 
+/** The fields of a study that say how to compare its results. */
+type Question = Pick<StudySpec, 'outcome' | 'by' | 'minimize' | 'panels' | 'require'>;
+
+/** What planning needs from its caller. The checks belong to the analysis layer, and throw GossipError `input`. */
+interface StudyContext {
+  readonly strategies: Strategies;
+  readonly spell: Spelling;
+  notice(text: Message): void;
+  /** Receives a summary of each input file. */
+  onRead(line: string): void;
+  /** Checks a question about rounds, without knowing the simulations. */
+  checkQuestion(question: Question): void;
+  checkAnswerable(plans: readonly SimulationPlan[], question: Question): void;
+  checkBaseline(plans: readonly SimulationPlan[], name: string): void;
+}
+
 /**
- * Reads a study and plans its simulations. The simulations get the same ids and folders as if the same lists of values
- * had been passed to `gossip run`.
+ * Plans the simulations of a study. They get the same ids and folders as if the same lists of values had been passed
+ * to `gossip run`.
  *
  * @throws GossipError `input` with all problems of single fields, or else all problems of their combinations
  */
-export async function planStudy(file: string, flags: CodeFlags): Promise<PlannedStudy> {
-  const { read, strategies } = openStudyCode(await readStudy(file), flags);
+export async function planStudy(read: StudyFile, context: StudyContext): Promise<PlannedStudy> {
+  const { file } = read;
+  const { strategies, spell, notice, onRead, checkQuestion, checkAnswerable, checkBaseline } =
+    context;
   const errors: GossipError[] = [];
   const spec = await collectErrors(errors, () => parseStudySpec(read));
   const request = await collectErrors(errors, () => parseStudyRequest(read, spec));
-  const graphs = spec ? await loadStudyGraphs({ file, spec }, read.locate, errors) : [];
+  const graphs = spec ? await loadStudyGraphs({ file, spec }, read.locate, errors, notice) : [];
   await checkEach(read, ['algorithm'], errors, (name) => strategies.load(name));
   await checkEach(read, ['protocol'], errors, (name) => strategies.protocols.load(name));
   // The outcomes of a timed study depend on its protocols, so its question is only checked after planning.
@@ -66,21 +82,21 @@ export async function planStudy(file: string, flags: CodeFlags): Promise<Planned
     await checkQuestionFields(read, errors, checkQuestion);
   const planning =
     errors.length === 0
-      ? await collectErrors(errors, () => planRequest(read, request!, graphs, strategies))
+      ? await collectErrors(errors, () => planRequest(read, request!, graphs, context))
       : undefined;
   errors.push(...(planning?.problems.map(({ error }) => error) ?? []));
   const plans = planning?.planned.map(({ plan }) => plan) ?? [];
   if (errors.length === 0) {
     await checkQuestionFields(read, errors, (question) => checkAnswerable(plans, question));
-    await checkEach(read, ['baseline'], errors, (name) => resolveBaseline(plans, name));
+    await checkEach(read, ['baseline'], errors, (name) => checkBaseline(plans, name));
   }
-  printRead(summarizeReadGraphs(graphs, plans).map((line) => render(line, spellStudy)));
+  for (const line of summarizeReadGraphs(graphs, plans)) onRead(render(line, spell));
   if (errors.length > 0) {
     const lineOf = ({ place }: GossipError) => (place?.file === file && place.line) || Infinity;
-    const located = errors.map((error) => spellError(locateError(error, read), spellStudy));
+    const located = errors.map((error) => spellError(locateError(error, read), spell));
     throw joinErrors(located.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
   }
-  for (const warning of planning!.warnings) notice(render(warning, spellStudy));
+  for (const warning of planning!.warnings) notice(render(warning, spell));
   return { study: { name: request!.name!, file, spec: spec! }, simulations: planning!.planned };
 }
 
@@ -88,9 +104,13 @@ async function planRequest(
   { file }: StudyFile,
   request: Request,
   graphs: readonly GraphSource[],
-  strategies: Strategies,
+  { strategies, spell, notice, onRead }: StudyContext,
 ): Promise<Planning> {
-  const files = fileContext((path) => pathFrom(dirname(file), path), spellStudy);
+  const files: FileContext = {
+    pathOf: (path) => pathFrom(dirname(file), path),
+    onRead: (line) => onRead(render(line, spell)),
+    warn: (text) => notice(render(text, spell)),
+  };
   return planResources({
     resources: { graphs, simulations: [plainSimulation(request.name!, file)] },
     ...(await readTables(request, files)),
@@ -124,7 +144,7 @@ const ONE_VALUE = ['outcome', 'by', 'minimize', 'baseline'];
 function checkQuestionFields(
   read: StudyFile,
   errors: GossipError[],
-  test: (question: QuestionFlags) => void,
+  test: (question: Question) => void,
 ): Promise<void> {
   return checkEach(
     read,

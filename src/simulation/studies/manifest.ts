@@ -1,12 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
 import * as z from 'zod';
-import { inputError } from '../../../base/errors/index.ts';
-import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
-import type { RunFlags } from '../flags/run-flags.ts';
-import { loadRepetition, type Repetition } from '../run/from-manifest.ts';
+import { inputError } from '../../base/errors/index.ts';
+import type { PlannedSimulation } from '../plan/index.ts';
+import type { Storage } from '../storage/index.ts';
 import type { Study } from './spec.ts';
 import { MEASURE_NAMES } from './spec.ts';
 
@@ -77,26 +74,12 @@ export async function writeStudyManifest(storage: Storage, manifest: StudyManife
   await storage.put(studyKey(manifest), text, { contentType: 'application/json' });
 }
 
-/**
- * Reads the manifest of a study, and the manifests of its simulations from the same folder. They are needed to repeat
- * the study.
- */
-export async function loadStudyRepetition(
-  file: string,
-  { jobs, strategies, protocols }: Pick<RunFlags, 'jobs' | 'strategies' | 'protocols'>,
-): Promise<{ readonly manifest: StudyManifest; readonly simulations: readonly Repetition[] }> {
+/** Reads the manifest of a study from a file. Throws GossipError `input` if the file is missing or invalid. */
+export async function readStudyManifestFile(file: string): Promise<StudyManifest> {
   const bytes = await readFile(file).catch((cause: Error) => {
     throw inputError(cause.message, { place: file, cause });
   });
-  const manifest = parse(bytes, file);
-  const simulations: Repetition[] = [];
-  for (const folder of manifest.simulations) {
-    const manifestFile = join(dirname(file), folder, 'manifest.json');
-    simulations.push(
-      await loadRepetition(manifestFile, [], { jobs, strategies, protocols, format: 'table' }),
-    );
-  }
-  return { manifest, simulations };
+  return parse(bytes, file);
 }
 
 function parse(bytes: Uint8Array, place: string): StudyManifest {

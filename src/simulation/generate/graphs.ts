@@ -1,7 +1,8 @@
+/** Generates the graphs that `gossip generate` or a study asks for. */
 import { availableParallelism } from 'node:os';
-import { inputError, msg, setting } from '../../../base/errors/index.ts';
-import { deriveKey, integer, Purpose, seedWords } from '../../../base/random/index.ts';
-import { nameProblem } from '../../../graph/formats/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { deriveKey, integer, Purpose, seedWords } from '../../base/random/index.ts';
+import { nameProblem } from '../../graph/formats/index.ts';
 import {
   type Connect,
   checkParameters,
@@ -10,25 +11,20 @@ import {
   generate,
   getFamily,
   toGraphSource,
-} from '../../../graph/generators/index.ts';
-import type { GraphSource, Origin } from '../../../graph/index.ts';
+} from '../../graph/generators/index.ts';
+import type { GraphSource, Origin } from '../../graph/index.ts';
 import {
   knownMeasures,
   loadMeasures,
   type Measures,
   measureBy,
-} from '../../../graph/measures/index.ts';
-import { measureNames } from '../flags/measure-names.ts';
-import {
-  type GivenParameters,
-  type ParameterFlag,
-  parameterSets,
-  parseCount,
-} from './parameters.ts';
+  parseMeasureNames,
+} from '../../graph/measures/index.ts';
+import { type GivenParameters, parameterSets, parseCount } from './parameter-sets.ts';
 
 /** The options for generating graphs that are the same for every graph family. */
 interface GraphOptions {
-  /** The value of --count: N, MxN, K/N or K/MxN (see `parseCount`). Default: 1. */
+  /** The number of graphs: N, MxN, K/N or K/MxN (see `parseCount`). Default: 1. */
   readonly count?: string;
   /** A measure and a value, such as transitivity=0.3. */
   readonly near?: string;
@@ -40,18 +36,17 @@ interface GraphOptions {
 }
 
 /**
- * Returns a request for each graph to generate, and the --near criterion that selected the graphs, if any.
+ * Returns a request for each graph to generate, and the `near` criterion that selected the graphs, if any.
  *
  * @throws GossipError `input` if parameters, count or measure are invalid or contradict each other
  */
 export async function createGraphRequests(
   family: string,
-  flags: readonly ParameterFlag[],
   given: GivenParameters,
   { count: written = '1', near, measures, seed, connect }: GraphOptions,
 ): Promise<{ readonly requests: readonly GraphRequest[]; readonly near: Near | null }> {
   const count = parseCount(written);
-  const sets = parameterSets(flags, given, count, seed);
+  const sets = parameterSets(getFamily(family), given, count, seed);
   for (const set of sets) checkParameters(getFamily(family), set, family);
   const all = sets.map((parameters, i) => ({ family, parameters, seed: seed + i, connect }));
   if (count.keep !== null && near === undefined)
@@ -63,7 +58,9 @@ export async function createGraphRequests(
       msg`${setting('count')} ${written} would keep ${count.keep} of only ${all.length} graphs: keep fewer graphs, or generate more`,
     );
   if (measures !== undefined && near === undefined)
-    throw inputError('--measures requires --near, which selects a measure');
+    throw inputError(
+      msg`${setting('measures')} requires ${setting('near')}, which selects a measure`,
+    );
   if (near === undefined) return { requests: all, near: null };
   const chosenBy = await parseNear(near, measures);
   return { requests: await chooseNearest(all, count.keep ?? 1, chosenBy), near: chosenBy };
@@ -78,14 +75,14 @@ interface Near {
 }
 
 /**
- * Parses --near: a measure and a value, such as transitivity=0.3.
+ * Parses `near`: a measure and a value, such as transitivity=0.3.
  *
  * @param directory the folder with custom measures
  */
 async function parseNear(text: string, directory?: string): Promise<Near> {
   const [name, value, ...more] = text.split('=');
   const known = knownMeasures(directory);
-  const [measure] = measureNames(setting('near'), [name], known);
+  const [measure] = parseMeasureNames(setting('near'), [name], known);
   if (value?.trim() && Number.isFinite(Number(value)) && more.length === 0)
     return { measure, value: Number(value), by: await loadMeasures(known, [measure]) };
   throw inputError(
@@ -129,7 +126,7 @@ async function chooseNearest(
 }
 
 /** The names, labels and start values of generated graphs. */
-export interface NamingFlags {
+export interface NamingOptions {
   /** The base name of all graphs. Default: derived from the parameters. */
   readonly name?: string;
   readonly series?: string;
@@ -163,11 +160,11 @@ export function validateGraphName(name: string | undefined): void {
  * Generates graphs one after the other. If several graphs would have the same name, they are named `NAME`, `NAME-1`,
  * `NAME-2` and so on, as in the original Python implementation.
  *
- * @param near the --near criterion by which the graphs were selected. It is recorded in each graph's `origin`.
+ * @param near the `near` criterion by which the graphs were selected. It is recorded in each graph's `origin`.
  */
 export function* makeGraphs(
   requests: readonly GraphRequest[],
-  { name: given, series, values = false }: NamingFlags,
+  { name: given, series, values = false }: NamingOptions,
   near: Near | null,
 ): Generator<GeneratedGraphSource> {
   const times = new Map<string, number>();

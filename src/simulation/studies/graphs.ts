@@ -3,18 +3,18 @@ import {
   collectErrors,
   type GossipError,
   inputError,
+  type Message,
   render,
   spellError,
   spellYaml,
-} from '../../../base/errors/index.ts';
-import { type Locate, locateField, pickReading } from '../../../graph/formats/index.ts';
-import { getFamily } from '../../../graph/generators/index.ts';
-import { type GraphSource, spellSource } from '../../../graph/index.ts';
-import { readNodeData } from '../../../graph/node-data/index.ts';
-import { readResources, rejectDuplicateNames } from '../../../simulation/requests/index.ts';
+} from '../../base/errors/index.ts';
+import { type Locate, locateField, pickReading } from '../../graph/formats/index.ts';
+import { getFamily } from '../../graph/generators/index.ts';
+import { type GraphSource, spellSource } from '../../graph/index.ts';
+import { readNodeData } from '../../graph/node-data/index.ts';
 import { createGraphRequests, makeGraphs, validateGraphName } from '../generate/graphs.ts';
-import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';
-import { notice } from '../terminal/print.ts';
+import type { GivenParameters } from '../generate/parameter-sets.ts';
+import { readResources, rejectDuplicateNames } from '../requests/index.ts';
 import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
 
 /**
@@ -26,6 +26,7 @@ export async function loadStudyGraphs(
   { file, spec }: Omit<Study, 'name'>,
   locate: Locate,
   errors: GossipError[],
+  notice: (text: Message) => void,
 ): Promise<readonly GraphSource[]> {
   const all: GraphSource[] = [];
   const before = errors.length;
@@ -38,7 +39,9 @@ export async function loadStudyGraphs(
   }
   for (const [index, { generate, ...entry }] of spec.graphs.entries()) {
     await attempt(['graphs', index, ...(generate ? ['generate'] : [])], async () =>
-      all.push(...(await (generate ? generateGraphs(generate) : read(entry, dirname(file))))),
+      all.push(
+        ...(await (generate ? generateGraphs(generate) : read(entry, dirname(file), notice))),
+      ),
     );
   }
   await attempt(['graphs'], () => {
@@ -53,6 +56,7 @@ export async function loadStudyGraphs(
 async function read(
   { file = '', communities, values, ...fields }: StudyGraphs,
   folder: string,
+  notice: (text: Message) => void,
 ): Promise<readonly GraphSource[]> {
   const { graphs, simulations, warnings } = await readResources(
     [pathFrom(folder, file)],
@@ -91,18 +95,16 @@ async function generateGraphs({
 }: GeneratedGraphs): Promise<readonly GraphSource[]> {
   const { seed, count, near, connect, name, values, ...parameters } = request;
   validateGraphName(name);
-  const flags = parameterFlags(getFamily(family));
+  const known = Object.keys(getFamily(family).parameters.shape);
   const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
-  const wrong = given.find(([field]) => !flags.some((flag) => flag.name === field));
+  const wrong = given.find(([field]) => !known.includes(field));
   if (wrong !== undefined) {
-    throw inputError(
-      `${family} has no parameter ${wrong[0]}; choose from ${flags.map((parameter) => parameter.name).join(', ')}`,
-    );
+    throw inputError(`${family} has no parameter ${wrong[0]}; choose from ${known.join(', ')}`);
   }
   const texts: GivenParameters = Object.fromEntries(
     given.map(([field, value]) => [field, String(value)]),
   );
-  const chosen = await createGraphRequests(family, flags, texts, {
+  const chosen = await createGraphRequests(family, texts, {
     count: `${count}`,
     near,
     seed,

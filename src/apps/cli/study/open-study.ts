@@ -1,13 +1,36 @@
 import { dirname } from 'node:path';
+import { resolveBaseline } from '../../../analysis/compare/index.ts';
 import { GossipError, inputError, withPlace } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { locateField } from '../../../graph/formats/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { pathFrom } from '../../../simulation/studies/graphs.ts';
+import { type PlannedStudy, planStudy } from '../../../simulation/studies/plan-study.ts';
+import { readStudy, type StudyFile } from '../../../simulation/studies/spec.ts';
+import { checkAnswerable, checkQuestion } from '../compare/question.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { splitProgramPaths } from '../flags/program-paths.ts';
-import { pathFrom } from './graphs.ts';
-import type { StudyFile } from './spec.ts';
+import { notice, printRead } from '../terminal/print.ts';
+import { spellStudy } from './spelling.ts';
+
+/**
+ * Reads a study file, opens its custom code, and plans its simulations. Prints what it read, and any warnings.
+ *
+ * @throws GossipError `input` with the problems of the study
+ */
+export async function openStudy(file: string, flags: CodeFlags): Promise<PlannedStudy> {
+  const { read, strategies } = openStudyCode(await readStudy(file), flags);
+  return planStudy(read, {
+    strategies,
+    spell: spellStudy,
+    notice,
+    onRead: (line) => printRead([line]),
+    checkQuestion,
+    checkAnswerable,
+    checkBaseline: resolveBaseline,
+  });
+}
 
 /**
  * Opens the custom code of the flags, and the modules that a study names by paths relative to its file. Returns the
@@ -15,7 +38,7 @@ import type { StudyFile } from './spec.ts';
  *
  * @throws GossipError `input` if a folder or a path is invalid
  */
-export function openStudyCode(
+function openStudyCode(
   { file, fields, locate }: StudyFile,
   flags: CodeFlags,
 ): { read: StudyFile; strategies: Strategies } {

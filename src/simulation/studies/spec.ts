@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 import * as z from 'zod';
-import { inputError, nearest, type Settings } from '../../../base/errors/index.ts';
-import { orOne } from '../../../base/schema/index.ts';
-import { isRecord } from '../../../base/schema/record.ts';
+import { inputError, nearest, type Settings } from '../../base/errors/index.ts';
+import { orOne } from '../../base/schema/index.ts';
+import { isRecord } from '../../base/schema/record.ts';
 import {
   fieldError,
   type Locate,
@@ -10,16 +10,17 @@ import {
   nameFromFile,
   pickReading,
   readingSpec,
-} from '../../../graph/formats/index.ts';
-import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
-import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
-import { untilSpec } from '../../../model/faults/fault-spec.ts';
-import { namesWhere } from '../../../model/settings.ts';
-import { parseRequest, type Request, readDocuments } from '../../../simulation/requests/index.ts';
-import { TABLE_FILE } from '../compare/output-files.ts';
+} from '../../graph/formats/index.ts';
+import { CONNECT, generateSpec } from '../../graph/generators/index.ts';
+import { MEASURES, type MeasureName } from '../../graph/measures/index.ts';
+import { untilSpec } from '../../model/faults/fault-spec.ts';
+import { namesWhere } from '../../model/settings.ts';
+import { parseRequest, type Request, readDocuments } from '../requests/index.ts';
 
 /** The names of all measures of graphs. */
 export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
+/** Matches the names of the files that the tables of a comparison can be written to. */
+export const OUTPUT_TABLE = /\.(tex|md|csv)$/;
 const text = z.string().min(1).max(1000);
 /**
  * The schema of a seed for generating graphs. Each further graph uses the next seed. The upper limit is low enough that
@@ -160,7 +161,7 @@ const studySpec = z.object({
       'whether to write all figures to the folder given by "figures", in both one-column and two-column widths',
     ),
   table: text
-    .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
+    .regex(OUTPUT_TABLE, 'it must end in .tex, .md or .csv')
     .optional()
     .describe('file for the tables, as .tex, .md or .csv'),
   history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
