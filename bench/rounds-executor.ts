@@ -18,8 +18,8 @@ export interface Batch {
 module.enableCompileCache?.();
 const [checkout, input, ...args] = process.argv.slice(2);
 const load = (path: string) => import(pathToFileURL(join(checkout, 'src', path)).href);
-const { runCommand }: typeof import('../src/apps/cli/run/command.ts') =
-  await load('apps/cli/run/command.ts');
+const { COMMANDS }: typeof import('../src/apps/cli/main.ts') = await load('apps/cli/main.ts');
+const runCommand = await COMMANDS.run();
 const { planFromFlags }: typeof import('../src/apps/cli/run/plan-from-flags.ts') = await load(
   'apps/cli/run/plan-from-flags.ts',
 );
