@@ -54,16 +54,16 @@ const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
  * @throws GossipError `input` if a simulation cannot be exported; ConnectError if its results cannot be read
  */
 export async function gatherExportData(
-  { client, prepare, loadCandidate }: ExportSource,
+  source: ExportSource,
   server: GetServerResponse,
   folders: readonly string[],
   signal: AbortSignal,
   notice: (text: Message) => void,
 ): Promise<Exported> {
+  const { client, prepare } = source;
   let runCount = 0;
   let weightCount = 0;
-  const graphs: ExportedGraph[] = [];
-  const graphIndexByKey = new Map<string, number>();
+  const { graphs, addGraph } = createGraphTable(client);
   const simulations: ExportedSimulation[] = [];
   const candidates: ExportedCandidate[] = [];
   for (const folder of folders) {
@@ -78,7 +78,7 @@ export async function gatherExportData(
     const { maxRounds = 0, regions, nodes } = manifest.spec;
     const timedKind = timedKindOf(manifest);
     if (!timedKind) checkSize(folder, response.graphs);
-    const runs = await allRuns(folder);
+    const runs = await listAllRuns(client, folder);
     runCount += runs.length;
     if (runCount > MAX_RUNS) {
       throw inputError(
@@ -89,7 +89,7 @@ export async function gatherExportData(
     const problems = new Set<string>();
     for (const { graph, execution } of firstRuns(runs)) {
       const place = { folder, graph, execution };
-      candidates.push(await describeCandidate(place));
+      candidates.push(await describeCandidate(source, place));
       const size = response.graphs.find(({ name }) => name === graph)!.nodes;
       const host = await findHost(prepare, place, size, timedKind !== undefined);
       if ('problem' in host) {
@@ -132,21 +132,27 @@ export async function gatherExportData(
     simulations,
     contestants: candidates,
   };
+}
 
-  async function allRuns(folder: string): Promise<Run[]> {
-    const all: Run[] = [];
-    let pageToken = '';
-    do {
-      const { runs, nextPageToken } = await client.listRuns({
-        folder,
-        pageSize: 10_000,
-        pageToken,
-      });
-      all.push(...runs);
-      pageToken = nextPageToken;
-    } while (pageToken !== '');
-    return all;
-  }
+async function listAllRuns(client: ExportSource['client'], folder: string): Promise<Run[]> {
+  const all: Run[] = [];
+  let pageToken = '';
+  do {
+    const { runs, nextPageToken } = await client.listRuns({
+      folder,
+      pageSize: 10_000,
+      pageToken,
+    });
+    all.push(...runs);
+    pageToken = nextPageToken;
+  } while (pageToken !== '');
+  return all;
+}
+
+/** Creates the table of a page's graphs, in which simulations on the same graph share one entry. */
+function createGraphTable(client: ExportSource['client']) {
+  const graphs: ExportedGraph[] = [];
+  const graphIndexByKey = new Map<string, number>();
 
   /**
    * Returns the index of a graph in `graphs`, adding the graph if it is new. Timed runs are drawn without a stored
@@ -192,15 +198,20 @@ export async function gatherExportData(
     }
   }
 
-  /** Returns the data that the page needs to compare one execution with others. */
-  async function describeCandidate(place: Place): Promise<ExportedCandidate> {
-    const candidate = await loadCandidate(place);
-    const { sample } = candidate;
-    const alone = sample.timedKind
-      ? create(ComparedSchema, executionMessage(candidate))
-      : (await client.compareSimulations({ contestants: [place] })).contestants[0];
-    return { alone: toJson(ComparedSchema, alone), sample };
-  }
+  return { graphs, addGraph };
+}
+
+/** Returns the data that the page needs to compare one execution with others. */
+async function describeCandidate(
+  { client, loadCandidate }: ExportSource,
+  place: Place,
+): Promise<ExportedCandidate> {
+  const candidate = await loadCandidate(place);
+  const { sample } = candidate;
+  const alone = sample.timedKind
+    ? create(ComparedSchema, executionMessage(candidate))
+    : (await client.compareSimulations({ contestants: [place] })).contestants[0];
+  return { alone: toJson(ComparedSchema, alone), sample };
 }
 
 /** One execution on one graph. */
