@@ -85,25 +85,16 @@ export function createClockedRun(
   const { graph, ranges } = configuration;
   const { warmUp, duration } = configuration.time!;
   const processes = listHostProcesses(configuration);
-  const count = processes.length;
   const nodes = findOwnProcess(processes, ranges);
-  if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
-  const measured = withMeasuredLatencies(
-    configuration,
-    processes.map((hostProcess, row) => ({
-      ...hostProcess,
-      latencies: latencies.slice(row * count, (row + 1) * count),
-    })),
-  );
+  const measured = applyLatencies(configuration, processes, latencies);
   const { regionOf } = measured.time!.network.measured!;
   let [begin, endedAt] = [Infinity, Infinity];
   let failure: unknown;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let [timerAt, isWoken] = [Infinity, false];
   let onEnd = () => {};
 
   const speed = repetition === 0 ? Math.max(1, (warmUp + duration) / MAX_REHEARSAL_US) : 1;
   const now = () => Math.floor((clock() - begin) * speed);
+  const waker = createWaker(advance, (time) => (time - now()) / speed / 1000);
   const hosted = createHostedRun(measured, repetition, {
     nodes,
     clock: now,
@@ -124,7 +115,7 @@ export function createClockedRun(
   function stop(error?: unknown): void {
     if (endedAt < Infinity) return;
     [endedAt, failure] = [Math.max(0, now()), error];
-    clearTimeout(timer);
+    waker.cancelTimer();
     // A handler may be running, because a send can fail at once.
     queueMicrotask(hosted.close);
     // If the run has failed, discard its recorded events to free their memory, since the runner may never read them.
@@ -140,30 +131,11 @@ export function createClockedRun(
       const next = hosted.advance();
       if (next === null) hosted.end();
       if (next === null) stop();
-      else if (next <= now()) wake();
-      else if (next < timerAt && endedAt === Infinity) {
-        clearTimeout(timer);
-        timerAt = next;
-        timer = setTimeout(onTimer, Math.max(1, Math.ceil((next - now()) / speed / 1000)));
-      }
+      else if (next <= now()) waker.wake();
+      else if (endedAt === Infinity) waker.wakeAt(next);
     } catch (error) {
       stop(error);
     }
-  }
-
-  function onTimer(): void {
-    timerAt = Infinity;
-    advance();
-  }
-
-  /** Schedules `advance` to run after pending socket reads have been handled. */
-  function wake(): void {
-    if (isWoken) return;
-    isWoken = true;
-    setImmediate(() => {
-      isWoken = false;
-      advance();
-    });
   }
 
   return {
@@ -186,7 +158,7 @@ export function createClockedRun(
       } catch (cause) {
         stop(inputError(errorText(cause), { cause }));
       }
-      wake();
+      waker.wake();
     },
     async wait(milliseconds) {
       const { promise, resolve } = Promise.withResolvers<void>();
@@ -222,6 +194,61 @@ export function createClockedRun(
       };
     },
   };
+}
+
+/** Schedules calls of one function, with at most one immediate and one timer pending. */
+interface Waker {
+  /** Schedules a call for after pending socket reads have been handled. */
+  wake(): void;
+  /** Schedules a call at `time`, unless the timer is already set to fire by then. */
+  wakeAt(time: number): void;
+  cancelTimer(): void;
+}
+
+/** @param delayUntil returns the wall-clock milliseconds until a time of the run */
+function createWaker(onWake: () => void, delayUntil: (time: number) => number): Waker {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let [timerAt, isWoken] = [Infinity, false];
+
+  function onTimer(): void {
+    timerAt = Infinity;
+    onWake();
+  }
+
+  return {
+    wake() {
+      if (isWoken) return;
+      isWoken = true;
+      setImmediate(() => {
+        isWoken = false;
+        onWake();
+      });
+    },
+    wakeAt(time) {
+      if (time >= timerAt) return;
+      clearTimeout(timer);
+      timerAt = time;
+      timer = setTimeout(onTimer, Math.max(1, Math.ceil(delayUntil(time))));
+    },
+    cancelTimer: () => clearTimeout(timer),
+  };
+}
+
+/** Adds the latencies between processes, a matrix in row-major order. Throws GossipError `input` if its size is wrong. */
+function applyLatencies(
+  configuration: Configured,
+  processes: ReturnType<typeof listHostProcesses>,
+  latencies: readonly number[],
+): ReturnType<typeof withMeasuredLatencies> {
+  const count = processes.length;
+  if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
+  return withMeasuredLatencies(
+    configuration,
+    processes.map((hostProcess, row) => ({
+      ...hostProcess,
+      latencies: latencies.slice(row * count, (row + 1) * count),
+    })),
+  );
 }
 
 /** Returns the process that holds this host's ranges of nodes. Throws GossipError `input` if there is none. */
