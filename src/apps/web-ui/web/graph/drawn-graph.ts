@@ -92,21 +92,13 @@ export function drawGraph(
   drawings.draw();
   renderer.on('afterRender', drawings.draw);
 
-  let frameId = 0;
-  let repaint = false;
-  let redrawMarks = false;
-  // Redraws only the layers that changed, because drawing each layer is slow without a GPU.
-  const drawSoon = (what: 'nodes' | 'marks') => {
-    if (what === 'nodes') repaint = true;
-    else redrawMarks = true;
-    frameId ||= requestAnimationFrame(() => {
-      frameId = 0;
-      if (repaint) discs.repaint();
-      if (repaint) drawings.repaint();
-      if (redrawMarks) drawings.drawMarks();
-      repaint = redrawMarks = false;
-    });
-  };
+  const { drawSoon, cancelFrame } = createFrameScheduler({
+    nodes() {
+      discs.repaint();
+      drawings.repaint();
+    },
+    marks: drawings.drawMarks,
+  });
 
   const nodeUnder = (point: Coordinates) => {
     const perPixel = 1 / renderer.getGraphToViewportRatio();
@@ -121,18 +113,7 @@ export function drawGraph(
     element.style.cursor = hovered === null ? '' : 'pointer';
     drawSoon('marks');
   };
-  const [mouse, touch] = [renderer.getMouseCaptor(), renderer.getTouchCaptor()];
-  // Remove sigma's own pointer handlers. To find the node under the pointer, they would read pixels back from WebGL on
-  // every move.
-  mouse.removeAllListeners();
-  touch.removeAllListeners();
-  mouse.on('mousemove', (point) => hover(nodeUnder(point)));
-  mouse.on('mouseleave', () => hover(null));
-  mouse.on('click', (point) => picked(nodeUnder(point)));
-  touch.on('tap', ({ touches, previousTouches }) => {
-    const point = touches[0] ?? previousTouches[0];
-    if (point !== undefined) picked(nodeUnder(point));
-  });
+  bindPointer(renderer, nodeUnder, hover, picked);
 
   // Remember the container dimensions for which the node sizes were last computed, so that `resize` can detect a
   // change. Sigma's own dimensions cannot be used for this check, because sigma may already have updated them when the
@@ -195,10 +176,49 @@ export function drawGraph(
       }
     },
     end() {
-      cancelAnimationFrame(frameId);
+      cancelFrame();
       renderer.kill();
     },
   };
+}
+
+/** Redraws at the next frame only the layers that changed, because drawing each layer is slow without a GPU. */
+function createFrameScheduler(draw: Record<'nodes' | 'marks', () => void>) {
+  const isDirty = { nodes: false, marks: false };
+  let frameId = 0;
+  return {
+    drawSoon(layer: keyof typeof draw): void {
+      isDirty[layer] = true;
+      frameId ||= requestAnimationFrame(() => {
+        frameId = 0;
+        if (isDirty.nodes) draw.nodes();
+        if (isDirty.marks) draw.marks();
+        isDirty.nodes = isDirty.marks = false;
+      });
+    },
+    cancelFrame: () => cancelAnimationFrame(frameId),
+  };
+}
+
+/** Reports the node that the user hovers over, clicks or taps, or null for the background. */
+function bindPointer(
+  renderer: Sigma,
+  nodeUnder: (point: Coordinates) => number | null,
+  onHover: (node: number | null) => void,
+  onPick: (node: number | null) => void,
+): void {
+  const [mouse, touch] = [renderer.getMouseCaptor(), renderer.getTouchCaptor()];
+  // Remove sigma's own pointer handlers. To find the node under the pointer, they would read pixels back from WebGL on
+  // every move.
+  mouse.removeAllListeners();
+  touch.removeAllListeners();
+  mouse.on('mousemove', (point) => onHover(nodeUnder(point)));
+  mouse.on('mouseleave', () => onHover(null));
+  mouse.on('click', (point) => onPick(nodeUnder(point)));
+  touch.on('tap', ({ touches, previousTouches }) => {
+    const point = touches[0] ?? previousTouches[0];
+    if (point !== undefined) onPick(nodeUnder(point));
+  });
 }
 
 function areaOf(element: HTMLElement): number {
