@@ -23,6 +23,7 @@ import {
   type JobMessage,
   type ServerJob,
 } from './job.ts';
+import { createJobQueue } from './job-queue.ts';
 import { createNotifier } from './notifier.ts';
 import { formatResources, type PreparedSimulation, type PrepareRequest } from './prepare.ts';
 import { createPreparePool, type PreparePool } from './prepare-pool.ts';
@@ -118,8 +119,6 @@ type FindLive = () => Promise<RunInProgress[]>;
 
 /** The interval at which the server polls for live runs, in milliseconds. */
 const POLL_INTERVAL_MS = 1000;
-/** Number of finished jobs that stay listed. */
-const MAX_FINISHED_JOBS = 20;
 /**
  * The maximum size of a run's history, in bytes. A history is held in memory during the run, so a simulation records no
  * histories if they could exceed this size.
@@ -128,7 +127,7 @@ const MAX_HISTORY_BYTES = 2 ** 28;
 const BYTES_PER_VALUE = 17;
 
 /**
- * Creates the queue of simulations. Simulations start in the order in which they were submitted. Up to `limits.atOnce`
+ * Creates the jobs of a server. Simulations start in the order in which they were submitted. Up to `limits.atOnce`
  * of them run at the same time, each in its own thread.
  */
 export function createJobs(options: JobsOptions): Jobs {
@@ -137,30 +136,7 @@ export function createJobs(options: JobsOptions): Jobs {
   const threads = Math.max(1, availableParallelism() - 1);
   const preparing = createPreparePool();
   const notifier = createNotifier();
-  const graphs = new Map<string, GraphSource>();
-  let jobs: ServerJob[] = [];
-  let stopped = false;
-  let ended = 0;
-
-  const waiting = () => jobs.filter((job) => job.isWaiting());
-  const over = () => jobs.filter((job) => job.isOver());
-  const freeSlots = () => limits.atOnce - (jobs.length - waiting().length - over().length);
-
-  /** Starts queued jobs while there are free slots, and evicts the oldest finished jobs. */
-  function advanceQueue(): void {
-    if (!stopped) for (const job of waiting().slice(0, Math.max(0, freeSlots()))) job.play();
-    const old = over().slice(0, -MAX_FINISHED_JOBS);
-    jobs = jobs.filter((job) => !old.includes(job));
-    const known = new Set(jobs.flatMap((job) => job.graphs.map(({ sha256 }) => sha256)));
-    for (const sha256 of graphs.keys()) if (!known.has(sha256)) graphs.delete(sha256);
-    notifier.notify();
-    for (const job of waiting()) job.notifier.notify();
-  }
-
-  /** Returns the unfinished job for the same simulation, if there is one. */
-  function findDuplicate({ folder }: PreparedSimulation): ServerJob | undefined {
-    return jobs.find((job) => job.folder === folder && !job.isOver());
-  }
+  const queue = createJobQueue(limits.atOnce, notifier.notify);
 
   function add(prepared: PreparedSimulation, started: string): ServerJob {
     const job = createJob(
@@ -177,28 +153,15 @@ export function createJobs(options: JobsOptions): Jobs {
       },
       { onChange: notifier.notify, notice },
     );
-    jobs.push(job);
-    for (const { sha256, source } of prepared.graphs) graphs.set(sha256, source);
-    void job.over.then(() => {
-      ended++;
-      advanceQueue();
-    });
+    queue.add(job);
     return job;
   }
 
-  /** Returns the number of jobs ahead of a queued job. */
-  function countJobsAhead(job: ServerJob): number {
-    const running = limits.atOnce - freeSlots();
-    return running + Math.max(0, waiting().indexOf(job));
-  }
-
-  function list(): JobMessage[] {
-    const current = jobs.filter((job) => !job.isOver());
-    return [...current, ...over()].map((job) => job.message(countJobsAhead(job)));
-  }
+  const toMessage = (job: ServerJob): JobMessage => job.message(queue.countAhead(job));
+  const list = (): JobMessage[] => queue.list().map(toMessage);
 
   function find(id: string): ServerJob {
-    const job = jobs.find((job) => job.id === id);
+    const job = queue.list().find((job) => job.id === id);
     if (job !== undefined) return job;
     throw new ConnectError(
       'no current or recent simulation has this id; look for older simulations in the stored results',
@@ -207,22 +170,22 @@ export function createJobs(options: JobsOptions): Jobs {
   }
 
   function throwIfStopped(): void {
-    if (stopped) throw new ConnectError('the server is shutting down', Code.Unavailable);
+    if (queue.isStopped()) throw new ConnectError('the server is shutting down', Code.Unavailable);
   }
 
   return {
     list,
-    graphs,
-    ended: () => ended,
+    graphs: queue.graphs,
+    ended: queue.ended,
     async start(request) {
       throwIfStopped();
       const prepared = await preparing.prepare(await toPrepareRequest(request, options, threads));
       const { simulations, warnings, read } = accepted(prepared);
       throwIfStopped();
       const added = simulations.filter(
-        (simulation) => findDuplicate(simulation) === undefined,
+        ({ folder }) => queue.findUnfinished(folder) === undefined,
       ).length;
-      enforceLimits(limits, simulations, Math.max(0, waiting().length + added - freeSlots()));
+      enforceLimits(limits, simulations, queue.countWaiting(added));
       const seconds = simulations.reduce((sum, simulation) => sum + simulation.seconds, 0);
       const notes = { warnings: [...warnings], read: [...read], seconds };
       if (request.onlyCheck)
@@ -234,10 +197,10 @@ export function createJobs(options: JobsOptions): Jobs {
       // A common timestamp marks simulations as those of one command.
       const now = timestamp(new Date());
       const started = simulations.map(
-        (simulation) => findDuplicate(simulation) ?? add(simulation, now),
+        (simulation) => queue.findUnfinished(simulation.folder) ?? add(simulation, now),
       );
-      advanceQueue();
-      return { jobs: started.map((job) => job.message(countJobsAhead(job))), ...notes };
+      queue.advance();
+      return { jobs: started.map(toMessage), ...notes };
     },
     async read(request) {
       throwIfStopped();
@@ -247,7 +210,7 @@ export function createJobs(options: JobsOptions): Jobs {
       const live = poll(findLive, notifier.notify);
       signal.addEventListener('abort', notifier.notify);
       try {
-        while (!signal.aborted && !stopped) {
+        while (!signal.aborted && !queue.isStopped()) {
           const notified = notifier.next();
           yield { jobs: list(), liveRuns: live.runs };
           await notified;
@@ -259,7 +222,7 @@ export function createJobs(options: JobsOptions): Jobs {
     },
     async *follow(id, signal) {
       const job = find(id);
-      yield* job.follow(() => countJobsAhead(job), signal);
+      yield* job.follow(() => queue.countAhead(job), signal);
     },
     async cancel(id) {
       const job = find(id);
@@ -267,11 +230,8 @@ export function createJobs(options: JobsOptions): Jobs {
       await job.over;
     },
     async stop() {
-      stopped = true;
       preparing.stop();
-      for (const job of jobs) job.cancel();
-      notifier.notify();
-      await Promise.all(jobs.map((job) => job.over));
+      await queue.stop();
     },
   };
 }
