@@ -86,20 +86,7 @@ function followAll(
   const nodesByHost = new Map<string, HostNodes>();
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
-  let simulation = createSimulationState(0n);
-
-  function createSimulationState(epoch: bigint) {
-    return {
-      epoch,
-      drawn: null as Extract<HostsEvent, { picture: unknown }> | null,
-      joiner: null as RoundJoiner | null,
-      last: null as WholeRound | null,
-      /** Why the graph cannot be drawn, or null. */
-      incomplete: null as string | null,
-      isDrawing: false,
-    };
-  }
-  const early = new Map<string, WatchResponse[]>();
+  const feed = createRoundFeed(draw, emit, emitProblems, controller.signal);
 
   /**
    * Returns the latest configuration epoch among the reachable hosts. Unreachable hosts are ignored because their
@@ -118,7 +105,7 @@ function followAll(
       return `the host at ${address} is in a live run, but this view shows only round-based runs: run gossip serve on the results folder of that live run, or run gossip inspect ${address} --watch`;
     if (hostNodes.nodes.length === 0)
       return `the host at ${address} is waiting for a runner to start a simulation`;
-    if (hostNodes.epoch === simulation.epoch) return null;
+    if (hostNodes.epoch === feed.epoch()) return null;
     return `the host at ${address} has nodes of another simulation`;
   }
 
@@ -129,46 +116,11 @@ function followAll(
     const now = addresses.map(findHostProblem).filter((problem) => problem !== null);
     // Report missing nodes only after every host has responded or failed. Until then, a host that has not responded yet
     // may hold those nodes.
-    if (reported && simulation.incomplete !== null) now.push(simulation.incomplete);
+    const incomplete = feed.incomplete();
+    if (reported && incomplete !== null) now.push(incomplete);
     if (now.join('\n') === problems.join('\n')) return;
     problems = now;
     emit({ problems });
-  }
-
-  function join(round: WatchResponse): void {
-    const whole = simulation.joiner?.add(round) ?? null;
-    if (whole === null) return;
-    simulation.last = whole;
-    emit({ round: whole });
-  }
-
-  async function drawGraph(): Promise<void> {
-    const of = simulation;
-    const holders = [...nodesByHost.values()].filter(({ epoch }) => epoch === of.epoch);
-    const { nodeCount = 0, aggregate } = holders[0] ?? {};
-    if (of.isDrawing || of.drawn !== null) return;
-    if (nodeCount === 0 || holders.every(({ nodes }) => nodes.length === 0)) return;
-    try {
-      const graph = buildHostsGraph(holders, nodeCount);
-      of.incomplete = null;
-      of.isDrawing = true;
-      const picture = await draw(graph);
-      if (of !== simulation || controller.signal.aborted) return;
-      of.drawn = { picture, aggregate: aggregate! };
-      of.joiner = createRoundJoiner(nodeCount);
-      emit(of.drawn);
-      const waiting = [...early.values()].flat();
-      // The next simulation may have begun while this graph was being laid out, so keep its rounds in the buffer.
-      const isLater = ({ epoch }: WatchResponse) => epoch > of.epoch;
-      for (const [address, rounds] of early) early.set(address, rounds.filter(isLater));
-      for (const round of waiting) if (round.epoch === of.epoch) join(round);
-    } catch (error) {
-      of.incomplete =
-        error instanceof GossipError ? error.message : 'cannot draw the graph of the hosts';
-    } finally {
-      of.isDrawing = false;
-    }
-    emitProblems();
   }
 
   for (const address of addresses) {
@@ -183,15 +135,11 @@ function followAll(
           const hasReconnected = (nodesByHost.get(address)?.nodes.length ?? 0) > 0;
           nodesByHost.set(address, hostNodes);
           const epoch = newestEpoch();
-          if (hasReconnected || epoch !== simulation.epoch)
-            simulation = createSimulationState(epoch);
-          void drawGraph();
+          if (hasReconnected || epoch !== feed.epoch()) feed.reset(epoch);
+          void feed.drawGraph([...nodesByHost.values()]);
           emitProblems();
         },
-        onRound(round) {
-          if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
-          else early.set(address, [...(early.get(address) ?? []), round].slice(-MAX_EARLY_ROUNDS));
-        },
+        onRound: (round) => feed.add(address, round),
         onNode: (state) => collector.update(address, state),
         onProblem(text) {
           if (text === null) unreachable.delete(address);
@@ -204,14 +152,88 @@ function followAll(
   }
 
   return {
+    known: (): HostsEvent[] => [{ problems }, ...feed.known()],
+    end: () => controller.abort(),
+  };
+}
+
+/**
+ * Emits the graph of the hosts' current simulation, and then its rounds. Rounds that arrive before the graph has been
+ * laid out are buffered.
+ *
+ * @param onDrawSettled called once the graph is drawn or has failed to be, since either can change `incomplete`
+ */
+function createRoundFeed(
+  draw: WatchedHostsOptions['draw'],
+  emit: (event: HostsEvent) => void,
+  onDrawSettled: () => void,
+  signal: AbortSignal,
+) {
+  let simulation = createSimulationState(0n);
+
+  function createSimulationState(epoch: bigint) {
+    return {
+      epoch,
+      drawn: null as Extract<HostsEvent, { picture: unknown }> | null,
+      joiner: null as RoundJoiner | null,
+      last: null as WholeRound | null,
+      /** Why the graph cannot be drawn, or null. */
+      incomplete: null as string | null,
+      isDrawing: false,
+    };
+  }
+  const early = new Map<string, WatchResponse[]>();
+
+  function join(round: WatchResponse): void {
+    const whole = simulation.joiner?.add(round) ?? null;
+    if (whole === null) return;
+    simulation.last = whole;
+    emit({ round: whole });
+  }
+
+  async function drawGraph(reports: readonly HostNodes[]): Promise<void> {
+    const of = simulation;
+    const holders = reports.filter(({ epoch }) => epoch === of.epoch);
+    const { nodeCount = 0, aggregate } = holders[0] ?? {};
+    if (of.isDrawing || of.drawn !== null) return;
+    if (nodeCount === 0 || holders.every(({ nodes }) => nodes.length === 0)) return;
+    try {
+      const graph = buildHostsGraph(holders, nodeCount);
+      of.incomplete = null;
+      of.isDrawing = true;
+      const picture = await draw(graph);
+      if (of !== simulation || signal.aborted) return;
+      of.drawn = { picture, aggregate: aggregate! };
+      of.joiner = createRoundJoiner(nodeCount);
+      emit(of.drawn);
+      const waiting = [...early.values()].flat();
+      // The next simulation may have begun while this graph was being laid out, so keep its rounds in the buffer.
+      const isLater = ({ epoch }: WatchResponse) => epoch > of.epoch;
+      for (const [address, rounds] of early) early.set(address, rounds.filter(isLater));
+      for (const round of waiting) if (round.epoch === of.epoch) join(round);
+    } catch (error) {
+      of.incomplete =
+        error instanceof GossipError ? error.message : 'cannot draw the graph of the hosts';
+    } finally {
+      of.isDrawing = false;
+    }
+    onDrawSettled();
+  }
+
+  return {
+    epoch: () => simulation.epoch,
+    incomplete: () => simulation.incomplete,
+    reset(epoch: bigint): void {
+      simulation = createSimulationState(epoch);
+    },
+    drawGraph,
+    add(address: string, round: WatchResponse): void {
+      if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
+      else early.set(address, [...(early.get(address) ?? []), round].slice(-MAX_EARLY_ROUNDS));
+    },
     known(): HostsEvent[] {
       const { drawn, last } = simulation;
-      return [
-        { problems },
-        ...(drawn === null ? [] : [drawn]),
-        ...(last === null ? [] : [{ round: last }]),
-      ];
+      return [...(drawn === null ? [] : [drawn]), ...(last === null ? [] : [{ round: last }])];
     },
-    end: () => controller.abort(),
   };
 }
