@@ -126,9 +126,7 @@ export function createNode(
   let repetition: number;
   let runKey: Key;
   let round: number;
-  let participations: number;
-  let changes: Change[];
-  const currentValue = (): number => changes[changes.length - 1][1];
+  let history: ValueHistory;
 
   function configure(given: SimulationSettings): void {
     current = given;
@@ -159,8 +157,7 @@ export function createNode(
     repetition = next;
     runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
     round = 0;
-    participations = 0;
-    changes = [[0, first]];
+    history = createValueHistory({ participations: 0, changes: [[0, first]] });
     resetChoice(choice);
   }
 
@@ -171,8 +168,7 @@ export function createNode(
   function restore(snapshot: NodeSnapshot): void {
     beginExecution(snapshot.execution - 1, snapshot.repetition);
     round = snapshot.round;
-    participations = snapshot.participations;
-    changes = [...snapshot.changes];
+    history = createValueHistory(snapshot);
     choice.memory?.weights.set(snapshot.weights ?? []);
   }
 
@@ -186,18 +182,10 @@ export function createNode(
     runnerId: () => current.runnerId ?? '',
     position: () => ({ execution: execution + 1, repetition }),
     weights: () => choice.memory?.weights ?? startWeights ?? new Float64Array(degree).fill(1),
-    value: currentValue,
-    participations: () => participations,
+    value: () => history.latest(),
+    participations: () => history.participations(),
+    history: (limit = Infinity) => history.list(limit),
     isNeighbor: (name) => slots.has(name),
-
-    history(limit = Infinity) {
-      const skipped = Math.max(participations + 1 - limit, 0);
-      let change = 0;
-      return Array.from({ length: participations + 1 - skipped }, (_, offset) => {
-        while (change + 1 < changes.length && changes[change + 1][0] <= skipped + offset) change++;
-        return changes[change][1];
-      });
-    },
 
     snapshot: () => ({
       seed,
@@ -205,8 +193,7 @@ export function createNode(
       execution: execution + 1,
       repetition,
       round,
-      participations,
-      changes: [...changes],
+      ...history.snapshot(),
       weights: choice.memory && [...choice.memory.weights],
     }),
 
@@ -214,10 +201,9 @@ export function createNode(
     nextPartner: () => (choice.memory === null ? partnerIn(round + 1) : undefined),
 
     meet(partner, value) {
-      const before = currentValue();
+      const before = history.latest();
       const [result] = exchange('minimum', before, value);
-      participations++;
-      if (result !== before) changes.push([participations, result]);
+      history.add(result);
       if (choice.memory !== null) {
         const slot = slots.get(partner);
         const met = slot === undefined ? [] : [slot];
@@ -236,5 +222,31 @@ export function createNode(
         );
       beginRun(repetition + 1);
     },
+  };
+}
+
+type ValueHistory = ReturnType<typeof createValueHistory>;
+
+/** Creates the run-length encoded list of a node's values in one run: its start value, then one for each exchange. */
+function createValueHistory(initial: Pick<NodeSnapshot, 'participations' | 'changes'>) {
+  let { participations } = initial;
+  const changes = [...initial.changes];
+  const latest = (): number => changes[changes.length - 1][1];
+  return {
+    latest,
+    participations: () => participations,
+    add(value: number): void {
+      participations++;
+      if (value !== latest()) changes.push([participations, value]);
+    },
+    list(limit: number): number[] {
+      const skipped = Math.max(participations + 1 - limit, 0);
+      let change = 0;
+      return Array.from({ length: participations + 1 - skipped }, (_, offset) => {
+        while (change + 1 < changes.length && changes[change + 1][0] <= skipped + offset) change++;
+        return changes[change][1];
+      });
+    },
+    snapshot: () => ({ participations, changes: [...changes] }),
   };
 }
