@@ -78,7 +78,7 @@ try {
         table.beside,
       ),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
-    large: async () => (await import('./large.ts')).playLarge(),
+    large: async () => (await import('./large.ts')).simulateLarge(),
     graphs: async () => (await import('./graphs.ts')).compareGraphs(),
     sockets: async () => (await import('./sockets.ts')).sockets(),
     soak: async () =>

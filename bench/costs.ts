@@ -1,4 +1,4 @@
-/** Measures the parts of playing over sockets: a call, a message on an open stream, and an exchange over TCP. */
+/** Measures the parts of running over sockets: a call, a message on an open stream, and an exchange over TCP. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';

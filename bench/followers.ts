@@ -1,4 +1,4 @@
-// Measures what followers cost a run: the CPU time of the thread that plays, without followers and with 30 followers
+// Measures what followers cost a run: the CPU time of the thread that executes, without followers and with 30 followers
 // that read all messages. Prints the median of each and their ratio. Arguments: number of repetitions (5), number of
 // followers (30).
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -81,7 +81,7 @@ for (const [name, { nodes, repetitions, maxRounds }] of Object.entries(WORKLOADS
           rounds += part?.rounds.length ?? 0;
         }
       });
-      job.play();
+      job.start();
       const { cpuSeconds, problem } = await job.over;
       if (problem !== '') throw new Error(problem);
       await Promise.all(following);

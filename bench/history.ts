@@ -1,5 +1,5 @@
 /**
- * Measures the size of a run's history on its way to a page, and the time to play it, to write it, to read it, and to
+ * Measures the size of a run's history on its way to a page, and the time to execute it, to write it, to read it, and to
  * compute the history of a node: node bench/history.ts [--nodes N] [--rounds N]. Bytes are the same on every machine.
  * Times are CPU times of this process, in milliseconds.
  */

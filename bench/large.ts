@@ -5,8 +5,8 @@ const NODES = 10_000_000;
 const RUNS = 64;
 const MAX_MEMORY = 2 * 2 ** 30;
 
-/** Plays `default` to convergence on a large graph. Throws if the process exceeds its memory limit. */
-export async function playLarge(): Promise<void> {
+/** Runs `default` to convergence on a large graph. Throws if the process exceeds its memory limit. */
+export async function simulateLarge(): Promise<void> {
   console.log(
     `${NODES.toLocaleString('en')} nodes of degree ${DEGREE}, default, ${RUNS} runs to convergence`,
   );

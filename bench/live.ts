@@ -1,6 +1,6 @@
 /**
  * Measures how many messages a second one host process sustains in a live run, beside two bare programs. Fails if that
- * is less than half of what the plain one sustains. `node bench/live.ts --probe RATE [PROGRAM…]` plays only one rate.
+ * is less than half of what the plain one sustains. `node bench/live.ts --probe RATE [PROGRAM…]` runs only one rate.
  */
 import { execFileSync } from 'node:child_process';
 import { cpus } from 'node:os';
@@ -26,9 +26,9 @@ const bare = (writes: string) => async (rate: number) =>
   JSON.parse(`${execFileSync(process.execPath, [BARE, writes, String(rate)])}`) as Probe;
 /** With the highest rate of the search. Each message of a host is a fact of its trace. */
 const PROGRAMS = {
-  host: { play: probeHost, mostRate: MAX_FACTS / SECONDS },
-  plain: { play: bare('plain'), mostRate: MAX_FACTS / SECONDS },
-  joined: { play: bare('joined'), mostRate: 20e6 },
+  host: { run: probeHost, mostRate: MAX_FACTS / SECONDS },
+  plain: { run: bare('plain'), mostRate: MAX_FACTS / SECONDS },
+  joined: { run: bare('joined'), mostRate: 20e6 },
 };
 type Program = keyof typeof PROGRAMS;
 
@@ -90,10 +90,10 @@ async function search(name: Program): Promise<number> {
   return most;
 }
 
-/** Plays and prints one rate. Returns the messages a second that were received; 0 if the rate does not hold. */
+/** Runs and prints one rate. Returns the messages a second that were received; 0 if the rate does not hold. */
 async function probe(name: Program, rate: number): Promise<number> {
   try {
-    const { sent, received, p99, load, runnerLoad } = await PROGRAMS[name].play(rate);
+    const { sent, received, p99, load, runnerLoad } = await PROGRAMS[name].run(rate);
     const perSecond = Math.round(received / SECONDS);
     const holds = p99 < MAX_LATENESS.p99 && received >= 0.99 * sent;
     const costs = [load, runnerLoad].map((share) =>

@@ -1,5 +1,5 @@
 /**
- * A process that plays one row of rounds.ts. Its arguments: the checkout whose sources play, a file for the input of
+ * A process that executes one row of rounds.ts. Its arguments: the checkout whose sources it uses, a file for the input of
  * rounds.c, and the arguments of `gossip run`. It answers each number n with the repetitions 1 to n.
  */
 import module from 'node:module';
@@ -49,12 +49,12 @@ const words = [seed, Math.floor(seed / 2 ** 32), ...graphWords];
 const counts = [graph.nodeCount, graph.neighbors.length, words.length];
 writeWords(input, [counts, words, graph.offsets, graph.neighbors]);
 
-const player = createExecutor();
+const executor = createExecutor();
 process.on('message', async (count: number) => {
   const repetitions = Array.from({ length: count }, (_, index) => index + 1);
   const results: RunResult[] = [];
   const start = process.threadCpuUsage();
-  await player.executeAll!(setup, repetitions, async (repetition, result) => {
+  await executor.executeAll!(setup, repetitions, async (repetition, result) => {
     results[repetition - 1] = result;
   });
   const { user, system } = process.threadCpuUsage(start);

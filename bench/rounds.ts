@@ -12,7 +12,7 @@ import type { Batch } from './rounds-executor.ts';
 import { benchGraph, DEGREE, randomWeights } from './workload.ts';
 
 const HERE = fileURLToPath(new URL('..', import.meta.url));
-const PLAYER = join(HERE, 'bench/rounds-executor.ts');
+const EXECUTOR = join(HERE, 'bench/rounds-executor.ts');
 const COMMON = '--start source --jobs 1 --history none';
 
 /** A kind of simulation. */
@@ -20,9 +20,9 @@ export interface Row {
   readonly name: string;
   /** Those of `gossip run`. */
   readonly flags: string;
-  /** The switches of rounds.c; absent if it cannot play the row. */
+  /** The switches of rounds.c; absent if it cannot execute the row. */
   readonly c?: readonly string[];
-  /** Whether lanes play it, whose speed depends on the number of runs. */
+  /** Whether lanes execute it, whose speed depends on the number of runs. */
   readonly hasLanes?: true;
   /** Whether the edges have random weights. */
   readonly isWeighted?: true;
@@ -46,7 +46,7 @@ export const ROWS: readonly Row[] = [
   { name: 'custom', flags: '--protocols examples/protocols --protocol hear-twice', c: ['TWICE'] },
 ];
 
-/** The rows that are only played on request. */
+/** The rows that are only simulated on request. */
 export const MORE_ROWS: readonly Row[] = [
   { name: 'mean', flags: '--aggregate mean', c: ['MEAN'] },
   { name: 'weights', flags: '--algorithm edge_weighted', hasLanes: true, isWeighted: true },
@@ -156,11 +156,11 @@ async function measure(row: Row, loop: CLoop | null, nodes: number, table: Table
   const input = join(folder, 'rounds.bin');
   const files = [input, writeGraph(nodes, row, folder)];
   const speeds = { ours: [] as number[], c: [] as number[], other: [] as number[] };
-  await using other = table.beside ? await startPlayer(table.beside, row, nodes, files) : null;
-  await using ours = await startPlayer(HERE, row, nodes, files);
+  await using other = table.beside ? await startExecutor(table.beside, row, nodes, files) : null;
+  await using ours = await startExecutor(HERE, row, nodes, files);
   const start = performance.now();
   do {
-    const batch = await ours.play();
+    const batch = await ours.simulate();
     speeds.ours.push(speedOf(batch));
     if (loop !== null) {
       const [seconds, ...counts] = loop(input, `${batch.results.length}`);
@@ -168,7 +168,7 @@ async function measure(row: Row, loop: CLoop | null, nodes: number, table: Table
       speeds.c.push(speedOf({ ...batch, seconds }));
     }
     if (other !== null) {
-      const theirs = await other.play();
+      const theirs = await other.simulate();
       requireResults(row, batch, theirs);
       speeds.other.push(speedOf(theirs));
     }
@@ -184,9 +184,9 @@ function speedOf({ results, seconds }: Batch): number {
 }
 
 /** Starts the process of a row and warms it up. Each has its own, since V8 optimizes for what it has seen. */
-async function startPlayer(checkout: string, row: Row, nodes: number, files: readonly string[]) {
+async function startExecutor(checkout: string, row: Row, nodes: number, files: readonly string[]) {
   const flags = `${COMMON} --seed 1 ${row.flags}`.trim().split(' ');
-  const child = fork(PLAYER, [checkout, ...files, ...flags], {
+  const child = fork(EXECUTOR, [checkout, ...files, ...flags], {
     cwd: HERE,
     serialization: 'advanced',
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
@@ -200,13 +200,13 @@ async function startPlayer(checkout: string, row: Row, nodes: number, files: rea
   }
   const isFixed = row.hasLanes && nodes <= NODES_IN_LANES;
   let runs = isFixed ? LANES * Math.ceil(NODES_IN_LANES / nodes / LANES) : 1;
-  function play(): Promise<Batch> {
+  function simulate(): Promise<Batch> {
     child.send(runs);
     return answer();
   }
   await answer();
   for (let spent = 0; spent < WARM_UP; ) {
-    const { seconds } = await play();
+    const { seconds } = await simulate();
     spent += seconds;
     if (!isFixed) runs = Math.ceil(runs * Math.min(4, BATCH / seconds));
   }
@@ -215,7 +215,7 @@ async function startPlayer(checkout: string, row: Row, nodes: number, files: rea
     if (child.connected) child.disconnect();
     await ended;
   }
-  return { play, [Symbol.asyncDispose]: stop };
+  return { simulate, [Symbol.asyncDispose]: stop };
 }
 
 function requireCounts({ name }: Row, { results }: Batch, all: readonly number[]): void {
@@ -231,7 +231,7 @@ function requireCounts({ name }: Row, { results }: Batch, all: readonly number[]
   }
 }
 
-/** Compares the runs that both have played: the slower checkout has fewer in a batch. */
+/** Compares the runs that both have executed: the slower checkout has fewer in a batch. */
 function requireResults({ name }: Row, ours: Batch, theirs: Batch): void {
   for (const [index, result] of theirs.results.slice(0, ours.results.length).entries()) {
     if (isDeepStrictEqual(result, ours.results[index])) continue;

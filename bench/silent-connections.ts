@@ -1,6 +1,6 @@
 /**
  * node bench/silent-connections.ts [--connections N] [--rounds N]: opens connections that send nothing (10,000 per
- * port, three times) to both ports of a host that plays at the same time. Exits with 1 if the results of the host
+ * port, three times) to both ports of a host that runs at the same time. Exits with 1 if the results of the host
  * differ from those in memory, if it rejects new callers, keeps too many connections open, or leaks memory or
  * descriptors. Linux only, with at least 3,000 connections and 2 rounds.
  */
@@ -8,8 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { createHostClient } from '../src/cluster/host/client/host-client.ts';
 import { createTcp, exchange, type TransportError } from '../src/cluster/transport/index.ts';
-import { beginPlaying, type Playing } from '../testing/playing.ts';
 import { type Figures, figuresOf } from '../testing/process-figures.ts';
+import { beginRunning, type Running } from '../testing/running.ts';
 import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';
 import { startCallers } from './silent-callers.ts';
 
@@ -52,8 +52,8 @@ const perPort = Number(flags.connections);
 const problems: string[] = [];
 const hosts = await startMeasured(1);
 try {
-  const game = await beginPlaying(hosts.remotes[0], hosts.token);
-  for (let i = 0; i < WARM_UP; i++) await game.play();
+  const game = await beginRunning(hosts.remotes[0], hosts.token);
+  for (let i = 0; i < WARM_UP; i++) await game.run();
   print(COLUMNS.map(([name]) => name));
   const left: Taken[] = [];
   for (let round = 1; round <= Number(flags.rounds); round++) {
@@ -70,31 +70,31 @@ interface Taken extends Figures {
   readonly heap: number;
 }
 
-/** Plays one round, and returns the memory of the host afterwards. */
-async function besiege(hosts: MeasuredHosts, game: Playing): Promise<Taken> {
+/** Executes one round, and returns the memory of the host afterwards. */
+async function besiege(hosts: MeasuredHosts, game: Running): Promise<Taken> {
   const [pid] = hosts.pids;
   const [{ client, peerAddress }] = hosts.remotes;
   const addresses = [client.address, peerAddress];
-  const before = await look(hosts);
+  const before = await inspect(hosts);
   const callers = startCallers(perPort, addresses);
   let [rounds, slowest, most] = [0, 0, 0];
   while (callers.said() === null) {
     const begin = performance.now();
-    await game.play();
+    await game.run();
     slowest = Math.max(slowest, performance.now() - begin);
     rounds++;
     most = Math.max(most, figuresOf(pid).descriptors);
     await sleep(PAUSE);
   }
   const { opened, closed } = callers.said()!;
-  const during = await look(hosts);
+  const during = await inspect(hosts);
   await comeIn(addresses, hosts.token);
   await callers.leave();
   const end = performance.now() + CLOSING;
   while (figuresOf(pid).descriptors > before.descriptors && performance.now() < end) {
     await sleep(100);
   }
-  const after = await look(hosts);
+  const after = await inspect(hosts);
 
   const all = perPort * addresses.length;
   const kept = most - before.descriptors;
@@ -126,7 +126,7 @@ function judge(first: Taken, last: Taken, connections: number): void {
   if (own > MAX_OWN_LEFT) problems.push(`more than ${MAX_OWN_LEFT} bytes in all remain`);
 }
 
-async function look(hosts: MeasuredHosts): Promise<Taken> {
+async function inspect(hosts: MeasuredHosts): Promise<Taken> {
   const [pid] = hosts.pids;
   return { heap: await hosts.heapOf(pid), ...figuresOf(pid) };
 }

@@ -1,4 +1,4 @@
-/** Plays for a long time: `npm run bench -- --soak [minutes] [--share cores]`. */
+/** Executes for a long time: `npm run bench -- --soak [minutes] [--share cores]`. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { createProcessExecutor } from '../src/cluster/processes/process-executor.ts';
@@ -23,7 +23,7 @@ const PAUSE = 100;
 /** Clock ticks per second in /proc. */
 const TICKS = 100;
 /**
- * Plays run after run on processes while watchers connect and disconnect. Prints the memory of each process every ten
+ * Executes run after run on processes while watchers connect and disconnect. Prints the memory of each process every ten
  * seconds.
  *
  * @param share average number of cores to use; Infinity: all
@@ -31,7 +31,7 @@ const TICKS = 100;
  */
 export async function soak(minutes: number, share: number): Promise<void> {
   let hosts: MeasuredHosts | null = null;
-  const player = createProcessExecutor({
+  const executor = createProcessExecutor({
     nodesPerHost: NODES_PER_HOST,
     processes: PROCESSES,
     runsAtOnce: null,
@@ -43,12 +43,12 @@ export async function soak(minutes: number, share: number): Promise<void> {
     },
   });
   try {
-    const runs = createRuns(player);
-    await runs.play();
+    const runs = createRuns(executor);
+    await runs.run();
     const isFlat = await soakHosts(hosts!, runs, minutes * 60_000, share);
     if (!isFlat) throw new Error('what is not flat grows');
   } finally {
-    await player.close();
+    await executor.close();
   }
 }
 
@@ -65,9 +65,9 @@ async function soakHosts(
   const before = pids.map(figuresOf);
   const samples: (readonly Figures[])[] = [];
   const rests: AtRest[][] = [];
-  /** Memory the last time that the same simulation was played. */
+  /** Memory the last time that the same simulation ran. */
   const rest = async () => {
-    await runs.play(0);
+    await runs.run(0);
     const heaps = await Promise.all([...hosts.pids.map(hosts.heapOf), collectGarbage()]);
     rests.push(pids.map((pid, index) => ({ heap: heaps[index], own: figuresOf(pid).own })));
   };
@@ -86,20 +86,20 @@ async function soakHosts(
     const { client } = hosts.remotes[Math.floor(draw() * PROCESSES)];
     watchers.come(client.address, draw() * LONGEST_STAY);
   };
-  const look = async () => {
+  const inspect = async () => {
     samples.push(pids.map(figuresOf));
     print(elapsed(), samples[samples.length - 1], runs.count, watchers.count);
   };
-  const play = async () => {
+  const simulate = async () => {
     while (elapsed() < duration) {
       if (rests.length < 2 && elapsed() >= (duration / 4) * (rests.length + 1)) await rest();
       else if (secondsOf(pids) - used > (share * elapsed()) / 1000) await sleep(PAUSE);
-      else await runs.play();
+      else await runs.run();
     }
   };
 
   try {
-    await Promise.all([play(), every(BETWEEN_SAMPLES, look), every(BETWEEN_WATCHERS, come)]);
+    await Promise.all([simulate(), every(BETWEEN_SAMPLES, inspect), every(BETWEEN_WATCHERS, come)]);
   } finally {
     isOver = true;
   }

@@ -81,27 +81,27 @@ async function measure({ graph, nodesPerHost, processes, atOnce: most }: Case) {
       const runs = await hosts.configure(configuration, atOnce);
       let run = 0;
       let exchanges = 0;
-      const playUntil = (last: number) =>
+      const runUntil = (last: number) =>
         Promise.all(
           runs.map(async (remoteRun) => {
             while (run < last) {
               const repetition = ++run;
-              const played = await play(remoteRun, repetition);
-              for (const round of played) exchanges += round.exchanges;
-              traces.set(repetition, JSON.stringify(played));
+              const simulated = await simulate(remoteRun, repetition);
+              for (const round of simulated) exchanges += round.exchanges;
+              traces.set(repetition, JSON.stringify(simulated));
             }
           }),
         );
       const traces = new Map<number, string>();
-      await playUntil(WARM_UP * atOnce);
+      await runUntil(WARM_UP * atOnce);
       exchanges = 0;
       const from = performance.now();
-      await playUntil(run + RUNS * Math.sqrt(atOnce));
+      await runUntil(run + RUNS * Math.sqrt(atOnce));
       figures.push(exchanges / ((performance.now() - from) / 1000));
       const local = createHost();
       await local.configure(configuration);
       for (const [repetition, trace] of [...traces].sort(([a], [b]) => a - b)) {
-        if (JSON.stringify(await play(local, repetition)) !== trace) {
+        if (JSON.stringify(await simulate(local, repetition)) !== trace) {
           throw new Error(`run ${repetition} is not the one in memory`);
         }
       }
@@ -113,13 +113,13 @@ async function measure({ graph, nodesPerHost, processes, atOnce: most }: Case) {
   }
 }
 
-/** Plays the rounds of a run. */
-async function play(host: Pick<Host, 'reset' | 'play'>, repetition: number) {
+/** Executes the rounds of a run. */
+async function simulate(host: Pick<Host, 'reset' | 'runRound'>, repetition: number) {
   await host.reset(repetition);
-  const played = [];
-  do played.push(await host.play(played.length + 1));
-  while (!played.at(-1)!.converged);
-  return played;
+  const simulated = [];
+  do simulated.push(await host.runRound(simulated.length + 1));
+  while (!simulated.at(-1)!.converged);
+  return simulated;
 }
 
 function configurationOf(graph: Graph): HostConfiguration {

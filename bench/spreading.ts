@@ -12,14 +12,14 @@ const RATE = 2 / DEGREE;
 /** The critical value of the two-sample test of Kolmogorov and Smirnov at the level 0.01. */
 const CRITICAL = 1.628 * Math.sqrt(2 / RUNS);
 
-/** Plays the SI process here, in EoN and in NDlib, and prints whether the times agree, and the ratio of speeds. */
+/** Runs the SI process here, in EoN and in NDlib, and prints whether the times agree, and the ratio of speeds. */
 export async function compareSpreading(): Promise<void> {
   const graph = benchGraph(NODES);
   const lines = Array.from(
     graph.neighbors,
     (other, slot) => `${Math.floor(slot / DEGREE)} ${other}`,
   );
-  const ours = await play(graph);
+  const ours = await simulate(graph);
   console.log(
     `SI process: a value spreads by push-pull with clocks; ${NODES} nodes of degree ${DEGREE}, ${RUNS} runs. The times until\n` +
       `all nodes know it have the same distribution if the distance is below ${CRITICAL.toFixed(3)} (Kolmogorov-Smirnov, level 0.01).`,
@@ -43,7 +43,7 @@ export async function compareSpreading(): Promise<void> {
   }
 }
 
-async function play(graph: ReturnType<typeof benchGraph>) {
+async function simulate(graph: ReturnType<typeof benchGraph>) {
   const host = createHost();
   await host.configure({
     graph,
@@ -64,7 +64,7 @@ async function play(graph: ReturnType<typeof benchGraph>) {
     let { converged } = await host.reset(run);
     let arrivals: readonly number[] = [];
     let round = 0;
-    while (!converged) ({ converged, arrivals } = await host.play(++round));
+    while (!converged) ({ converged, arrivals } = await host.runRound(++round));
     times.push(await host.timeOf!(round, arrivals.at(-1)!));
   }
   return { times, seconds: (performance.now() - begin) / 1000 };

@@ -1,6 +1,6 @@
 /**
- * Compares the time of storing runs with that of playing them alone, and both with the loops in JavaScript:
- * node bench/stored.ts [--runs N] [--nodes N]. Measures the processor time of the thread that plays, since other load on the
+ * Compares the time of storing runs with that of running them alone, and both with the loops in JavaScript:
+ * node bench/stored.ts [--runs N] [--nodes N]. Measures the processor time of the thread that executes, since other load on the
  * machine does not change it.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -42,7 +42,7 @@ try {
   const named = { name: 'bench', spec, place: file };
   const plan = await planOne(named, graphs, openStrategies([]), 1);
 
-  const play = () =>
+  const simulate = () =>
     simulateRows([plan], { first: 1, end: repetitions + 1 }, { measurer, jobs: 1, notice });
   const store = async () => {
     const results = mkdtempSync(join(folder, 'results-'));
@@ -59,7 +59,7 @@ try {
       onRun() {},
     });
   };
-  const ways = { play, store, 'play in JavaScript': play };
+  const ways = { play: simulate, store, 'play in JavaScript': simulate };
   const seconds = new Map(Object.keys(ways).map((name) => [name, [] as number[]]));
   for (let time = 0; time <= TIMES; time++) {
     for (const [name, run] of Object.entries(ways)) {

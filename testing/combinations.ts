@@ -45,12 +45,12 @@ export const CODE = { strategies: 'examples/strategies', protocols: 'examples/pr
 const SEED = 19;
 const strategies = openStrategies([CODE.strategies], openProtocols([CODE.protocols]));
 /**
- * Maximum number of rounds: as many as hosts play in their first two calls. With clocks, only those of the first call,
- * since a round can have several turns per node, and hosts play the turns of neighbors one after the other.
+ * Maximum number of rounds: as many as hosts execute in their first two calls. With clocks, only those of the first call,
+ * since a round can have several turns per node, and hosts execute the turns of neighbors one after the other.
  */
 const ROUNDS = 12;
 const ROUNDS_WITH_CLOCKS = 4;
-/** Number of random combinations from which the ones to play are chosen. */
+/** Number of random combinations from which the ones to run are chosen. */
 const POOL = 3000;
 
 /** Returns the spec of a Simulation with these fields, without its graphs. */
@@ -85,7 +85,7 @@ interface Combination {
 }
 
 /**
- * Returns random combinations of the fields that can be played on these graphs. The first ones cover all pairs of values
+ * Returns random combinations of the fields that can be simulated on these graphs. The first ones cover all pairs of values
  * that can be combined at all, as many new pairs at a time as possible.
  *
  * @returns the combinations, and how many of them cover all pairs

@@ -4,10 +4,10 @@ import { createOrder } from '../src/model/schedule/turns.ts';
 import { type Executor, executeRun } from '../src/simulation/index.ts';
 
 /**
- * Creates a player whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not
+ * Creates an executor whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not
  * report `sums`.
  */
-export function createNaivePlayer(): Executor {
+export function createNaiveExecutor(): Executor {
   return {
     atOnce: 1,
     execute({ host: configuration, run }, repetition, onRound) {
@@ -21,9 +21,9 @@ export function createNaivePlayer(): Executor {
           faults?.begin(next);
           return naive.reset(next);
         },
-        async play(round) {
+        async runRound(round) {
           last = round;
-          return naive.play(round);
+          return naive.runRound(round);
         },
         values: async () => Float64Array.from(naive.nodes, ({ value }) => value),
         participations: async () => Uint32Array.from(naive.nodes, (node) => node.participations),

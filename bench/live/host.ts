@@ -14,7 +14,7 @@ const PROTOCOLS = fileURLToPath(new URL('protocols', import.meta.url));
 /** The unit of processorTime, in milliseconds. */
 const TICK = 10;
 
-/** Plays one run on a new process. Throws GossipError `failed` if its queue overflows. Needs Linux for the loads. */
+/** Executes one run on a new process. Throws GossipError `failed` if its queue overflows. Needs Linux for the loads. */
 export async function probeHost(rate: number): Promise<Probe> {
   const spec = simulationSpec.parse({
     live: true,
@@ -35,7 +35,7 @@ export async function probeHost(rate: number): Promise<Probe> {
   const [{ plan }] = planned;
   const host = await loadSetup(plannedSetup(plan, plan.graphs[0]), createCodeFromPlan(plan));
   const pids = [process.pid];
-  const player = createProcessExecutor({
+  const executor = createProcessExecutor({
     nodesPerHost: NODES,
     processes: 1,
     runsAtOnce: 1,
@@ -51,7 +51,7 @@ export async function probeHost(rate: number): Promise<Probe> {
   const samples: { time: number; ticks: number[] }[] = [];
   try {
     const run = { maxRounds: 0, history: 'none', aggregate: 'minimum', numbers: null } as const;
-    const { counters, timekeeping } = await player.executeLive!({ host, run }, 1, (share) => {
+    const { counters, timekeeping } = await executor.executeLive!({ host, run }, 1, (share) => {
       if (share * (WARM_UP + DURATION) < WARM_UP) return;
       samples.push({ time: performance.now(), ticks: pids.map(processorTime) });
     });
@@ -62,6 +62,6 @@ export async function probeHost(rate: number): Promise<Probe> {
     const { sent, received } = counters;
     return { sent, received, p99: timekeeping.latenessP99, load, runnerLoad };
   } finally {
-    await player.close();
+    await executor.close();
   }
 }

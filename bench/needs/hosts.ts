@@ -1,4 +1,4 @@
-/** Measures the memory of a host process, which holds the whole graph and plays some of its nodes. Linux only. */
+/** Measures the memory of a host process, which holds the whole graph and runs some of its nodes. Linux only. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { configureRequest } from '../../src/cluster/host/converters/setup-message.ts';
@@ -93,11 +93,11 @@ async function measure(
     const start = Array.from({ length: nodes }, (_, node) => (node * 7919) % 101);
     for (let repetition = 1; repetition <= REPETITIONS; repetition++) {
       const lanes = Array.from({ length: runsAtOnce }, (_, lane) => lane);
-      const play = (lane: number) =>
+      const simulate = (lane: number) =>
         all.map((one) =>
           one.play({ epoch: 1n, lane, repetition, firstRound: 1, rounds: ROUNDS, start }),
         );
-      await Promise.all(lanes.flatMap(play));
+      await Promise.all(lanes.flatMap(simulate));
     }
     await sleep(500);
     moments.push(memoryOf(started.pids[0]));

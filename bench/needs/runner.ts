@@ -1,4 +1,4 @@
-/** Measures the memory of a runner by its number of hosts, and of a program that plays in memory. Linux only. */
+/** Measures the memory of a runner by its number of hosts, and of a program that runs in memory. Linux only. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ export async function runners(program: readonly string[]): Promise<void> {
   }
 }
 
-/** Prints the maximum memory of a worker, which plays in memory with one thread. */
+/** Prints the maximum memory of a worker, which runs in memory with one thread. */
 export async function workers(program: readonly string[]): Promise<void> {
   console.log('\nMemory of a program that plays in memory, MiB: maximum');
   console.log('nodes   algorithm               MiB     planned');
@@ -59,7 +59,7 @@ function graphOf(nodes: number): { nodes: number; edges: number } {
   return { nodes, edges: (nodes * DEGREE) / 2 };
 }
 
-/** Returns the maximum memory of a program that plays some runs on a graph. */
+/** Returns the maximum memory of a program that executes some runs on a graph. */
 async function measure(
   [command, ...args]: readonly string[],
   nodes: number,

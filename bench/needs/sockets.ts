@@ -92,7 +92,7 @@ async function measure(
     const configured = work();
     let rounds = 0;
     const settings = { maxRounds: 1000, aggregate: 'minimum' } as const;
-    const play = (from: number, count: number) =>
+    const simulate = (from: number, count: number) =>
       Promise.all(
         lanes.map(async (lane, index) => {
           for (let i = 0; i < count; i++) {
@@ -100,11 +100,11 @@ async function measure(
           }
         }),
       );
-    await play(0, WARM_UP);
+    await simulate(0, WARM_UP);
     const warm = work();
     rounds = 0;
-    await play(WARM_UP, RUNS);
-    const played = work();
+    await simulate(WARM_UP, RUNS);
+    const simulated = work();
     return {
       runs,
       rounds: rounds / RUNS / runs,
@@ -112,7 +112,7 @@ async function measure(
       phases: [
         between(there, configured),
         between(configured, warm, WARM_UP * runs),
-        between(warm, played, RUNS * runs),
+        between(warm, simulated, RUNS * runs),
       ],
     };
   } finally {

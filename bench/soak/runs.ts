@@ -25,26 +25,26 @@ const SETTINGS: readonly Partial<HostConfiguration>[] = [
 export interface Runs {
   readonly count: number;
   /**
-   * Plays as many concurrent runs as possible, and compares them with those in memory.
+   * Executes as many concurrent runs as possible, and compares them with those in memory.
    *
    * @param simulation index of the simulation (default: one after another)
    */
-  play(simulation?: number): Promise<void>;
+  run(simulation?: number): Promise<void>;
 }
 
-/** Number of runs that this player has played, with their histories. */
-export function createRuns(player: Executor): Runs {
+/** Number of runs that this executor has executed, with their histories. */
+export function createRuns(executor: Executor): Runs {
   const memory = recordRounds(createExecutor());
-  const elsewhere = recordRounds(player);
+  const elsewhere = recordRounds(executor);
   const setups = SETTINGS.map(setupOf);
   let count = 0;
   return {
     get count() {
       return count;
     },
-    async play(simulation = Math.floor(count / RUNS_A_SETUP) % setups.length) {
+    async run(simulation = Math.floor(count / RUNS_A_SETUP) % setups.length) {
       const setup = setups[simulation];
-      const repetitions = Array.from({ length: player.atOnce }, (_, index) => count + index + 1);
+      const repetitions = Array.from({ length: executor.atOnce }, (_, index) => count + index + 1);
       const outcomes = await Promise.all(
         repetitions.map((repetition) => elsewhere.execute(setup, repetition)),
       );

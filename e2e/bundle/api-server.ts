@@ -19,8 +19,8 @@ export interface ApiServer {
 }
 
 /** The finished Simulation. */
-export const PLAYED = 'played';
-const metadata = { name: PLAYED, namespace: 'lab', uid: 'uid-1' };
+export const SERVED = 'played';
+const metadata = { name: SERVED, namespace: 'lab', uid: 'uid-1' };
 const simulation = { metadata, spec: {}, status: { state: 'Complete' } };
 const runner = {
   metadata: {
@@ -54,7 +54,7 @@ export async function startApiServer(): Promise<ApiServer> {
       answer(200, {});
     } else if (searchParams.has('watch')) {
       response.writeHead(200, { 'Content-Type': 'application/json' }).flushHeaders();
-    } else if (pathname.endsWith(`/simulations/${PLAYED}`)) {
+    } else if (pathname.endsWith(`/simulations/${SERVED}`)) {
       answer(200, simulation);
     } else if (pathname.endsWith('/pods')) {
       answer(200, { kind: 'List', metadata: { resourceVersion: '1' }, items: [runner] });

@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { accepted } from '../../src/cluster/kubernetes/runner/assignment.fixture.ts';
 import { NODE } from '../../src/cluster/node-service/served-node.fixture.ts';
 import { PROTOCOLS, startReceiver } from '../../src/cluster/telemetry/receiver.fixture.ts';
-import { PLAYED, startApiServer } from './api-server.ts';
+import { SERVED, startApiServer } from './api-server.ts';
 import { pageAt, pageFiles, servicesAt, waitFor } from './ask.ts';
 
 interface Server {
@@ -91,7 +91,7 @@ try {
   );
   await use('inspect', host);
   process.env.KUBECONFIG = KUBECONFIG;
-  await use('logs', PLAYED, '--namespace', 'lab');
+  await use('logs', SERVED, '--namespace', 'lab');
   const runner = children[Object.keys(SERVERS).indexOf('runner')];
   const ended = once(runner, 'exit');
   api.giveGraphs();

@@ -36,8 +36,8 @@ async function record(port: number): Promise<{ server: Server; bytes: Buffer[] }
   return { server, bytes };
 }
 
-/** Plays on two processes. Returns the output, and the traffic from the runner and between the processes. */
-async function playRecorded(hostFlags: string[], runnerFlags: string[], results: string) {
+/** Runs on two processes. Returns the output, and the traffic from the runner and between the processes. */
+async function runRecorded(hostFlags: string[], runnerFlags: string[], results: string) {
   const hosts = [1, 2].map(() => startGossip(...NODE, ...hostFlags));
   const lines = hosts.map(({ child }) => once(child.stdout!, 'data'));
   const servers: Server[] = [];
@@ -55,8 +55,8 @@ async function playRecorded(hostFlags: string[], runnerFlags: string[], results:
     }
     const where = ['--hosts', addresses.join(','), '--results', results, ...runnerFlags];
     const said = await gossip('runner', ...RUN, ...where);
-    const looked = await gossip('inspect', addresses[0], ...runnerFlags);
-    assert.match(looked.stdout, '17 of 34 nodes', looked.stderr);
+    const inspected = await gossip('inspect', addresses[0], ...runnerFlags);
+    assert.match(inspected.stdout, '17 of 34 nodes', inspected.stderr);
     const crossed = (wire: Buffer[][]) => Buffer.concat(wire.flat());
     return { said, runner: crossed(wires.runner), peers: crossed(wires.peers) };
   } finally {
@@ -77,13 +77,13 @@ timedTest('hosts with certificates give the same results as in memory, and encry
         .flatMap((line) => [/--tls-cert .*/.exec(line)?.[0].split(' ') ?? []])
         .filter(({ length }) => length > 0);
       const memory = await gossip('run', ...RUN, '--results', join(folder, 'memory'));
-      const secret = await playRecorded(hostFlags, runnerFlags, join(folder, 'secret'));
+      const secret = await runRecorded(hostFlags, runnerFlags, join(folder, 'secret'));
       assert.is(secret.said.code, 0, secret.said.stderr);
       assert.is(secret.said.stdout, memory.stdout);
       assert.ok(secret.runner.length > 5000 && secret.peers.length > 5000);
       assert.not(secret.runner.includes(TOKEN));
       assert.not(secret.peers.includes(TOKEN));
-      const open = await playRecorded([], [], join(folder, 'open'));
+      const open = await runRecorded([], [], join(folder, 'open'));
       assert.is(open.said.stdout, memory.stdout, open.said.stderr);
       assert.ok(open.runner.includes(TOKEN));
       assert.not(open.peers.includes(TOKEN), 'hosts show each other what is their owner’s');

@@ -97,7 +97,7 @@ test('a reader that stops early, such as head, causes no error', () =>
 
 test('a closed standard error does not change the exit code', () =>
   inFolder({ 'two-parts.txt': 'a b\nc d\n' }, async (folder) => {
-    // Each of these prints a warning before it plays, or an error.
+    // Each of these prints a warning before it runs, or an error.
     const run = ['run', join(folder, 'two-parts.txt'), '--results', join(folder, 'results')];
     const commands: [number, string[]][] = [
       [0, [...run, '--max-rounds', '5', '--algorithm', 'default,weighted_factor']],

@@ -68,16 +68,16 @@ timedTest('hosts at given addresses give the same results as in memory, and stop
 
 timedTest('names hosts that cannot be used', () =>
   inFolder({}, async (folder) => {
-    const play = (...hosts: string[]) =>
+    const simulate = (...hosts: string[]) =>
       gossip('runner', ...RUN, '--results', folder, '--hosts', hosts.join(','));
     const cases: [number, RegExp, () => Promise<Said>][] = [
-      [2, /"nowhere" is not an address: use host:port/, () => play('nowhere')],
-      [2, /nowhere\.invalid:7 does not resolve/, () => play('nowhere.invalid:7')],
-      [2, /127\.0\.0\.1:7 is given twice/, () => play('127.0.0.1:7', '127.0.0.1:7')],
+      [2, /"nowhere" is not an address: use host:port/, () => simulate('nowhere')],
+      [2, /nowhere\.invalid:7 does not resolve/, () => simulate('nowhere.invalid:7')],
+      [2, /127\.0\.0\.1:7 is given twice/, () => simulate('127.0.0.1:7', '127.0.0.1:7')],
       [
         1,
         /the host at 127\.0\.0\.1:7 did not answer Describe: .*ECONNREFUSED/,
-        () => play('127.0.0.1:7'),
+        () => simulate('127.0.0.1:7'),
       ],
     ];
     for (const [code, said, run] of cases) {
@@ -86,7 +86,7 @@ timedTest('names hosts that cannot be used', () =>
       assert.match(stderr, said);
     }
     await withHosts(['secret'], async ([address]) => {
-      const { code, stderr } = await play(address);
+      const { code, stderr } = await simulate(address);
       assert.is(code, 1);
       assert.match(
         stderr,
@@ -97,7 +97,7 @@ timedTest('names hosts that cannot be used', () =>
     await withHosts(
       [''],
       async ([address]) => {
-        const { code, stderr } = await play(address);
+        const { code, stderr } = await simulate(address);
         assert.is(code, 1);
         assert.match(stderr, `the host at ${address} runs gossip 9.9.9, but this runner is`);
       },

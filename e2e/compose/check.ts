@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { lookAt } from '../page/look.ts';
+import { auditPage } from '../page/audit-page.ts';
 import { selectNode } from '../page/nodes-screen.ts';
 import { runLink, saidAt } from '../page/run-screen.ts';
 import { openTab } from '../page/tab.ts';
@@ -55,15 +55,15 @@ async function checkResults(): Promise<string[]> {
     const tab = await openTab(browser, 'http://localhost:8080/');
     const { page } = tab;
     for (const id of ids) await page.getByRole('row', { name: id }).getByText(mean).waitFor();
-    const wrong = await lookAt(tab, 'compose-overview');
+    const wrong = await auditPage(tab, 'compose-overview');
     await page.goto(`http://localhost:8080/${runLink(`example-${ids[0]}`, 'example')}`);
     await saidAt(page, 'round 0');
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await page.locator('.moment b', { hasText: '5 of 5 nodes hold' }).waitFor();
-    wrong.push(...(await lookAt(tab, 'compose-run')));
+    wrong.push(...(await auditPage(tab, 'compose-run')));
     await page.getByRole('link', { name: 'Nodes', exact: true }).click();
     for (const node of 'abcde') await selectNode(page, node, 'default', 'History of run 30');
-    return [...wrong, ...(await lookAt(tab, 'compose-hosts')), ...tab.complaints];
+    return [...wrong, ...(await auditPage(tab, 'compose-hosts')), ...tab.complaints];
   } finally {
     await browser.close();
   }

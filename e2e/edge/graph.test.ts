@@ -15,7 +15,7 @@ import { Gossip } from '../../src/apps/library/client.ts';
 import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { lookAt } from '../page/look.ts';
+import { auditPage } from '../page/audit-page.ts';
 import { selectNode } from '../page/nodes-screen.ts';
 import { openTab } from '../page/tab.ts';
 
@@ -169,7 +169,7 @@ test('the web UI shows all four nodes', async () => {
   try {
     const tab = await openTab(browser, `http://127.0.0.1:${ui}/#/hosts`);
     for (const name of Object.keys(URLS)) await selectNode(tab.page, name, SHARED.ALGORITHM);
-    assert.equal([...(await lookAt(tab, 'edge-nodes')), ...tab.complaints], []);
+    assert.equal([...(await auditPage(tab, 'edge-nodes')), ...tab.complaints], []);
   } finally {
     await browser.close();
   }

@@ -64,7 +64,7 @@ function leavesOf(data: Record<string, unknown>): [Record<string, unknown>, stri
 }
 
 /**
- * Returns the actions of a runner that sends odd settings and steps to a host, and then plays a valid live run on it. The
+ * Returns the actions of a runner that sends odd settings and steps to a host, and then executes a valid live run on it. The
  * host is its own and only peer. They throw if an error is not that of invalid input, or the valid run counts wrongly.
  */
 export function oddRunnerOf(host: { port: number; peerAddress: string }, token: string) {

@@ -55,7 +55,7 @@ for (const [name, start] of Object.entries(TARGETS)) {
   }
 }
 
-/** Starts a server, attacks it while its owner plays, and returns the problems. */
+/** Starts a server, attacks it while its owner runs, and returns the problems. */
 async function check(
   what: string,
   start: () => Promise<Target>,
@@ -65,24 +65,24 @@ async function check(
   const target = await start();
   const over = new AbortController();
   const begin = performance.now();
-  let played = 0;
-  const play = async () => {
+  let simulated = 0;
+  const simulate = async () => {
     do {
-      await target.play();
-      played++;
+      await target.run();
+      simulated++;
     } while (!over.signal.aborted);
   };
   try {
     // The first call loads code, so it is not measured.
-    await target.play();
+    await target.run();
     const [{ megabytes, silence }] = await Promise.all([
       watch({ pid: target.pid, port: target.port }, over.signal),
-      play(),
+      simulate(),
       attack(target, over.signal).finally(() => over.abort()),
     ]);
     const seconds = ((performance.now() - begin) / 1000).toFixed(1);
     const figures = `${megabytes.toFixed(0)} MB and ${silence} ms of silence at most`;
-    console.log(`${what}: ${seconds} s, ${played} times played meanwhile; ${figures}`);
+    console.log(`${what}: ${seconds} s, ${simulated} times played meanwhile; ${figures}`);
     if (megabytes > MAX_MEGABYTES) throw new Error(`over ${MAX_MEGABYTES} MB`);
   } catch (error) {
     process.exitCode = 1;

@@ -13,7 +13,7 @@ import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflecti
 import { SECRET } from '../../src/cluster/host/server/live.fixture.ts';
 import { NODE, startNode } from '../../src/cluster/node-service/served-node.fixture.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
-import { beginPlaying } from '../../testing/playing.ts';
+import { beginRunning } from '../../testing/running.ts';
 import { callsOf } from './calls.ts';
 import { exchanges, framesOf, messagesOf } from './frames.ts';
 import { oddRunnerOf } from './live.ts';
@@ -30,7 +30,7 @@ export interface Target {
   readonly port: number;
   readonly inputs: fc.Arbitrary<Input>;
   /** Throws if the owner is served differently than without an attack. */
-  play(): Promise<void>;
+  run(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -43,12 +43,12 @@ const without = (service: typeof HostService | typeof Gossip, name: string) => (
   methods: service.methods.filter((method) => method.name !== name),
 });
 
-/** Starts a host whose owner plays a simulation. Attackers do not know its token. */
+/** Starts a host whose owner runs a simulation. Attackers do not know its token. */
 async function strangersToHost(): Promise<Target> {
   const { remotes, pids, token, kill } = await startProcesses(1);
   const [{ client, peerAddress }] = remotes;
   const port = portOf(client.address);
-  const game = await beginPlaying(remotes[0], token);
+  const game = await beginRunning(remotes[0], token);
   return {
     pid: pids[0],
     port,
@@ -56,7 +56,7 @@ async function strangersToHost(): Promise<Target> {
       to(port, callsOf(port, [HostService, ...COMMON], {})),
       to(portOf(peerAddress), framesOf('')),
     ),
-    play: game.play,
+    run: game.run,
     stop: kill,
   };
 }
@@ -66,7 +66,7 @@ async function guestsOfHost(): Promise<Target> {
   const { remotes, pids, token, kill } = await startProcesses(1);
   const [{ client, peerAddress }] = remotes;
   const port = portOf(client.address);
-  await (await beginPlaying(remotes[0], token)).play();
+  await (await beginRunning(remotes[0], token)).run();
   return {
     pid: pids[0],
     port,
@@ -74,7 +74,7 @@ async function guestsOfHost(): Promise<Target> {
       to(port, callsOf(port, [without(HostService, 'Stop')], { 'gossip-token': token })),
       to(portOf(peerAddress), framesOf(token)),
     ),
-    play: async () => void (await client.describe({})),
+    run: async () => void (await client.describe({})),
     stop: kill,
   };
 }
@@ -89,7 +89,7 @@ async function peersOfLiveHost(): Promise<Target> {
     pid: pids[0],
     port,
     inputs: to(portOf(peerAddress), frames),
-    play: oddRunnerOf({ port, peerAddress }, token),
+    run: oddRunnerOf({ port, peerAddress }, token),
     stop: kill,
   };
 }
@@ -115,7 +115,7 @@ async function publishedNode(): Promise<Target> {
       to(port, callsOf(port, [without(Gossip, 'StopApplication'), ...COMMON], {})),
       to(peerPort, exchanges),
     ),
-    play: async () => void (await runner.currentValue({})),
+    run: async () => void (await runner.currentValue({})),
     async stop() {
       child.kill('SIGKILL');
       await ended;
@@ -155,7 +155,7 @@ async function strangersToPage(): Promise<Target> {
     pid: child.pid!,
     port,
     inputs: to(port, callsOf(port, [SimulationService, ...COMMON], {})),
-    async play() {
+    async run() {
       const content = Buffer.from(simulationOf(++seed));
       const { jobs } = await page.startSimulations(
         { files: [{ name: 's.yaml', content }], examples: ['karate'] },
@@ -164,11 +164,11 @@ async function strangersToPage(): Promise<Target> {
       for await (const _ of page.followSimulation({ id: jobs[0].id }));
       const file = join(folder, 's.yaml');
       writeFileSync(file, content);
-      const played = await startGossip('run', KARATE, file, '--results', memory).ended;
+      const simulated = await startGossip('run', KARATE, file, '--results', memory).ended;
       const [rows, expected] = [folder, memory].map((results) =>
         readFileSync(join(results, jobs[0].folder, 'runs.csv'), 'utf8'),
       );
-      if (rows !== expected) throw new Error(`the page plays other runs than ${played.stdout}`);
+      if (rows !== expected) throw new Error(`the page plays other runs than ${simulated.stdout}`);
     },
     async stop() {
       child.kill('SIGKILL');

@@ -34,7 +34,7 @@ export async function watch(watched: Watched, over: AbortSignal): Promise<Worst>
   return worst;
 }
 
-async function look({ pid, port }: Watched): Promise<Worst> {
+async function inspect({ pid, port }: Watched): Promise<Worst> {
   let isOver = false;
   parentPort!.once('message', () => {
     isOver = true;
@@ -57,4 +57,4 @@ async function look({ pid, port }: Watched): Promise<Worst> {
   return worst;
 }
 
-if (!isMainThread) parentPort!.postMessage(await look(workerData));
+if (!isMainThread) parentPort!.postMessage(await inspect(workerData));

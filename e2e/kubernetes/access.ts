@@ -98,7 +98,7 @@ await check(
   'pods of every kind are admitted, have listed images, and both examples are complete',
   async () => {
     const [seen, images] = [new Set<string>(), new Set<string>()];
-    const look = () => {
+    const inspect = () => {
       for (const { component, image } of pods()) {
         seen.add(component);
         images.add(image);
@@ -108,7 +108,7 @@ await check(
     const names = ['villages', 'villages-sweep'];
     const ends = ['Complete', 'Failed', 'Refused'];
     await until('the end of both', PATIENCE, () => {
-      look();
+      inspect();
       return names.every((name) =>
         ends.includes(
           read<{ status?: { state?: string } }>('get', 'sim', name).status?.state ?? '',
@@ -141,11 +141,15 @@ await check(
       kubectl(['-n', NAMESPACE, 'create', 'rolebinding', 'person', ...bound]);
       writeKubeconfig('person', KUBECONFIG);
       const results = join(folder, 'results');
-      const played = spawnSync(process.execPath, ['bin/gossip.js', ...args, '--results', results], {
-        env: { ...process.env, KUBECONFIG },
-        encoding: 'utf8',
-      });
-      const wrong = played.status === 0 ? [] : [played.stderr];
+      const simulated = spawnSync(
+        process.execPath,
+        ['bin/gossip.js', ...args, '--results', results],
+        {
+          env: { ...process.env, KUBECONFIG },
+          encoding: 'utf8',
+        },
+      );
+      const wrong = simulated.status === 0 ? [] : [simulated.stderr];
       const logs = spawnSync(process.execPath, ['bin/gossip.js', 'logs', 'villages-sweep'], {
         env: { ...process.env, KUBECONFIG },
         encoding: 'utf8',

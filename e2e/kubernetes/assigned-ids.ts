@@ -210,7 +210,7 @@ function idsOf(component: string): string {
   return kubectl(['-n', NAMESPACE, 'exec', metadata.name, '--', ...ask]).trim();
 }
 
-/** Plays and fetches a Simulation, and returns how its runs differ from those in memory. */
+/** Executes and fetches a Simulation, and returns how its runs differ from those in memory. */
 async function sameAsInMemory(name: string, ...deployment: string[]): Promise<string[]> {
   const runs = async (...flags: string[]) => {
     const results = mkdtempSync(join(folder, 'results-'));

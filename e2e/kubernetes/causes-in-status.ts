@@ -1,5 +1,5 @@
 // node e2e/kubernetes/causes-in-status.ts: checks that the status of a Simulation shows why it cannot be
-// played, on the cluster that KUBECONFIG names, with deploy/try. Changes the Secret of the storage, so nothing else may
+// run, on the cluster that KUBECONFIG names, with deploy/try. Changes the Secret of the storage, so nothing else may
 // run at the same time.
 import { spawn } from 'node:child_process';
 import {
@@ -25,7 +25,7 @@ const SPEC = { nodesPerHost: 10 };
 apply('examples/karate.yaml');
 const { data } = read<{ data: Record<string, string> }>('get', 'secret', SECRET);
 
-await check('a missing Secret is named, and the Simulation is played after it is created', () =>
+await check('a missing Secret is named, and the Simulation is run after it is created', () =>
   withSecret(null, async () => {
     const wrong = await says('no-secret', 'PodsCannotStart', [`secret "${SECRET}" not found`]);
     setSecret({});

@@ -79,10 +79,10 @@ async function struck({ what, strike }: Fault, fault: string): Promise<void> {
 }
 
 /**
- * Deletes a Simulation while it is played. Nothing of it may be left, and the next one with its name must be played.
+ * Deletes a Simulation while it runs. Nothing of it may be left, and the next one with its name must be run.
  */
 async function deleted(fault: string): Promise<void> {
-  await check('deleted and created again during play: nothing is left', async () => {
+  await check('deleted and created again during a run: nothing is left', async () => {
     const name = await caught(fault, momentOf(fault));
     await remove(name);
     const wrong = leftOf(name);

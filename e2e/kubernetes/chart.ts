@@ -1,5 +1,5 @@
 // node e2e/kubernetes/chart.ts: tests the Helm chart on the cluster that KUBECONFIG names. It takes over the
-// installation of deploy/try, is upgraded while a Simulation is played, plays in labeled namespaces, and leaves only
+// installation of deploy/try, is upgraded while a Simulation is run, runs in labeled namespaces, and leaves only
 // what docs/operate/kubernetes/install.md names. The operator is removed at the end.
 import { execFileSync } from 'node:child_process';
 import { helm } from '../../testing/helm.ts';
@@ -64,10 +64,10 @@ await check('a changed Secret restarts the page, and results go to the given buc
   upgrade(...READER, '--set', 'storage.bucket=lab/gossip,storage.region=us-east-1');
   const wrong = page() > before ? [] : ['the page was not restarted'];
   apply(simulationOf('elsewhere', { name: 'karate' }, { deployment: 'memory' }));
-  const played = await ended('elsewhere', SECONDS);
-  const results = played.status?.results;
+  const simulated = await ended('elsewhere', SECONDS);
+  const results = simulated.status?.results;
   if (!results?.startsWith('s3://lab/gossip/elsewhere-')) wrong.push(`results in ${results}`);
-  return [...wrong, ...notComplete(played)];
+  return [...wrong, ...notComplete(simulated)];
 });
 
 await check(
@@ -104,7 +104,7 @@ await check(
   },
 );
 
-await check('a namespace can be deleted while a Simulation is played there', async () => {
+await check('a namespace can be deleted while a Simulation is run there', async () => {
   kubectl(['label', 'namespace', LABELED, `${LABEL}=true`]);
   const spec = { deployment: 'memory', repetitions: 100_000 };
   const endless = simulationOf('endless', { name: 'karate' }, spec);

@@ -1,6 +1,6 @@
 // node e2e/kubernetes/earlier-simulations.ts: tests Simulations that existed before the operator of deploy/try, with
-// finalizers of another operator, on the cluster that KUBECONFIG names. They must not be played without permission, and
-// the commands of docs/operate/kubernetes/install.md must allow to play and delete them.
+// finalizers of another operator, on the cluster that KUBECONFIG names. They must not be run without permission, and
+// the commands of docs/operate/kubernetes/install.md must allow to run and delete them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   apply,
@@ -36,18 +36,18 @@ await sleep(SECOND);
 kubectl(['apply', '-k', 'deploy/try']);
 kubectl(['-n', NAMESPACE, 'rollout', 'status', 'deployment/gossip-operator']);
 
-await check('earlier Simulations are not played, and their status has the reason', async () => {
-  const isTold = (name: string) => {
+await check('earlier Simulations are not run, and their status has the reason', async () => {
+  const isReported = (name: string) => {
     const { conditions = [] } = simulation(name).status ?? {};
     return conditions.some(
       ({ type, status, reason }) =>
         type === 'Accepted' && status === 'False' && reason === 'FoundBeforeInstallation',
     );
   };
-  await until('both are found', PATIENCE, () => isTold('kept') && isTold('played'));
+  await until('both are found', PATIENCE, () => isReported('kept') && isReported('played'));
   return [];
 });
-await check('the annotation allows one to be played', async () => {
+await check('the annotation allows one to be run', async () => {
   kubectl(['-n', NAMESPACE, 'annotate', 'simulation', 'played', 'gossip.io/play=true']);
   let last = simulation('played');
   await until('it begins', PATIENCE, () => {

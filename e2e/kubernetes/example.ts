@@ -1,4 +1,4 @@
-// node e2e/kubernetes/example.ts: plays Simulations on the cluster that KUBECONFIG names, and deletes them. Their
+// node e2e/kubernetes/example.ts: runs Simulations on the cluster that KUBECONFIG names, and deletes them. Their
 // objects must be the same as those of `gossip run` in memory with the same seed.
 import { existsSync, readFileSync } from 'node:fs';
 import {
@@ -104,7 +104,7 @@ try {
       'low_degree.ts': readFileSync('examples/strategies/low_degree.ts', 'utf8'),
     },
   });
-  // Plays them concurrently, like several users.
+  // Runs them concurrently, like several users.
   for (const { resources } of cases) apply(...resources);
   for (const each of cases) await sameObjects(each);
 } finally {

@@ -90,7 +90,7 @@ try {
 }
 process.exitCode = exitCode();
 
-/** Plays the same simulation in the cluster and in memory. Nothing may be left in the cluster. */
+/** Runs the same simulation in the cluster and in memory. Nothing may be left in the cluster. */
 async function sameAsInMemory(
   name: string,
   args: readonly string[],
@@ -107,9 +107,9 @@ async function sameAsInMemory(
   if (seed === undefined) return [`no single seed in ${first.stdout}`];
   const local = await gossip([...args, ...named, '--seed', seed, '--results', here]).ended;
   if (local.stdout !== first.stdout) wrong.push('the answer in memory differs', local.stdout);
-  const [fetched, played] = await Promise.all([there, here].map(objectsIn));
-  wrong.push(...differences(fetched, played).map((key) => `differs: ${key}`));
-  if (played.size === 0) wrong.push('there are no objects');
+  const [fetched, simulated] = await Promise.all([there, here].map(objectsIn));
+  wrong.push(...differences(fetched, simulated).map((key) => `differs: ${key}`));
+  if (simulated.size === 0) wrong.push('there are no objects');
   const second = await gossip([...command, '--results', again]).ended;
   if (second.code !== 0 || second.stdout !== first.stdout)
     wrong.push('repeating the command gives a different answer', second.stderr);

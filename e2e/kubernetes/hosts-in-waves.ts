@@ -45,7 +45,7 @@ await check(
     let most = 0;
     let load = 0;
     const before = loadavg()[0];
-    const look = setInterval(() => {
+    const poll = setInterval(() => {
       const [{ status }] = read<{ items: [{ status: { active?: number } }] }>(
         'get',
         'jobs',
@@ -58,7 +58,7 @@ await check(
     }, 5000);
     apply(simulationOf('waves', { name: NAME }, spec));
     const begin = performance.now();
-    const { status } = await ended('waves', ENDS).finally(() => clearInterval(look));
+    const { status } = await ended('waves', ENDS).finally(() => clearInterval(poll));
     const failed = performance.now();
     const seconds = (from: number) => ((performance.now() - from) / 1000).toFixed(0);
     console.log(

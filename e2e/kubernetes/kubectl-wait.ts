@@ -14,13 +14,13 @@ import {
 } from '../../testing/kubernetes/cluster.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
-const played = { deployment: 'memory', repetitions: 2 };
+const simulated = { deployment: 'memory', repetitions: 2 };
 /** By final state: the spec of a Simulation, and the conditions whose wait must return. */
 const CASES = {
-  Complete: { spec: played, ends: ['Complete', 'Ready', 'Reconciling=False'] },
+  Complete: { spec: simulated, ends: ['Complete', 'Ready', 'Reconciling=False'] },
   // This PriorityClass does not exist. No other Simulation starts until this one has failed.
   Failed: {
-    spec: { ...played, pod: { priorityClassName: 'missing' }, startDeadlineSeconds: 4 },
+    spec: { ...simulated, pod: { priorityClassName: 'missing' }, startDeadlineSeconds: 4 },
     ends: ['Failed', 'Stalled', 'Reconciling=False'],
   },
   Refused: {

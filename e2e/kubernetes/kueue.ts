@@ -20,7 +20,7 @@ import {
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
-const PLAYED = 300;
+const RUN_TIMEOUT = 300;
 const NODES = 40;
 /** Number of pods that the queue admits at the same time, which is enough for one Simulation. */
 const PODS = 5;
@@ -41,7 +41,7 @@ await check(
       apply(queued(name, { ...spec, repetitions: 50 }));
     const wrong = new Set<string>();
     let waited = false;
-    await until('the end of both', PLAYED, () => {
+    await until('the end of both', RUN_TIMEOUT, () => {
       const pods = podsInQueue();
       if (new Set(pods).size > 1) wrong.add(`both have pods: ${pods}`);
       waited ||= reasonOf('second') === 'WaitingForQueue' && reasonOf('first') === 'Playing';
@@ -60,14 +60,18 @@ await check(
   async () => {
     const spec = { ...HOSTS, repetitions: 600 };
     apply(queued('patient', spec));
-    await until('its first run', PLAYED, () => (simulation('patient').status?.runs?.done ?? 0) > 0);
+    await until(
+      'its first run',
+      RUN_TIMEOUT,
+      () => (simulation('patient').status?.runs?.done ?? 0) > 0,
+    );
     apply(queued('urgent', HOSTS, { 'kueue.x-k8s.io/priority-class': 'urgent' }));
-    await until('it waits', PLAYED, () => reasonOf('patient') === 'WaitingForQueue');
-    const wrong = notComplete(await ended('urgent', PLAYED));
+    await until('it waits', RUN_TIMEOUT, () => reasonOf('patient') === 'WaitingForQueue');
+    const wrong = notComplete(await ended('urgent', RUN_TIMEOUT));
     const before = simulation('patient').status?.state;
     if (before === 'Complete') wrong.push('it was complete before it was preempted');
     wrong.push(
-      ...notComplete(await ended('patient', PLAYED)),
+      ...notComplete(await ended('patient', RUN_TIMEOUT)),
       ...(await differing('patient', spec)),
     );
     await remove('patient', 'urgent');

@@ -1,4 +1,4 @@
-// node e2e/kubernetes/live.ts: plays live Simulations on the cluster that KUBECONFIG names, with deploy/try. No check
+// node e2e/kubernetes/live.ts: runs live Simulations on the cluster that KUBECONFIG names, with deploy/try. No check
 // depends on how punctual the hosts are.
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,5 +1,5 @@
 // node e2e/kubernetes/lost-pods.ts: checks that pods are not reported as lost or failed if they stop because they are
-// no longer needed, even if they had to be killed. A worker that is killed during play must be reported. On the cluster
+// no longer needed, even if they had to be killed. A worker that is killed during a run must be reported. On the cluster
 // that KUBECONFIG names, with deploy/try.
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -44,7 +44,7 @@ for (const [name, repetitions, end] of [
     return wrong;
   });
 }
-await check('a worker that is killed during play is reported as lost', async () => {
+await check('a worker that is killed during a run is reported as lost', async () => {
   await started('killed', ENDLESS);
   killed(podsOf('killed', 'worker'));
   await until('an Event says so', PATIENCE, () => lost('killed').length > 0);

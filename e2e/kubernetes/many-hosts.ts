@@ -1,5 +1,5 @@
-// node e2e/kubernetes/many-hosts.ts [PODS]: plays a Simulation with PODS (200) hosts of one node each, and compares its
-// start with the same number of pods that only run Node. Repeats it without encryption, and plays 1,000 nodes in 10
+// node e2e/kubernetes/many-hosts.ts [PODS]: runs a Simulation with PODS (200) hosts of one node each, and compares its
+// start with the same number of pods that only run Node. Repeats it without encryption, and executes 1,000 nodes in 10
 // pods, on the cluster that KUBECONFIG names. Prints the measurements; only traces are checked.
 
 import {
@@ -22,7 +22,7 @@ import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const pods = Number(process.argv[2] ?? 200);
-const PLAYED = 900;
+const RUN_TIMEOUT = 900;
 const START = 600;
 
 const bare = await bareNode();
@@ -75,7 +75,7 @@ async function hosts(
       );
       await until('the first run', START, () => (simulation(name).status?.runs?.done ?? 0) > 0);
       console.log(`      first run seen after ${seconds().toFixed(1)} s`);
-      const done = await ended(name, PLAYED);
+      const done = await ended(name, RUN_TIMEOUT);
       console.log(`      complete after ${seconds().toFixed(1)} s`);
       const wrong = notComplete(done);
       if (wrong.length > 0) return wrong;

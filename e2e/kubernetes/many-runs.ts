@@ -1,4 +1,4 @@
-// node e2e/kubernetes/many-runs.ts [RUNS [WHICH]]: plays RUNS (10,000) runs in memory with one worker and with four,
+// node e2e/kubernetes/many-runs.ts [RUNS [WHICH]]: executes RUNS (10,000) runs in memory with one worker and with four,
 // and with one of four killed or hanging, on the cluster that KUBECONFIG names. WHICH: only the cases whose names
 // contain this word. The objects must be the same as those of `gossip run`. Prints the durations.
 
@@ -20,7 +20,7 @@ import { check, exitCode } from '../../testing/report.ts';
 const runs = Number(process.argv[2] ?? 10_000);
 const which = process.argv[3] ?? '';
 const KARATE = 'examples/karate.yaml';
-const PLAYED = 1200;
+const RUN_TIMEOUT = 1200;
 
 interface Sweep {
   readonly what: string;
@@ -46,13 +46,13 @@ for (const [index, { what, parallelism, strike }] of SWEEPS.entries()) {
     const resource = simulationOf(name, { name: 'karate' }, spec);
     apply(KARATE, resource);
     const done = () => simulation(name).status?.runs?.done ?? 0;
-    await until('the first run', PLAYED, () => done() > 0);
+    await until('the first run', RUN_TIMEOUT, () => done() > 0);
     const begin = performance.now();
     if (strike !== undefined) {
-      await until('a third is played', PLAYED, () => 3 * done() > runs);
+      await until('a third is played', RUN_TIMEOUT, () => 3 * done() > runs);
       strike(podsOf(name, 'worker'));
     }
-    const over = await ended(name, PLAYED);
+    const over = await ended(name, RUN_TIMEOUT);
     const seconds = (performance.now() - begin) / 1000;
     const wrong = notComplete(over);
     if (wrong.length > 0) return wrong;

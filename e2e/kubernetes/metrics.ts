@@ -1,5 +1,5 @@
 // node e2e/kubernetes/metrics.ts [RUNS]: checks /metrics of everything that Prometheus scrapes on the cluster that
-// KUBECONFIG names, while Simulations are played. With RUNS, such as 5000, also plays a sweep with and without scraping
+// KUBECONFIG names, while Simulations are run. With RUNS, such as 5000, also runs a sweep with and without scraping
 // every 5 s, and prints the durations.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -28,13 +28,13 @@ const KARATE = 'examples/karate.yaml';
 const club = { name: 'karate' };
 const DOCS = readFileSync('docs/operate/kubernetes/operate.md', 'utf8');
 /** Time limit of a sweep, in seconds. */
-const PLAYED = 1200;
+const RUN_TIMEOUT = 1200;
 const INTERVAL = 5;
 
 apply(KARATE);
 await check('/metrics of operator, page, runner and worker: 200, the documented names', () =>
   withScraper(async (scrape) => {
-    // The number of runs is so large that they are played until the Simulation is deleted.
+    // The number of runs is so large that they are executed until the Simulation is deleted.
     const repetitions = 20_000;
     apply(
       simulationOf('scraped-hosts', club, { repetitions, nodesPerHost: 17 }),
@@ -82,14 +82,14 @@ function undocumented({ component, status, text }: Scrape): string[] {
   return same ? [] : [`${component} has ${names}, and docs name ${expected}`];
 }
 
-/** Plays a sweep with one worker, and returns the time from its first run to its end. */
+/** Executes a sweep with one worker, and returns the time from its first run to its end. */
 async function swept(isScraped: boolean) {
   const name = 'scraped-sweep';
   apply(simulationOf(name, club, { deployment: 'memory', repetitions: runs }));
   const begin = performance.now();
   const done = new AbortController();
   const scraping = isScraped ? scrapeUntil(done.signal) : Promise.resolve([]);
-  const simulation = await ended(name, PLAYED);
+  const simulation = await ended(name, RUN_TIMEOUT);
   const seconds = (performance.now() - begin) / 1000;
   done.abort();
   const answers = await scraping;

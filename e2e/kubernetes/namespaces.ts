@@ -31,7 +31,7 @@ import {
   podAddress,
 } from './namespaces/machines.ts';
 import { type NameServer, serveNames } from './namespaces/name-server.ts';
-import { type Played, playOn } from './namespaces/runner.ts';
+import { runOn, type Simulated } from './namespaces/runner.ts';
 
 const INSIDE = '--inside';
 const args = process.argv.slice(2).filter((argument) => argument !== INSIDE);
@@ -72,8 +72,8 @@ try {
   );
   await serveGraphs();
   const [host] = await startHosts({ places, graph: shape(count), token, log: logged });
-  const few = await play(FEW, server, host);
-  const all = await play(count, server, host);
+  const few = await simulate(FEW, server, host);
+  const all = await simulate(count, server, host);
   if (few && all && count > FEW) {
     const own = (all.most.own - few.most.own) / (count - FEW);
     console.log(`      each additional host: ${(own / 1024).toFixed(1)} KiB in the runner`);
@@ -84,24 +84,28 @@ try {
 // This process is process 1 of its namespaces, so all others stop with it.
 process.exit(exitCode());
 
-async function play(hosts: number, server: NameServer, host: number): Promise<Played | null> {
-  let played: Played | null = null;
+async function simulate(
+  hosts: number,
+  server: NameServer,
+  host: number,
+): Promise<Simulated | null> {
+  let simulated: Simulated | null = null;
   const name = nameOf(hosts);
   await check(`${hosts} hosts in network namespaces: the same objects as in memory`, async () => {
     const before = new Map(server.questions);
     const memory = runnerResources(shape(hosts), hosts).limits.memory;
     const more = { api: `${OUTSIDE}:${API_PORT}`, token, memory, folder, log: logged, host };
-    played = await playOn({ assignment: assignmentOf(hosts), ...more });
+    simulated = await runOn({ assignment: assignmentOf(hosts), ...more });
     const storage = await openStorage(resultsOf(hosts), {});
     const results = await objectsOf(storage);
-    tell(hosts, played, before, server, await shortestRun(results.keys(), storage));
+    tell(hosts, simulated, before, server, await shortestRun(results.keys(), storage));
     const resource = simulationOf(name, { name }, { repetitions: REPETITIONS });
     return differences(
       withoutPlaces(results),
       await objectsInMemory([circle(name, hosts), resource], SEED),
     );
   });
-  return played;
+  return simulated;
 }
 
 function assignmentOf(hosts: number): Assignment {
@@ -139,7 +143,7 @@ async function serveGraphs(): Promise<void> {
 
 function tell(
   hosts: number,
-  { ready, firstRun, end, most, host }: Played,
+  { ready, firstRun, end, most, host }: Simulated,
   before: ReadonlyMap<string, number>,
   { questions }: NameServer,
   shortest: number,

@@ -1,4 +1,4 @@
-// node e2e/kubernetes/no-room.ts: plays Simulations that need more capacity than the cluster has, which KUBECONFIG
+// node e2e/kubernetes/no-room.ts: runs Simulations that need more capacity than the cluster has, which KUBECONFIG
 // names.
 import {
   apply,
@@ -53,21 +53,21 @@ await check(
 );
 
 await check('two that only fit one after the other: both complete', () =>
-  withQuota(2 * PODS - 1, () => playTwo(['first', 'second'])),
+  withQuota(2 * PODS - 1, () => runTwo(['first', 'second'])),
 );
 
 await check('two beside pods that the operator cannot see: both complete', () =>
   withQuota(3 * PODS, async () => {
     // The operator notices this because pods do not start.
     apply(idle('others', PODS + 1));
-    const wrong = await playTwo(['third', 'fourth'], { startDeadlineSeconds: 30 });
+    const wrong = await runTwo(['third', 'fourth'], { startDeadlineSeconds: 30 });
     kubectl(['-n', NAMESPACE, 'delete', 'job', 'others', '--cascade=foreground']);
     return wrong;
   }),
 );
 process.exitCode = exitCode();
 
-async function playTwo(names: readonly string[], deployment: object = {}): Promise<string[]> {
+async function runTwo(names: readonly string[], deployment: object = {}): Promise<string[]> {
   apply('examples/karate.yaml');
   for (const name of names)
     apply(

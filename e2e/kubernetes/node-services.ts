@@ -25,7 +25,7 @@ import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { lookAt } from '../page/look.ts';
+import { auditPage } from '../page/audit-page.ts';
 import { selectNode } from '../page/nodes-screen.ts';
 import { inContext, WIDE } from '../page/tab.ts';
 
@@ -119,7 +119,7 @@ async function checkAccess() {
     const tab = await inContext(context, `${url}#/hosts`);
     for (let node = 0; node < 10; node++)
       await selectNode(tab.page, `${node}`, 'betweenness_weighted factor=4', 'History of run 50');
-    return [...(await lookAt(tab, 'node-pods')), ...tab.complaints];
+    return [...(await auditPage(tab, 'node-pods')), ...tab.complaints];
   } finally {
     process.kill(-shell.pid, 'SIGKILL');
     await browser.close();

@@ -1,5 +1,5 @@
 // node e2e/kubernetes/refused.ts: checks errors in Simulations that only the operator can detect, on the cluster that
-// KUBECONFIG names. A condition must name the field, and the Simulation must be played after the fix.
+// KUBECONFIG names. A condition must name the field, and the Simulation must be run after the fix.
 import {
   apply,
   circle,
@@ -56,7 +56,7 @@ for (const [name, { graph, spec, says }] of Object.entries(CASES)) {
     return says.test(message) ? [] : [`it says: ${message}`];
   });
 }
-await check('it is played after its graph is created', async () => {
+await check('it is run after its graph is created', async () => {
   apply(circle('nowhere', 5));
   const wrong = notComplete(await ended('no-graph', PATIENCE, ['Complete', 'Failed']));
   await remove(...Object.keys(CASES));

@@ -54,7 +54,7 @@ function published(): void {
   }
   const files = readdirSync(PUBLISHED).filter((file) => file.endsWith('.yaml'));
   const isSimulation = (file: string) => file.startsWith('simulation');
-  // Applies them separately, so that no operator starts to play.
+  // Applies them separately, so that no operator starts to run.
   for (const group of [files.filter(isSimulation), files.filter((file) => !isSimulation(file))]) {
     const named = group.flatMap((file) => ['-f', join(PUBLISHED, file)]);
     const created = attempt(['apply', '--validate=strict', ...named]).said;

@@ -1,4 +1,4 @@
-// node e2e/kubernetes/same-behavior.ts [COUNT]: plays 15 (or COUNT) combinations of protocol, fan-out, interest, schedule,
+// node e2e/kubernetes/same-behavior.ts [COUNT]: runs 15 (or COUNT) combinations of protocol, fan-out, interest, schedule,
 // clock, aggregate and strategy in pods of the cluster that KUBECONFIG names. Their objects must be the same as those of
 // `gossip run` in memory with the same seed.
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// node e2e/kubernetes/time.ts: plays simulations in time by workers on the cluster that KUBECONFIG names, with deploy/try.
+// node e2e/kubernetes/time.ts: runs simulations in time by workers on the cluster that KUBECONFIG names, with deploy/try.
 // Their results must be those of `gossip run` in memory, byte for byte.
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

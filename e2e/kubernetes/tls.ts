@@ -53,11 +53,11 @@ interface Pod {
 apply(KARATE);
 const beside = check('tls: off is reported, and gives the same objects as in memory', unencrypted);
 try {
-  // The number of runs is so large that it is played until it is deleted.
+  // The number of runs is so large that it is executed until it is deleted.
   apply(simulationOf(NAME, { name: 'karate' }, { nodesPerHost: 17, repetitions: 20_000 }));
   apply(idle('stranger', 1));
   await check('a pod with only the token cannot control a host or send it a value', refused);
-  await check('a host can be inspected as documented, and has the documented metrics', looked);
+  await check('a host can be inspected as documented, and has the documented metrics', inspect);
 } finally {
   await beside;
   kubectl(['-n', NAMESPACE, 'delete', 'job', 'stranger']);
@@ -82,7 +82,7 @@ async function refused(): Promise<string[]> {
   return state === 'Running' ? wrong : [...wrong, `the Simulation is ${state}`];
 }
 
-async function looked(): Promise<string[]> {
+async function inspect(): Promise<string[]> {
   const said = documented(DOCS, 'Looking into a host');
   const wrong = said.startsWith('Host localhost:') ? [] : [`inspect says ${said.slice(0, 200)}`];
   const found = [...exposed(said).keys()].filter((name) => name.startsWith('gossip_'));

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mean } from '../../src/base/statistics/index.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { onMachine } from '../kubernetes/namespaces/machines.ts';
-import { play } from '../real-libraries/play.ts';
+import { simulate } from '../real-libraries/simulate.ts';
 import { startDelayedHosts } from './delayed-hosts.ts';
 import { measure, row, tellLateness } from './measure.ts';
 import { compare } from './prediction.ts';
@@ -55,7 +55,7 @@ for (const { name, workload, loss } of CASES) {
         : { repetitions: 100, items: runs * workload.items, duration: `${runs}min` };
     row('mean_ms', 'measured', 'simulated', 'difference, %');
     const [error] = ['tcp', 'retransmitted'].map((streams) => {
-      const simulated = play({
+      const simulated = simulate({
         ...flags,
         streams,
         loss,

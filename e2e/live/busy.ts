@@ -8,16 +8,16 @@ import { measure, tellLateness } from './measure.ts';
 const COMMAND =
   'run --nodes 100 --protocol gossipsub --latency 50ms --warm-up 2s --items 5 --item-interval 400ms --duration 3s --live --on processes --processes 4';
 
-await check('without busy loops, runs keep time', () => play(false));
+await check('without busy loops, runs keep time', () => simulate(false));
 // Threads end with this process, whatever happens to it.
 const loops = Array.from(
   { length: availableParallelism() },
   () => new Worker('for (;;);', { eval: true }),
 );
-await check(`with ${loops.length} busy loops, all runs are late`, () => play(true));
+await check(`with ${loops.length} busy loops, all runs are late`, () => simulate(true));
 process.exit(exitCode());
 
-async function play(isBusy: boolean): Promise<string[]> {
+async function simulate(isBusy: boolean): Promise<string[]> {
   const measurement = await measure(COMMAND);
   const { stdout, runs } = measurement;
   console.log(stdout.trimEnd().replace(/^(?=.)/gm, '  '));

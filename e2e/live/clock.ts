@@ -29,7 +29,7 @@ const TIMES: Record<string, (measurement: Measurement) => number[]> = {
 };
 
 await check(`a clock that is ${AHEAD / 1000} s ahead changes no time`, async () => {
-  const both = [await play([]), await play(FAKETIME)];
+  const both = [await simulate([]), await simulate(FAKETIME)];
   const offsets = both.map(({ traces }) => traces.map(({ hosts }) => hosts[1].offset / 1000));
   const uncertainties = both.map(({ runs }) =>
     mean(runs.map((run) => Number(run.clock_uncertainty_ms))),
@@ -58,8 +58,8 @@ await check(`a clock that is ${AHEAD / 1000} s ahead changes no time`, async () 
 });
 process.exit(exitCode());
 
-/** Plays on two new hosts, of which the second is started through this wrapper. */
-async function play(wrapper: readonly string[]): Promise<Measurement> {
+/** Runs on two new hosts, of which the second is started through this wrapper. */
+async function simulate(wrapper: readonly string[]): Promise<Measurement> {
   const hosts = await Promise.all([startHost('127.0.0.1'), startHost('127.0.0.1', wrapper)]);
   const measurement = await measure(`runner --hosts ${hosts} ${FLAGS}`);
   tellLateness(measurement);

@@ -7,7 +7,7 @@ import { median } from '../../src/base/statistics/index.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { onMachine } from '../kubernetes/namespaces/machines.ts';
-import { play } from '../real-libraries/play.ts';
+import { simulate } from '../real-libraries/simulate.ts';
 import { startDelayedHosts } from './delayed-hosts.ts';
 import { measure } from './measure.ts';
 import { compare } from './prediction.ts';
@@ -22,8 +22,8 @@ const FLOOD = { protocol: 'flood', peers: 4, items: 10, 'item-interval': '300ms'
 const { machines, hosts } = await startDelayedHosts(import.meta.filename, HOSTS, DELAY);
 const table = join(temporaryFolder(), 'latencies.csv');
 
-await playLive({ ...FLOOD, 'save-latency': table });
-await playLive({ protocol: 'push-pull' });
+await runLive({ ...FLOOD, 'save-latency': table });
+await runLive({ protocol: 'push-pull' });
 console.log();
 await check(`the kernel sees links of ${DELAY} ms`, async () => {
   const [program, ...args] = [...onMachine(machines[0].name), 'ss', '-tiH'];
@@ -31,9 +31,9 @@ await check(`the kernel sees links of ${DELAY} ms`, async () => {
   const halves = [...sockets.matchAll(/minrtt:([\d.]+)/g)].map(([, time]) => Number(time) / 2);
   return areDelays("half of TCP's shortest round trip, for each connection of a host", halves);
 });
-await check('--latency plays the table of --save-latency', async () => {
+await check('--latency runs the table of --save-latency', async () => {
   // All nodes are neighbors, so most deliveries take one link.
-  const meanOf = play({
+  const meanOf = simulate({
     nodes: 200,
     peers: 199,
     protocol: 'flood',
@@ -46,7 +46,7 @@ await check('--latency plays the table of --save-latency', async () => {
 // This process is process 1 of its namespaces, so all others stop with it.
 process.exit(exitCode());
 
-async function playLive(flags: { protocol: string; [flag: string]: unknown }): Promise<void> {
+async function runLive(flags: { protocol: string; [flag: string]: unknown }): Promise<void> {
   const words = Object.entries(flags).map(([flag, value]) => `--${flag} ${value}`);
   await check(`${flags.protocol} is close to its prediction`, async () => {
     const measurement = await measure(

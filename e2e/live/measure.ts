@@ -8,7 +8,7 @@ import { gunzipSync } from 'node:zlib';
 import { commandLine } from '../../src/apps/cli/command.fixture.ts';
 import type { TraceHead } from '../../src/engine/live/trace.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { rowsOf } from '../real-libraries/play.ts';
+import { rowsOf } from '../real-libraries/simulate.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

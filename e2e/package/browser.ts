@@ -8,7 +8,7 @@ const [project, ...files] = process.argv.slice(2);
 // For the platform of browsers, esbuild refuses every module of Node.
 const { outputFiles } = await build({
   absWorkingDir: project,
-  entryPoints: ['e2e/package/play.ts'],
+  entryPoints: ['e2e/package/simulate.ts'],
   bundle: true,
   format: 'iife',
   globalName: 'page',

@@ -4,7 +4,7 @@ import { parseHTML } from 'linkedom';
 import type { Page } from 'playwright-core';
 import { type Answer, headText } from '../../src/analysis/answer/answer.ts';
 import { arrangeTable, sortTables } from '../../src/analysis/answer/arrange.ts';
-import { gist } from './gist.ts';
+import { normalizeText } from './normalize-text.ts';
 import { gossip } from './stage.ts';
 
 /** Returns how the headline and the tables of the page differ from those of `gossip compare` with these arguments. */
@@ -29,7 +29,9 @@ export async function answerDiffers(page: Page, ...args: string[]): Promise<stri
   if (shown.length !== printed.length || rows.length === 0)
     return [`the page has ${shown}, gossip compare ${printed}`];
   return shown.flatMap((text, at) =>
-    gist(text) === gist(printed[at]) ? [] : `the page has ${text}, gossip compare ${printed[at]}`,
+    normalizeText(text) === normalizeText(printed[at])
+      ? []
+      : `the page has ${text}, gossip compare ${printed[at]}`,
   );
 }
 
@@ -44,7 +46,7 @@ export async function downloadReport(page: Page): Promise<{ command: string; wro
   const figures = document.querySelectorAll('svg').length;
   const text = document.querySelector('.answer')?.textContent ?? '';
   const sentence = await page.locator('.answer-line').innerText();
-  const isRight = figures > 2 && gist(text).includes(gist(sentence));
+  const isRight = figures > 2 && normalizeText(text).includes(normalizeText(sentence));
   return {
     command: document.querySelector('pre')!.textContent!,
     wrong: isRight ? [] : [`the report has ${figures} figures and says ${text}, not ${sentence}`],

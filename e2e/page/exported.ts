@@ -32,7 +32,7 @@ interface Exchange {
 }
 
 /** A run as the page plays it. */
-interface Played {
+interface Simulated {
   readonly values: readonly (readonly number[])[];
   /** Exchanges by round, from 1. */
   readonly exchanges: readonly (readonly Exchange[])[];
@@ -81,14 +81,14 @@ try {
   assert.equal(stored.length, 16);
   for (const run of stored) {
     const { place, values } = run;
-    const played = await playedIn(page, run);
+    const simulated = await simulateIn(page, run);
     const what = JSON.stringify(place);
-    assert.deepEqual(played.values, values, what);
-    for (const [index, exchanges] of played.exchanges.entries()) {
+    assert.deepEqual(simulated.values, values, what);
+    for (const [index, exchanges] of simulated.exchanges.entries()) {
       leadsTo(run, exchanges, values[index], values[index + 1]);
     }
-    assert.equal(played.exchanges.flat().length, run.exchanges, what);
-    assert.match(played.end, new RegExp(`the run ended after round ${values.length - 1}`), what);
+    assert.equal(simulated.exchanges.flat().length, run.exchanges, what);
+    assert.match(simulated.end, new RegExp(`the run ended after round ${values.length - 1}`), what);
   }
   console.log(
     `ok    ${stored.length} runs on the page are the same as the stored ones, exchange by exchange`,
@@ -170,13 +170,13 @@ async function storedRuns(): Promise<Stored[]> {
 }
 
 /** Returns a run from the page, with the same calls as its views. */
-function playedIn(page: Page, { place, values }: Stored): Promise<Played> {
+function simulateIn(page: Page, { place, values }: Stored): Promise<Simulated> {
   return page.evaluate(
     async ({ place, last }) => {
       const { gossip } = globalThis as unknown as { gossip: Client<typeof SimulationService> };
-      const played = { values: [] as number[][], exchanges: [] as Exchange[][], end: '' };
+      const simulated = { values: [] as number[][], exchanges: [] as Exchange[][], end: '' };
       for (let round = 0; round <= last; round++) {
-        played.values.push((await gossip.getValues({ place, round })).values);
+        simulated.values.push((await gossip.getValues({ place, round })).values);
         if (round === 0) continue;
         const seen = await gossip.getExchanges({ place, round });
         const exchanges = seen.initiators.map(
@@ -186,13 +186,13 @@ function playedIn(page: Page, { place, values }: Stored): Promise<Played> {
             after: [seen.initiatorsAfter[turn], seen.partnersAfter[turn]],
           }),
         );
-        played.exchanges.push(exchanges);
+        simulated.exchanges.push(exchanges);
       }
-      played.end = await gossip.getValues({ place, round: last + 1 }).then(
+      simulated.end = await gossip.getValues({ place, round: last + 1 }).then(
         () => 'it goes on',
         (error) => error.message,
       );
-      return played;
+      return simulated;
     },
     { place, last: values.length - 1 },
   );

@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { launchChromium } from '../../testing/chromium.ts';
-import { lookAt } from './look.ts';
+import { auditPage } from './audit-page.ts';
 import { unprinted } from './printed.ts';
 import { NARROW, openTab } from './tab.ts';
 
@@ -32,7 +32,7 @@ try {
     // Moving pictures would differ from one screenshot to the next.
     const pause = page.getByRole('button', { name: 'Pause', exact: true });
     if (await pause.isVisible()) await pause.click();
-    assert.deepEqual(await lookAt(tab, `playground-${lesson}`), []);
+    assert.deepEqual(await auditPage(tab, `playground-${lesson}`), []);
   }
   assert.deepEqual(complaints, []);
   console.log(`ok    ${LESSONS.length} pages open from disk, without a network`);
@@ -61,7 +61,7 @@ try {
     await page.locator('.result[aria-busy="false"]').waitFor();
     await page.locator('.timed-stage :is(canvas, .membership)').first().waitFor();
     assert.deepEqual(await unprinted(page, gossip), []);
-    assert.deepEqual(await lookAt(tab, `playground-${lesson}`), []);
+    assert.deepEqual(await auditPage(tab, `playground-${lesson}`), []);
   }
   assert.deepEqual(complaints, []);
   console.log(`ok    ${IN_TIME.length} lessons in time have the numbers of their commands`);

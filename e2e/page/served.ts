@@ -42,7 +42,7 @@ export async function serve(
   const kill = () => child.kill('SIGKILL');
   process.once('exit', kill);
   child.once('exit', () => process.off('exit', kill));
-  const url = await told(child);
+  const url = await readAddress(child);
   return {
     url,
     port: Number(new URL(url).port),
@@ -57,19 +57,19 @@ export async function serve(
   };
 }
 
-function told(child: ChildProcess): Promise<string> {
+function readAddress(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let said = '';
     const late = setTimeout(() => reject(new Error(`gossip serve is not up: ${said}`)), STARTED);
-    const hear = (data: Buffer) => {
+    const onData = (data: Buffer) => {
       said += data;
       const [, url] = /^Gossip is at (http:\S+)$/m.exec(said) ?? [];
       if (url === undefined) return;
       clearTimeout(late);
       resolve(url);
     };
-    child.stdout!.on('data', hear);
-    child.stderr!.on('data', hear);
+    child.stdout!.on('data', onData);
+    child.stderr!.on('data', onData);
     child.once('exit', (code) => {
       clearTimeout(late);
       reject(new Error(`gossip serve left with ${code}: ${said}`));

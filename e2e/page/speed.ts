@@ -9,10 +9,10 @@ import { parseArgs } from 'node:util';
 import type { Page } from 'playwright-core';
 import { median } from '../../src/base/statistics/index.ts';
 import { launchChromium } from '../../testing/chromium.ts';
-import { PICTURES } from './look.ts';
+import { PICTURES } from './audit-page.ts';
 import { serve } from './served.ts';
 import { type Opening, openAnew } from './speed/first-picture.ts';
-import { playFollowed, type Took } from './speed/followed.ts';
+import { runFollowed, type Took } from './speed/followed.ts';
 import { type Frames, framesDuring, framesText, scrub, scrubWithin } from './speed/frames.ts';
 import { processesOf, processorTimes } from './speed/processes.ts';
 import { describeLoading, timeTasks } from './speed/script.ts';
@@ -187,13 +187,13 @@ async function followers(): Promise<void> {
   };
   const leave = () => Promise.all(pages.map((page) => page.goto(elsewhere)));
   for (let time = 0; time < TIMES; time++) {
-    took.alone.push(await playFollowed(served, [], REPETITIONS));
-    took.followed.push(await playFollowed(served, pages, REPETITIONS));
+    took.alone.push(await runFollowed(served, [], REPETITIONS));
+    took.followed.push(await runFollowed(served, pages, REPETITIONS));
     await leave();
     await Promise.all(pages.map((page) => page.goto(stored).then(() => firstPicture(page))));
     // Waits until the pages have disconnected.
     for (const page of pages) scrub(page, MUCH_LONGER).catch(() => {});
-    took.beside.push(await playFollowed(served, [], REPETITIONS));
+    took.beside.push(await runFollowed(served, [], REPETITIONS));
     await leave();
   }
   const others = {
@@ -215,9 +215,9 @@ async function followers(): Promise<void> {
 }
 
 /** Prints the frames and their CPU time, which does not depend on the load of other programs. */
-async function sayFrames(what: string, look: () => Promise<Frames>): Promise<void> {
+async function sayFrames(what: string, inspect: () => Promise<Frames>): Promise<void> {
   const before = await processorTimes(browser);
-  const frames = await look();
+  const frames = await inspect();
   const after = await processorTimes(browser);
   const each = (type: string) =>
     ((1000 * ((after.get(type) ?? 0) - (before.get(type) ?? 0))) / frames.length).toFixed(1);

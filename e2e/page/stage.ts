@@ -4,7 +4,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Browser } from 'playwright-core';
-import { PICTURES } from './look.ts';
+import { PICTURES } from './audit-page.ts';
 import { openTab, type Tab } from './tab.ts';
 
 export interface Stage {

@@ -1,8 +1,9 @@
 // node e2e/programs/broadcast.ts: checks that the broadcasts in Go and Rust deliver every item after a partition, that a
 // seed gives the same runs on both runtimes and with any number of threads, and that sparse reads give the right times.
 // Needs Go, Rust and deno.
-import { DENO, NODE } from '../../testing/played-files.ts';
+
 import { exitCode, report } from '../../testing/report.ts';
+import { DENO, NODE } from '../../testing/result-files.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { buildExample, buildRustExample, gossip } from './examples.ts';
 

@@ -1,7 +1,7 @@
 /** Builds the programs of examples/programs, and runs commands with them. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { NODE } from '../../testing/played-files.ts';
+import { NODE } from '../../testing/result-files.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
 const TARGETS = {

@@ -29,7 +29,7 @@ const PHI = 10;
 /** They note the error every 5 units of time up to 75, and fit the slope to the second half. */
 const TIMES = [40, 45, 50, 55, 60, 65, 70, 75] as const;
 
-/** Plays `runs` runs with each selection on a network of ours with the same parameters. The runs are paired. */
+/** Executes `runs` runs with each selection on a network of ours with the same parameters. The runs are paired. */
 export async function averageNetwork(network: Network, runs: number): Promise<Rates> {
   const graph = connectedGraph(network);
   const values = new Float64Array(NODES);
@@ -91,13 +91,13 @@ function connectedGraph({ network, k, ...rest }: Network): Graph {
   }
 }
 
-/** Plays a run and returns the rate at which its error falls. */
+/** Executes a run and returns the rate at which its error falls. */
 async function rateOf(host: ReturnType<typeof createHost>, run: number): Promise<number> {
   await host.reset(run);
   const middle = mean(Array.from(await host.values()));
   const errors: number[] = [];
   for (let round = 1; round <= TIMES[TIMES.length - 1]; round++) {
-    await host.play(round);
+    await host.runRound(round);
     if (!TIMES.some((time) => time === round)) continue;
     let squares = 0;
     for (const value of await host.values()) squares += (value - middle) ** 2;

@@ -55,11 +55,13 @@ async function published(directory: string, options: Options): Promise<boolean> 
     `${graphs.length} graphs, ${repetitions} repetitions of ours, seed ${seed}${engine}\n\n${EXPLANATION}\n`,
   );
   const tasks = graphs.map((source) => ({ source, groups, repetitions, seed, wrong }));
-  const played = await replayAll(tasks, jobs);
+  const simulated = await replayAll(tasks, jobs);
   const rows = groups.map((group, index): Row => {
     const rounds = graphs.flatMap(({ name }, graph) => {
       const ofGraph = group.rounds.get(name);
-      return ofGraph === undefined ? [] : [{ published: ofGraph, ours: played[graph].get(index)! }];
+      return ofGraph === undefined
+        ? []
+        : [{ published: ofGraph, ours: simulated[graph].get(index)! }];
     });
     return { group, comparison: compare(rounds) };
   });

@@ -40,7 +40,7 @@ const TOGETHER = 32;
 const EARLIER = 2 ** 30;
 
 /**
- * Plays the groups on the graph like the published system, and returns the rounds of each group's repetitions, by the
+ * Executes the groups on the graph like the published system, and returns the rounds of each group's repetitions, by the
  * index of the group. Each repetition has its own Louvain partition, which is the same for all groups. The partners are
  * drawn independently for each group, so that chance does not affect all groups in the same way.
  */
@@ -60,7 +60,7 @@ export async function replayGraph(task: Task): Promise<Map<number, number[]>> {
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: () => {} });
   const measures = await measurer.measure(planned, lasting, task.seed);
   const host = task.wrong === 'memory' ? createUnresetHost() : null;
-  const player = createExecutor();
+  const executor = createExecutor();
   const key = [Purpose.community, ...seedWords(task.seed), ...planned.words];
   for (let from = 0; from < task.repetitions; from += TOGETHER) {
     const partitions = Array.from({ length: Math.min(TOGETHER, task.repetitions - from) }, (_, i) =>
@@ -81,8 +81,8 @@ export async function replayGraph(task: Task): Promise<Map<number, number[]>> {
       for (const { weights, indices } of weighAll(plan)) {
         const setup = createSetup(plan, weights);
         const runs = indices.map((partition) => firstRun + from + partition);
-        if (host === null) await player.executeAll!(setup, runs, keep);
-        else for (const run of runs) await keep(run, await playSecond(host, setup, run));
+        if (host === null) await executor.executeAll!(setup, runs, keep);
+        else for (const run of runs) await keep(run, await runSecond(host, setup, run));
       }
     }
   }
@@ -134,8 +134,8 @@ function createSetup(plan: SimulationPlan, weights: Float64Array | null): RunSet
   return { host, run: { maxRounds, aggregate } };
 }
 
-/** Plays a run after an earlier one, whose memory the host keeps. */
-async function playSecond(host: Host, setup: RunSetup, run: number) {
+/** Executes a run after an earlier one, whose memory the host keeps. */
+async function runSecond(host: Host, setup: RunSetup, run: number) {
   await host.configure(setup.host);
   await executeRun(host, setup.run, EARLIER + run);
   return executeRun(host, setup.run, run);

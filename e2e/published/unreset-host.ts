@@ -17,7 +17,7 @@ export function createUnresetHost(): Host {
       if (weights !== undefined) memory?.weights.set(weights);
       return progress;
     },
-    play: async (round) => engine.play(round),
+    runRound: async (round) => engine.runRound(round),
     values: async () => engine.nodes.values,
     participations: async () => engine.nodes.participations,
     stop: async () => {},

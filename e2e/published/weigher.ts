@@ -4,7 +4,7 @@ import { weigh } from '../../src/model/strategies/index.ts';
 import type { NodeMeasures } from '../../src/model/strategies/view.ts';
 import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
 
-/** Weights by slot, and the indices of the partitions that lead to them. Their runs can be played together. */
+/** Weights by slot, and the indices of the partitions that lead to them. Their runs can be executed together. */
 interface SharedWeights {
   readonly weights: Float64Array | null;
   readonly indices: number[];

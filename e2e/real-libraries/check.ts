@@ -1,4 +1,4 @@
-// node e2e/real-libraries/check.ts: plays what was measured of real libraries. Fails if a number misses its tolerance, or
+// node e2e/real-libraries/check.ts: runs what was measured of real libraries. Fails if a number misses its tolerance, or
 // if docs/appendix/real-libraries.md has other numbers. With --update, writes that page.
 
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -6,7 +6,7 @@ import {
   median,
   rateInterval,
 } from '../../src/base/statistics/index.ts';
-import { percent, play, playRuns, rowsOf, type Section, shown, table } from './play.ts';
+import { percent, rowsOf, type Section, shown, simulate, simulateRuns, table } from './simulate.ts';
 
 type Row = Record<string, string>;
 type Estimate = Interval & { readonly mean: number };
@@ -41,7 +41,7 @@ export function compareChitchat(every = 1): Section {
       .filter((_, index) => index % every === 0)
       .map((row) => {
         const flags = row.flags.replace(/--rolling-restart \S+/, '$&:stagger=0s');
-        const runs = playRuns({ repetitions: row.runs }, ...flags.split(' '));
+        const runs = simulateRuns({ repetitions: row.runs }, ...flags.split(' '));
         const pairs = Object.keys(TOLERANCES).map(
           (each) => [each, compare(row, runs, each)] as const,
         );
@@ -159,9 +159,9 @@ function poisson(events: number, hours: number): Estimate {
 export function compareCassandra(): Section {
   const flags =
     '--protocol scuttlebutt --preset cassandra --nodes 3 --latency 1ms --warm-up 300s --repetitions 100';
-  const crash = play({ crash: '1@5s' }, ...flags.split(' '));
-  const pause = play({ pause: '1@5s-35s' }, ...flags.split(' '));
-  const bytes = play({}, ...flags.split(' '))('bytes_per_s');
+  const crash = simulate({ crash: '1@5s' }, ...flags.split(' '));
+  const pause = simulate({ pause: '1@5s-35s' }, ...flags.split(' '));
+  const bytes = simulate({}, ...flags.split(' '))('bytes_per_s');
   const rows = [
     ['the first node marks it down', 18_700, 200, crash('first_dead_ms')],
     ['both have marked it down', 19_100, 200, crash('all_dead_ms')],

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { play, rowsOf, type Section, shown, table } from './play.ts';
+import { rowsOf, type Section, shown, simulate, table } from './simulate.ts';
 
 const FOLDER = 'e2e/real-libraries';
 const RUNS = 30;
@@ -17,7 +17,7 @@ const MIN_DELIVERED = 0.9999;
 
 type Row = Record<string, string>;
 
-function playRow(row: Row) {
+function runRow(row: Row) {
   const parameters = {
     d: row.d,
     dLow: row.d_low,
@@ -46,7 +46,7 @@ function playRow(row: Row) {
       'stream-timeout': row.transport === 'quic' ? '30s' : '1h',
     }),
   };
-  return play(flags, `${FOLDER}/${row.graph}`);
+  return simulate(flags, `${FOLDER}/${row.graph}`);
 }
 
 /** Returns the tolerance of a cell in percent; null for an indication. */
@@ -77,7 +77,7 @@ export function compareGossipsub(stride = 1): Section {
   const all = rowsOf(readFileSync(`${FOLDER}/gossipsub.csv`, 'utf8'));
   const chosen = all.filter((_, index) => index % stride === 0);
   const compared = chosen.map((row) => {
-    const ours = playRow(row);
+    const ours = runRow(row);
     const name = `${row.transport}, ${row.graph}, ${nameOf(row)}`;
     if (!(ours('delivered') >= MIN_DELIVERED))
       misses.push(`${name}: delivered is ${ours('delivered')}`);

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { play, rowsOf, type Section, shown, table } from './play.ts';
+import { rowsOf, type Section, shown, simulate, table } from './simulate.ts';
 
 const NODES = 10_000;
 const LARGE = { nodes: NODES, latency: '50ms', repetitions: 1 };
@@ -10,7 +10,7 @@ const LARGE = { nodes: NODES, latency: '50ms', repetitions: 1 };
 /** Returns a row of a table, and notes a miss. */
 type Judge = (what: string, theirs: string, ours: string, isMet: boolean) => string[];
 
-/** Plays the experiments of the two papers and of iroh-gossip's tests, and compares. */
+/** Runs the experiments of the two papers and of iroh-gossip's tests, and compares. */
 export function compareHyparview(experiments = [overlay, failure, iroh]): Section {
   const misses: string[] = [];
   const judge: Judge = (what, theirs, ours, isMet) => {
@@ -32,7 +32,7 @@ function floodAndMeasure(flags: object) {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-overlay-'));
   try {
     const file = join(folder, 'overlay.adjlist');
-    const flood = play({ ...flags, protocol: 'hyparview', overlay: file });
+    const flood = simulate({ ...flags, protocol: 'hyparview', overlay: file });
     const wanted = ['--only', 'transitivity,averagePathLength', '--exact', '--format', 'csv'];
     const command = ['bin/gossip.js', 'measure', file, ...wanted];
     const csv = execFileSync(process.execPath, command, { encoding: 'utf8', stdio: 'pipe' });
@@ -47,8 +47,8 @@ function overlay(judge: Judge): string {
   const flags = { ...LARGE, source: 0, items: 5, duration: '25s' };
   const { flood, transitivity, averagePathLength } = floodAndMeasure(flags);
   const hasty = floodAndMeasure({ ...flags, 'warm-up': '60s' });
-  const tree = play({ ...flags, protocol: 'plumtree+hyparview' });
-  const uneven = play({ ...flags, protocol: 'plumtree+hyparview', latency: '10ms..100ms' });
+  const tree = simulate({ ...flags, protocol: 'plumtree+hyparview' });
+  const uneven = simulate({ ...flags, protocol: 'plumtree+hyparview', latency: '10ms..100ms' });
   const copies = (run: typeof tree, duplicates: string) =>
     run('delivered') * (NODES - 1) + run(duplicates) * NODES;
   const near = (what: string, theirs: number, ours: number, percent: number, decimals = 0) => [
@@ -88,10 +88,10 @@ sends ${shown(copies(hasty.flood, 'duplicates'))} copies.`;
 }
 
 function failure(judge: Judge): string {
-  const playWith = (flags: object) =>
-    play({ ...LARGE, protocol: 'hyparview', crash: '0.95@0s', items: 1000, ...flags });
+  const runWith = (flags: object) =>
+    simulate({ ...LARGE, protocol: 'hyparview', crash: '0.95@0s', items: 1000, ...flags });
   const percent = (share: number) => `${shown(100 * share, 1)} %`;
-  const usual = playWith({});
+  const usual = runWith({});
   const reach = usual('delivered');
   const [, , judged] = judge('reach after 95 % fail', '85 %', percent(reach), reach >= 0.85);
   const others = Object.entries({
@@ -99,7 +99,7 @@ function failure(judge: Judge): string {
     '`--stream-timeout 60s`': { 'stream-timeout': '60s' },
     '`--items 20`, the default': { items: 20 },
   }).map(([what, flags]) => {
-    const run = playWith(flags);
+    const run = runWith(flags);
     return [what, percent(run('delivered')), percent(run('largest_part'))];
   });
   const first = [
@@ -129,7 +129,7 @@ export function iroh(judge: Judge): string {
       ['changing senders', 'random', 1, 18],
     ] as const
   ).flatMap(([senders, source, mostRedundancy, mostHops]) => {
-    const ours = play({ ...small, protocol: 'plumtree+hyparview', source });
+    const ours = simulate({ ...small, protocol: 'plumtree+hyparview', source });
     const [delivered, hops] = [ours('delivered'), ours('max_hops')];
     const redundancy = (ours('duplicates') * 100) / 99;
     return [

@@ -1,7 +1,7 @@
 /** Plumtree on HyParView against the protocol code of iroh-gossip. */
 import { readFileSync } from 'node:fs';
 import { median } from '../../src/base/statistics/index.ts';
-import { percent, play, rowsOf, type Section, shown, table } from './play.ts';
+import { percent, rowsOf, type Section, shown, simulate, table } from './simulate.ts';
 
 /** The compared outcomes, with their decimals. */
 const OUTCOMES = { mean_ms: 0, duplicates: 2, view_size: 2, bytes_per_s: 0, delivered: 3 };
@@ -17,7 +17,7 @@ export function compareIroh(every = 1): Section {
     .filter((_, index) => index % every === 0)
     .map((row) => {
       const run = (preset: string) =>
-        play({ preset, repetitions: row.iroh_runs }, ...row.flags.split(' '));
+        simulate({ preset, repetitions: row.iroh_runs }, ...row.flags.split(' '));
       return { row, iroh: run('iroh'), default: run('default') };
     });
   const misses: string[] = [];

@@ -1,5 +1,5 @@
 /** Gossipsub with large items, against go-libp2p-pubsub on one real link, and against Waku's runs in Shadow. */
-import { play, type Section, shown, table } from './play.ts';
+import { type Section, shown, simulate, table } from './simulate.ts';
 
 const LINK = { protocol: 'gossipsub', nodes: 2, source: 0, latency: '50ms', upload: '100Mbit' };
 const ITEMS = {
@@ -51,7 +51,7 @@ export function compareOneLink(): Section {
         // The first items of a run do not depend on the later ones, so they can be subtracted.
         const total = (items: number) =>
           items *
-          play({ ...LINK, ...flags, streams, items, 'item-interval': '5s', repetitions: 100 })(
+          simulate({ ...LINK, ...flags, streams, items, 'item-interval': '5s', repetitions: 100 })(
             'mean_ms',
           );
         return shown((total(13) - total(3)) / 10);
@@ -62,7 +62,7 @@ export function compareOneLink(): Section {
     name,
     real,
     ...['tcp', 'quic'].map(
-      (streams) => `${shown(100 * play({ ...LINK, ...flags, streams })('delivered'))} %`,
+      (streams) => `${shown(100 * simulate({ ...LINK, ...flags, streams })('delivered'))} %`,
     ),
   ]);
   const text = `## Libraries on one link
@@ -114,7 +114,7 @@ export function compareWaku(): Section {
   const rows = models.map(([streams, uplink], index) => [
     `\`--streams ${streams} --uplink ${uplink}\``,
     ...Object.entries(SHADOW_MS).map(([size, real]) => {
-      const ours = play({ ...WAKU, streams, uplink, 'item-size': size });
+      const ours = simulate({ ...WAKU, streams, uplink, 'item-size': size });
       const error = ours('mean_ms') / real - 1;
       const cell = `${shown(ours('mean_ms'))} (${error < 0 ? '' : '+'}${shown(100 * error)} %)`;
       meshDegree ||= ours('mesh_degree');

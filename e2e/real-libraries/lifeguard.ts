@@ -1,6 +1,6 @@
 import { simulate } from '../../src/apps/library/index.ts';
 import { mean, meanInterval, rateInterval } from '../../src/base/statistics/index.ts';
-import { type Section, shown, table } from './play.ts';
+import { type Section, shown, table } from './simulate.ts';
 
 const NODES = 32;
 const SLOW = 3;
@@ -12,7 +12,7 @@ const RUNS = { slow: 10, crash: 100 };
 const CLAIM = { delays: [8, 16], times: 3 };
 
 /** Returns the runs without Lifeguard, and those with it. */
-async function play(faults: object, duration: number, repetitions: number) {
+async function execute(faults: object, duration: number, repetitions: number) {
   const options = { protocol: 'swim', nodes: NODES, latency: '1ms', seed: 1 };
   const { rows } = await simulate({
     ...options,
@@ -27,12 +27,12 @@ async function play(faults: object, duration: number, repetitions: number) {
 const slow = (delay: number) => ({ nodes: [...Array(SLOW).keys()], delay: `${delay}s` });
 const digits = (value: number) => value.toLocaleString('en-US', { maximumSignificantDigits: 2 });
 
-/** Plays swim with slow nodes, with and without Lifeguard, and compares. */
+/** Runs swim with slow nodes, with and without Lifeguard, and compares. */
 export async function compareLifeguard(): Promise<Section> {
   const misses: string[] = [];
   const deaths: string[][] = [];
   for (const delay of DELAYS) {
-    const [off, on] = (await play({ slow: slow(delay) }, DURATION, RUNS.slow)).map((runs) =>
+    const [off, on] = (await execute({ slow: slow(delay) }, DURATION, RUNS.slow)).map((runs) =>
       rateInterval(
         runs.map(({ healthy_deaths, node_hours }) => ({
           events: Math.round(healthy_deaths * node_hours),
@@ -55,7 +55,7 @@ export async function compareLifeguard(): Promise<Section> {
   const times: string[][] = [];
   for (const delay of [0, CLAIM.delays[0]]) {
     const crash = { nodes: [NODES - 1], at: '20s' };
-    const both = await play({ crash, ...(delay > 0 && { slow: slow(delay) }) }, 100, RUNS.crash);
+    const both = await execute({ crash, ...(delay > 0 && { slow: slow(delay) }) }, 100, RUNS.crash);
     if (both.flat().some(({ detected }) => detected !== 1)) misses.push('a crash was not detected');
     for (const name of ['first_dead_ms', 'all_dead_ms']) {
       const cells = both.map((runs) => {

@@ -6,7 +6,7 @@ import { compareCassandra, compareChitchat } from './chitchat.ts';
 import { compareGossipsub } from './gossipsub.ts';
 import { compareHyparview, iroh } from './hyparview.ts';
 import { compareIroh, LISTED } from './iroh.ts';
-import type { Section } from './play.ts';
+import type { Section } from './simulate.ts';
 import { compareStreams } from './streams.ts';
 import { compareSwim } from './swim.ts';
 import { compareTcp } from './tcp.ts';

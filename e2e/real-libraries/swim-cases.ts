@@ -1,4 +1,4 @@
-/** Plays the cases of swim.csv. The library `simulate` plans them as `gossip run` does, without a process for each. */
+/** Runs the cases of swim.csv. The library `simulate` plans them as `gossip run` does, without a process for each. */
 import { simulate, type TimedRow } from '../../src/apps/library/index.ts';
 import swim from '../../src/model/protocols/builtin/swim/swim.ts';
 
@@ -16,7 +16,7 @@ export const CEASED = 3;
 
 const DATAGRAMS = ['ping', 'ack', 'ping_req', 'nack', 'gossip'];
 
-async function play(given: Case, options: object, faults = {}): Promise<readonly TimedRow[]> {
+async function execute(given: Case, options: object, faults = {}): Promise<readonly TimedRow[]> {
   const { rows } = await simulate({
     protocol: 'swim',
     preset: given.preset,
@@ -46,7 +46,7 @@ const columns = (rows: readonly TimedRow[], names: string[]): Samples =>
 
 async function crash(given: Case): Promise<Samples> {
   const duration = given.preset === 'wan' ? '200s' : '40s';
-  const rows = await play(given, { duration }, { crash: { count: 1, at: '0s' } });
+  const rows = await execute(given, { duration }, { crash: { count: 1, at: '0s' } });
   if (rows.some(({ detected }) => detected !== 1)) throw new Error('a crash was not detected');
   return columns(rows, ['first_suspect_ms', 'first_dead_ms', 'all_dead_ms']);
 }
@@ -69,7 +69,7 @@ async function update(given: Case): Promise<Samples> {
     },
   };
   const workload = { items: 1, duration: `${CEASED}s` };
-  const rows = await play(given, { ...workload, protocol: 'watched', protocols: { watched } });
+  const rows = await execute(given, { ...workload, protocol: 'watched', protocols: { watched } });
   const nodes = Number(given.nodes);
   for (const [run, { max_ms, delivered }] of rows.entries()) {
     const times = runs[run];
@@ -88,7 +88,7 @@ async function update(given: Case): Promise<Samples> {
 }
 
 async function steady(given: Case): Promise<Samples> {
-  const rows = await play(given, { duration: `${steadySeconds(Number(given.nodes))}s` });
+  const rows = await execute(given, { duration: `${steadySeconds(Number(given.nodes))}s` });
   return {
     ...columns(rows, ['datagrams_per_s', 'false_suspicions', 'false_deaths']),
     datagram_bytes_per_s: rows.map((row) =>
@@ -97,6 +97,6 @@ async function steady(given: Case): Promise<Samples> {
   };
 }
 
-/** Plays a case, and returns the outcomes that swim.csv has for it. */
-export const playCase = (given: Case): Promise<Samples> =>
+/** Runs a case, and returns the outcomes that swim.csv has for it. */
+export const runCase = (given: Case): Promise<Samples> =>
   ({ crash, update, steady })[given.scenario](given);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { rowsOf, type Section, shown, table } from './play.ts';
-import { type Case, CEASED, playCase, RUNS, steadySeconds } from './swim-cases.ts';
+import { rowsOf, type Section, shown, table } from './simulate.ts';
+import { type Case, CEASED, RUNS, runCase, steadySeconds } from './swim-cases.ts';
 
 /** The compared outcomes. A tolerance is in percent, or absolute, or else three standard errors. */
 const OUTCOMES = {
@@ -131,7 +131,7 @@ export async function compareSwim(stride = 1): Promise<Section> {
   const keyOf = (row: Case) => `${row.scenario} ${cellsOf({ ...row, compression: 'false' })}`;
   const cases = [...Map.groupBy(all.filter(isCompared), keyOf).values()];
   for (const rows of cases.filter((_, index) => index % stride === 0)) {
-    const samples = await playCase(rows[0]);
+    const samples = await runCase(rows[0]);
     verdicts.push(...rows.map((row) => judge(row, samples[row.outcome])));
   }
   const missed = verdicts.filter(({ isMet }) => !isMet).map(missText);

@@ -5,7 +5,7 @@ import { mean, median } from '../../src/base/statistics/index.ts';
 import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
 import { createTimedRun } from '../../src/engine/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { nearestRank, percent, rowsOf, type Section, shown, table } from './play.ts';
+import { nearestRank, percent, rowsOf, type Section, shown, table } from './simulate.ts';
 
 type Row = Record<string, string>;
 

@@ -51,20 +51,20 @@ try {
   const all = ['--figures', figures, '--all-figures'];
   const small = join(folder, 'few.html');
   await gossip('compare', graphs, ...few, ...seeded, '12', '--report', small, ...all);
-  await look(browser, small, 'few');
+  await inspect(browser, small, 'few');
 
   const trend = join(folder, 'trend.html');
   const varied = ['--protocol', 'push,pull', '--loss', '0,0.1,0.3', '--name', 'trend'];
   const asked = ['--by', 'loss', '--require', 'rounds<=30', '--report', trend];
   await gossip('compare', graphs, ...varied, ...seeded, '12', ...asked);
-  await look(browser, trend, 'trend');
+  await inspect(browser, trend, 'trend');
 
   const timed = join(folder, 'timed.html');
   const network = ['--nodes', '30', '--latency', 'regions', '--protocol', 'flood,plumtree'];
   const deadline = ['--loss', '0,0.05', '--deadline', '200ms', '--details', '--report', timed];
   await gossip('compare', ...network, ...seeded, '5', ...deadline);
   assert.match(await readFile(timed, 'utf8'), /Lines: the deliveries of all runs together/);
-  await look(browser, timed, 'timed');
+  await inspect(browser, timed, 'timed');
 
   const large = join(folder, 'many.html');
   // Generated graphs have no attributes, such as edge weights.
@@ -77,7 +77,7 @@ try {
   await gossip('compare', graphs, ...many, ...seeded, '30', '--report', large);
   const { size } = await stat(large);
   assert.ok(size < LARGEST, `${size} bytes`);
-  await look(browser, large, 'many');
+  await inspect(browser, large, 'many');
   console.log(`ok    a report of every algorithm on 3 graphs has ${Math.round(size / 1e3)} kB`);
 
   const files = await readdir(figures);
@@ -111,7 +111,7 @@ function wheel(nodes: number, chord: number): string {
 }
 
 /** Opens a report in all views, and tests its functions. */
-async function look(browser: Browser, file: string, name: string): Promise<void> {
+async function inspect(browser: Browser, file: string, name: string): Promise<void> {
   const wrong: string[] = [];
   const url = pathToFileURL(file).href;
   // Dark views only differ in colors.

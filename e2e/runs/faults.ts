@@ -1,4 +1,4 @@
-// node e2e/runs/faults.ts [--moments N]: plays on processes with too few open files or too little memory, and with a
+// node e2e/runs/faults.ts [--moments N]: executes on processes with too few open files or too little memory, and with a
 // host that hangs from one of N moments on. Exits with 1 if a run gives neither an error message nor the results of
 // memory, hangs, or leaves a process. Linux only.
 import { spawn } from 'node:child_process';
@@ -17,7 +17,7 @@ const LONGEST = 600_000;
 const STEP = 100;
 /** Number of nodes in the ring. A rumor needs hundreds of rounds around it. */
 const NODES = 400;
-/** Limit of open files. A process needs about 75 of them to play on 8 others. */
+/** Limit of open files. A process needs about 75 of them to run on 8 others. */
 const LIMITS = ['-n 30', '-n 64', '-n 80', '-v 3000000'];
 
 interface Ended {
@@ -36,8 +36,8 @@ writeFileSync(
   Array.from({ length: NODES }, (_, node) => `${node} ${(node + 1) % NODES}\n`).join(''),
 );
 
-/** Plays after a shell command that sets limits, and disturbs the process in the meantime. */
-async function play(
+/** Runs after a shell command that sets limits, and disturbs the process in the meantime. */
+async function simulate(
   limit: string,
   disturb: (pid: number) => Promise<void>,
   ...more: string[]
@@ -70,14 +70,14 @@ async function play(
   });
   const timer = setTimeout(() => child.kill('SIGKILL'), LONGEST);
   const hosts = new Set<number>();
-  const look = setInterval(() => {
+  const poll = setInterval(() => {
     for (const pid of childrenOf(child.pid!)) hosts.add(pid);
   }, STEP);
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   await Promise.race([disturb(child.pid!), ended]);
   const code = await ended;
   clearTimeout(timer);
-  clearInterval(look);
+  clearInterval(poll);
   await gone([...hosts]).catch((error) => {
     said += `\nFAIL: processes are ${error.message}`;
   });
@@ -103,9 +103,9 @@ async function hang(pid: number, moment: number): Promise<void> {
   process.kill(hosts[1], 'SIGSTOP');
 }
 
-const memory = await play('true', async () => {});
+const memory = await simulate('true', async () => {});
 for (const limit of LIMITS) {
-  const ended = await play(
+  const ended = await simulate(
     `ulimit ${limit}`,
     async () => {},
     '--on',
@@ -117,7 +117,7 @@ for (const limit of LIMITS) {
   tell(`ulimit ${limit}`, ended, isSame || ended.code === 1 || ended.code === 2);
 }
 for (let moment = 0; moment < Number(flags.moments) * STEP; moment += STEP) {
-  const ended = await play(
+  const ended = await simulate(
     'true',
     (pid) => hang(pid, moment),
     '--on',

@@ -39,18 +39,18 @@ const SETUP: RecordingSetup = {
 };
 
 /** The stored objects must be those of the last attempt of a run. */
-const playerOf = (settings: ProcessSettings) => recordRounds(createProcessExecutor(settings));
+const executorOf = (settings: ProcessSettings) => recordRounds(createProcessExecutor(settings));
 
-/** Plays on two processes. The second one gets this signal during a run, the given number of times. */
+/** Executes on two processes. The second one gets this signal during a run, the given number of times. */
 async function disturbed<T>(
   signal: NodeJS.Signals,
   times: number,
   more: Partial<ProcessSettings>,
-  play: (player: RecordingExecutor) => Promise<T>,
+  simulate: (executor: RecordingExecutor) => Promise<T>,
 ) {
   const notices: string[] = [];
   const all: Processes[] = [];
-  const player = playerOf({
+  const executor = executorOf({
     nodesPerHost: 30,
     processes: 2,
     runsAtOnce: 1,
@@ -65,9 +65,9 @@ async function disturbed<T>(
     },
   });
   try {
-    return { outcome: await play(player), notices, all };
+    return { outcome: await simulate(executor), notices, all };
   } finally {
-    await player.close();
+    await executor.close();
     await gone(all.flatMap(({ pids }) => pids));
   }
 }
@@ -77,15 +77,15 @@ async function disturb({ remotes, pids }: Processes, signal: NodeJS.Signals): Pr
   process.kill(pids[1], signal);
 }
 
-const playOne = (player: RecordingExecutor) =>
-  player.execute(SETUP, 1).catch((error: Error) => error);
+const runOne = (executor: RecordingExecutor) =>
+  executor.execute(SETUP, 1).catch((error: Error) => error);
 
 function undisturbed(): Promise<RecordedRun> {
   return recordRounds(createExecutor()).execute(SETUP, 1);
 }
 
 test('a run whose host is killed is repeated on new processes, with the same results', async () => {
-  const { outcome, notices, all } = await disturbed('SIGKILL', 1, { retries: 2 }, playOne);
+  const { outcome, notices, all } = await disturbed('SIGKILL', 1, { retries: 2 }, runOne);
   assert.not.instance(outcome, Error, String(outcome));
   const { timing, ...rest } = outcome as RecordedRun;
   const expected = await undisturbed();
@@ -106,8 +106,8 @@ test('a host that is killed in a run with simulated faults is no simulated fault
   const nodes = { kind: 'random', count: 30 } as const;
   const faults = { loss: 0.1, outages: [{ ...outage, nodes }], partitions: [] };
   const faulty: RecordingSetup = { host: { ...SETUP.host, faults }, run: SETUP.run };
-  const play = (player: RecordingExecutor) => player.execute(faulty, 1);
-  const { outcome } = await disturbed('SIGKILL', 1, { retries: 2 }, play);
+  const simulate = (executor: RecordingExecutor) => executor.execute(faulty, 1);
+  const { outcome } = await disturbed('SIGKILL', 1, { retries: 2 }, simulate);
   const { timing, ...rest } = outcome;
   assert.equal(rest, await recordRounds(createExecutor()).execute(faulty, 1));
   assert.is(timing!.replays, 1);
@@ -123,7 +123,7 @@ test('concurrent runs of two setups whose host is killed have the same results, 
     'SIGKILL',
     1,
     { runsAtOnce: 2, retries: 1 },
-    (player) => Promise.all(asked.map((setup, i) => player.execute(setup, i + 1))),
+    (executor) => Promise.all(asked.map((setup, i) => executor.execute(setup, i + 1))),
   );
   for (const [index, { timing, ...rest }] of outcome.entries()) {
     assert.equal(rest, await recordRounds(createExecutor()).execute(asked[index], index + 1));
@@ -138,7 +138,7 @@ test('a hanging host fails the run at the deadline, is named, and is stopped', a
     'SIGSTOP',
     9,
     { livenessTimeoutMs: 3000 },
-    playOne,
+    runOne,
   );
   assert.instance(outcome, GossipError);
   assert.is((outcome as GossipError).code, 'failed');
@@ -168,7 +168,7 @@ for (const [moment, callsOf] of Object.entries(HANGS)) {
   test(`a host that hangs ${moment} is detected, and the run is repeated on new processes`, async () => {
     const notices: string[] = [];
     let starts = 0;
-    const player = playerOf({
+    const executor = executorOf({
       nodesPerHost: 30,
       processes: 2,
       runsAtOnce: 1,
@@ -185,7 +185,7 @@ for (const [moment, callsOf] of Object.entries(HANGS)) {
       },
     });
     try {
-      const { timing, ...outcome } = await within(moment, player.execute(SETUP, 1));
+      const { timing, ...outcome } = await within(moment, executor.execute(SETUP, 1));
       assert.equal(outcome, await undisturbed());
       assert.is(notices.length, 1);
       assert.match(
@@ -193,7 +193,7 @@ for (const [moment, callsOf] of Object.entries(HANGS)) {
         /: the host of nodes 150 to 299 at \S+ does not answer; retrying the run/,
       );
     } finally {
-      await player.close();
+      await executor.close();
     }
   });
 }

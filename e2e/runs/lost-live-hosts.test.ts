@@ -6,11 +6,11 @@ import * as assert from 'uvu/assert';
 import { inFolder, type Said, startGossip } from '../../src/apps/cli/command.fixture.ts';
 import { childrenOf, gone, isAlive } from '../../src/cluster/processes/processes.fixture.ts';
 import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
-import { rowsOf } from '../real-libraries/play.ts';
+import { rowsOf } from '../real-libraries/simulate.ts';
 
 /**
  * Floods. Once the first run is stored, the host of node 0 stops itself in the first half of a run. So the tests act in
- * mid run, however slow the machine is. It also lists the runs that it plays to their end, each by its first draw.
+ * mid run, however slow the machine is. It also lists the runs that it executes to their end, each by its first draw.
  */
 const PROTOCOL = `import { appendFileSync, existsSync, globSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
@@ -45,7 +45,7 @@ interface Stopped {
   readonly hosts: readonly number[];
   readonly stopped: number;
   readonly ended: Promise<Said>;
-  /** Returns the number of runs that have been played to their end since the last call. */
+  /** Returns the number of runs that have been executed to their end since the last call. */
   played(): number;
   /** Returns the number of stored files that match. */
   stored(pattern: string): number;

@@ -62,7 +62,7 @@ test('pictures of a run have the same bytes when it is repeated from its manifes
     for (const [path, bytes] of after) assert.ok(bytes === before.get(path), path);
   }));
 
-test('runs that are too large or too long for pictures are played, with one notice', () =>
+test('runs that are too large or too long for pictures are executed, with one notice', () =>
   inFolder(
     {
       'graphs.yaml': [graphYaml('large', STAR), graphYaml('parts', ['0 1', '1', '2 3', '3'])].join(

@@ -11,13 +11,13 @@ const folder = temporaryFolder();
 const [results, again] = ['results', 'again'].map((name) => join(folder, name));
 const run = (program: string, ...args: string[]) =>
   execFileSync(program, args, { stdio: ['ignore', 'inherit', 'inherit'] });
-const play = (...args: string[]) =>
+const simulate = (...args: string[]) =>
   run(process.execPath, 'bin/gossip.js', 'run', ...args, '--seed', '1', '--results', results);
 
 // A path takes so many rounds that a GIF omits some of them. The other graphs take few rounds.
 const path = join(folder, 'path.edges');
 writeFileSync(path, Array.from({ length: 200 }, (_, node) => `${node} ${node + 1}\n`).join(''));
-play(
+simulate(
   'examples/karate.yaml',
   '--algorithm',
   'default,weighted_factor',
@@ -27,7 +27,7 @@ play(
   '2',
   '--visualize',
 );
-play(path, '--start', 'source', '--source', '200', '--repetitions', '1', '--visualize');
+simulate(path, '--start', 'source', '--source', '200', '--repetitions', '1', '--visualize');
 python('e2e/runs/pictures.py', results);
 for (const simulation of readdirSync(results)) {
   const manifest = join(results, simulation, 'manifest.json');

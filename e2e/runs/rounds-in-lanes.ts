@@ -37,7 +37,7 @@ const cases = fc.record({
 });
 
 /**
- * Plays random simulations in lanes, and checks all outcomes and rounds against a host. Returns a checksum for each.
+ * Executes random simulations in lanes, and checks all outcomes and rounds against a host. Returns a checksum for each.
  *
  * @throws Error if this engine has no lanes, or if a run differs
  */

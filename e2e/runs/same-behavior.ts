@@ -1,7 +1,7 @@
-// node e2e/runs/same-behavior.ts [COUNT]: plays random combinations of protocol, fan-out, interest, schedule, clock,
+// node e2e/runs/same-behavior.ts [COUNT]: executes random combinations of protocol, fan-out, interest, schedule, clock,
 // aggregate, faults and strategy in memory, in a second, simple implementation, and on 4 processes, two on Node and two on Deno.
-// All rounds must be the same. By default, plays just enough combinations to cover all pairs of values, on karate. With
-// COUNT, also plays them on a graph of 200 nodes. Needs deno.
+// All rounds must be the same. By default, executes just enough combinations to cover all pairs of values, on karate. With
+// COUNT, also runs them on a graph of 200 nodes. Needs deno.
 import { isDeepStrictEqual } from 'node:util';
 import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
@@ -15,8 +15,8 @@ import {
 } from '../../src/simulation/index.ts';
 import { readResources } from '../../src/simulation/requests/index.ts';
 import { CODE, combinations, planOf } from '../../testing/combinations.ts';
-import { createNaivePlayer } from '../../testing/naive-executor.ts';
-import { DENO, NODE } from '../../testing/played-files.ts';
+import { createNaiveExecutor } from '../../testing/naive-executor.ts';
+import { DENO, NODE } from '../../testing/result-files.ts';
 
 const PROCESSES = 4;
 /** Nodes exchange within a host, between the hosts of a process, and between processes. */
@@ -35,9 +35,9 @@ const { chosen, covering } = await combinations([karate], count);
 console.log(`${chosen.length} combinations; the first ${covering} cover all pairs of values`);
 
 const memory = recordRounds(createExecutor());
-const naive = recordRounds(createNaivePlayer());
+const naive = recordRounds(createNaiveExecutor());
 const hostArguments = ['--strategies', CODE.strategies, '--protocols', CODE.protocols];
-// All combinations are played on the same processes, which are configured again for each of them.
+// All combinations are simulated on the same processes, which are configured again for each of them.
 const processes = recordRounds(
   createProcessExecutor({
     nodesPerHost: NODES_PER_HOST,

@@ -1,4 +1,4 @@
-// node e2e/runs/same-traces.ts: checks that a seed always gives the same results. Plays karate in 1, 4 and 34 processes
+// node e2e/runs/same-traces.ts: checks that a seed always gives the same results. Executes karate in 1, 4 and 34 processes
 // and a published graph of 1,000 nodes in 4, on Node, on Deno and on a mix of both, and compares every file with those
 // from memory. Needs deno.
 
@@ -7,7 +7,7 @@ import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
 import { planOne } from '../../src/simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { readResources } from '../../src/simulation/requests/index.ts';
-import { DENO, NODE, playedFiles } from '../../testing/played-files.ts';
+import { DENO, NODE, runAndReadFiles } from '../../testing/result-files.ts';
 
 const ALGORITHMS = ['default', 'community_probabilities_complex_memory', 'low_degree'];
 const SEED = 7;
@@ -25,11 +25,11 @@ const CASES = [
 let different = 0;
 for (const { file, processes } of CASES) {
   const plans = await plansOf(file);
-  const expected = await playedFiles(plans, null);
+  const expected = await runAndReadFiles(plans, null);
   for (const count of processes) {
     for (const [name, commandOf] of Object.entries(HOSTS)) {
       const begin = performance.now();
-      const files = await playedFiles(plans, { count, commandOf });
+      const files = await runAndReadFiles(plans, { count, commandOf });
       const paths = new Set([...Object.keys(files), ...Object.keys(expected)]);
       const wrong = [...paths].filter((path) => files[path] !== expected[path]);
       different += wrong.length;

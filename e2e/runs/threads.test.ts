@@ -17,7 +17,7 @@ test('worker threads do not change the results', () =>
     // 17 runs of 120,000 nodes are enough for worker threads.
     const graph = join(folder, 'regular.txt');
     writeFileSync(graph, edgeList(randomRegular(120_000, 4, sequence(deriveKey([1])))));
-    const play = async (jobs: string) => {
+    const simulate = async (jobs: string) => {
       const results = join(folder, jobs);
       const { code, stdout, stderr } = await gossip(
         'run',
@@ -38,7 +38,7 @@ test('worker threads do not change the results', () =>
       assert.is(code, 0, stderr);
       return { stdout, files: timeless(filesBelow(results)) };
     };
-    const [alone, threads] = [await play('1'), await play('2')];
+    const [alone, threads] = [await simulate('1'), await simulate('2')];
     assert.ok(Object.keys(alone.files).length > 17);
     assert.equal(threads, alone);
   }));

@@ -1,4 +1,4 @@
-// node e2e/runs/time-in-browser.ts: checks that a headless Chromium plays the golden traces of the event engine. Needs
+// node e2e/runs/time-in-browser.ts: checks that a headless Chromium executes the golden traces of the event engine. Needs
 // Chromium on PATH.
 import * as assert from 'node:assert/strict';
 import golden from '../../src/engine/events/golden.json' with { type: 'json' };

@@ -15,7 +15,7 @@ import {
   separateMeans,
   studentQuantile,
 } from '../../src/base/statistics/index.ts';
-import { playRounds } from './play.ts';
+import { runRounds } from './simulate.ts';
 
 const RUNS = Number(process.argv[2] ?? 120_000);
 /** Number of runs per study. */
@@ -54,9 +54,9 @@ function holds(interval: { low: number; high: number } | null, truth: number): b
   return interval !== null && interval.low <= truth && truth <= interval.high;
 }
 
-const slow = await playRounds('default', RUNS);
+const slow = await runRounds('default', RUNS);
 const others = new Map<string, Float64Array>();
-for (const algorithm of OTHERS) others.set(algorithm, await playRounds(algorithm, RUNS));
+for (const algorithm of OTHERS) others.set(algorithm, await runRounds(algorithm, RUNS));
 const fast = others.get('default_complex_memory')!;
 const truth = mean(slow) / mean(fast);
 const cut = (rounds: Float64Array, study: number) =>
@@ -78,7 +78,7 @@ check('ratio without pairs', covered.separate, STUDIES, 0.94, 0.96);
 // Compares the algorithm with itself under other seeds, so every significant difference is a false positive.
 let itself: number[] = [];
 for (const seed of [2, 3, 4, 5])
-  itself = [...itself, ...(await playRounds('default', RUNS / 4, { seed, start: 'numbers' }))];
+  itself = [...itself, ...(await runRounds('default', RUNS / 4, { seed, start: 'numbers' }))];
 const some = (rounds: ArrayLike<number>, count: number) =>
   Float64Array.from({ length: count }, () => rounds[Math.floor(draw() * rounds.length)]);
 const least: number[] = [];

@@ -12,7 +12,7 @@ import { pooledInterval } from '../../src/analysis/compare/pooled.ts';
 import type { Sample } from '../../src/analysis/compare/samples.ts';
 import { parseStatistic } from '../../src/analysis/compare/statistic.ts';
 import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
-import { playNetwork } from './play.ts';
+import { runNetwork } from './simulate.ts';
 
 const TRIALS = Number(process.argv[2] ?? 300);
 const POPULATION = 2000;
@@ -68,7 +68,7 @@ function measure(population: Sample, outcome: string, count: number): [number, n
 
 console.log(`| runs of | p50 | p99 | in time | false limits refused |\n${'|---'.repeat(5)}|`);
 for (const [name, fields] of CASES) {
-  const population = await playNetwork(POPULATION, fields);
+  const population = await runNetwork(POPULATION, fields);
   const found = OUTCOMES.map((outcome) => RUNS.map((count) => measure(population, outcome, count)));
   const shares = [
     ...found.map((byRuns) => Math.min(...byRuns.map(([covered]) => covered))),

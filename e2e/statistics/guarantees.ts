@@ -14,7 +14,7 @@ import type { Sample } from '../../src/analysis/compare/index.ts';
 import { parseStatistic, valuesIn } from '../../src/analysis/compare/statistic.ts';
 import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import { mean, meanInterval } from '../../src/base/statistics/index.ts';
-import { playSample } from './play.ts';
+import { runSample } from './simulate.ts';
 
 const TRIALS = Number(process.argv[2] ?? 2000);
 const MIN = 0.94;
@@ -59,15 +59,15 @@ function truthOf(pool: Sample, name: string): number {
   return probability === null ? mean(values) : values[Math.ceil(probability * values.length) - 1];
 }
 
-const play = (fields: object) =>
-  playSample(5000, { start: 'source', schedule: 'synchronous', ...fields });
+const simulate = (fields: object) =>
+  runSample(5000, { start: 'source', schedule: 'synchronous', ...fields });
 const rumor = (by: string, k: number) =>
-  play({ protocol: 'push', interest: { after: 'blind', by, k } });
-const skewed = await play({ protocol: 'push', faults: { loss: 0.3 } });
-const alike = await play({ fanOut: 4 });
+  simulate({ protocol: 'push', interest: { after: 'blind', by, k } });
+const skewed = await simulate({ protocol: 'push', faults: { loss: 0.3 } });
+const alike = await simulate({ fanOut: 4 });
 const dying = await rumor('coin', 20);
 const rare = await rumor('counter', 50);
-const long = await play({ faults: { crash: { rate: 0.002, recover: 100 } } });
+const long = await simulate({ faults: { crash: { rate: 0.002, recover: 100 } } });
 
 /** Returns runs of which this share reaches all nodes. */
 function withShare(share: number): Sample {

@@ -2,7 +2,7 @@
  * node e2e/statistics/until.ts [STUDIES [AT_LEAST]]: measures how often the final interval of a study with `until`
  * contains the true speed-up (4,000 studies that start with 30 runs).
  *
- * Plays many pairs of runs on the karate club once, which gives their true ratio. Each study draws some of these pairs,
+ * Executes many pairs of runs on the karate club once, which gives their true ratio. Each study draws some of these pairs,
  * and more until its interval is narrow enough. Exits with 1 if fewer than 93 % of the 95 % intervals contain the true
  * value. With fewer than 4,000 studies, three standard errors are tolerated.
  */
@@ -31,7 +31,7 @@ const slow = await roundsOf('default');
 for (const algorithm of ['betweenness_weighted', 'default_complex_memory']) {
   const fast = await roundsOf(algorithm);
   for (const ratioCI of [0.1, 0.05, 0.02]) {
-    const { share, runs } = play(slow, fast, ratioCI);
+    const { share, runs } = simulate(slow, fast, ratioCI);
     if (share < allowed) process.exitCode = 1;
     console.log(
       `${algorithm} to ±${100 * ratioCI} %: ${(100 * share).toFixed(1)} % of ${studies} intervals contain the true value, after ${Math.round(runs)} runs`,
@@ -53,7 +53,7 @@ async function roundsOf(algorithm: string): Promise<Float64Array> {
 }
 
 /** Returns the coverage of the intervals, and the average number of runs. */
-function play(slow: Float64Array, fast: Float64Array, ratioCI: number) {
+function simulate(slow: Float64Array, fast: Float64Array, ratioCI: number) {
   const truth = mean(slow) / mean(fast);
   const until = { ratioCI, confidence: CONFIDENCE, atLeast, atMost: 5000 };
   const draw = sequence(deriveKey([17, atLeast, 1000 * ratioCI]));

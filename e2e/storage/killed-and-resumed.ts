@@ -1,6 +1,6 @@
 // node e2e/storage/killed-and-resumed.ts COUNT [WHERE [SERVER]]: kills the runner of a sweep of 200 runs with signal 9 at COUNT
 // seeded random moments, in memory and on processes, with a folder and with a bucket. No object may be incomplete, and
-// `gossip run --resume` must give the same results as an undisturbed sweep. Then two runners play one simulation at the
+// `gossip run --resume` must give the same results as an undisturbed sweep. Then two runners run one simulation at the
 // same time. WHERE: only this entry of WHERE_PLAYED, or all. SERVER: an entry of S3_SERVERS (default: MinIO).
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -16,7 +16,7 @@ const SEED = 5;
 const RUNS = 200;
 const SWEEP = ['--algorithm', 'weighted_factor', '--favor', 'inside', '--factor', '1.5,3'];
 const ARGUMENTS = ['examples/karate.yaml', ...SWEEP, '--repetitions', `${RUNS / 2}`];
-const WHERE_PLAYED: Readonly<Record<string, readonly string[]>> = {
+const DEPLOYMENTS: Readonly<Record<string, readonly string[]>> = {
   memory: [],
   'memory, in blocks': ['--history', 'none'],
   processes: ['--on', 'processes', '--processes', '2', '--nodes-per-host', '17'],
@@ -33,38 +33,38 @@ const environment = { ...process.env, ...server.environment };
 let failures = 0;
 let places = 0;
 try {
-  const cases = Object.entries(WHERE_PLAYED)
-    .filter(([played]) => where === 'all' || played === where)
-    .flatMap(([played, flags]) =>
-      [newFolder, newBucket].map((newPlace) => ({ played, flags, newPlace })),
+  const cases = Object.entries(DEPLOYMENTS)
+    .filter(([deployment]) => where === 'all' || deployment === where)
+    .flatMap(([deployment, flags]) =>
+      [newFolder, newBucket].map((newPlace) => ({ deployment, flags, newPlace })),
     );
   /** Objects of an undisturbed sweep, by the way it stores its runs. */
   const kept: Record<string, Map<string, string>> = {};
   const expectedOf = (flags: readonly string[]) => kept[String(flags.includes('--history'))];
-  for (const { played, flags, newPlace } of cases) {
+  for (const { deployment, flags, newPlace } of cases) {
     const place = newPlace();
-    const { code, stderr } = await play(place, ['--seed', `${SEED}`, ...flags]).ended;
+    const { code, stderr } = await simulate(place, ['--seed', `${SEED}`, ...flags]).ended;
     const objects = await objectsIn(place);
     kept[String(flags.includes('--history'))] ??= objects;
     const wrong = code === 0 ? differences(objects, expectedOf(flags)) : [stderr];
-    report(`undisturbed, ${played}, ${kindOf(place)}: ${objects.size} objects`, wrong);
+    report(`undisturbed, ${deployment}, ${kindOf(place)}: ${objects.size} objects`, wrong);
   }
   for (let moment = 0; moment < count; moment++) {
-    for (const { played, flags, newPlace } of cases) {
+    for (const { deployment, flags, newPlace } of cases) {
       // The speed of the machine should not determine the moment. The pause makes any point of a write possible.
       const expected = expectedOf(flags);
       const objects = 1 + Math.floor(random() * (expected.size - 1));
       const pause = random() * 10;
-      report(...(await killed(newPlace(), played, flags, objects, pause, expected)));
+      report(...(await killed(newPlace(), deployment, flags, objects, pause, expected)));
     }
   }
-  for (const { played, flags, newPlace } of cases.slice(1, 5)) {
+  for (const { deployment, flags, newPlace } of cases.slice(1, 5)) {
     const place = newPlace();
     const both = ['--seed', `${SEED}`, ...flags];
-    const ends = await Promise.all([play(place, both).ended, play(place, both).ended]);
+    const ends = await Promise.all([simulate(place, both).ended, simulate(place, both).ended]);
     const bad = ends.filter(({ code }) => code !== 0).map(({ stderr }) => stderr);
     const wrong = bad.length > 0 ? bad : differences(await objectsIn(place), expectedOf(flags));
-    report(`two runners, ${played}, ${kindOf(place)}`, wrong);
+    report(`two runners, ${deployment}, ${kindOf(place)}`, wrong);
   }
 } finally {
   await server.stop();
@@ -84,8 +84,8 @@ function kindOf(place: string): string {
   return place.startsWith('s3:') ? serverName : 'folder';
 }
 
-/** Plays the sweep. Returns the process and its end. */
-function play(place: string, flags: readonly string[]) {
+/** Runs the sweep. Returns the process and its end. */
+function simulate(place: string, flags: readonly string[]) {
   const program = ['bin/gossip.js', 'run', ...ARGUMENTS, '--results', place, ...flags];
   const child: ChildProcess = spawn(process.execPath, program, {
     env: environment,
@@ -105,13 +105,13 @@ function play(place: string, flags: readonly string[]) {
 /** Kills a sweep when this number of objects exists, checks them, resumes the sweep, and prints the problems. */
 async function killed(
   place: string,
-  played: string,
+  deployment: string,
   flags: readonly string[],
   objects: number,
   pause: number,
   expected: ReadonlyMap<string, string>,
 ): Promise<[string, string[]]> {
-  const { child, ended } = play(place, ['--seed', `${SEED}`, ...flags]);
+  const { child, ended } = simulate(place, ['--seed', `${SEED}`, ...flags]);
   let over = false;
   ended.finally(() => {
     over = true;
@@ -125,7 +125,7 @@ async function killed(
   if (code !== null && objects > 1)
     return killed(
       kindOf(place) === 'folder' ? newFolder() : newBucket(),
-      played,
+      deployment,
       flags,
       objects >> 1,
       pause,
@@ -136,7 +136,7 @@ async function killed(
   const half = differences(left, expected).filter((key) => left.has(key));
   const wrong = half.map((key) => `${key} is half there`);
   // The stored objects contain the seed.
-  const again = await play(place, ['--resume', ...flags]).ended;
+  const again = await simulate(place, ['--resume', ...flags]).ended;
   if (again.code !== 0) wrong.push(again.stderr);
   wrong.push(...differences(await objectsIn(place), expected));
   if (kindOf(place) === 'folder') {
@@ -144,7 +144,7 @@ async function killed(
     wrong.push(...files.filter((name) => name.endsWith('.tmp')));
   }
   if (code !== null) wrong.push('it finished before it was killed');
-  return [`${played}, ${kindOf(place)}: killed with ${runs} of ${RUNS} runs`, wrong];
+  return [`${deployment}, ${kindOf(place)}: killed with ${runs} of ${RUNS} runs`, wrong];
 }
 
 /** Returns the number of runs that an object marks as finished. */

@@ -33,7 +33,7 @@ try {
 }
 process.exitCode = exitCode();
 
-/** Plays the same simulation into a folder and a bucket. */
+/** Runs the same simulation into a folder and a bucket. */
 async function sameAsFolder(name: string, args: readonly string[], prefix = ''): Promise<void> {
   const title = name.replaceAll(' ', '-');
   const places = [join(folder, title), `s3://${title}${prefix}`];

@@ -1,4 +1,4 @@
-// node e2e/storage/servers.ts: runs the tests for all storages with each S3 server, on Node and Deno. Then plays simulations
+// node e2e/storage/servers.ts: runs the tests for all storages with each S3 server, on Node and Deno. Then executes simulations
 // with what users bring: temporary credentials of MinIO's STS, and Garage's region and virtual hosts.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -36,7 +36,7 @@ for (const [name, start] of Object.entries(S3_SERVERS)) {
         return code === 0 && /Passed: +[1-9]/.test(said) ? [] : [said];
       });
     }
-    await check(`${name}: a repeat keeps the manifest`, () => playsAndRepeats(environment));
+    await check(`${name}: a repeat keeps the manifest`, () => runsAndRepeats(environment));
     await MORE[name]?.(environment);
   } finally {
     await stop();
@@ -65,8 +65,8 @@ async function temporaryCredentials(environment: Variables): Promise<void> {
     MINIO_PASSWORD: given.secretKey,
     MINIO_SESSION_TOKEN: given.sessionToken!,
   };
-  await check('MinIO: credentials of its STS in AWS_*', () => playsAndRepeats(aws));
-  await check('MinIO: credentials of its STS in MINIO_*', () => playsAndRepeats(own));
+  await check('MinIO: credentials of its STS in AWS_*', () => runsAndRepeats(aws));
+  await check('MinIO: credentials of its STS in MINIO_*', () => runsAndRepeats(own));
   await check('MinIO: credentials of its STS without their token', () =>
     isRefused(
       { ...aws, AWS_SESSION_TOKEN: '' },
@@ -76,7 +76,7 @@ async function temporaryCredentials(environment: Variables): Promise<void> {
 }
 
 async function garageSettings(environment: Variables): Promise<void> {
-  const plays = {
+  const runs = {
     'with its region': { MINIO_REGION: 'garage' },
     'with a wrong region': { MINIO_REGION: 'eu-west-1' },
     'in the virtual-hosted style': {
@@ -84,8 +84,8 @@ async function garageSettings(environment: Variables): Promise<void> {
       MINIO_ADDRESSING_STYLE: 'virtual',
     },
   };
-  for (const [what, more] of Object.entries(plays))
-    await check(`Garage: ${what}`, () => playsAndRepeats({ ...environment, ...more }));
+  for (const [what, more] of Object.entries(runs))
+    await check(`Garage: ${what}`, () => runsAndRepeats({ ...environment, ...more }));
   await check('Garage: a wrong password', () =>
     isRefused(
       { ...environment, MINIO_PASSWORD: 'no' },
@@ -118,8 +118,8 @@ async function interruptedImport(): Promise<string[]> {
   }
 }
 
-/** Plays a simulation in a new bucket twice. A manifest has the time of its first start, so a second one would differ. */
-async function playsAndRepeats(variables: Variables): Promise<string[]> {
+/** Runs a simulation in a new bucket twice. A manifest has the time of its first start, so a second one would differ. */
+async function runsAndRepeats(variables: Variables): Promise<string[]> {
   const results = `s3://servers-${++buckets}`;
   const manifests: string[] = [];
   for (const _ of ['first', 'again']) {

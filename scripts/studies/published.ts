@@ -12,7 +12,7 @@ import { mean } from '../../src/base/statistics/index.ts';
 import { publicData } from '../../testing/public-data.ts';
 import type { Claim } from './claims.ts';
 
-/** The series of published runs that each study plays again. */
+/** The series of published runs that each study executes again. */
 const SERIES = {
   'high-modularity': ['high-mod-series-final', 'comm-goss-series'],
   'central-nodes': ['advanced-series'],

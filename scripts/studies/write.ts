@@ -1,5 +1,5 @@
 /**
- * node scripts/studies/write.ts [--check] [--results FOLDER] [NAME…]: plays the studies in examples/studies, or the named
+ * node scripts/studies/write.ts [--check] [--results FOLDER] [NAME…]: runs the studies in examples/studies, or the named
  * ones, and writes a page and a figure for each to docs/appendix/studies. Those of membership are sections of other pages.
  * --check writes nothing, and exits with 1 if a file differs from what the program says now. --results keeps the runs, and
  * uses those that are there.
@@ -31,9 +31,11 @@ const all = (await readdir(STUDIES)).map((file) => file.replace(/\.yaml$/, ''));
 const results = values.results ?? (await mkdtemp(join(tmpdir(), 'gossip-studies-')));
 try {
   for (const name of positionals.length > 0 ? positionals : all) {
-    const comparison = await play(name);
+    const comparison = await simulate(name);
     if (Object.hasOwn(ANSWERS, name)) {
-      const answer = await ANSWERS[name](comparison, (outcome) => play(name, '--outcome', outcome));
+      const answer = await ANSWERS[name](comparison, (outcome) =>
+        simulate(name, '--outcome', outcome),
+      );
       const page = await readFile(pageFor(name), 'utf8');
       await keep(pageFor(name), withAnswer(page, name, comparison, answer));
     } else {
@@ -47,7 +49,7 @@ try {
   if (values.results === undefined) await rm(results, { recursive: true });
 }
 
-async function play(name: string, ...question: string[]): Promise<Answered> {
+async function simulate(name: string, ...question: string[]): Promise<Answered> {
   const flags = ['--results', results, '--format', 'json', ...question];
   const { stdout } = await promisify(execFile)(
     process.execPath,

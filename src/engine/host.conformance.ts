@@ -37,7 +37,7 @@ export function hostConformance(name: string, open: () => Promise<OpenHost>): vo
       }
     });
 
-  check('plays by the rules with every schedule, memory and aggregate', async (host) => {
+  check('runs by the rules with every schedule, memory and aggregate', async (host) => {
     for (const configuration of configurations()) {
       await host.configure(configuration);
       await compare(host, configuration, [1, 3]);
@@ -48,7 +48,7 @@ export function hostConformance(name: string, open: () => Promise<OpenHost>): vo
     const configuration = { ...SETTINGS, memory: 'plain', schedule: 'shuffled' } as const;
     await host.configure(configuration);
     await host.reset(1);
-    await host.play(1);
+    await host.runRound(1);
     await compare(host, configuration, [2]);
     await host.reset(3);
     await compare(host, configuration, [4]);
@@ -65,8 +65,8 @@ export function hostConformance(name: string, open: () => Promise<OpenHost>): vo
 
   check('rejects calls before configure and after stop', async (host) => {
     const refused = async () => {
-      const { reset, play, values, participations } = host;
-      for (const call of [() => reset(1), () => play(1), values, participations]) {
+      const { reset, runRound, values, participations } = host;
+      for (const call of [() => reset(1), () => runRound(1), values, participations]) {
         const outcome = await call().catch((error: Error) => error.message);
         assert.is(outcome, 'the host is not configured');
       }
@@ -85,7 +85,7 @@ export function hostConformance(name: string, open: () => Promise<OpenHost>): vo
 function* configurations(): Generator<HostConfiguration> {
   for (const [row, schedule] of SCHEDULES.entries()) {
     for (const [column, memory] of MEMORIES.entries()) {
-      // This order combines a synchronous mean with no memory, since hosts that share the nodes cannot play it
+      // This order combines a synchronous mean with no memory, since hosts that share the nodes cannot run it
       // otherwise.
       const aggregate = AGGREGATES[(row + column + 2) % AGGREGATES.length];
       const weights = aggregate === 'minimum' ? null : randomWeights(GRAPH, 1);
@@ -94,7 +94,7 @@ function* configurations(): Generator<HostConfiguration> {
   }
 }
 
-/** Plays these repetitions and compares all results of the host with the naive implementation. */
+/** Executes these repetitions and compares all results of the host with the naive implementation. */
 async function compare(
   host: Host,
   configuration: HostConfiguration,
@@ -113,7 +113,7 @@ async function compare(
     assert.equal(await host.reset(repetition), naive.reset(repetition), where);
     await same(where);
     for (let round = 1; round <= ROUNDS; round++) {
-      assert.equal(await host.play(round), naive.play(round), `${where}, round ${round}`);
+      assert.equal(await host.runRound(round), naive.runRound(round), `${where}, round ${round}`);
       await same(`${where}, round ${round}`);
     }
   }

@@ -31,16 +31,16 @@ test('two nodes, by hand', async () => {
         converged: false,
         holding: aggregate === 'mean' ? 0 : 1,
       });
-      const played = await host.play(1);
+      const simulated = await host.runRound(1);
       assert.equal([...(await host.participations())], [2, 2]);
       if (schedule !== 'synchronous') {
-        assert.equal(played, { ...sent, exchanges: 2, useful: 1, converged: true, holding: 2 });
+        assert.equal(simulated, { ...sent, exchanges: 2, useful: 1, converged: true, holding: 2 });
         assert.equal([...(await host.values())], ends[aggregate]);
       } else if (aggregate !== 'mean') {
-        assert.equal(played, { ...sent, exchanges: 2, useful: 2, converged: true, holding: 2 });
+        assert.equal(simulated, { ...sent, exchanges: 2, useful: 2, converged: true, holding: 2 });
       } else {
         // Both pick each other: two exchanges that each move the values by 1 / 3 of their difference.
-        assert.equal(played, { ...sent, exchanges: 2, useful: 2, converged: false, holding: 0 });
+        assert.equal(simulated, { ...sent, exchanges: 2, useful: 2, converged: false, holding: 0 });
         assert.equal([...(await host.values())], [2, 4]);
       }
     }
@@ -68,7 +68,7 @@ test('draws depend on seed, graph, repetition and round, but not on weights', as
   const after = async (configuration: Partial<HostConfiguration>, repetition = 1, round = 1) => {
     const host = await hostOf({ graph, start, ...configuration });
     await host.reset(repetition);
-    await host.play(round);
+    await host.runRound(round);
     return (await host.participations()).join();
   };
   for (const schedule of SCHEDULES) {
@@ -94,7 +94,7 @@ test('partners are picked in proportion to the weights over nodes and rounds: ch
     const host = await hostOf({ graph, weights: own, start: { kind: 'numbers' } });
     const rounds = 20_000;
     await host.reset(1);
-    for (let round = 1; round <= rounds; round++) await host.play(round);
+    for (let round = 1; round <= rounds; round++) await host.runRound(round);
     const picked = (await host.participations()).slice(1).map((count) => count - rounds);
     const z = chiSquareZ(picked, own?.subarray(0, 40));
     assert.ok(Math.abs(z) < LIMIT, `z = ${z}`);
@@ -113,7 +113,7 @@ test('mean converges when the values are close, even if their mean is rounded', 
     const host = await hostOf({ graph, start, tolerance, aggregate: 'mean' });
     const all = { converged: true, holding: values.length };
     assert.equal(await host.reset(1), all);
-    const { converged, holding } = await host.play(1);
+    const { converged, holding } = await host.runRound(1);
     assert.equal({ converged, holding }, all);
   }
 });

@@ -15,7 +15,7 @@ export interface Host {
    */
   reset(repetition: number): Promise<Progress>;
   /** Executes one round (counted from 1). */
-  play(round: number): Promise<RoundActivity & Progress>;
+  runRound(round: number): Promise<RoundActivity & Progress>;
   /** Returns the current values by node, valid until the next call. */
   values(): Promise<Float64Array>;
   /** Returns the number of exchanges of this run in which each node took part, valid until the next call. */
@@ -48,8 +48,8 @@ export function createHost(): Host {
     async reset(repetition) {
       return configured().reset(repetition);
     },
-    async play(round) {
-      return configured().play(round);
+    async runRound(round) {
+      return configured().runRound(round);
     },
     async values() {
       return configured().nodes.values;

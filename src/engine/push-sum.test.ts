@@ -29,9 +29,9 @@ for (const [name, graph, rounds] of GRAPHS) {
       naive.reset(1);
       const sum = mean(naive.nodes.map((node) => node.sum));
       for (let round = 1; round <= rounds; round++) {
-        await host.play(round);
+        await host.runRound(round);
         if (round > 40) continue;
-        naive.play(round);
+        naive.runRound(round);
         assert.equal(
           [...(await host.values())],
           naive.nodes.map(({ value }) => value),

@@ -47,7 +47,7 @@ const TABLES: [name: 'push' | 'pull', Omit<Interest, 'k'>, readonly Row[]][] = [
   ],
 ];
 
-/** Plays synchronous runs, and returns residue, traffic and t_last of each. */
+/** Executes synchronous runs, and returns residue, traffic and t_last of each. */
 async function measure(name: 'push' | 'pull', interest: Interest): Promise<number[][]> {
   const host = await hostOf({
     ...RUMOR,
@@ -61,10 +61,10 @@ async function measure(name: 'push' | 'pull', interest: Interest): Promise<numbe
     let last = 0;
     let rumors = 0;
     for (let round = 1; !converged; round++) {
-      const played = await host.play(round);
-      if (played.holding > holding) last = round;
-      ({ converged, holding } = played);
-      rumors += played.rumors;
+      const simulated = await host.runRound(round);
+      if (simulated.holding > holding) last = round;
+      ({ converged, holding } = simulated);
+      rumors += simulated.rumors;
     }
     runs.push([1 - holding / NODES, rumors / NODES, last]);
   }
@@ -102,7 +102,7 @@ test('K_n, synchronous push: a rumor takes log2 n + ln n rounds within two round
     for (let repetition = 1; repetition <= runsOf(30, 3000); repetition++) {
       let { converged } = await host.reset(repetition);
       let round = 0;
-      while (!converged) ({ converged } = await host.play(++round));
+      while (!converged) ({ converged } = await host.runRound(++round));
       rounds.push(round);
     }
     const expected = Math.log2(n) + Math.log(n);

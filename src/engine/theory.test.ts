@@ -27,7 +27,7 @@ for (const [schedule, factor] of [
       let before = squares(await host.values());
       let sum = 0;
       for (let round = 1; round <= rounds; round++) {
-        await host.play(round);
+        await host.runRound(round);
         const after = squares(await host.values());
         sum += after / before;
         before = after;
@@ -52,7 +52,7 @@ test('mean keeps the sum to 1e-9 with every schedule and memory', async () => {
       await host.reset(1);
       const sum = mean(await host.values());
       for (let round = 1; round <= 100; round++) {
-        await host.play(round);
+        await host.runRound(round);
         const now = mean(await host.values());
         assert.ok(Math.abs(now / sum - 1) < 1e-9, `${schedule}, ${memory}: ${now} of ${sum}`);
       }
@@ -112,7 +112,7 @@ for (const [name, graph, second, vector] of BOYD) {
       await host.reset(repetition);
       let round = 0;
       // The distance never grows, so a run can stop once it is small enough.
-      while (round < upper && squares(await host.values()) >= enough) await host.play(++round);
+      while (round < upper && squares(await host.values()) >= enough) await host.runRound(++round);
       if (squares(await host.values()) >= enough) late++;
       else if (round <= lower) early++;
     }
@@ -134,7 +134,7 @@ test('K_n, synchronous: a rumor takes log3 n + log2 ln n rounds within one round
     for (let repetition = 1; repetition <= 100; repetition++) {
       let { converged } = await host.reset(repetition);
       let round = 0;
-      while (!converged) ({ converged } = await host.play(++round));
+      while (!converged) ({ converged } = await host.runRound(++round));
       rounds.push(round);
     }
     const expected = Math.log(n) / Math.log(3) + Math.log2(Math.log(n));

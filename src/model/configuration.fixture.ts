@@ -41,27 +41,28 @@ export function randomWeights(graph: Graph, seed: number): Float64Array {
 
 /** For tests: a strategy that prefers neighbors that told it small numbers, and tells how many it has heard. */
 function createTestLearner({ offsets, neighbors }: Graph): Learner {
-  const told = new Float64Array(neighbors.length);
-  const heard = new Uint32Array(offsets.length - 1);
+  const reported = new Float64Array(neighbors.length);
+  const received = new Uint32Array(offsets.length - 1);
   return {
-    tells: 2,
+    piggybackLength: 2,
     begin(values) {
-      heard.fill(0);
-      for (let slot = 0; slot < told.length; slot++) told[slot] = values[neighbors[slot]] % 3;
+      received.fill(0);
+      for (let slot = 0; slot < reported.length; slot++)
+        reported[slot] = values[neighbors[slot]] % 3;
     },
     weigh(node, value, round, out) {
       for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
-        out[slot - offsets[node]] = (1 + ((value + round) % 2)) / (1 + told[slot]) - 0.25;
+        out[slot - offsets[node]] = (1 + ((value + round) % 2)) / (1 + reported[slot]) - 0.25;
         if (out[slot - offsets[node]] < 0) out[slot - offsets[node]] = 0;
       }
     },
-    tell(node, value, _round, numbers) {
-      numbers[0] = heard[node];
+    piggyback(node, value, _round, numbers) {
+      numbers[0] = received[node];
       numbers[1] = value % 2;
     },
-    hear(node, slot, _value, _round, numbers) {
-      heard[node]++;
-      told[slot] = (told[slot] + numbers[0] + numbers[1]) % 5;
+    receive(node, slot, _value, _round, numbers) {
+      received[node]++;
+      reported[slot] = (reported[slot] + numbers[0] + numbers[1]) % 5;
     },
   };
 }
@@ -205,7 +206,7 @@ function fitting(
   };
 }
 
-/** For tests: shards cannot play a synchronous mean if picks depend on exchanges. */
+/** For tests: shards cannot run a synchronous mean if picks depend on exchanges. */
 export const isForShards = ({ aggregate, schedule, memory, behavior }: HostConfiguration) =>
   !(aggregate === 'mean' && schedule === 'synchronous') ||
   (memory === 'none' && (behavior?.createLearner ?? null) === null);

@@ -163,13 +163,13 @@ export async function withStorage<T>(
   try {
     const port = await new Promise<string>((resolve, reject) => {
       let said = '';
-      const hear = (data: Buffer) => {
+      const onData = (data: Buffer) => {
         said += data;
         const [, port] = said.match(/127\.0\.0\.1:(\d+) ->/) ?? [];
         if (port !== undefined) resolve(port);
       };
-      child.stdout.on('data', hear);
-      child.stderr.on('data', hear);
+      child.stdout.on('data', onData);
+      child.stderr.on('data', onData);
       child.once('exit', (code) => reject(new Error(`port-forward left with ${code}: ${said}`)));
     });
     const { data } = read<{ data: Record<string, string> }>('get', 'secret', 'gossip-storage');

@@ -1,4 +1,4 @@
-/** Faults in clusters. Each affects a Simulation while it is played. */
+/** Faults in clusters. Each affects a Simulation while it runs. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

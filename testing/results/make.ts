@@ -81,10 +81,10 @@ function makeInTime(): void {
   const twice = ['--repetitions', '2'];
   const items = [...twice, '--items', '3'];
   const flood = ['calls.csv', '--protocol', 'flood', '--latency', 'edges', '--items', '3'];
-  play('time-flood', ...flood, '--loss', '0.1', '--repetitions', '5');
+  simulate('time-flood', ...flood, '--loss', '0.1', '--repetitions', '5');
   leaveHalf(join(folder, 'time-flood'), join(folder, 'time-half-finished'));
   const nodes = ['--nodes', '16', '--peers', '8'];
-  play(
+  simulate(
     'time-gossipsub',
     ...nodes,
     ...items,
@@ -95,7 +95,7 @@ function makeInTime(): void {
     '--upload',
     '1Mbit',
   );
-  play(
+  simulate(
     'time-plumtree',
     ...nodes,
     ...items,
@@ -108,8 +108,17 @@ function makeInTime(): void {
     '--crash',
     '2@4s',
   );
-  play('time-push-pull', '--nodes', '16', ...twice, '--latency', 'regions.csv', '--loss', '0.1');
-  play(
+  simulate(
+    'time-push-pull',
+    '--nodes',
+    '16',
+    ...twice,
+    '--latency',
+    'regions.csv',
+    '--loss',
+    '0.1',
+  );
+  simulate(
     'time-mean',
     'friends.txt',
     ...twice,
@@ -123,8 +132,8 @@ function makeInTime(): void {
     'default_memory',
   );
   const late = '--slow 2:300ms@1s --pause 2:1s/2s --restart 1@1s-3s --join 3@1s-4s'.split(' ');
-  play('time-late-nodes', ...nodes, ...items, '--protocol', 'flood', ...late);
-  play(
+  simulate('time-late-nodes', ...nodes, ...items, '--protocol', 'flood', ...late);
+  simulate(
     'time-own-protocol',
     'friends.txt',
     ...items,
@@ -139,15 +148,22 @@ function makeInTime(): void {
 
 function makeMembership(): void {
   const common = ['--nodes', '16', '--repetitions', '2', '--crash', '1@4s', '--loss', '0.05'];
-  play('time-swim', ...common, '--protocol', 'swim', '--latency', 'regions');
-  play('time-plumtree-hyparview', ...common, '--protocol', 'plumtree+hyparview', '--items', '3');
+  simulate('time-swim', ...common, '--protocol', 'swim', '--latency', 'regions');
+  simulate(
+    'time-plumtree-hyparview',
+    ...common,
+    '--protocol',
+    'plumtree+hyparview',
+    '--items',
+    '3',
+  );
 }
 
 function makeSchedules(): void {
-  play('time-schedule', ...SCHEDULE, '--repetitions', '5');
+  simulate('time-schedule', ...SCHEDULE, '--repetitions', '5');
   leaveHalf(join(folder, 'time-schedule'), join(folder, 'time-schedule-half-finished'));
   const rollout = '--rolling-restart all@2s:batch=2:down=3s:wait=2s:leave=true --leave 1@30s';
-  play(
+  simulate(
     'time-rollout',
     ...`--nodes 8 --protocol swim --loss 0.1 --repetitions 2 ${rollout}`.split(' '),
   );
@@ -156,15 +172,15 @@ function makeSchedules(): void {
 function makeStaggered(): void {
   const rollout = '--rolling-restart all@2s:batch=25%:wait=2s:leave=true:grace=0s';
   const flags = `--nodes 9 --protocol swim --repetitions 2 --join 1@1s:contact=0 ${rollout}`;
-  play('time-stagger', ...flags.split(' '));
+  simulate('time-stagger', ...flags.split(' '));
 }
 
 /** These also have optional parameters and a peak counter. */
 function makeWithAddresses(): void {
   const flags =
     '--nodes 6 --protocol swim --preset alertmanager --parameter broadcastQueue=4 --parameter pruneInterval=1s --items 30 --item-interval 20ms --restart 1@1s-2s:address=new --repetitions 2';
-  play('time-addresses', ...`${flags} --parameter randomNames=true,false`.split(' '));
-  play(
+  simulate('time-addresses', ...`${flags} --parameter randomNames=true,false`.split(' '));
+  simulate(
     'live-addresses',
     ...`${flags} --live --on processes --processes 2 --latency 20ms --warm-up 1s --duration 4s`.split(
       ' ',
@@ -178,21 +194,21 @@ function makeScuttlebutt(): void {
     '--nodes 6 --protocol scuttlebutt --repetitions 2 --items 3 --loss 0.1 --leave 1@1s-3s --crash 1@1s';
   const live =
     '--live --on processes --processes 2 --latency 20ms --warm-up 1s --duration 4s --item-interval 500ms';
-  play('time-chitchat', ...`${flags} --mtu none --parameter deadGrace=20s`.split(' '));
-  play('time-fragments', ...`${flags} --mtu 200B`.split(' '));
-  play('time-cassandra', ...`${flags} --preset cassandra`.split(' '));
-  play('live-scuttlebutt', ...`${flags} ${live}`.split(' '));
+  simulate('time-chitchat', ...`${flags} --mtu none --parameter deadGrace=20s`.split(' '));
+  simulate('time-fragments', ...`${flags} --mtu 200B`.split(' '));
+  simulate('time-cassandra', ...`${flags} --preset cassandra`.split(' '));
+  simulate('live-scuttlebutt', ...`${flags} ${live}`.split(' '));
 }
 
 function makeLive(): void {
   const live = (flags: string) =>
     `--nodes 10 --live --on processes --processes 2 ${flags}`.split(' ');
   const flood = '--protocol flood --peers 4 --items 3 --item-interval 100ms --duration 500ms';
-  play('live-flood', ...live(`${flood} --latency 20ms --crash 1@150ms --repetitions 5`));
+  simulate('live-flood', ...live(`${flood} --latency 20ms --crash 1@150ms --repetitions 5`));
   leaveHalf(join(folder, 'live-flood'), join(folder, 'live-half-finished'));
-  play('live-mean', ...live('--aggregate mean --period 50ms --duration 3s --repetitions 2'));
+  simulate('live-mean', ...live('--aggregate mean --period 50ms --duration 3s --repetitions 2'));
   const swim = '--protocol swim --preset local --latency 10ms --warm-up 1s --duration 8s';
-  play('live-swim', ...live(`${swim} --crash 1@1s --repetitions 2`));
+  simulate('live-swim', ...live(`${swim} --crash 1@1s --repetitions 2`));
 }
 
 /** Versions that did not record the imports of custom code wrote these. */
@@ -200,34 +216,34 @@ function makeWithImports(): void {
   const common = ['friends.txt', '--repetitions', '2', '--history', 'none'];
   const strategy = ['--strategies', 'strategies', '--algorithm', 'first_heavy'];
   const protocol = ['--protocols', 'protocols', '--protocol', 'few', '--items', '3'];
-  play('unrecorded-imports', ...common, ...strategy);
-  play('time-unrecorded-imports', ...common, ...protocol);
+  simulate('unrecorded-imports', ...common, ...strategy);
+  simulate('time-unrecorded-imports', ...common, ...protocol);
 }
 
 function makeCorrected(group: string, commands: typeof CORRECTED): void {
   for (const [name, flags] of Object.entries(commands)) {
-    play(`time-${group}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
+    simulate(`time-${group}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
   }
 }
 
 /** Versions that neither converted the latencies of edges nor placed nodes by their names wrote the group `unconverted`. */
 function makeFromNames(group: string): void {
   const flood = 'pings.csv --protocol flood --items 2 --repetitions 2 --latency'.split(' ');
-  play(`time-${group}-edges`, ...flood, 'edges:rtt_ms');
-  play(`time-${group}-sites`, ...flood, 'sites.csv');
+  simulate(`time-${group}-edges`, ...flood, 'edges:rtt_ms');
+  simulate(`time-${group}-sites`, ...flood, 'sites.csv');
 }
 
 function makeNetworks(): void {
   makeFromNames('converted');
   const groups = '--node-table groups.csv --repetitions 2 --latency regions --upload nodes';
   const flood = `${groups} --protocol flood --items 3 --source class=home --crash name=dc-2@1s`;
-  play('time-node-table', ...flood.split(' '));
+  simulate('time-node-table', ...flood.split(' '));
   const cut = '--partition region=east-us:inbound:datagrams:name!=home-1@1s-9s --duration 20s';
-  play('time-selections', ...`${groups} --protocol swim ${cut}`.split(' '));
+  simulate('time-selections', ...`${groups} --protocol swim ${cut}`.split(' '));
   const sites = [...Array(101).keys()];
   const rows = sites.map((from) => `${sites.map((to) => Math.abs(from - to))}\n`);
   writeFileSync(join(STUDY, 'line.csv'), rows.join(''));
-  play(
+  simulate(
     'time-packed',
     ...'--nodes 8 --protocol flood --repetitions 2 --latency line.csv'.split(' '),
   );
@@ -235,7 +251,7 @@ function makeNetworks(): void {
 
 function makeDescribed(): void {
   const flags = 'friends.txt --protocols protocols --protocol described --preset slow';
-  play('time-described', ...`${flags} --items 2 --repetitions 2`.split(' '));
+  simulate('time-described', ...`${flags} --items 2 --repetitions 2`.split(' '));
 }
 
 /** Binaries are not committed, so this removes the copy of the module. The tests assemble it again from its text. */
@@ -243,20 +259,20 @@ async function makePrograms(): Promise<void> {
   await makeModule('module', 1);
   const common = '--nodes 4 --latency 10ms..50ms --items 1 --repetitions 2 --protocol';
   const live = '--live --on processes --processes 1 --duration 1s';
-  play('executable', ...`${common} programs/chain ${live}`.split(' '));
+  simulate('executable', ...`${common} programs/chain ${live}`.split(' '));
 }
 
 async function makeModule(name: string, items: number, more = '', module = 'ring'): Promise<void> {
   const text = readFileSync(join(STUDY, `programs/${module}.wat`), 'utf8');
   writeFileSync(join(STUDY, `programs/${module}.wasm`), await moduleFromText(text));
   const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --protocol programs/${module}.wasm ${more}`;
-  play(name, ...flags.trim().split(' '));
+  simulate(name, ...flags.trim().split(' '));
   const [simulation] = readdirSync(join(folder, name));
   rmSync(join(folder, name, simulation, '_gossip/_protocols'), { recursive: true });
 }
 
 function makeSweeps(commands: typeof CORRECTED): void {
-  for (const [name, flags] of Object.entries(commands)) play(name, ...flags.split(' '));
+  for (const [name, flags] of Object.entries(commands)) simulate(name, ...flags.split(' '));
 }
 
 function makeStudy(file: string): void {
@@ -273,8 +289,8 @@ function makeWithPathNames(): void {
 function makeInRounds(): void {
   const five = ['friends.txt', '--repetitions', '5'];
   const friends = ['friends.txt', '--repetitions', '3'];
-  play('finished', 'villages.yaml');
-  play(
+  simulate('finished', 'villages.yaml');
+  simulate(
     'without-histories',
     ...friends,
     '--history',
@@ -284,8 +300,8 @@ function makeInRounds(): void {
     '--source',
     'eve',
   );
-  play('changes', ...friends, '--history', 'changes', '--aggregate', 'mean', '--redraw', 'run');
-  play(
+  simulate('changes', ...friends, '--history', 'changes', '--aggregate', 'mean', '--redraw', 'run');
+  simulate(
     'own-strategy',
     ...friends,
     '--strategies',
@@ -295,12 +311,12 @@ function makeInRounds(): void {
     '--parameter',
     'power=1,2',
   );
-  play('own-values', ...friends, '--history', 'none', '--values', 'values.csv');
-  play('sources', ...friends, '--history', 'none', '--start', 'source', '--source', 'eve,ann');
+  simulate('own-values', ...friends, '--history', 'none', '--values', 'values.csv');
+  simulate('sources', ...friends, '--history', 'none', '--start', 'source', '--source', 'eve,ann');
   const islands = ['islands.txt', '--repetitions', '3', '--history', 'none'];
-  play('largest-part', ...islands);
-  play('joined-parts', ...islands, '--connect', 'edges');
-  play(
+  simulate('largest-part', ...islands);
+  simulate('joined-parts', ...islands, '--connect', 'edges');
+  simulate(
     'weights',
     'calls.csv',
     '--repetitions',
@@ -310,19 +326,19 @@ function makeInRounds(): void {
     '--algorithm',
     'edge_weighted',
   );
-  play('processes', ...friends, '--on', 'processes', '--processes', '2');
-  play('whole', ...five, '--algorithm', 'default_complex_memory');
+  simulate('processes', ...friends, '--on', 'processes', '--processes', '2');
+  simulate('whole', ...five, '--algorithm', 'default_complex_memory');
   leaveHalf(join(folder, 'whole'), join(folder, 'half-finished'));
   // Versions without the rule for cut-off runs wrote crashes and crashes-half-finished; one with it wrote cut-off.
   const crashes = [...five, '--crash', '2@1', '--max-rounds', '12', '--history', 'changes'];
-  play('crashes', ...crashes);
+  simulate('crashes', ...crashes);
   leaveHalf(join(folder, 'crashes'), join(folder, 'crashes-half-finished'));
-  play('cut-off', ...crashes);
+  simulate('cut-off', ...crashes);
   published(join(folder, 'published'));
 }
 
-/** Plays a simulation into its own folder. */
-function play(name: string, ...args: string[]): void {
+/** Runs a simulation into its own folder. */
+function simulate(name: string, ...args: string[]): void {
   const results = join(folder, name);
   rmSync(results, { recursive: true, force: true });
   const command = [join(checkout, 'bin/gossip.js'), 'run', ...args, '--seed', '7'];

@@ -62,7 +62,7 @@ try {
   ] = started.remotes;
   client = createHostClient(address, { token: TOKEN }, DEADLINE);
   const configuration = await karate();
-  const played = await playInMemory(configuration);
+  const simulated = await runInMemory(configuration);
   const run = { epoch: 1n, repetition: 1 };
   // Two hosts in one process that exchange over TCP.
   const nodes = [
@@ -71,7 +71,7 @@ try {
   ];
   const peers = nodes.map((range) => ({ nodes: range, address: peerAddress }));
   await client.configure({ ...configureRequest(configuration, 1, ''), nodes, peers });
-  const start = played[0].map(({ value }) => value);
+  const start = simulated[0].map(({ value }) => value);
   await client.play({ ...run, firstRound: 1, rounds: BEFORE, start });
 
   const asked = { host: `http://${address}`, token: TOKEN, last: ROUNDS };
@@ -122,14 +122,14 @@ try {
   assert.match(denied.errors[0], /Permission was denied/);
   const granted = await openPage(browser, website.origin, connect, ['local-network-access']);
   await granted.until((said) => said.length > 0);
-  assert.deepEqual(granted.said[0], { call: 'Values', nodes: played[ROUNDS] });
+  assert.deepEqual(granted.said[0], { call: 'Values', nodes: simulated[ROUNDS] });
   console.log(`a website reads the host only with the user's permission: ${denied.errors[0]}`);
 
   const [, code] = /```js\n(.*?)```/s.exec(readFileSync('docs/reference/grpc.md', 'utf8'))!;
   example = code.replace('localhost:50051', address);
   const reader = await openPage(browser, documented.origin, {});
   await reader.until((said) => said.length > 0);
-  assert.deepEqual(reader.said, [played[ROUNDS].map(({ value }) => value)]);
+  assert.deepEqual(reader.said, [simulated[ROUNDS].map(({ value }) => value)]);
   console.log(`the example of the docs reads the values, in Chromium ${browser.version()}`);
 
   const driver = liveDriverOf([{ port: Number(address.split(':')[1]), peerAddress }], TOKEN);
@@ -145,14 +145,14 @@ try {
   await client.stop({});
   for (const [index, page] of pages.entries()) {
     await page.until((said) => said.some((one) => 'ended' in one || 'error' in one));
-    const watched = played.slice(BEFORE).map((nodes, i) => ({ round: BEFORE + i, nodes }));
+    const watched = simulated.slice(BEFORE).map((nodes, i) => ({ round: BEFORE + i, nodes }));
     assert.deepEqual(page.errors, []);
     assert.deepEqual(
       page.said.filter((one) => !('isOver' in one)),
       [
-        { call: 'Values', nodes: played[BEFORE] },
+        { call: 'Values', nodes: simulated[BEFORE] },
         ...watched.map((round) => ({ call: 'Watch', ...round })),
-        { call: 'Values', nodes: played[ROUNDS] },
+        { call: 'Values', nodes: simulated[ROUNDS] },
         { call: 'Watch', ended: true },
       ],
     );
@@ -200,13 +200,13 @@ async function karate(): Promise<HostConfiguration> {
 }
 
 /** Returns the values of all nodes after each round, from round 0. */
-async function playInMemory(configuration: HostConfiguration): Promise<Seen[][]> {
+async function runInMemory(configuration: HostConfiguration): Promise<Seen[][]> {
   const host = createHost();
   await host.configure(configuration);
   await host.reset(1);
   const rounds = [await nodesOf(host)];
   for (let round = 1; round <= ROUNDS; round++) {
-    await host.play(round);
+    await host.runRound(round);
     rounds.push(await nodesOf(host));
   }
   return rounds;

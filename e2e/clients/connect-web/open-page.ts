@@ -13,7 +13,7 @@ export interface Tab {
 }
 
 /** Interval between checks of the output, in milliseconds. */
-const LOOK = 20;
+const POLL_MS = 20;
 /** Time limit for the output, in milliseconds. */
 const PATIENCE = 120_000;
 
@@ -45,7 +45,7 @@ export async function openPage(
       while (!enough(said)) {
         if (performance.now() > end)
           throw new Error(`${tab.url()} ${JSON.stringify({ said, errors })}`);
-        await sleep(LOOK);
+        await sleep(POLL_MS);
       }
     },
   };

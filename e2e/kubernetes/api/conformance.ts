@@ -176,14 +176,14 @@ async function lists(): Promise<string[]> {
 
 async function watches(): Promise<string[]> {
   const controller = new AbortController();
-  const told = new Map<string, string | undefined>();
+  const reported = new Map<string, string | undefined>();
   const notices: string[] = [];
   const watched = watchAll(cluster, CONFIG_MAP, {
     namespaces: [namespace],
     labels: { watched: 'yes' },
     onChange(key, object) {
-      if (object === null) told.delete(key);
-      else told.set(key, object.data?.x);
+      if (object === null) reported.delete(key);
+      else reported.set(key, object.data?.x);
     },
     notice: (text) => notices.push(text),
     signal: controller.signal,
@@ -206,7 +206,7 @@ async function watches(): Promise<string[]> {
   await watched.ended;
   const wrong = [...notices];
   if (known() !== there) wrong.push(`known: ${known()}`, `there: ${there}`);
-  if (JSON.stringify([...told].sort()) !== there) wrong.push(`told: ${[...told]}`);
+  if (JSON.stringify([...reported].sort()) !== there) wrong.push(`told: ${[...reported]}`);
   return wrong;
 }
 

@@ -26,14 +26,14 @@ const controller = new AbortController();
 const { signal } = controller;
 const notices: string[] = [];
 const terms: AbortSignal[] = [];
-const told = new Map<string, string | undefined>();
+const reported = new Map<string, string | undefined>();
 
 const watched = watchAll(cluster, CONFIG_MAP, {
   namespaces: null,
   labels,
   onChange(key, object) {
-    if (object === null) told.delete(key);
-    else told.set(key, object.data?.x);
+    if (object === null) reported.delete(key);
+    else reported.set(key, object.data?.x);
   },
   notice: (text) => notices.push(text),
   signal,
@@ -79,7 +79,7 @@ async function away(seconds: number): Promise<string[]> {
     JSON.stringify([...watched.objects].map(([key, { data }]) => [key, data?.x]).sort());
   await until(() => known() === there);
   if (known() !== there) wrong.push(`known: ${known()}`, `there: ${there}`);
-  if (JSON.stringify([...told].sort()) !== there) wrong.push(`told: ${[...told]}`);
+  if (JSON.stringify([...reported].sort()) !== there) wrong.push(`told: ${[...reported]}`);
   const [ended, works] = notices;
   if (notices.length !== 2 || !/trying again/.test(ended) || !/has recovered/.test(works))
     wrong.push(`${notices.length} notices`, ...notices);

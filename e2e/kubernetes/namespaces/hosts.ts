@@ -105,7 +105,7 @@ async function start(
     throw new Error(`a process of hosts left with ${code}`);
   });
   await Promise.race([once(child.stdout!, 'data'), left]);
-  // It may exit after everything is played.
+  // It may exit after everything is run.
   left.catch(() => {});
   return child;
 }

@@ -26,7 +26,7 @@ export interface RunnerToStart {
 }
 
 /** Measurements of a runner; times are in seconds from its start. */
-export interface Played {
+export interface Simulated {
   /** Time when all hosts were found, and when the first run finished. NaN if this was too close to the end. */
   readonly ready: number;
   readonly firstRun: number;
@@ -40,10 +40,10 @@ const PAGES = `http://${RUNNERS.address}:8080/progress`;
 /** Interval between measurements, in milliseconds. */
 const PERIOD = 50;
 /** Time limit in seconds. */
-const PLAYED = 900;
+const RUN_TIMEOUT = 900;
 
 /** Runs a runner. Throws if it fails. */
-export async function playOn(what: RunnerToStart): Promise<Played> {
+export async function runOn(what: RunnerToStart): Promise<Simulated> {
   const { assignment, token, memory, folder, log } = what;
   const file = join(folder, 'assignment.json');
   writeFileSync(file, JSON.stringify(assignment));
@@ -67,14 +67,15 @@ export async function playOn(what: RunnerToStart): Promise<Played> {
   let most: Figures = { memory: 0, own: 0, descriptors: 0, sockets: 0 };
   let host = most;
   while (left === null) {
-    if (seconds() > PLAYED) throw new Error(`the runner has not ended within ${PLAYED} s`);
+    if (seconds() > RUN_TIMEOUT)
+      throw new Error(`the runner has not ended within ${RUN_TIMEOUT} s`);
     await Promise.race([sleep(PERIOD), ended]);
     const said = await progress();
     if (said === null) continue;
     if (said.hosts > 0 && said.hostsReady === said.hosts && Number.isNaN(ready)) ready = seconds();
     if (said.runsDone > 0 && Number.isNaN(firstRun)) firstRun = seconds();
-    most = larger(most, lookAt(runner.pid!) ?? most);
-    host = larger(host, lookAt(what.host) ?? host);
+    most = larger(most, readFigures(runner.pid!) ?? most);
+    host = larger(host, readFigures(what.host) ?? host);
   }
   if (left !== 0) throw new Error(`the runner left with ${left}`);
   return { ready, firstRun, end: seconds(), most, host };
@@ -90,7 +91,7 @@ async function progress(): Promise<RunnerProgress | null> {
 }
 
 /** Null: the process is exiting. */
-function lookAt(pid: number): Figures | null {
+function readFigures(pid: number): Figures | null {
   try {
     return figuresOf(pid);
   } catch {

@@ -22,7 +22,7 @@ export function graph(spec: object, name = 'graph'): Resource {
   return { apiVersion, kind: 'Graph', metadata: { name }, spec };
 }
 
-/** Returns a Simulation that selects no graph, so that no operator plays it. Undefined fields are omitted. */
+/** Returns a Simulation that selects no graph, so that no operator runs it. Undefined fields are omitted. */
 export function simulation(spec: object, name = 'simulation'): Resource {
   const whole = { graphSelector: { matchLabels: { name: 'nothing' } }, ...spec };
   const written = JSON.parse(JSON.stringify(whole));

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { answerDiffers, downloadReport } from '../answer.ts';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { ALGORITHMS, CLUBS, inTab, type Stage } from '../stage.ts';
 import { distinctOf, folderOf, holdingOf, leastOf, type StoredRun, storedRun } from '../stored.ts';
 
@@ -16,7 +16,7 @@ export function compare(stage: Stage): Promise<string[]> {
       await page.getByLabel(`Compare ${await folderOf(stage.results, name)}`).check();
       runs.push(await storedRun(stage.results, name, 'karate'));
     }
-    const wrong = await lookAt(tab, 'simulations');
+    const wrong = await auditPage(tab, 'simulations');
     await page.getByRole('link', { name: `Compare these ${CLUBS.length}` }).click();
     const [baseline, other] = ALGORITHMS;
     const paths = runs.map(({ folder }) => join(stage.results, folder));
@@ -37,7 +37,7 @@ export function compare(stage: Stage): Promise<string[]> {
     }
     await page.getByText('Curves of all runs').click();
     await page.locator('.report-figures').getByRole('img').first().waitFor();
-    wrong.push(...(await lookAt(tab, 'compare')), ...(await downloadReport(page)).wrong);
+    wrong.push(...(await auditPage(tab, 'compare')), ...(await downloadReport(page)).wrong);
     await page.getByRole('button', { name: 'Make baseline: Default with complex memory' }).click();
     await page.getByRole('row', { name: /complex memory.* baseline$/ }).waitFor();
     return [...wrong, ...(await answerDiffers(page, ...paths, '--baseline', other))];

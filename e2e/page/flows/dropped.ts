@@ -1,7 +1,7 @@
 /** Drops files on the page. Errors in them must be reported, and their content must stay text. */
 import { readdir } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { ringGraphml } from '../ring-graphml.ts';
 import { nodeSeen, openValues, saidAt } from '../run-screen.ts';
 import { inTab, type Stage } from '../stage.ts';
@@ -37,7 +37,7 @@ export function badFile(stage: Stage): Promise<string[]> {
     await page.getByRole('heading', { level: 1 }).waitFor();
     await drop(page, 'bad.yaml', BAD);
     await page.getByText('bad.yaml, line 10, spec.repetitions', { exact: false }).first().waitFor();
-    const wrong = await lookAt(tab, 'bad-file');
+    const wrong = await auditPage(tab, 'bad-file');
     if (await page.getByRole('button', { name: 'Start', exact: true }).isEnabled())
       wrong.push('an invalid file can be started');
     await drop(page, 'worse.yaml', 'a: [1,\n  }');
@@ -71,7 +71,7 @@ export function readFile(stage: Stage): Promise<string[]> {
     await page
       .getByText(/gossip run contacts\.log .* --columns 2,3 --no-header/)
       .waitFor({ state: 'attached' });
-    return lookAt(tab, 'read-file');
+    return auditPage(tab, 'read-file');
   });
 }
 
@@ -89,7 +89,7 @@ export function hostileFile(stage: Stage): Promise<string[]> {
       await page.locator('.problems li').first().waitFor();
       wrong.push(...(await harmed(page)).map((harm) => `${hostile.slice(0, 40)}: ${harm}`));
     }
-    wrong.push(...(await lookAt(tab, 'hostile-file')));
+    wrong.push(...(await auditPage(tab, 'hostile-file')));
     const labeled = BAD.replace('-3', '2').replace(
       'name: bad',
       `name: hostile-labels\n  labels: {series: ${JSON.stringify(MARKUP)}}\n  annotations: {description: ${JSON.stringify(HOSTILE[1])}}`,
@@ -123,7 +123,7 @@ export function hostileGraph(stage: Stage): Promise<string[]> {
     await page.locator('details.values tbody th button').first().click();
     await nodeSeen(page);
     wrong.push(...(await harmed(page)));
-    return [...wrong, ...(await lookAt(tab, 'hostile-graph'))];
+    return [...wrong, ...(await auditPage(tab, 'hostile-graph'))];
   });
 }
 

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { findNode, runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
@@ -57,7 +57,7 @@ export async function faults(stage: Stage): Promise<string[]> {
         .waitFor();
       await findNode(page, 33);
       await page.getByText('This node is down.').waitFor();
-      return [...wrong, ...(await lookAt(tab, 'faults'))];
+      return [...wrong, ...(await auditPage(tab, 'faults'))];
     });
   } finally {
     await served.stop();

@@ -3,7 +3,7 @@
  * the same run with each strategy in 1. Then the question about lost messages must lead to their effect.
  */
 import { join } from 'node:path';
-import { lookAt, PICTURES } from '../look.ts';
+import { auditPage, PICTURES } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
 import { drop } from './dropped.ts';
@@ -20,12 +20,12 @@ export async function firstAnswer(stage: Stage): Promise<string[]> {
       await drop(page, 'mine.txt', [...EDGES, '0 6', '3 9'].join('\n'));
       await page.getByRole('img', { name: 'The graph mine' }).waitFor();
       await page.locator('.jobs-to-be li').nth(3).waitFor();
-      const wrong = await lookAt(tab, 'own-graph');
+      const wrong = await auditPage(tab, 'own-graph');
       await page.getByRole('button', { name: 'Start', exact: true }).click();
       const answer = page.getByRole('region', { name: 'Strategies on mine' });
       await answer.getByRole('row', { name: /baseline/ }).waitFor();
       await answer.getByRole('link', { name: /round 0/ }).waitFor();
-      wrong.push(...(await lookAt(tab, 'overview')));
+      wrong.push(...(await auditPage(tab, 'overview')));
       await answer.getByRole('link', { name: 'Open the comparison' }).click();
       await page.locator('.contestant .says').nth(1).waitFor();
       await page.getByRole('link', { name: 'New simulation' }).click();

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import type { Locator, Page } from 'playwright-core';
 import { createDirectoryStorage } from '../../../src/simulation/storage/index.ts';
 import { differences, objectsOf } from '../../../testing/objects.ts';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { ALGORITHMS, CLUB, CLUBS, inTab, type Stage } from '../stage.ts';
 import { folderOf } from '../stored.ts';
 
@@ -23,7 +23,7 @@ export function form(stage: Stage): Promise<string[]> {
     const name = page.getByLabel('Name', { exact: true });
     await name.fill('a_name');
     wrong.push(...(await refused(name, 'is not a valid name')));
-    wrong.push(...(await lookAt(tab, 'form-wrong')));
+    wrong.push(...(await auditPage(tab, 'form-wrong')));
 
     await repetitions.fill(`${REPETITIONS}`);
     await name.fill(CLUB);
@@ -33,7 +33,7 @@ export function form(stage: Stage): Promise<string[]> {
     await page.locator('.jobs-to-be li').nth(1).waitFor();
     if ((await repetitions.getAttribute('aria-invalid')) !== 'false')
       wrong.push('a corrected value is still marked as invalid');
-    wrong.push(...(await lookAt(tab, 'form')));
+    wrong.push(...(await auditPage(tab, 'form')));
     const [command, file] = await page.locator('.equivalent pre').allInnerTexts();
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await page.getByRole('link', { name: `Compare these ${ALGORITHMS.length}` }).waitFor();
@@ -42,8 +42,8 @@ export function form(stage: Stage): Promise<string[]> {
     const fileCommand = `gossip run examples/karate.yaml ${path}`;
     // The file selects its graph by name, and the form uses all its graphs. Results do not depend on that.
     const isManifest = (key: string) => key.endsWith('/manifest.json');
-    wrong.push(...(await playsTheSame(stage, fileCommand, isManifest)));
-    wrong.push(...(await playsTheSame(stage, command, () => false)));
+    wrong.push(...(await runsTheSame(stage, fileCommand, isManifest)));
+    wrong.push(...(await runsTheSame(stage, command, () => false)));
     return wrong;
   });
 }
@@ -81,7 +81,7 @@ async function refused(field: Locator, words: string): Promise<string[]> {
 }
 
 /** Runs the command that the form shows, and compares all objects except for those that may differ. */
-async function playsTheSame(
+async function runsTheSame(
   stage: Stage,
   command: string,
   mayDiffer: (key: string) => boolean,
@@ -93,13 +93,13 @@ async function playsTheSame(
   const wrong: string[] = [];
   for (const name of CLUBS) {
     const folder = await folderOf(stage.results, name);
-    const [started, played] = await Promise.all(
+    const [started, simulated] = await Promise.all(
       [stage.results, results].map((place) =>
         objectsOf(createDirectoryStorage(place), `${folder}/`),
       ),
     );
     if (started.size < REPETITIONS) wrong.push(`${folder} has ${started.size} objects`);
-    for (const key of differences(started, played)) {
+    for (const key of differences(started, simulated)) {
       if (!mayDiffer(key)) wrong.push(`${key} differs from the result of: ${command}`);
     }
   }

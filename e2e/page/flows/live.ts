@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { inTab, type Stage } from '../stage.ts';
 import { folderOf } from '../stored.ts';
 import { inContext } from '../tab.ts';
@@ -20,14 +20,14 @@ export function live(stage: Stage): Promise<string[]> {
     const progress = page.getByRole('progressbar', { name: 'Runs' });
     await progress.waitFor();
     await moves(page);
-    const wrong = await lookAt(tab, 'live');
+    const wrong = await auditPage(tab, 'live');
     await moves(page);
     await page.waitForFunction(() => (document.querySelector('progress')?.value ?? 0) >= 1);
 
     const list = await inContext(tab.context, stage.url);
     await list.page.getByRole('heading', { name: 'Running' }).waitFor();
     await list.page.getByRole('button', { name: 'Cancel live-default' }).waitFor();
-    wrong.push(...(await lookAt(list, 'simulations-playing')));
+    wrong.push(...(await auditPage(list, 'simulations-playing')));
 
     await page.getByRole('button', { name: 'Cancel' }).click();
     const text = await page

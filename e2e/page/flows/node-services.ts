@@ -1,7 +1,7 @@
 /** The Nodes view follows three node services in a path. */
 import { serveNode } from '../../../src/cluster/node-service/index.ts';
 import { createMemoryTransport } from '../../../src/cluster/node-service/transport.ts';
-import { findClipped, lookAt } from '../look.ts';
+import { auditPage, findClipped } from '../audit-page.ts';
 import { selectNode } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
@@ -39,7 +39,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       await details.getByText('30, 10').waitFor();
       await showsRow('ann 1 66.7 %');
       await showsRow(`${LONG_NAME} 0.5 33.3 %`);
-      const wrong = [...(await lookAt(tab, 'node-services')), ...(await findClipped(tab))];
+      const wrong = [...(await auditPage(tab, 'node-services')), ...(await findClipped(tab))];
 
       await bob.stop();
       await showsBob('down');
@@ -55,7 +55,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       await details.getByText('30, 10').waitFor();
       await selectNode(page, LONG_NAME);
       await showsRow('bob down 0.5 100.0 %');
-      wrong.push(...(await lookAt(tab, 'node-services-stopped')), ...(await findClipped(tab)));
+      wrong.push(...(await auditPage(tab, 'node-services-stopped')), ...(await findClipped(tab)));
 
       nodes.push(await serveNode({ ...PATH[1], ...shared, port: bob.port }, '127.0.0.1'));
       await showsBob('30');

@@ -27,7 +27,7 @@ spec:
 `;
 
 /** Minimum time to read a stream, in seconds. It is read longer until the expected messages have arrived. */
-const LOOKS = [2, 10, 40];
+const CHECKPOINTS = [2, 10, 40];
 
 type Json = Record<string, unknown>;
 
@@ -62,10 +62,10 @@ export async function protocols(stage: Stage, on: 'node' | 'deno'): Promise<stri
             wrong.push(`${method}: ${text(messages[0])} by grpcurl, ${text(json)} by curl`);
         }),
         ...Object.entries(streams(folders, id)).map(async ([method, { request, is }]) => {
-          for (const seconds of LOOKS) {
+          for (const seconds of CHECKPOINTS) {
             const called = await grpcurl(port, method, request, seconds);
             if (is(called)) return;
-            if (seconds === LOOKS.at(-1))
+            if (seconds === CHECKPOINTS.at(-1))
               wrong.push(`grpcurl ${method}: ${called.code} ${text(called.messages)}`);
           }
         }),

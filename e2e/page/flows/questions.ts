@@ -1,7 +1,7 @@
 /** Asks the questions like a new user, and checks the answers against the commands that the page shows. */
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { unprinted } from '../printed.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
@@ -36,13 +36,16 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       // 20 runs of 70 s on 500 nodes.
       await page.getByText(/in 194 node-hours/).waitFor();
       await page.waitForURL(/nodes=500$/);
-      wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-crash')));
+      wrong.push(...(await differences(stage, page)), ...(await auditPage(tab, 'question-crash')));
       await page.keyboard.press('Shift+Tab');
       await page.keyboard.press('Home');
       await page.getByText(/in 1\.6 node-hours/).waitFor();
       await page.getByRole('link', { name: 'SWIM or Scuttlebutt?' }).click();
       await answer(page, /s with SWIM .*s with Scuttlebutt .* sends \d+ times as many bytes/s);
-      wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-detectors')));
+      wrong.push(
+        ...(await differences(stage, page)),
+        ...(await auditPage(tab, 'question-detectors')),
+      );
       await page.getByRole('link', { name: 'A lower phi threshold' }).click();
       await answer(page, /^With a phi threshold of 4 instead of 8/);
       wrong.push(...(await differences(stage, page)));
@@ -81,7 +84,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     await answer(page, /flooding is fastest.* bytes with flooding as with Plumtree/s);
     const wrong = [
       ...(await differences(stage, page)),
-      ...(await lookAt(tab, 'question-broadcast')),
+      ...(await auditPage(tab, 'question-broadcast')),
     ];
     const sent = await fetch((await worker).url(), {
       method: 'HEAD',
@@ -99,7 +102,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     await page.getByRole('spinbutton', { name: 'Compared with' }).fill('4');
     const mesh = /^With a mesh of 4 instead of 8, items take .*up from.* a node sends .*down from/;
     const said = await answer(page, mesh);
-    wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-mesh')));
+    wrong.push(...(await differences(stage, page)), ...(await auditPage(tab, 'question-mesh')));
     await page.waitForURL(/mesh=8%2C4/);
     await page.reload();
     if ((await answer(page, mesh)) !== said) wrong.push('its link shows another answer');

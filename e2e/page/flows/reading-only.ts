@@ -1,5 +1,5 @@
 /** Checks that the page is read-only on addresses other than loopback, unless there is a token. */
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
 import { folderOf } from '../stored.ts';
@@ -31,7 +31,7 @@ async function checkReadOnlyForm(tab: Tab, screenshot: string): Promise<string[]
   // A read-only server draws no example graphs, so the form must not announce a drawing.
   await page.getByText('Drawing the graph…').waitFor({ state: 'hidden' });
   const buttons = await page.getByRole('button', { name: 'Start', exact: true }).count();
-  const seen = await lookAt(tab, screenshot);
+  const seen = await auditPage(tab, screenshot);
   return buttons === 0 ? seen : [...seen, 'there is a button that starts'];
 }
 
@@ -43,7 +43,7 @@ export async function token(stage: Stage): Promise<string[]> {
     const wrong = await inTab(stage, served.url + FORM, async (tab) => {
       const { page } = tab;
       await page.getByText('Enter the access token for this server.').waitFor();
-      const seen = await lookAt(tab, 'token');
+      const seen = await auditPage(tab, 'token');
       const field = page.getByLabel('Token');
       await field.fill(`${TOKEN}?`);
       await page.getByRole('button', { name: 'Start', exact: true }).click();

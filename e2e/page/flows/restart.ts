@@ -1,6 +1,6 @@
 /** Restarts the server while pages are open. They must report the outage and continue afterwards. */
 
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { findNode, runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';
 import { CLUBS, gossip, inTab, type Stage } from '../stage.ts';
@@ -24,7 +24,7 @@ export async function restart(stage: Stage): Promise<string[]> {
       await served.stop();
       const away = 'The server is unreachable.';
       for (const one of [page, list.page]) await one.getByText(away).waitFor();
-      const wrong = await lookAt(tab, 'away');
+      const wrong = await auditPage(tab, 'away');
       // Data that is already loaded can still be used.
       await page.keyboard.press('ArrowRight');
       await saidAt(page, 'round 1 of ');

@@ -1,7 +1,7 @@
 /** Opens the comparison of the rollout guide. Its headline and its whole table must be on the first screen. */
 import { join } from 'node:path';
 import { answerDiffers } from '../answer.ts';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
@@ -18,7 +18,7 @@ export async function rolloutAnswer(stage: Stage): Promise<string[]> {
       const { page } = tab;
       await page.setViewportSize(SCREEN);
       await page.getByText('With leaves, no running node was declared dead').waitFor();
-      const overview = await lookAt(tab, 'rollout-overview');
+      const overview = await auditPage(tab, 'rollout-overview');
       await page.setViewportSize(SCREEN);
       await page.getByRole('link', { name: 'Open the comparison' }).click();
       const wrong = await answerDiffers(page, results);
@@ -30,7 +30,7 @@ export async function rolloutAnswer(stage: Stage): Promise<string[]> {
       const tooltip = await page.locator('.answer-tables tbody th').first().getAttribute('title');
       if (!tooltip?.includes('false deaths per run'))
         wrong.push(`the first outcome is defined as ${tooltip}`);
-      return [...overview, ...wrong, ...(await lookAt(tab, 'rollout-answer'))];
+      return [...overview, ...wrong, ...(await auditPage(tab, 'rollout-answer'))];
     });
   } finally {
     await served.stop();

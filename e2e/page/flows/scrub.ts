@@ -1,7 +1,7 @@
 /** Scrubs through a stored run with keyboard and slider. The page must show the stored values. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright-core';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { openValues, runLink, type Said, saidAt, scrollToValues } from '../run-screen.ts';
 import { CLUBS, inTab, type Stage } from '../stage.ts';
 import { distinctOf, momentOf, type StoredRun, storedRun } from '../stored.ts';
@@ -26,7 +26,7 @@ export async function scrub(stage: Stage): Promise<string[]> {
       await at(round, 'by →');
     }
     wrong.push(...(await measures(page)));
-    wrong.push(...(await lookAt(tab, 'run')));
+    wrong.push(...(await auditPage(tab, 'run')));
     for (let round = last - 1; round >= 0; round--) {
       await page.keyboard.press('ArrowLeft');
       await at(round, 'by ←');
@@ -89,7 +89,7 @@ export async function scrubExchanges(stage: Stage): Promise<string[]> {
         wrong.push(`the exchanges of round ${round} do not lead to its end`);
     }
     await page.keyboard.press('Shift+ArrowLeft');
-    wrong.push(...(await lookAt(tab, 'exchange')));
+    wrong.push(...(await auditPage(tab, 'exchange')));
     return wrong;
   });
 }
@@ -107,7 +107,7 @@ export async function node(stage: Stage): Promise<string[]> {
     await panel.getByText(`Value: ${run.values[1][NODE]}.`).waitFor();
     await panel.getByText(/\d+ exchanges? up to round 1\./).waitFor();
     await panel.getByRole('heading', { name: 'Last selected partner' }).waitFor();
-    const wrong = await lookAt(tab, 'node');
+    const wrong = await auditPage(tab, 'node');
     await page.keyboard.press('Escape');
     await panel.waitFor({ state: 'detached' });
     return wrong;

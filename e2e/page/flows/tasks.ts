@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { answerDiffers, downloadReport } from '../answer.ts';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
@@ -107,7 +107,7 @@ async function perform(
         .getByText('4 simulations with 48 runs')
         .waitFor();
       await page.getByText(/^sites.csv: .*halved/).waitFor();
-      const wrong = await lookAt(tab, `${name}-form`);
+      const wrong = await auditPage(tab, `${name}-form`);
       const command = await page.getByRole('region', { name: 'Command line' }).innerText();
       await page.getByRole('button', { name: 'Start', exact: true }).click();
       const program = `'${process.execPath}' '${resolve('bin/gossip.js')}'`;
@@ -120,9 +120,9 @@ async function perform(
         .getByRole('button', { name: /^Details of/ })
         .first()
         .click();
-      wrong.push(...(await lookAt(tab, `${name}-list`)));
+      wrong.push(...(await auditPage(tab, `${name}-list`)));
       await compare.click();
-      wrong.push(...(await differs(page)), ...(await lookAt(tab, `${name}-compare`)));
+      wrong.push(...(await differs(page)), ...(await auditPage(tab, `${name}-compare`)));
 
       await page.getByRole('combobox', { name: 'Find the cheapest setting' }).selectOption(outcome);
       await page.getByRole('textbox', { name: 'at most' }).fill(time);
@@ -132,10 +132,10 @@ async function perform(
         .filter({ hasText: headline })
         .waitFor();
       wrong.push(...(await differs(page, ...requirement)), ...(await downloadReport(page)).wrong);
-      wrong.push(...(await lookAt(tab, `${name}-cheapest`)));
+      wrong.push(...(await auditPage(tab, `${name}-cheapest`)));
       link = new URL(page.url()).hash;
       await watch(page);
-      return [...wrong, ...(await lookAt(tab, `${name}-run`))];
+      return [...wrong, ...(await auditPage(tab, `${name}-run`))];
     });
     await gossip('page', 'export', results, '--output', exported);
     const offline = await inTab(stage, pathToFileURL(exported).href + link, async ({ page }) => {

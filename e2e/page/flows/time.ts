@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 import type { Tab } from '../tab.ts';
@@ -79,7 +79,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     await link.waitFor();
     await page.locator('.answered .ranking circle').nth(1).waitFor();
     await page.locator('.spark').nth(1).waitFor();
-    const wrong = await lookAt(tab, 'time-overview');
+    const wrong = await auditPage(tab, 'time-overview');
     await press(page, link);
     let lasts = 0;
     for (let item = 1; item <= ITEMS; item++) {
@@ -103,7 +103,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     await press(page, page.locator('.hops p button').last());
     await page.getByText(`${NODES - 1} of ${NODES - 1} receivers`).waitFor();
     await press(page, page.getByLabel('Time', { exact: true }), 'Shift+ArrowLeft');
-    wrong.push(...(await lookAt(tab, 'time-path')));
+    wrong.push(...(await auditPage(tab, 'time-path')));
 
     const picture = () =>
       page
@@ -130,7 +130,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     await press(page, page.getByLabel('Time', { exact: true }), 'Home');
     for (let step = 0; step < 3; step++) await page.keyboard.press('Shift+ArrowRight');
     await page.waitForURL(/time=[1-9]/);
-    wrong.push(...(await lookAt(tab, 'time-beside')));
+    wrong.push(...(await auditPage(tab, 'time-beside')));
     const said = await page.locator('.moment').allInnerTexts();
     await page.reload();
     for (const text of said) await page.getByText(text.replace(/^.*?%\s*/s, '')).waitFor();
@@ -148,7 +148,7 @@ export async function timedMiss(stage: Stage): Promise<string[]> {
     await press(page, page.getByRole('link', { name: /^4-nodes/ }).first());
     await page.getByText('Item 0 reached 2 of 3 receivers').waitFor();
     await press(page, page.getByRole('button', { name: 'Show a node that missed it' }));
-    const wrong = await lookAt(tab, 'time-miss');
+    const wrong = await auditPage(tab, 'time-miss');
     await press(page, page.getByRole('button', { name: /Enlarge the diagram/ }));
     const image = page.getByRole('dialog', { name: 'Sequence diagram' }).getByRole('img');
     const svg = decodeURIComponent((await image.getAttribute('src'))!);
@@ -156,7 +156,7 @@ export async function timedMiss(stage: Stage): Promise<string[]> {
       wrong.push('the diagram is of another node or item');
     if ((await image.evaluate((shown: HTMLImageElement) => shown.naturalWidth)) === 0)
       wrong.push('the diagram is not a valid image');
-    return [...wrong, ...(await lookAt(tab, 'time-diagram'))];
+    return [...wrong, ...(await auditPage(tab, 'time-diagram'))];
   });
 }
 
@@ -187,7 +187,7 @@ export async function timedBeliefs(stage: Stage): Promise<string[]> {
       .getByText(new RegExp(`${NODES - 1} consider node \\d+ dead, 0 suspect it`))
       .waitFor();
     await page.keyboard.press('ArrowLeft');
-    return [...wrong, ...(await lookAt(tab, 'time-beliefs'))];
+    return [...wrong, ...(await auditPage(tab, 'time-beliefs'))];
   });
 }
 
@@ -209,7 +209,7 @@ export async function timedMembership(stage: Stage): Promise<string[]> {
     const wrong = await checkMarks('the web UI');
     await press(page, page.locator('.members button').last());
     await page.getByRole('heading', { name: 'Node 23' }).waitFor();
-    wrong.push(...(await lookAt(tab, 'time-membership')));
+    wrong.push(...(await auditPage(tab, 'time-membership')));
 
     const file = join(stage.folder, 'membership.html');
     await gossip('page', 'export', results, '--output', file);
@@ -236,7 +236,7 @@ export async function timedLive(stage: Stage): Promise<string[]> {
       await page.getByText('This run is in progress.').waitFor();
       await page.getByText(/ [1-9][\d,]* messages so far/).waitFor();
       await page.getByRole('img', { name: /^leave. From 2.00 s/ }).waitFor();
-      const wrong = await lookAt(tab, 'time-live');
+      const wrong = await auditPage(tab, 'time-live');
       await page.getByRole('heading', { name: 'Its prediction' }).waitFor();
       await running;
       const row = await rowOf(results, 'nodes');
@@ -246,7 +246,7 @@ export async function timedLive(stage: Stage): Promise<string[]> {
       await press(page, page.getByRole('button', { name: /^Why was node .* last/ }).first());
       await page.getByLabel('Time', { exact: true }).press('End');
       if ((await readdir(results)).length > 1) wrong.push('the feed is left behind');
-      return [...wrong, ...(await lookAt(tab, 'time-prediction'))];
+      return [...wrong, ...(await auditPage(tab, 'time-prediction'))];
     } finally {
       await running;
     }
@@ -272,7 +272,7 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
     ].join('\n');
     await schedule.fill(lines.replace('35s', '5s'));
     await page.getByText(/"partition.until" in .*count: 6/).waitFor();
-    const wrong = await lookAt(tab, 'schedule-form');
+    const wrong = await auditPage(tab, 'schedule-form');
     await schedule.fill(lines);
     await page.getByText(/^gossip run .*--partition 6.*@25s-35s/).waitFor();
     await page.getByRole('button', { name: /^Start/ }).click();
@@ -295,13 +295,13 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
     await page.getByLabel('Arrange nodes').selectOption('disc');
     await press(page, entry('removed from all views').getByRole('button'));
     await page.getByText(/39 believe that node \d+ has left, 0 consider it dead/).waitFor();
-    wrong.push(...(await lookAt(tab, 'time-leave')));
+    wrong.push(...(await auditPage(tab, 'time-leave')));
     await page.getByLabel('Time', { exact: true }).fill('31000');
     await page
       .locator('.active-faults')
       .getByText('6 nodes cannot send messages to the other 34')
       .waitFor();
-    wrong.push(...(await lookAt(tab, 'time-partitions')));
+    wrong.push(...(await auditPage(tab, 'time-partitions')));
 
     const file = join(stage.folder, 'schedule.html');
     await gossip('page', 'export', results, '--output', file);

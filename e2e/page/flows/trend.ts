@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { answerDiffers, downloadReport } from '../answer.ts';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
@@ -37,10 +37,10 @@ export async function trend(stage: Stage): Promise<string[]> {
       ...(await inTab(stage, served.url, async (tab) => {
         const { page } = tab;
         await page.getByText(/the mean number of rounds/).waitFor();
-        const wrong = await lookAt(tab, 'sweep');
+        const wrong = await auditPage(tab, 'sweep');
         wrong.push(...(await opens(page, results)));
         await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
-        wrong.push(...(await lookAt(tab, 'trend')), ...(await chooses(page, results)));
+        wrong.push(...(await auditPage(tab, 'trend')), ...(await chooses(page, results)));
         // Released links name the route `trend`.
         await page.goto(page.url().replace('#/compare', '#/trend'));
         await page.reload();

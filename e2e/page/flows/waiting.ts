@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { edgeList } from '../../../src/apps/cli/command.fixture.ts';
 import { readResources } from '../../../src/simulation/requests/index.ts';
-import { findClipped, lookAt, PICTURES } from '../look.ts';
+import { auditPage, findClipped, PICTURES } from '../audit-page.ts';
 import { runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';
 import { ALGORITHMS, gossip, inTab, type Stage } from '../stage.ts';
@@ -37,7 +37,7 @@ export async function waiting(stage: Stage): Promise<string[]> {
         await page.screenshot({ path: join(PICTURES, `loading-${view}.png`) });
         release();
         await shown();
-        wrong.push(...(await lookAt(tab, `long-names-${view}`)));
+        wrong.push(...(await auditPage(tab, `long-names-${view}`)));
         if (view === 'overview') wrong.push(...(await findClipped(tab)));
       }
       return wrong;

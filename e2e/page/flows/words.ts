@@ -1,7 +1,7 @@
 /** Reads the page as a person does: titles, rumors, the axis of a ranking, the selection, and the form. */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { lookAt } from '../look.ts';
+import { auditPage } from '../audit-page.ts';
 import { openValues, runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
@@ -68,7 +68,7 @@ async function rumor(tab: Tab): Promise<string[]> {
     'nothing',
   ];
   const wrong = `${said}` === `${expected}` ? [] : [`the run says ${said.join('\n')}`];
-  return [...wrong, ...(await lookAt(tab, 'rumor'))];
+  return [...wrong, ...(await auditPage(tab, 'rumor'))];
 }
 
 async function overview(tab: Tab): Promise<string[]> {
@@ -81,7 +81,7 @@ async function overview(tab: Tab): Promise<string[]> {
     const problems = await page.evaluate(measure);
     wrong.push(...problems.map((problem) => `${viewport.width} pixels: ${problem}`));
   }
-  return [...wrong, ...(await lookAt(tab, 'selection'))];
+  return [...wrong, ...(await auditPage(tab, 'selection'))];
 }
 
 /** Runs in the page. The axis must give the mean of a dot, and the selection must not cover the list. */
@@ -126,7 +126,7 @@ async function form(tab: Tab): Promise<string[]> {
   await page.getByLabel('Mean time down').fill('2');
   await page.getByLabel('Also run without faults').check();
   await page.locator('.jobs-to-be li').nth(1).waitFor();
-  return [...wrong, ...(await lookAt(tab, 'settings'))];
+  return [...wrong, ...(await auditPage(tab, 'settings'))];
 }
 
 async function forMachines(page: Page, selector: string): Promise<string[]> {

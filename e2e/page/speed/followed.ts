@@ -20,7 +20,7 @@ const PAUSE = 10;
 const AT_LAST = { timeout: 600_000 };
 
 /** Plays several long runs of mean on 1,000 nodes while these pages follow, and returns the duration. */
-export async function playFollowed(
+export async function runFollowed(
   served: Served,
   pages: readonly Page[],
   repetitions: number,
@@ -33,8 +33,8 @@ export async function playFollowed(
     return jobs[0].id;
   };
   // The measured simulation waits behind another one until all pages follow it.
-  const before = await start(`before-${played}`, 100_000);
-  const id = await start(`followed-${played++}`, repetitions);
+  const before = await start(`before-${simulated}`, 100_000);
+  const id = await start(`followed-${simulated++}`, repetitions);
   await Promise.all(
     pages.map(async (page) => {
       await page.goto(`${served.url}#/run?job=${id}`);
@@ -63,7 +63,7 @@ export async function playFollowed(
 }
 
 /** A different number each time, so that each simulation has its own folder. */
-let played = 0;
+let simulated = 0;
 
 function simulation(name: string, repetitions: number): string {
   return stringify({

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { PICTURES } from '../look.ts';
+import { PICTURES } from '../audit-page.ts';
 import { gossip } from '../stage.ts';
 import { openTab } from '../tab.ts';
 import { timeTasks } from './script.ts';

@@ -187,11 +187,14 @@ test('each graph has a row, and a last row has the interval over all graphs', as
 });
 
 test('rows follow the graphs of the plan, in whatever order runs were read', async () => {
-  const played = await finished('default', [
+  const simulated = await finished('default', [
     [1, 3],
     [4, 5],
   ]);
-  assert.equal(summaryRows([{ ...played, rows: played.rows.toReversed() }]), summaryRows([played]));
+  assert.equal(
+    summaryRows([{ ...simulated, rows: simulated.rows.toReversed() }]),
+    summaryRows([simulated]),
+  );
 });
 
 test('the row over graphs of different sizes has ranges but no means', async () => {

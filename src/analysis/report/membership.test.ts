@@ -118,7 +118,7 @@ test('no figure and no panel is empty, and only a ratio of times is a speed-up',
   assert.match(figure.caption, 'A point is missing');
 });
 
-test('the methods describe the protocols that were played, and no items if there were none', async () => {
+test('the methods describe the protocols that were simulated, and no items if there were none', async () => {
   const textOf = async (sample) => {
     const { document } = parseHTML(await reportText(compare([sample]), NOTHING));
     return document.querySelectorAll('main section')[1].textContent;

@@ -6,12 +6,12 @@ const HISTORY = 'sim-1/g/sim_node_value_history.json';
 const CHANGES = 'sim-1/_gossip/g/sim_changes.jsonl';
 const SUMMARY = 'sim-1/g/sim_summary.json';
 
-function between(key: string, stored: string | Uint8Array, played: string | Uint8Array) {
+function between(key: string, stored: string | Uint8Array, simulated: string | Uint8Array) {
   const bytes = (content: string | Uint8Array) =>
     typeof content === 'string' ? Buffer.from(content) : content;
-  const found = firstDifference(key, bytes(stored), bytes(played));
+  const found = firstDifference(key, bytes(stored), bytes(simulated));
   if (found !== null) assert.is(found.key, key);
-  return found === null ? null : [found.where, found.stored, found.played];
+  return found === null ? null : [found.where, found.stored, found.repeated];
 }
 
 const history = (...rounds: Record<string, number>[]) =>
@@ -74,7 +74,7 @@ test('names the field, line or byte where other objects differ', () => {
     '254',
   ]);
   const missing = firstDifference(SUMMARY, null, Buffer.from('{}'))!;
-  assert.equal([missing.where, missing.stored, missing.played], ['', 'nothing', '2 bytes']);
+  assert.equal([missing.where, missing.stored, missing.repeated], ['', 'nothing', '2 bytes']);
 });
 
 test('shortens damaged content and escapes its control characters', () => {
@@ -83,8 +83,8 @@ test('shortens damaged content and escapes its control characters', () => {
       const [where, stored] = between(key, spoiled, `{"a": "${'x'.repeat(1000)}"}`)!;
       assert.not.match(`${where}${stored}`, '\u001b');
     }
-    const [, , played] = between(key, '{}', `{"a": "${'x'.repeat(1000)}"}`)!;
-    assert.ok(played.length < 110);
+    const [, , simulated] = between(key, '{}', `{"a": "${'x'.repeat(1000)}"}`)!;
+    assert.ok(simulated.length < 110);
   }
 });
 
@@ -92,7 +92,7 @@ test('names the missing line or the different column of runs.csv', () => {
   const header = ['run', 'exchanges'];
   const at = (stored: string[] | null) => {
     const found = lineDifference('runs.csv', 2, header, stored, ['1', '90'])!;
-    return [found.where, found.stored, found.played];
+    return [found.where, found.stored, found.repeated];
   };
   assert.is(lineDifference('runs.csv', 2, header, ['1', '90'], ['1', '90']), null);
   assert.equal(at(['1', '91']), ['line 2, column exchanges', '"91"', '"90"']);

@@ -6,7 +6,7 @@ export interface Difference {
   /** A human-readable position, such as "round 3, node 17". Empty if the difference concerns the whole object. */
   readonly where: string;
   readonly stored: string;
-  readonly played: string;
+  readonly repeated: string;
 }
 
 /** Node values by round: either all values (a history) or only the changed values. */
@@ -24,7 +24,7 @@ export function firstDifference(
   repeated: Uint8Array,
 ): Difference | null {
   if (stored === null) {
-    return { key, where: '', stored: 'nothing', played: `${repeated.length} bytes` };
+    return { key, where: '', stored: 'nothing', repeated: `${repeated.length} bytes` };
   }
   if (Buffer.compare(stored, repeated) === 0) return null;
   const texts = [stored, repeated].map((bytes) => new TextDecoder().decode(bytes));
@@ -57,7 +57,7 @@ export function lineDifference(
       key,
       where,
       stored: 'nothing: this line and all later lines are missing',
-      played: 'a run',
+      repeated: 'a run',
     };
   const column = repeated.findIndex((field, index) => field !== stored[index]);
   if (column < 0 && stored.length === repeated.length) return null;
@@ -66,14 +66,14 @@ export function lineDifference(
       key,
       where,
       stored: `${stored.length} fields`,
-      played: `${repeated.length} fields`,
+      repeated: `${repeated.length} fields`,
     };
   }
   return {
     key,
     where: `${where}, column ${truncate(header[column])}`,
     stored: quoted(stored[column]),
-    played: quoted(repeated[column]),
+    repeated: quoted(repeated[column]),
   };
 }
 
@@ -105,7 +105,7 @@ function diffRounds(stored: Rounds | null, repeated: Rounds | null): Found | nul
     if (before === undefined || after === undefined || before.round !== after.round) {
       const shown = (round: Rounds[0] | undefined) =>
         round === undefined ? 'nothing' : `round ${round.round}`;
-      return { where: `round ${i}`, stored: shown(before), played: shown(after) };
+      return { where: `round ${i}`, stored: shown(before), repeated: shown(after) };
     }
     const found = diffFields('node', before.nodes, after.nodes);
     if (found !== null) return { ...found, where: `round ${after.round}, ${found.where}` };
@@ -126,7 +126,7 @@ function diffFields(what: string, stored: object | null, repeated: object | null
     return {
       where: `${what} ${truncate(shown)}`,
       stored: truncate(storedValue),
-      played: truncate(repeatedValue),
+      repeated: truncate(repeatedValue),
     };
   }
   return null;
@@ -138,7 +138,7 @@ function diffLines(stored: readonly string[], repeated: readonly string[]): Foun
   return {
     where: `line ${line + 1}`,
     stored: quoted(stored[line]),
-    played: quoted(repeated[line]),
+    repeated: quoted(repeated[line]),
   };
 }
 
@@ -146,7 +146,7 @@ function diffLines(stored: readonly string[], repeated: readonly string[]): Foun
 function diffBytes(stored: Uint8Array, repeated: Uint8Array): Found {
   let index = 0;
   while (stored[index] === repeated[index]) index++;
-  return { where: `byte ${index}`, stored: `${stored[index]}`, played: `${repeated[index]}` };
+  return { where: `byte ${index}`, stored: `${stored[index]}`, repeated: `${repeated[index]}` };
 }
 
 function parseJsonObject(text: string): object | null {

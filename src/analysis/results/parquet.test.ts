@@ -21,7 +21,12 @@ async function* each(rows: readonly DescribedRow[]) {
 
 async function writtenAndRead(rows: readonly PartialRunRow[]) {
   const path = join(folder, 'runs.parquet');
-  await writeParquet(path, { first: RUN_COLUMNS, columns: [], telling: [], rows: each(rows) });
+  await writeParquet(path, {
+    first: RUN_COLUMNS,
+    columns: [],
+    distinguishing: [],
+    rows: each(rows),
+  });
   const bytes = readFileSync(path);
   const file = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.length);
   return { metadata: parquetMetadata(file), objects: await parquetReadObjects({ file }) };

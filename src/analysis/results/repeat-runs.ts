@@ -132,7 +132,7 @@ function asInputError(error: unknown): GossipError {
 }
 
 function unplanned({ key }: StoredRun): Difference {
-  return { key, where: '', stored: 'a run', played: 'nothing: the manifest lists no such run' };
+  return { key, where: '', stored: 'a run', repeated: 'nothing: the manifest lists no such run' };
 }
 
 /**
@@ -173,7 +173,7 @@ function compareObjects(
         key: run.key,
         where: '',
         stored: 'a run',
-        played: 'nothing: the repeated run is stored under a different key',
+        repeated: 'nothing: the repeated run is stored under a different key',
       };
     }
     // Compare histories first, because a difference in a specific round is more informative than a difference in the
@@ -234,13 +234,13 @@ async function createCompareRow(
   return (record, row) => {
     if (records[last] === null && record >= last) {
       const stored = 'an incomplete line: a closing quote or the line break is missing';
-      return { key, where: `line ${lines[last]}`, stored, played: 'a run' };
+      return { key, where: `line ${lines[last]}`, stored, repeated: 'a run' };
     }
     const wrongHeader = lineDifference(key, 1, names, records[0] ?? null, names);
     if (wrongHeader !== null) return wrongHeader;
     if (records.length > wholeTable) {
       const repeated = 'nothing: the manifest lists no such run';
-      return { key, where: `line ${lines[wholeTable]}`, stored: 'a run', played: repeated };
+      return { key, where: `line ${lines[wholeTable]}`, stored: 'a run', repeated };
     }
     const text = runsCsvLine({ ...row, ...cellsOf(row.graph, row.execution) }, names);
     const repeated = csvRecords(text).next().value!;

@@ -41,7 +41,7 @@ export interface RunsTable {
    * settings in which the runs differ. Columns that identify live runs, or that record changes to disconnected graphs,
    * are also included.
    */
-  readonly telling: readonly Column[];
+  readonly distinguishing: readonly Column[];
   readonly rows: AsyncIterable<DescribedRow>;
 }
 
@@ -98,7 +98,7 @@ export function runsTable(
     ...findDistinguishingColumns(columns, simulations),
   ];
   const first = listLeadingColumns(simulations.map(({ manifest }) => manifest));
-  return { first, columns, telling: displayColumns, rows: rows() };
+  return { first, columns, distinguishing: displayColumns, rows: rows() };
 }
 
 /**
@@ -178,7 +178,7 @@ export function withMeasures(
   return {
     first: table.first,
     columns: [...table.columns, ...columns],
-    telling: [...table.telling, ...columns],
+    distinguishing: [...table.distinguishing, ...columns],
     rows: rows(),
   };
 }

@@ -18,11 +18,11 @@ export async function openWithRetries(
   where: string,
   {
     notice,
-    onTrouble = () => {},
+    onProblem = () => {},
     signal,
   }: {
     readonly notice: (text: Message) => void;
-    readonly onTrouble?: (problem: StorageProblem | undefined) => void;
+    readonly onProblem?: (problem: StorageProblem | undefined) => void;
     readonly signal: AbortSignal;
   },
 ): Promise<Storage> {
@@ -30,7 +30,7 @@ export async function openWithRetries(
   const onRetry = (error: unknown) => {
     const { message, reason } = error as GossipError;
     notice(message);
-    if (!isUnreachable) onTrouble({ message, reason, since: new Date().toISOString() });
+    if (!isUnreachable) onProblem({ message, reason, since: new Date().toISOString() });
     isUnreachable = true;
   };
   const retryDelay = (error: unknown) =>
@@ -44,7 +44,7 @@ export async function openWithRetries(
       onRetry,
       signal,
     });
-    onTrouble(undefined);
+    onProblem(undefined);
     return storage;
   } catch (error) {
     if (retryDelay(error) === null) throw error;

@@ -102,9 +102,9 @@ export async function compare(
   parseCriteria(question, plans);
   resolveBaseline(plans, baseline);
   if (outcome !== undefined) parseStatistic(outcome, 'outcome', plans);
-  const { played, simulation } = await runPlans(planned, options);
+  const { completed, simulation } = await runPlans(planned, options);
   const { rows, warnings } = simulation;
-  const comparison = compareSamples(played.flatMap(buildCompletedSamples), question);
+  const comparison = compareSamples(completed.flatMap(buildCompletedSamples), question);
   const judged = question.require.length > 0 && { verdict: judgeComparison(comparison) };
   return { ...createComparisonAnswer(comparison, spellOption), rows, warnings, ...judged };
 }

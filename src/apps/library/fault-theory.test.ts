@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type Row, type SimulateOptions, simulate } from './index.ts';
 
-/** `.ci/run long-theory` plays larger graphs and many more runs, which take minutes, and allows only errors of 1 to 5 %. */
+/** `.ci/run long-theory` executes larger graphs and many more runs, which take minutes, and allows only errors of 1 to 5 %. */
 const IS_LONG = process.env.GOSSIP_RUNS === 'full';
 
 /** Returns a complete graph as text. */

@@ -10,8 +10,8 @@ const COMPLETE = Array.from({ length: NODES }, (_, a) =>
   .flat()
   .join('\n');
 
-/** Plays one run for a fixed number of rounds. Returns its row, and the values of all nodes by round. */
-async function play(faults: SimulateOptions['faults'], more: SimulateOptions = {}) {
+/** Executes one run for a fixed number of rounds. Returns its row, and the values of all nodes by round. */
+async function run(faults: SimulateOptions['faults'], more: SimulateOptions = {}) {
   const { rows, rounds } = await simulate(COMPLETE, {
     seed: 1,
     repetitions: 1,
@@ -25,12 +25,12 @@ async function play(faults: SimulateOptions['faults'], more: SimulateOptions = {
 }
 
 test('loss: this share of the messages is lost', async () => {
-  const { row } = await play({ loss: 0.2 }, { until: { fixed: 500 } });
+  const { row } = await run({ loss: 0.2 }, { until: { fixed: 500 } });
   assert.ok(Math.abs((row.lost as number) / (row.messages as number) - 0.2) < 0.02);
 });
 
 test('crash at: the nodes keep their value from this round on, and the others go on', async () => {
-  const { values, row } = await play({ crash: { nodes: [3, 4], at: 4 } });
+  const { values, row } = await run({ crash: { nodes: [3, 4], at: 4 } });
   for (const node of [3, 4]) {
     assert.is.not(values[2][node], values[3][node]);
     for (const later of values.slice(3)) assert.is(later[node], values[3][node]);
@@ -41,14 +41,14 @@ test('crash at: the nodes keep their value from this round on, and the others go
 
 test('crash rate, recover, amnesia: nodes come back, with their start value', async () => {
   const crash = { rate: 0.3, recover: 2, amnesia: true };
-  const { values } = await play({ crash }, { aggregate: 'minimum', start: 'numbers' });
+  const { values } = await run({ crash }, { aggregate: 'minimum', start: 'numbers' });
   const forgot = values.flatMap((now, round) =>
     [...now].filter(
       (value, node) => round > 0 && node > 0 && value === node && values[round - 1][node] < node,
     ),
   );
   assert.ok(forgot.length > 3, String(forgot));
-  const kept = await play({ crash: { ...crash, amnesia: false } }, { aggregate: 'minimum' });
+  const kept = await run({ crash: { ...crash, amnesia: false } }, { aggregate: 'minimum' });
   for (const [round, now] of kept.values.entries()) {
     for (const [node, value] of now.entries()) {
       assert.ok(round === 0 || value <= kept.values[round - 1][node]);
@@ -58,13 +58,13 @@ test('crash rate, recover, amnesia: nodes come back, with their start value', as
 
 test('churn: nodes are down for the expected share of time', async () => {
   const churn = { session: { mean: 30 }, pause: { mean: 10 } };
-  const { row } = await play({ churn }, { until: { fixed: 3000 } });
+  const { row } = await run({ churn }, { until: { fixed: 3000 } });
   // Each node that is up starts an exchange in each round.
   assert.ok(Math.abs(row.exchanges / (3000 * NODES) - 0.75) < 0.03, String(row.exchanges));
 });
 
 test('pause: the nodes keep their value in these rounds, and then go on', async () => {
-  const { values } = await play({ pause: { nodes: [7], from: 2, until: 5 } });
+  const { values } = await run({ pause: { nodes: [7], from: 2, until: 5 } });
   const own = values.map((now) => now[7]);
   assert.equal(own.slice(1, 5), Array(4).fill(own[1]));
   assert.is.not(own[5], own[4]);
@@ -74,7 +74,7 @@ test('partition: no value crosses in these rounds; one way, only from the others
   const side = Array.from({ length: 8 }, (_, node) => node);
   const informed = async (source: number, oneWay: boolean) => {
     const partition = { nodes: side, from: 1, until: 9, oneWay };
-    const { values } = await play({ partition }, { aggregate: 'minimum', start: 'source', source });
+    const { values } = await run({ partition }, { aggregate: 'minimum', start: 'source', source });
     const count = (round: number, isSide: boolean) =>
       [...values[round]].filter((value, node) => value === 0 && node < 8 === isSide).length;
     return [count(8, true), count(8, false), count(12, true) + count(12, false)];
@@ -105,7 +105,7 @@ test('until: each rule ends the run at its first round', async () => {
   const options = { aggregate: 'minimum', start: 'source', source: 0 } as const;
   const pause = { nodes: [5], from: 1, until: 30 };
   const endOf = async (until: SimulateOptions['until']) => {
-    const { row, values } = await play({ pause }, { ...options, until });
+    const { row, values } = await run({ pause }, { ...options, until });
     assert.is(row.converged, true);
     assert.is(row.num_rounds, values.length - 1);
     return { row, values };
@@ -131,7 +131,7 @@ test('until: rejects rules that exclude each other', async () => {
       /"until": with "interest".*remove one/,
     ],
   ] as const) {
-    const error = await play({}, { until, ...more }).catch((error: Error) => error);
+    const error = await run({}, { until, ...more }).catch((error: Error) => error);
     assert.instance(error, Error);
     assert.match((error as Error).message, problem);
   }

@@ -42,7 +42,7 @@ export interface PlannedCall {
 }
 
 /** A plan with its manifest and the rows of its finished runs. */
-export interface Played {
+export interface CompletedPlan {
   readonly plan: SimulationPlan;
   readonly manifest: Manifest;
   readonly rows: readonly Row[];
@@ -53,14 +53,14 @@ export interface RunOptions extends Pick<SimulateOptions, 'rounds' | 'sample' | 
   /** Called before the runs of each execution, with what is needed to replay them. */
   readonly onSetup?: (host: HostConfiguration, maxRounds: number) => void;
   /** Called after each run, with the rows of its plan so far. */
-  readonly onRows?: (played: Played) => void;
+  readonly onRows?: (completed: CompletedPlan) => void;
 }
 
-/** Runs the plans of a call. `played` lists each plan with its rows. */
+/** Runs the plans of a call. `completed` lists each plan with its rows. */
 export async function runPlans(
   { plans, read, warnings: before }: PlannedCall,
   options: RunOptions,
-): Promise<{ simulation: Simulation | SimulationWithRounds; played: Played[] }> {
+): Promise<{ simulation: Simulation | SimulationWithRounds; completed: CompletedPlan[] }> {
   if (options.rounds) checkRounds(plans);
   rejectTooLarge(plans);
   const warnings = [...before];
@@ -68,7 +68,7 @@ export async function runPlans(
   const context = { measurer: createMeasurer(options, notice), notice };
   const rounds: Float64Array[][] = [];
   const executors = [createExecutor(options, rounds, notice)];
-  const played: Played[] = [];
+  const completed: CompletedPlan[] = [];
   for (const plan of plans) {
     const manifest = createUnstoredManifest(plan, options.sample ?? null);
     const { cellsOf } = describeRuns(manifest);
@@ -94,10 +94,10 @@ export async function runPlans(
         },
       },
     );
-    played.push({ plan, manifest, rows });
+    completed.push({ plan, manifest, rows });
     if (plan.timedKind !== undefined) warnAboutProblems(plan, rows, notice);
   }
-  const rows = played.flatMap((one) => one.rows);
+  const rows = completed.flatMap((one) => one.rows);
   const cutOff = rows.filter((row) => row.cut_off).length;
   if (cutOff > 0)
     notice(
@@ -108,10 +108,10 @@ export async function runPlans(
     read,
     warnings: distinctMessages(warnings).map((text) => render(text, spellOption)),
   };
-  if (!options.rounds) return { simulation, played };
+  if (!options.rounds) return { simulation, completed };
   const { graph } = plans[0].graphs[0].source;
   const nodes = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
-  return { simulation: { ...simulation, nodes, rounds }, played };
+  return { simulation: { ...simulation, nodes, rounds }, completed };
 }
 
 function checkRounds(plans: readonly SimulationPlan[]): void {

@@ -122,7 +122,7 @@ test('custom strategies are functions or objects, with memory and parameters', a
   assert.is(roundsOf('first_complex_memory').length, 2);
 });
 
-test('plays custom protocols', async () => {
+test('runs custom protocols', async () => {
   const fields = { start: 'source', seed: 1, repetitions: 20 } as const;
   const { rows } = await simulate(PATH, fields);
   const protocols = { 'hear-twice': hearTwice };

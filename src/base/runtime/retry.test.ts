@@ -28,12 +28,12 @@ const messageOf = (promise: Promise<unknown>) =>
   );
 
 test('retries temporary errors until the call succeeds, and reports each error', async () => {
-  const told: string[] = [];
-  const onRetry = (error: unknown) => told.push((error as Error).message);
+  const reported: string[] = [];
+  const onRetry = (error: unknown) => reported.push((error as Error).message);
   assert.is(await retry(failing(3), { ...OPTIONS, onRetry }), 4);
-  assert.equal(told, ['failure 1', 'failure 2', 'failure 3']);
+  assert.equal(reported, ['failure 1', 'failure 2', 'failure 3']);
   assert.is(await retry(failing(0), { ...OPTIONS, onRetry }), 1);
-  assert.is(told.length, 3);
+  assert.is(reported.length, 3);
 });
 
 test('throws a permanent error immediately, even after temporary errors', async () => {

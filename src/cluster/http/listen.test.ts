@@ -61,12 +61,12 @@ testInTime(
   'silent connections: passes on those that send, and closes late ones and the oldest of too many',
   () =>
     withHeldTimers(async (expire) => {
-      const heard: string[] = [];
+      const received: string[] = [];
       const spoken: Socket[] = [];
       const silent = silentConnections(
         HELD,
         (socket, head) => {
-          heard.push(head.toString());
+          received.push(head.toString());
           spoken.push(socket);
         },
         3,
@@ -78,7 +78,7 @@ testInTime(
       assert.is(all[4].socket.closed, false, 'the newest stays');
       expire();
       await Promise.all(all.slice(2).map(({ closed }) => closed));
-      assert.equal(heard, ['hello']);
+      assert.equal(received, ['hello']);
       assert.is(all[0].socket.closed, false, 'a deadline for silence alone');
       const [[last]] = await Promise.all([connections(port, ['']), once(server, 'connection')]);
       silent.close();

@@ -21,7 +21,7 @@ test('nodes that report their exchanges overlap their turns, and get no other ca
   }));
   const hosts = createNodeHosts(nodes, start, assert.unreachable);
   await hosts.reset(1);
-  await hosts.play(1);
+  await hosts.runRound(1);
   assert.equal(begun, ['a', 'c', 'b', 'd']);
   assert.equal([...(await hosts.values())], [3, 1, 1, 1]);
 });

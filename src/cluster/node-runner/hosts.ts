@@ -16,7 +16,7 @@ import type { DrivenNode } from './simulation.ts';
 import { takeTurns } from './turns.ts';
 
 /** Presents the node services of a graph, each a server of its own, as a single `Host`. */
-interface NodeHosts extends Pick<Host, 'reset' | 'play' | 'values' | 'participations'> {
+interface NodeHosts extends Pick<Host, 'reset' | 'runRound' | 'values' | 'participations'> {
   /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
   readonly useful: number;
 }
@@ -112,7 +112,7 @@ export function createNodeHosts(
       };
       return computeProgress('minimum', values, beginning);
     },
-    async play(of) {
+    async runRound(of) {
       round = of;
       const areReported = await inRound(runRound);
       // A node that cannot reach its neighbors would otherwise go unnoticed until the last round.

@@ -44,7 +44,7 @@ export function createNodeVariables(
     ({ host, peerPort }, node) => `${names[node]}=${formatAddress({ host, port: peerPort })}`,
   );
   const values = computeStartValues(plan, planned);
-  const { view, look } = createView(graph, algorithm.strategy, measures);
+  const { view, moveTo } = createView(graph, algorithm.strategy, measures);
   const shared = {
     ALGORITHM: algorithm.name,
     ...(algorithm.sha256 !== null && strategyDirectory && { STRATEGY_DIR: strategyDirectory }),
@@ -55,7 +55,7 @@ export function createNodeVariables(
   };
   return addresses.map(({ host, port, peerPort }, node) => {
     const neighbors = [...graph.neighbors.subarray(graph.offsets[node], graph.offsets[node + 1])];
-    look(node);
+    moveTo(node);
     const measured = algorithm.strategy.measures.map((measure) => {
       const numbers = view.measures[measure];
       const items =

@@ -26,7 +26,7 @@ const ENVIRONMENT = {
   ADJ_LIST: '0 1 3,1 2,2 3,3,',
 };
 
-interface Played {
+interface Simulated {
   readonly rows: readonly RunRow[];
   readonly error: unknown;
   readonly notices: readonly string[];
@@ -35,11 +35,11 @@ interface Played {
   readonly files: readonly string[];
 }
 
-/** Plays in a new folder. Returns an error instead of throwing it. */
-async function played(
+/** Runs in a new folder. Returns an error instead of throwing it. */
+async function simulated(
   variables: Readonly<Record<string, string>>,
   { deadline, ...options } = {},
-): Promise<Played> {
+): Promise<Simulated> {
   const folder = await mkdtemp(join(tmpdir(), 'gossip-'));
   const notices: string[] = [];
   let rows: RunRow[] = [];
@@ -93,7 +93,7 @@ onRing('all calls, in the order of the original runner', [5, 1, 7, 3], async (ri
       });
     }
   };
-  const { rows, error, notices } = await played({
+  const { rows, error, notices } = await simulated({
     NODES: order.map((number) => ring.names[number]).join(','),
     REPETITIONS: '2',
     FACTOR: '1.5,3',
@@ -152,7 +152,7 @@ onRing('all calls, in the order of the original runner', [5, 1, 7, 3], async (ri
 });
 
 onRing('equal values at the start are played for a round', [2, 2, 2, 2], async (ring) => {
-  const { rows } = await played({ NODES: ring.names.join(',') });
+  const { rows } = await simulated({ NODES: ring.names.join(',') });
   assert.equal([rows[0].num_rounds, rows[0].useful, rows[0].t50], [1, 0, 0]);
 });
 
@@ -161,7 +161,10 @@ onRing('runs go on while one is stored, and keep their order', [3, 2, 1, 0], asy
   const storage = { put: async (key) => key.includes('run-1/') && secondStored.promise };
   const stored = [];
   const onRun = ({ run }) => secondStored.resolve(stored.push(run));
-  const { rows } = await played({ NODES: ring.names.join(), REPETITIONS: '2' }, { storage, onRun });
+  const { rows } = await simulated(
+    { NODES: ring.names.join(), REPETITIONS: '2' },
+    { storage, onRun },
+  );
   assert.equal(
     [stored, rows.map(({ run }) => run)],
     [
@@ -183,7 +186,7 @@ for (const call of CALLS) {
       }
     };
     const NODES = ring.names.join(',');
-    const { error, files } = await played({ NODES, REPETITIONS: '2' });
+    const { error, files } = await simulated({ NODES, REPETITIONS: '2' });
     assert.instance(error, GossipError);
     assert.is((error as GossipError).code, 'failed');
     assert.match(
@@ -202,7 +205,7 @@ for (const call of CALLS) {
 }
 
 onRing('VISUALIZE: each round as GEXF, whatever the turn order', [5, 1, 7, 3], async (ring) => {
-  const { error, notices, texts, rows } = await played({
+  const { error, notices, texts, rows } = await simulated({
     NODES: [2, 0, 3, 1].map((number) => ring.names[number]).join(','),
     NODE_COMMUNITIES: '{"3": 9, "0": 8, "1": 7, "2": 6}',
     VISUALIZE: 'True',
@@ -233,7 +236,7 @@ onRing('a node that hangs ends the run at the deadline', [4, 5, 6, 7], async (ri
       expire();
       await forever;
     };
-    return played({ NODES: ring.names.join(',') }, { deadline: HELD });
+    return simulated({ NODES: ring.names.join(',') }, { deadline: HELD });
   });
   assert.match(String(error), /round 1: node 1 .* did not answer Gossip: .*deadline/i);
 });
@@ -245,15 +248,15 @@ onRing('a signal ends the run, with a call in hand', [4, 5, 6, 7], async (ring) 
     setTimeout(() => controller.abort('SIGINT'), 10);
     await forever;
   };
-  const { error } = await played({ NODES: ring.names.join(',') }, { signal: controller.signal });
+  const { error } = await simulated({ NODES: ring.names.join(',') }, { signal: controller.signal });
   assert.ok(error !== null);
   assert.not.ok(ring.calls.includes('gossip 2'));
 });
 
 onRing('nodes that have played before are refused', [0, 1, 2, 3], async (ring) => {
   const NODES = ring.names.join(',');
-  assert.is((await played({ NODES })).error, null);
-  const { error, files } = await played({ NODES });
+  assert.is((await simulated({ NODES })).error, null);
+  const { error, files } = await simulated({ NODES });
   assert.match(
     String(error),
     /report 16 participations in exchanges instead of the expected 8:.*restart the nodes/,
@@ -268,7 +271,7 @@ onRing(
     ring.before = (call) => {
       if (call === 'stopApplication 1') throw new ConnectError('gone', Code.Unavailable);
     };
-    const { error, notices } = await played({ NODES: ring.names.join(',') });
+    const { error, notices } = await simulated({ NODES: ring.names.join(',') });
     assert.is(error, null);
     assert.is(notices.length, 1);
     assert.match(notices[0], /^node 1 .* did not answer StopApplication: gone/);
@@ -278,10 +281,10 @@ onRing(
 timedTest('reports an unreachable node, and a name that does not resolve', async () => {
   const names = (last: string) =>
     ['x-n0:1', 'x-n1:1', 'x-n2:1', last].join(',').replaceAll(/x-n(\d):/g, 'x-n$1=127.0.0.1:');
-  const silent = await played({ NODES: names('x-n3:1') });
+  const silent = await simulated({ NODES: names('x-n3:1') });
   assert.is((silent.error as GossipError).code, 'failed');
   assert.match(String(silent.error), /node \d \(x-n\d at 127.0.0.1:1\) did not answer/);
-  const unknown = await played({ NODES: names('nowhere.invalid-n3') });
+  const unknown = await simulated({ NODES: names('nowhere.invalid-n3') });
   assert.is((unknown.error as GossipError).code, 'input');
   assert.match(String(unknown.error), /nowhere.invalid-n3:1 does not resolve/);
 });
@@ -292,7 +295,7 @@ timedTest('the runs.csv of a series has the runs on all graphs, from several run
   for (const GRAPH_NAME of ['b', 'a', 'b']) {
     await withRing([3, 2, 1, 0], async ({ names }) => {
       const series = { SERIES_SIMULATION: 'True', REPETITIONS: '2', GRAPH_NAME };
-      const { error } = await played({ ...series, NODES: names.join(',') }, { storage });
+      const { error } = await simulated({ ...series, NODES: names.join(',') }, { storage });
       assert.is(error, null, String(error));
     });
   }
@@ -305,7 +308,7 @@ timedTest('the runs.csv of a series has the runs on all graphs, from several run
 });
 
 onRing('refuses a disconnected graph without --max-rounds', [1, 2, 3, 4], async (ring) => {
-  const { error } = await played({ ADJ_LIST: '0 1,1,2 3,3,', NODES: ring.names.join(',') });
+  const { error } = await simulated({ ADJ_LIST: '0 1,1,2 3,3,', NODES: ring.names.join(',') });
   assert.is((error as GossipError).code, 'input');
   assert.match(String(error), /the graph ring-n4 has 2 connected components.*"maxRounds"/);
 });

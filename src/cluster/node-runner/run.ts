@@ -194,7 +194,7 @@ function describeExecution(
     hasCurves: true,
     aggregate: 'minimum',
     seed,
-    played: algorithm,
+    configured: algorithm,
     outcomes: COMMON_OUTCOMES,
     summarize: () => ({
       timestamp,

@@ -158,9 +158,9 @@ for (const kind of ['BETWEENNESS_CENTRALITIES', 'EIGENVECTOR_CENTRALITIES', 'HUB
 
 for (const [what, variables, said] of WRONG) {
   test(`environment: ${what}`, async () => {
-    const told = await complaint(variables);
-    assert.match(told, said);
-    assert.not.match(told, '\n', 'one complaint for one mistake');
+    const reported = await complaint(variables);
+    assert.match(reported, said);
+    assert.not.match(reported, '\n', 'one complaint for one mistake');
   });
 }
 

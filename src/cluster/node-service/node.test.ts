@@ -47,10 +47,10 @@ const VARIABLE: Readonly<Record<Measure, string>> = {
 /** Creates the nodes of a graph from environment variables like those of the published operator. */
 async function nodesOf(graph: Graph, more: Record<string, string>): Promise<GossipNode[]> {
   const { strategy } = await STRATEGIES.load(more.ALGORITHM);
-  const { view, look } = createView(graph, { measures: strategy.measures }, measuresOf(graph));
+  const { view, moveTo } = createView(graph, { measures: strategy.measures }, measuresOf(graph));
   const nodes: GossipNode[] = [];
   for (let node = 0; node < graph.nodeCount; node++) {
-    look(node);
+    moveTo(node);
     const neighbors = graph.neighbors.subarray(graph.offsets[node], graph.offsets[node + 1]);
     const names = Array.from(neighbors, (neighbor) => `sim-g0-n${neighbor}`);
     const lists = strategy.measures.map((measure) => {
@@ -78,7 +78,7 @@ async function nodesOf(graph: Graph, more: Record<string, string>): Promise<Goss
   return nodes;
 }
 
-/** Plays rounds like the published runner, on nodes and on a host in memory, and compares them after each round. */
+/** Executes rounds like the published runner, on nodes and on a host in memory, and compares them after each round. */
 async function compare(graph: Graph, name: string): Promise<void> {
   const nodes = await nodesOf(graph, { ALGORITHM: name });
   const algorithm = await STRATEGIES.load(name);
@@ -106,7 +106,7 @@ async function compare(graph: Graph, name: string): Promise<void> {
       await host.reset(repetition);
       for (let round = 0; round <= 4; round++) {
         if (round > 0) {
-          await host.play(round);
+          await host.runRound(round);
           for (const node of nodes) {
             const partner = nodes[Number(node.pick().slice('sim-g0-n'.length))];
             node.meet(partner.name, partner.meet(node.name, node.value()));
@@ -159,7 +159,7 @@ for (const name of STRATEGIES.names()) {
   });
 }
 
-test('node: hubs play like hosts in memory', async () => {
+test('node: hubs run like hosts in memory', async () => {
   for (const name of ['default', 'default_memory', 'weighted_factor_complex_memory']) {
     await compare(HUBS, name);
     await compare(star(70), name);

@@ -31,7 +31,7 @@ export interface LiveRun {
    * @throws GossipError `input` if the protocol throws or exceeds a limit
    * @throws GossipError `failed` if a host or a connection fails
    */
-  play(repetition: number, onProgress?: OnProgress): Promise<LiveMeasurements>;
+  run(repetition: number, onProgress?: OnProgress): Promise<LiveMeasurements>;
 }
 
 type OnProgress = (share: number, live: { run: number; soFar(): TraceSoFar }) => void;
@@ -125,7 +125,7 @@ export function createLiveRun(
 
   return {
     repetition: 0,
-    async play(repetition, onProgress) {
+    async run(repetition, onProgress) {
       if (!isRehearsed) await watch('in the rehearsal', rehearse(hosts, epoch));
       isRehearsed = true;
       const streams = openStreams(hosts, epoch);

@@ -7,9 +7,9 @@ import { createProcessExecutor } from './process-executor.ts';
 import { type Processes, startProcesses } from './processes.ts';
 
 // Lost hosts are tested in e2e/runs/lost-hosts.test.ts.
-test('closing a player during the start of its processes leaves none', async () => {
+test('closing an executor during the start of its processes leaves none', async () => {
   let begun = null as Promise<Processes> | null;
-  const player = createProcessExecutor({
+  const executor = createProcessExecutor({
     nodesPerHost: 1,
     processes: 9,
     runsAtOnce: 1,
@@ -24,9 +24,9 @@ test('closing a player during the start of its processes leaves none', async () 
     host: { ...BASE, graph: ring(9) },
     run: { maxRounds: 10, aggregate: BASE.aggregate },
   };
-  const outcome = player.execute(setup, 1).catch((error: Error) => error.message);
+  const outcome = executor.execute(setup, 1).catch((error: Error) => error.message);
   while (begun === null) await nextTurn();
-  await player.close();
+  await executor.close();
   assert.is(await outcome, 'the executor is closed');
   assert.is(
     await begun.then(

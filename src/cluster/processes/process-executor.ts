@@ -45,7 +45,7 @@ interface Deployment {
   /** Run slots that are free for another repetition. */
   free: Run[];
   /** Number of runs in progress. */
-  playing: number;
+  inProgress: number;
   /**
    * The first error that any run on these processes threw, or null. Such an error also aborts all other runs on the
    * processes.
@@ -78,7 +78,7 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
     abort.signal.throwIfAborted();
     const { nodesPerHost, livenessTimeoutMs, runsAhead } = settings;
     const hosts = createRemoteHosts(processes.remotes, nodesPerHost, livenessTimeoutMs, runsAhead);
-    return { processes, hosts, setup: null, free: [], playing: 0, failure: null };
+    return { processes, hosts, setup: null, free: [], inProgress: 0, failure: null };
   }
 
   /**
@@ -91,15 +91,15 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
     for (;;) {
       abort.signal.throwIfAborted();
       deployment ??= await deploy(count);
-      const { failure, processes, playing, free } = deployment;
+      const { failure, processes, inProgress, free } = deployment;
       const isReady = deployment.setup === setup && failure === null;
       const run = isReady ? free.find((run) => run.repetition < repetition) : undefined;
       if (run !== undefined) {
         free.splice(free.indexOf(run), 1);
-        deployment.playing++;
+        deployment.inProgress++;
         return [deployment, run];
       }
-      if (playing > 0) {
+      if (inProgress > 0) {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
@@ -147,7 +147,7 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
       void on.processes.kill();
       throw error;
     } finally {
-      on.playing--;
+      on.inProgress--;
       on.free.push(run);
       wake();
     }
@@ -181,7 +181,7 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
         };
       }),
     executeLive: (setup, repetition, onProgress) =>
-      executeWithRetries(setup, repetition, (run) => (run as LiveRun).play(repetition, onProgress)),
+      executeWithRetries(setup, repetition, (run) => (run as LiveRun).run(repetition, onProgress)),
     async close() {
       abort.abort(new Error('the executor is closed'));
       wake();

@@ -3,7 +3,7 @@ import type { Processes } from './processes.ts';
 import { createRemoteHosts } from './remote-host.ts';
 import type { RemoteRun } from './remote-run.ts';
 
-/** For tests: returns all nodes of these processes as one host, which plays one run at a time. */
+/** For tests: returns all nodes of these processes as one host, which executes one run at a time. */
 export function openHostOn({ remotes, kill }: Processes, nodesPerHost: number): OpenHost {
   const hosts = createRemoteHosts(remotes, nodesPerHost);
   let run: RemoteRun | null = null;
@@ -21,7 +21,7 @@ export function openHostOn({ remotes, kill }: Processes, nodesPerHost: number): 
         [run] = await hosts.configure(configuration);
       },
       reset: async (repetition) => configured().reset(repetition),
-      play: async (round) => configured().play(round),
+      runRound: async (round) => configured().runRound(round),
       values: async () => configured().values(),
       participations: async () => configured().participations(),
       damage: async () => configured().damage!(),

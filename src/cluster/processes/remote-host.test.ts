@@ -110,11 +110,11 @@ async function withHosts(
 async function inMemory(what: HostConfiguration, repetition: number) {
   const host = createHost();
   await host.configure(what);
-  return play(host, repetition);
+  return simulate(host, repetition);
 }
 
 /** Returns the outcome of a run and all values after each of its rounds. */
-async function play(host: Parameters<typeof executeRun>[0], repetition: number) {
+async function simulate(host: Parameters<typeof executeRun>[0], repetition: number) {
   const rounds: number[][] = [];
   const onRound = (_: number, values: Float64Array) => void rounds.push([...values]);
   return { ...(await executeRun(host, RUN, repetition, undefined, onRound)), rounds };
@@ -134,7 +134,7 @@ test('the trace is the same if a fifth of the frames is delayed, lost, duplicate
         configuration({ schedule: 'synchronous', memory: 'complex' }),
       ]) {
         const [run] = await remote.configure(what);
-        const outcome = await play(run, 1);
+        const outcome = await simulate(run, 1);
         assert.ok(outcome.converged && outcome.rounds.length > 3);
         assert.equal(outcome, await inMemory(what, 1));
         const traffic = run.traffic();
@@ -163,7 +163,7 @@ test('parallel runs with faults have the same traces as without, also when one i
         runs.map(async (remoteRun) => {
           while (next <= 12) {
             const repetition = next++;
-            assert.equal(await play(remoteRun, repetition), await inMemory(what, repetition));
+            assert.equal(await simulate(remoteRun, repetition), await inMemory(what, repetition));
           }
         }),
       );

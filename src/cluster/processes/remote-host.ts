@@ -79,7 +79,7 @@ export function createRemoteHosts(
     await calls.end();
   }
 
-  function createPlayCall(of: bigint, { watch }: ProcessWatcher): RunsSettings['play'] {
+  function createPlayCall(of: bigint, { watch }: ProcessWatcher): RunsSettings['runRounds'] {
     return (request, start) => {
       const calls = processes.map(({ client }) =>
         client.play({ ...request, epoch: of, start: start as number[] }),
@@ -130,7 +130,7 @@ export function createRemoteHosts(
         shares,
         runsAhead,
         rounds: { runs: 0, rounds: 0 },
-        play: createPlayCall(BigInt(epoch), watcher),
+        runRounds: createPlayCall(BigInt(epoch), watcher),
         nameOf: (index) => `the host at ${processes[index].client.address}`,
       };
       return Array.from({ length: runsAtOnce }, (_, lane) => createRemoteRun(lane, settings));

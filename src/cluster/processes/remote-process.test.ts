@@ -20,12 +20,12 @@ needs(test, 'sh')(
     try {
       await once(child.stdout, 'data');
       const isComputing = createCpuActivityCheck(child.pid);
-      for (let look = 0; look < 20; look++) assert.ok(await isComputing(0));
+      for (let poll = 0; poll < 20; poll++) assert.ok(await isComputing(0));
       child.kill('SIGSTOP');
       // The signal takes effect only once the process gets a core.
-      let looks = 0;
-      while (looks < 200 && (await isComputing(50))) looks++;
-      assert.ok(looks < 200);
+      let polls = 0;
+      while (polls < 200 && (await isComputing(50))) polls++;
+      assert.ok(polls < 200);
     } finally {
       child.kill('SIGKILL');
       await once(child, 'exit');

@@ -36,10 +36,10 @@ interface HostTraffic {
  * tell which run an exchange belongs to.
  */
 export interface RemoteRun
-  extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
+  extends Pick<Host, 'reset' | 'runRound' | 'values' | 'participations' | 'timeOf' | 'damage'> {
   /** The repetition number of the most recent run, or 0 before the first run. */
   readonly repetition: number;
-  /** Returns the traffic of the current run up to the last call to `play`. */
+  /** Returns the traffic of the current run up to the last call to `runRound`. */
   traffic(): HostTraffic;
 }
 
@@ -55,7 +55,7 @@ export interface RunsSettings {
    * Has all processes execute the requested rounds, and returns each process's response. Throws GossipError `failed` if
    * any process fails.
    */
-  play(
+  runRounds(
     request: { lane: number; repetition: number; firstRound: number; rounds: number },
     start: readonly number[],
   ): Promise<proto.PlayResponse[]>;
@@ -107,7 +107,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   let traffic: HostTraffic = { bytes: 0, retries: 0, latencies: createHistogram() };
 
   async function fetch(firstRound: number): Promise<void> {
-    const responses = await settings.play(
+    const responses = await settings.runRounds(
       { lane, repetition, firstRound, rounds: next },
       // Send the start values along with the request for the first rounds, which saves a separate Reset call.
       firstRound === 1 ? start : [],
@@ -159,7 +159,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       start = Array.from(values);
       return computeProgress(aggregate, values, beginning);
     },
-    async play(round) {
+    async runRound(round) {
       if (!rounds.has(round)) await fetch(round);
       const { spreading, isStuck, ...left } = rounds.get(round)!;
       values = left.values;

@@ -152,7 +152,7 @@ function openLink(
   let answered = false;
   let lastId = 0;
   let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before this tick
-  let lastHeardTick = now();
+  let lastReceivedTick = now();
   /** The `onLost` callback of the most recently posted message. */
   let onMessagesLost: ((error: TransportError) => void) | undefined;
 
@@ -185,7 +185,7 @@ function openLink(
   }
 
   function receive({ id, body }: PeerFrame, size: number): void {
-    lastHeardTick = now();
+    lastReceivedTick = now();
     const { done, cost } = pending.get(id) ?? {};
     if (cost) cost.bytes += size;
     if (body.case === 'reply') {
@@ -244,7 +244,7 @@ function openLink(
       }
       if (expired.length > 0) {
         const error = new TransportError('timeout', `${name}: no answer within the deadline`, true);
-        if (tick - lastHeardTick >= idleTicks) {
+        if (tick - lastReceivedTick >= idleTicks) {
           fail(new TransportError('closed', 'the peer was silent for too long', true));
         }
         for (const done of expired) done(error);

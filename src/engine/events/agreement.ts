@@ -29,7 +29,7 @@ export interface Agreement {
    * Records that a node has received a datagram with the given hop count. `hasChanged` is whether the datagram changed
    * the node's value.
    */
-  hear(node: number, hops: number, hasChanged: boolean): void;
+  receive(node: number, hops: number, hasChanged: boolean): void;
   /** Records that a node has been reset to its start value. */
   restart(node: number): void;
   /**
@@ -159,7 +159,7 @@ export function createAgreement(
   return {
     values,
     hopsFrom: (node) => paths[node],
-    hear(node, hops, hasChanged) {
+    receive(node, hops, hasChanged) {
       if (hops > 0 && paths[node] > 0) duplicates[node]++;
       if (!hasChanged) return;
       paths[node] = !isMean && values[node] === final ? 1 + Math.max(1, hops) : 0;

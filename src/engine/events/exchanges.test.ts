@@ -8,7 +8,7 @@ import { randomWeights } from '../../model/configuration.fixture.ts';
 import { PLAIN } from '../../model/node/settings.ts';
 import { LIMIT } from '../testing/chi-square.ts';
 import { hostOf, mean, RUMOR, runsOf, standardError } from '../theory.fixture.ts';
-import { exchangesOf, playTraced } from './run.fixture.ts';
+import { exchangesOf, runTraced } from './run.fixture.ts';
 import { createTimedRun } from './run.ts';
 
 const PERIOD = 200;
@@ -30,9 +30,9 @@ const down = (nodes, from, until, more = {}) => ({
 });
 const bare = (count) => graphFromEdges(count, new Uint32Array(0), new Uint32Array(0));
 const MEAN = { aggregate: 'mean', start: { kind: 'random' }, redraw: 'run' };
-const play = (changes) => playTraced(exchangesOf({ graph: complete(8), ...changes }));
+const simulate = (changes) => runTraced(exchangesOf({ graph: complete(8), ...changes }));
 
-function playMany(changes, runs) {
+function runMany(changes, runs) {
   const configuration = exchangesOf(changes);
   return Array.from({ length: runs }, (_, run) =>
     createTimedRun(configuration, run + 1).advance(Infinity),
@@ -40,7 +40,7 @@ function playMany(changes, runs) {
 }
 
 test('each node takes a turn in every period after the warm-up, until all agree', () => {
-  const { trace, spread, duration, value } = play({ graph: ring(20), warmUp: 5e6 });
+  const { trace, spread, duration, value } = simulate({ graph: ring(20), warmUp: 5e6 });
   const turns = trace.filter(({ kind, from }) => kind === 'request' && from === 3);
   assert.ok(turns.length > 3 && turns[0].sent >= 0 && turns[0].sent < PERIOD);
   for (const [turn, { sent }] of turns.entries()) {
@@ -58,7 +58,7 @@ test('a rumor with random sources starts at live nodes', () => {
   ]) {
     const start = { kind: 'source', source: 'random', count };
     const faults = down([0, 1, 2, 3], at, Infinity);
-    const runs = playMany({ graph: complete(8), start, redraw: 'run', aggregate, faults }, 20);
+    const runs = runMany({ graph: complete(8), start, redraw: 'run', aggregate, faults }, 20);
     for (const { spread } of runs) {
       assert.equal([spread.pairs, spread.delivered], [4 - count, 4 - count]);
     }
@@ -68,7 +68,7 @@ test('a rumor with random sources starts at live nodes', () => {
 test('a rumor with a random source does not start at a paused node', () => {
   const start = { kind: 'source', source: 'random' };
   const faults = down([0, 1, 2, 3], 0, 60_000, { isPause: true });
-  for (const { spread } of playMany({ graph: complete(8), start, redraw: 'run', faults }, 20)) {
+  for (const { spread } of runMany({ graph: complete(8), start, redraw: 'run', faults }, 20)) {
     assert.is(spread.delivered, 3);
   }
 });
@@ -76,56 +76,59 @@ test('a rumor with a random source does not start at a paused node', () => {
 test('nodes that agree from the start send nothing', () => {
   const start = { kind: 'values', values: new Float64Array(8).fill(7) };
   for (const aggregate of ['minimum', 'mean']) {
-    const { duration, trace, value, spread } = play({ start, aggregate, warmUp: 1e6 });
+    const { duration, trace, value, spread } = simulate({ start, aggregate, warmUp: 1e6 });
     assert.equal([duration, trace, value, spread.delivered], [0, [], 7, spread.pairs]);
   }
 });
 
 test('a run whose nodes cannot agree ends at the duration, without a value', () => {
   const graph = graphFromEdges(4, Uint32Array.of(0, 2), Uint32Array.of(1, 3));
-  const { duration, value, spread } = play({ graph, duration: 3e6 });
+  const { duration, value, spread } = simulate({ graph, duration: 3e6 });
   assert.equal([duration, value, spread.delivered, spread.pairs], [3000, null, 1, 3]);
-  const averaged = play({ graph, duration: 3e6, ...MEAN });
+  const averaged = simulate({ graph, duration: 3e6, ...MEAN });
   assert.equal([averaged.value, averaged.spread.delivered, averaged.spread.times], [null, 0, null]);
 });
 
 test('a value dies with its only holder, unless a datagram has it', () => {
-  const dead = play({ faults: down([0], 0, Infinity) });
+  const dead = simulate({ faults: down([0], 0, Infinity) });
   assert.equal([dead.duration, dead.value, dead.spread.delivered, dead.spread.pairs], [0, 1, 0, 7]);
-  const { value, spread } = play({ faults: down([0], PERIOD, Infinity), latency: latency(1000) });
+  const { value, spread } = simulate({
+    faults: down([0], PERIOD, Infinity),
+    latency: latency(1000),
+  });
   assert.equal([value, spread.delivered, spread.pairs], [0, 7, 7]);
 });
 
 test('a run does not wait for paused nodes, which then lack the value', () => {
-  const { value, spread } = play({ faults: down([6, 7], 0, 60_000, { isPause: true }) });
+  const { value, spread } = simulate({ faults: down([6, 7], 0, 60_000, { isPause: true }) });
   assert.equal([value, spread.delivered, spread.pairs], [0, 5, 7]);
 });
 
 test('a crash after the nodes have agreed changes nothing', () => {
-  assert.equal(play({ faults: down([0, 1, 2], 60_000, Infinity) }), play({}));
+  assert.equal(simulate({ faults: down([0, 1, 2], 60_000, Infinity) }), simulate({}));
 });
 
 test('after amnesia, the value is delivered when it comes again', () => {
   const changes = { graph: ring(40), faults: down([1], 1000, 1500, { forgets: true }) };
-  const { trace, spread } = play(changes);
+  const { trace, spread } = simulate(changes);
   const copies = trace.filter(({ to, message, arrives }) => to === 1 && message.hops && arrives);
   assert.ok(copies[0].arrives < 1000);
   assert.is(spread.delivered, 39);
-  assert.ok(spread.times.mean > play({ graph: ring(40) }).spread.times.mean);
+  assert.ok(spread.times.mean > simulate({ graph: ring(40) }).spread.times.mean);
 });
 
 test('after amnesia, a node ignores the replies to its earlier requests', () => {
   const changes = { graph: star(3), protocol: 'pull', latency: latency(1000) };
-  const withCrash = (forgets) => play({ ...changes, faults: down([1], 200, 201, { forgets }) });
+  const withCrash = (forgets) => simulate({ ...changes, faults: down([1], 200, 201, { forgets }) });
   assert.ok(withCrash(false).duration < 2200);
   assert.ok(withCrash(true).duration > 2200);
 });
 
 slow(test)('a complete graph takes no memory for its pairs', () => {
-  const [{ spread }] = playMany({ graph: bare(1e6), isComplete: true, duration: 10_000 }, 1);
+  const [{ spread }] = runMany({ graph: bare(1e6), isComplete: true, duration: 10_000 }, 1);
   assert.is(spread.pairs, 999_999);
   assert.throws(
-    () => play({ graph: bare(8), isComplete: true, protocol: 'flow-updating', ...MEAN }),
+    () => simulate({ graph: bare(8), isComplete: true, protocol: 'flow-updating', ...MEAN }),
     /with an explicit edge list/,
   );
 });
@@ -134,7 +137,7 @@ test('overlapping exchanges move the mean of push-pull, but not that of push-sum
   const errorOf = (protocol, ms, loss = 0) => {
     const faults = { loss, outages: [], partitions: [] };
     const changes = { ...MEAN, graph: complete(30), tolerance: 1e-6, latency: latency(ms), faults };
-    const runs = playMany({ ...changes, protocol }, 8);
+    const runs = runMany({ ...changes, protocol }, 8);
     assert.ok(runs.every(({ value, spread }) => value !== null && spread.delivered === 30));
     return mean(runs.map(({ meanError }) => meanError));
   };
@@ -157,13 +160,13 @@ test('values that grow beyond all numbers are no agreement', () => {
       },
     },
   };
-  const { value, meanError, spread } = play({ ...MEAN, behavior, duration: 3e6 });
+  const { value, meanError, spread } = simulate({ ...MEAN, behavior, duration: 3e6 });
   assert.equal([value, meanError, spread.delivered], [null, null, 0]);
 });
 
 /** Returns the times of runs in periods: for a rumor, until half and until all have it; for a mean, the round of the end. */
 function timesInTime(changes, runs) {
-  return playMany(changes, runs).map(({ spread: { times } }) =>
+  return runMany(changes, runs).map(({ spread: { times } }) =>
     changes.aggregate === 'mean'
       ? [Math.ceil(times.max / PERIOD)]
       : [times.p50 / PERIOD, times.max / PERIOD],
@@ -177,9 +180,9 @@ async function timesInRounds(changes, runs) {
   for (let run = 1; run <= runs; run++) {
     const times = [];
     let round = 0;
-    for (let played = await host.reset(run); !played.converged; ) {
-      played = await host.play(++round);
-      for (const place of played.arrivals) times.push(await host.timeOf(round, place));
+    for (let simulated = await host.reset(run); !simulated.converged; ) {
+      simulated = await host.runRound(++round);
+      for (const place of simulated.arrivals) times.push(await host.timeOf(round, place));
     }
     const half = times[Math.ceil(times.length / 2) - 1];
     all.push(changes.aggregate === 'mean' ? [round] : [half, times.at(-1)]);

@@ -122,7 +122,7 @@ export function createExchanges(
     }
     // Tell the agreement tracker about this node even though it received nothing, because a protocol may change a
     // node's value when the node sends a request.
-    agreement.hear(id, 0, false);
+    agreement.receive(id, 0, false);
     node.setTimer(wait(node, period) / 1000, 0);
   }
 
@@ -140,9 +140,9 @@ export function createExchanges(
       const answer: Datagram = { kind: 'reply', numbers, hops, started, request: datagram.numbers };
       node.sendDatagram(from, answer, time.itemBytes);
     }
-    const [heard, sent] = isReply ? [reply, request] : [request, reply];
-    const hasChanged = behavior.hear(id, slot, round(), isReply, heard, sent, 0);
-    agreement.hear(id, datagram.hops, hasChanged);
+    const [received, sent] = isReply ? [reply, request] : [request, reply];
+    const hasChanged = behavior.receive(id, slot, round(), isReply, received, sent, 0);
+    agreement.receive(id, datagram.hops, hasChanged);
     if (memory === null) return;
     if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
     // Record the contact in the node's partner memory. An initiator already recorded it when it sent the request. The

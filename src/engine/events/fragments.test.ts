@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete } from '../../graph/generators/index.ts';
 import { STREAMS } from '../../model/time/settings.ts';
-import { broadcastOf, exchangesOf, playTraced } from './run.fixture.ts';
+import { broadcastOf, exchangesOf, runTraced } from './run.fixture.ts';
 
 const COPIES = 20_000;
 const faults = (loss: number, more = {}) => ({ loss, outages: [], partitions: [], ...more });
@@ -16,7 +16,7 @@ function send(how: string, bytes: number, changes: object, copies = COPIES) {
     },
     receive() {},
   };
-  return playTraced(broadcastOf(protocol, { graph: complete(2), ...changes }));
+  return runTraced(broadcastOf(protocol, { graph: complete(2), ...changes }));
 }
 
 /** Arrivals are binomial, so a correct model is off by over 4 standard errors with 1 seed in 16,000. */
@@ -53,7 +53,7 @@ test('a burst hits each fragment too, also behind an uplink', () => {
 
 test('the datagrams of an exchange protocol are fragmented', () => {
   const changes = { graph: complete(300), mtu: 1500, itemBytes: 4000, faults: faults(0.3) };
-  assertShare(playTraced(exchangesOf(changes)).trace, 0.7 ** 3);
+  assertShare(runTraced(exchangesOf(changes)).trace, 0.7 ** 3);
 });
 
 test('an MTU changes neither streams, nor datagrams that fit, nor the bytes sent', () => {

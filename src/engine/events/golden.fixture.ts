@@ -1,4 +1,4 @@
-/** For tests: runs that cover the whole network. Nothing here needs Node, so that a browser can play them too. */
+/** For tests: runs that cover the whole network. Nothing here needs Node, so that a browser can execute them too. */
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { randomRegular } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
@@ -9,7 +9,7 @@ import hyparview from '../../model/protocols/builtin/hyparview/hyparview.ts';
 import plumtree from '../../model/protocols/builtin/plumtree.ts';
 import swim from '../../model/protocols/builtin/swim/swim.ts';
 import { onMembership } from '../../model/protocols/on-membership.ts';
-import { broadcastOf, exchangesOf, playTraced } from './run.fixture.ts';
+import { broadcastOf, exchangesOf, runTraced } from './run.fixture.ts';
 
 const NODES = 40;
 const random = sequence(deriveKey([1]));
@@ -188,10 +188,10 @@ function hash(value): string {
   return [k0, k1].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
 }
 
-/** For tests: plays all scenarios, and returns for each its number of messages and hashes of its trace and measurements. */
+/** For tests: runs all scenarios, and returns for each its number of messages and hashes of its trace and measurements. */
 export function goldenTraces() {
-  const played = Object.entries(SCENARIOS).map(([name, configuration]) => {
-    const { trace, ...measured } = playTraced(configuration);
+  const simulated = Object.entries(SCENARIOS).map(([name, configuration]) => {
+    const { trace, ...measured } = runTraced(configuration);
     // The hashes are those of the first release, which measured none of these.
     delete measured.counters.dropped_frames;
     delete measured.traffic.backlogBytes;
@@ -201,5 +201,5 @@ export function goldenTraces() {
       delete measured.spread[field];
     return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];
   });
-  return Object.fromEntries(played);
+  return Object.fromEntries(simulated);
 }

@@ -15,7 +15,7 @@ import { hasWindow, STREAMS } from '../../model/time/settings.ts';
 import { naiveBroadcast } from '../testing/naive-events.ts';
 import { naiveExchanges } from '../testing/naive-turns.ts';
 import { runsOf } from '../theory.fixture.ts';
-import { broadcastOf, exchangesOf, playTraced } from './run.fixture.ts';
+import { broadcastOf, exchangesOf, runTraced } from './run.fixture.ts';
 
 const one = fc.constantFrom;
 const kind = (name, fields = {}) => fc.record({ kind: one(name), ...fields });
@@ -187,9 +187,9 @@ function assertSame({ trace, ...fast }, { trace: expected, ...naive }): void {
   deepStrictEqual(close(fast, naive), naive);
 }
 
-/** Plays a protocol on both engines, and compares each call of a handler, each message and all measurements. */
+/** Runs a protocol on both engines, and compares each call of a handler, each message and all measurements. */
 function compare(create, changes): void {
-  const [fast, naive] = [playTraced, naiveBroadcast].map((play) => {
+  const [fast, naive] = [runTraced, naiveBroadcast].map((simulate) => {
     const calls = [];
     const protocol = { ...create((...seen) => calls.push(seen)) };
     for (const [name, handler] of Object.entries(protocol)) {
@@ -199,7 +199,7 @@ function compare(create, changes): void {
         return handler(node, ...given);
       };
     }
-    return { calls, run: play(broadcastOf(protocol, changes), 2) };
+    return { calls, run: simulate(broadcastOf(protocol, changes), 2) };
   });
   for (const [index, call] of naive.calls.entries()) deepStrictEqual(fast.calls[index], call);
   assert.is(fast.calls.length, naive.calls.length);
@@ -428,26 +428,31 @@ test('exchange protocols', () => {
   fc.assert(
     fc.property(exchanges, (changes) => {
       const configuration = exchangesOf(changes);
-      const [fast, naive] = [playTraced, naiveExchanges].map((play) => play(configuration, 2));
+      const [fast, naive] = [runTraced, naiveExchanges].map((simulate) =>
+        simulate(configuration, 2),
+      );
       assertSame(withoutContents(fast), withoutContents(naive));
     }),
     { seed: 3, numRuns: runsOf(300, 3000) },
   );
 });
 
-test('a complete graph that lists no edges plays like one that does', () => {
+test('a complete graph that lists no edges runs like one that does', () => {
   const isUniform = ({ behavior, latency }) =>
     latency.kind !== 'edges' && !behavior?.createLearner && !behavior?.protocol.numbers.neighbor;
   fc.assert(
     fc.property(exchanges.filter(isUniform), (base) => {
       const { nodeCount } = base.graph;
       const start = base.start.source === 'max-degree' ? { kind: 'random' } : base.start;
-      const play = (graph, isComplete) =>
-        playTraced(
+      const simulate = (graph, isComplete) =>
+        runTraced(
           exchangesOf({ ...base, start, weights: null, memory: 'none', graph, isComplete }),
         );
       const bare = graphFromEdges(nodeCount, new Uint32Array(0), new Uint32Array(0));
-      deepStrictEqual(play(bare, true), play(nodeCount > 1 ? complete(nodeCount) : bare, false));
+      deepStrictEqual(
+        simulate(bare, true),
+        simulate(nodeCount > 1 ? complete(nodeCount) : bare, false),
+      );
     }),
     { seed: 4, numRuns: runsOf(60, 500) },
   );
@@ -481,7 +486,7 @@ test('flooding arrives at the distances of Dijkstra, with 2m - (n - 1) copies, o
       flood.receive(node, from, item);
     };
     const latency = { kind: 'edges', delays };
-    const { spread, traffic } = playTraced(broadcastOf({ ...flood, receive }, { graph, latency }));
+    const { spread, traffic } = runTraced(broadcastOf({ ...flood, receive }, { graph, latency }));
     assert.equal(arrivals, distances);
     assert.is(spread.times.max, Math.max(...distances) / 1000);
     assert.is(traffic.messages, 2 * edgeCount - (count - 1));

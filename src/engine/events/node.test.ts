@@ -6,10 +6,10 @@ import flood from '../../model/protocols/builtin/flood.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import { onMembership } from '../../model/protocols/on-membership.ts';
 import { createHostedRun } from '../live/hosted-run.ts';
-import { hostsOf, playOnHosts } from '../live/hosts.fixture.ts';
+import { hostsOf, runOnHosts } from '../live/hosts.fixture.ts';
 import { withMeasuredLatencies } from '../live/trace.ts';
 import { clusterOf, outage } from './membership.fixture.ts';
-import { broadcastOf, playTraced } from './run.fixture.ts';
+import { broadcastOf, runTraced } from './run.fixture.ts';
 import { createTimedRun } from './run.ts';
 
 const TRIANGLE = { graph: complete(3) };
@@ -33,7 +33,7 @@ function createDisposing(name = '', changes = {}, disposed = []) {
 
 function errorOf(configuration): string {
   try {
-    playTraced(configuration);
+    runTraced(configuration);
   } catch (error) {
     return error.message;
   }
@@ -61,7 +61,7 @@ test('a restart frees the old state, and a pause or a recovery does not', () => 
     outage([1], 1, 1),
     outage([2], 1, 1, { forgets: true }),
   );
-  playTraced(broadcastOf(protocol, { ...TRIANGLE, ...faults }));
+  runTraced(broadcastOf(protocol, { ...TRIANGLE, ...faults }));
   assert.equal(disposed, ['2@0', '0@0', '1@0', '2@2000']);
 });
 
@@ -95,13 +95,13 @@ test('an error in disposeState is reported, but hides no earlier error and keeps
 });
 
 test('with a+b, each protocol frees exactly the states that it has returned', () => {
-  const disposedWith = (upperChanges, play, changes = {}) => {
+  const disposedWith = (upperChanges, simulate, changes = {}) => {
     const { protocol: lower, disposed } = createDisposing('b', MEMBERS);
     const { protocol: upper } = createDisposing('a', upperChanges, disposed);
-    play(clusterOf(onMembership(upper, lower), 2, changes));
+    simulate(clusterOf(onMembership(upper, lower), 2, changes));
     return disposed;
   };
-  assert.equal(disposedWith({}, playTraced, withOutages(outage([1], 1, 1, { forgets: true }))), [
+  assert.equal(disposedWith({}, runTraced, withOutages(outage([1], 1, 1, { forgets: true }))), [
     'b1@0',
     'a1@0',
     'b0@0',
@@ -109,7 +109,7 @@ test('with a+b, each protocol frees exactly the states that it has returned', ()
     'b1@2000',
     'a1@2000',
   ]);
-  assert.equal(disposedWith({ start: undefined }, playTraced), ['b0@0', 'b1@0']);
+  assert.equal(disposedWith({ start: undefined }, runTraced), ['b0@0', 'b1@0']);
   assert.equal(disposedWith({ start: fail }, errorOf), ['b0@0']);
 });
 
@@ -117,7 +117,7 @@ test('the hosts of a live run free their states at a restart, at the end and whe
   const { protocol, disposed } = createDisposing();
   const faults = withOutages(outage([2], 1, 1, { forgets: true }));
   const configuration = broadcastOf(protocol, { graph: ring(4), ...faults });
-  playOnHosts(configuration);
+  runOnHosts(configuration);
   assert.equal(disposed.splice(0).sort(), ['0@0', '1@0', '2@0', '2@2000', '3@0']);
 
   const hosts = hostsOf(configuration);
@@ -129,14 +129,14 @@ test('the hosts of a live run free their states at a restart, at the end and whe
 });
 
 test("topology returns every node's neighbors, which no node can change, also in a live run", () => {
-  for (const play of [playTraced, playOnHosts]) {
+  for (const simulate of [runTraced, runOnHosts]) {
     const seen = [];
     const start = (node) => {
       assert.throws(() => node.topology()[0].fill(9));
       assert.throws(() => node.topology().pop());
       seen.push(node.topology());
     };
-    play(broadcastOf({ ...IDLE, start }, { graph: star(4) }));
+    simulate(broadcastOf({ ...IDLE, start }, { graph: star(4) }));
     assert.equal(seen, Array(4).fill([[1, 2, 3], [0], [0], [0]]));
   }
 });
@@ -154,10 +154,10 @@ test('without senders, the times stay, and hops and duplicates are unknown, also
     const deliver = () => !node.has(item) && node.deliver(item, null);
     flood.receive({ ...node, deliver }, from, item);
   };
-  for (const play of [playTraced, playOnHosts]) {
-    const { spread: known } = play(broadcastOf(flood, { graph: ring(6) }));
+  for (const simulate of [runTraced, runOnHosts]) {
+    const { spread: known } = simulate(broadcastOf(flood, { graph: ring(6) }));
     const polled = { ...flood, receive, reportsDuplicates: false };
-    const { spread } = play(broadcastOf(polled, { graph: ring(6) }));
+    const { spread } = simulate(broadcastOf(polled, { graph: ring(6) }));
     assert.equal([known.delivered, known.duplicates, known.hops.max], [5, 2, 3]);
     assert.equal(spread, { ...known, hops: null, duplicates: null, firstDuplicates: null });
   }
@@ -165,8 +165,8 @@ test('without senders, the times stay, and hops and duplicates are unknown, also
 
 test('a node cannot name itself as the sender, in a simulated or a live run', () => {
   const receive = (node, _, item) => node.deliver(item, node.id);
-  for (const play of [playTraced, playOnHosts]) {
-    assert.throws(() => play(broadcastOf({ ...flood, receive }, { graph: ring(6) })), /sender/);
+  for (const simulate of [runTraced, runOnHosts]) {
+    assert.throws(() => simulate(broadcastOf({ ...flood, receive }, { graph: ring(6) })), /sender/);
   }
 });
 

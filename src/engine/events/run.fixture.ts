@@ -95,8 +95,8 @@ export function exchangesOf(changes: ExchangesChanges = {}): HostConfiguration {
   return { ...rest, time: { ...time!, workload: { kind: 'exchanges', period, isComplete } } };
 }
 
-/** For tests: plays a whole run, and returns what was measured, with its messages. */
-export function playTraced(
+/** For tests: executes a whole run, and returns what was measured, with its messages. */
+export function runTraced(
   configuration: HostConfiguration,
   repetition = 1,
 ): TimedMeasurements & { readonly trace: TracedMessage[] } {

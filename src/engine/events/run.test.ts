@@ -7,7 +7,7 @@ import { complete, ring, star } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import { curveTime } from './measurements.ts';
-import { broadcastOf, playTraced } from './run.fixture.ts';
+import { broadcastOf, runTraced } from './run.fixture.ts';
 import { createTimedRun } from './run.ts';
 
 const PAIR = complete(2);
@@ -28,8 +28,8 @@ const cut = (from, until) =>
     partitions: [{ nodes: nodes(0), from: from * 1e6, until: until * 1e6, isOneWay: false }],
   });
 
-/** Plays a protocol that has only these handlers, and returns the run with the calls of all others. */
-function played(handlers, changes) {
+/** Executes a protocol that has only these handlers, and returns the run with the calls of all others. */
+function simulated(handlers, changes) {
   const calls = [];
   const names = ['publish', 'receive', 'timeout', 'unreachable', 'reachable'];
   const noted = names.map((name) => [
@@ -40,14 +40,14 @@ function played(handlers, changes) {
     },
   ]);
   const protocol = { ...handlers, ...Object.fromEntries(noted) };
-  return { ...playTraced(broadcastOf(protocol, { graph: PAIR, ...changes })), calls };
+  return { ...runTraced(broadcastOf(protocol, { graph: PAIR, ...changes })), calls };
 }
 
 const sendOne = (how) => ({ publish: (node) => node[how](1, 'x', 10) });
 const arrivalsOf = ({ trace }) => trace.map(({ arrives }) => arrives);
 
 test('the outcomes of flooding a ring', () => {
-  const { spread, traffic, liveNodes, duration } = playTraced(
+  const { spread, traffic, liveNodes, duration } = runTraced(
     broadcastOf(flood, { graph: ring(7), items: 2 }),
   );
   assert.equal(spread.times, { mean: 100, p50: 100, p90: 150, p99: 150, max: 150 });
@@ -63,7 +63,7 @@ test('the outcomes of flooding a ring', () => {
 test('a node that crashes for good is not counted, and one that it cuts off is missed', () => {
   const graph = graphFromEdges(4, Uint32Array.of(0, 1, 2), Uint32Array.of(1, 2, 3));
   const crash = faults({ outages: [outage(2, 1, Infinity)] });
-  const { spread, liveNodes } = playTraced(broadcastOf(flood, { graph, items: 2, faults: crash }));
+  const { spread, liveNodes } = runTraced(broadcastOf(flood, { graph, items: 2, faults: crash }));
   assert.equal([liveNodes, spread.pairs, spread.delivered], [3, 4, 3]);
   assert.is(spread.times.max, (150 + 50) / 2);
 });
@@ -72,7 +72,7 @@ test('an uplink is shared among peers, and is first in, first out for each', () 
   const publish = (node) => {
     for (const peer of [1, 1, 2]) node.send(peer, 0, 1000);
   };
-  const { trace } = played({ publish }, { graph: complete(3), upload: 8e6 });
+  const { trace } = simulated({ publish }, { graph: complete(3), upload: 8e6 });
   const left = trace.map(({ to, left, arrives }) => [to, left, arrives]);
   assert.equal(left, [
     [1, 2, 52],
@@ -82,18 +82,18 @@ test('an uplink is shared among peers, and is first in, first out for each', () 
 });
 
 test('a write is tried again after 200 ms and a round trip, doubling, until the stream timeout', () => {
-  assert.equal(arrivalsOf(played(sendOne('send'), { faults: cut(0, 0.2) })), [350]);
-  assert.equal(arrivalsOf(played(sendOne('send'), { faults: cut(0, 1) })), [2150]);
-  assert.equal(played(sendOne('send'), { faults: cut(0, 12) }).calls, [
+  assert.equal(arrivalsOf(simulated(sendOne('send'), { faults: cut(0, 0.2) })), [350]);
+  assert.equal(arrivalsOf(simulated(sendOne('send'), { faults: cut(0, 1) })), [2150]);
+  assert.equal(simulated(sendOne('send'), { faults: cut(0, 12) }).calls, [
     [10_000, 'unreachable', 0, 1],
     [12_000, 'reachable', 0, 1],
   ]);
-  assert.equal(played(sendOne('sendDatagram'), { faults: cut(0, 0.2) }).calls, []);
+  assert.equal(simulated(sendOne('sendDatagram'), { faults: cut(0, 0.2) }).calls, []);
 });
 
 test('a stream that is opened costs a round trip, which is tried again after 1, 2 and 4 s', () => {
-  assert.equal(arrivalsOf(played(sendOne('dial'))), [150]);
-  assert.equal(arrivalsOf(played(sendOne('dial'), { faults: cut(0, 3.5) })), [7150]);
+  assert.equal(arrivalsOf(simulated(sendOne('dial'))), [150]);
+  assert.equal(arrivalsOf(simulated(sendOne('dial'), { faults: cut(0, 3.5) })), [7150]);
 });
 
 test('loss takes datagrams, delays streams in order, and spares reliable ones and the warm-up', () => {
@@ -101,20 +101,20 @@ test('loss takes datagrams, delays streams in order, and spares reliable ones an
     for (let number = 0; number < 2000; number++) node[how](1 - node.id, number, 1);
   };
   const lossy = { faults: faults({ loss: 0.1 }), jitter: 5000 };
-  const datagrams = played({ publish: many('sendDatagram') }, lossy).calls;
+  const datagrams = simulated({ publish: many('sendDatagram') }, lossy).calls;
   assert.ok(Math.abs(datagrams.length - 1800) < 50);
   const mean = datagrams.reduce((sum, [now]) => sum + now, 0) / datagrams.length;
   assert.ok(Math.abs(mean - 55) < 0.5);
-  const writes = played({ publish: many('send') }, lossy).calls;
+  const writes = simulated({ publish: many('send') }, lossy).calls;
   assert.equal(
     writes.map((call) => call[4]),
     [...Array(2000).keys()],
   );
   assert.ok(writes.at(-1)[0] > 900);
   assert.ok(
-    played({ publish: many('send') }, { ...lossy, streams: 'reliable' }).calls.at(-1)[0] < 150,
+    simulated({ publish: many('send') }, { ...lossy, streams: 'reliable' }).calls.at(-1)[0] < 150,
   );
-  const early = played({ start: many('sendDatagram') }, { ...lossy, warmUp: 1e6 });
+  const early = simulated({ start: many('sendDatagram') }, { ...lossy, warmUp: 1e6 });
   assert.equal([early.calls.length, early.traffic.bytes], [4000, 0]);
 });
 
@@ -124,7 +124,7 @@ test('a pause keeps messages and timers, a crash only timers, and amnesia neithe
     publish: (node) => node.sendDatagram(1, 'x', 1),
   };
   const during = (more) =>
-    played(protocol, { faults: faults({ outages: [outage(1, 0.01, 2, more)] }) }).calls;
+    simulated(protocol, { faults: faults({ outages: [outage(1, 0.01, 2, more)] }) }).calls;
   assert.equal(during({ isPause: true }), [
     [2000, 'receive', 1, 0, 'x'],
     [2000, 'timeout', 1, 0],
@@ -150,7 +150,7 @@ test('distances are along great circles, at 200 km per millisecond', () => {
     );
     return Math.round((angle * 6371 * 1000) / 200) / 1000;
   });
-  assert.equal(arrivalsOf(playTraced(broadcastOf(flood, { graph: star(5), latency }))), expected);
+  assert.equal(arrivalsOf(runTraced(broadcastOf(flood, { graph: star(5), latency }))), expected);
 });
 
 test('each receiver gets a copy of its own', () => {
@@ -167,7 +167,7 @@ test('each receiver gets a copy of its own', () => {
       got.bits[0] = 0;
     },
   };
-  played(protocol, { graph: complete(3) });
+  simulated(protocol, { graph: complete(3) });
   assert.equal(seen, Array(2).fill({ list: [1], bits: Uint16Array.of(300) }));
   assert.equal(message, { list: [1, 2], bits: Uint16Array.of(300) });
 });
@@ -177,7 +177,7 @@ test('picks follow the weights of the strategy, and its memory', () => {
   const protocol = { picks: true, publish: (node) => picks.push(node.pick(), node.pick()) };
   const graph = star(4);
   const weights = Float64Array.of(0, 1, 1000, 1, 1, 1);
-  played(protocol, { graph, weights, memory: 'plain', priorPartnerFactor: 0 });
+  simulated(protocol, { graph, weights, memory: 'plain', priorPartnerFactor: 0 });
   assert.equal(picks, [3, 2]);
 });
 

@@ -5,7 +5,7 @@ import { createTimedFaults } from '../../model/time/faults.ts';
 import { naiveMembership } from '../testing/naive-views.ts';
 import { runsOf } from '../theory.fixture.ts';
 import { clusterOf, cutOff, outage, randomFaults } from './membership.fixture.ts';
-import { playTraced } from './run.fixture.ts';
+import { runTraced } from './run.fixture.ts';
 
 /** Returns a protocol in which nodes report what a script says: by second, a node, a peer, and a belief or `accuse`. */
 const scripted = (script, views = 'full') => ({
@@ -20,8 +20,8 @@ const scripted = (script, views = 'full') => ({
   timeout: (node, [, , peer, what]) =>
     what === 'accuse' ? node.accuse(peer) : node.believe(peer, what),
 });
-const play = (protocol, nodes, faults = {}, changes = {}) =>
-  playTraced(clusterOf(protocol, nodes, { duration: 10e6, faults, ...changes })).membership;
+const simulate = (protocol, nodes, faults = {}, changes = {}) =>
+  runTraced(clusterOf(protocol, nodes, { duration: 10e6, faults, ...changes })).membership;
 
 test('a crash is timed until one suspects it, one believes it dead, and all do', () => {
   const script = [
@@ -30,7 +30,7 @@ test('a crash is timed until one suspects it, one believes it dead, and all do',
     [7, 0, 2, 'dead'],
   ];
   const crash = { outages: [outage([2], 1)] };
-  assert.equal(play(scripted(script), 3, crash), {
+  assert.equal(simulate(scripted(script), 3, crash), {
     crashes: 1,
     detected: 1,
     times: { firstSuspect: 1000, firstDead: 3000, allDead: 6000 },
@@ -44,7 +44,7 @@ test('a crash is timed until one suspects it, one believes it dead, and all do',
     overlay: null,
     isWhole: true,
   });
-  const { detected, times, isWhole } = play(scripted(script.slice(0, 2)), 3, crash);
+  const { detected, times, isWhole } = simulate(scripted(script.slice(0, 2)), 3, crash);
   assert.equal([detected, times.firstDead, times.allDead, isWhole], [0, 3000, null, false]);
 });
 
@@ -60,7 +60,9 @@ test('a false death counts once until nobody believes it, and a paused node is u
     [6, 0, 2, 'dead'],
     [7, 0, 3, 'dead'],
   ];
-  const measured = play(scripted(script), 4, { outages: [outage([3], 6, 2, { isPause: true })] });
+  const measured = simulate(scripted(script), 4, {
+    outages: [outage([3], 6, 2, { isPause: true })],
+  });
   const { falseSuspicions, falseDeaths, healthyDeaths, upTime, crashes } = measured;
   assert.equal(
     [falseSuspicions, falseDeaths, healthyDeaths, upTime, crashes],
@@ -75,9 +77,9 @@ test('views agree when the last suspicion after a partition is over', () => {
     [6, 0, 1, 'alive'],
   ];
   const faults = { partitions: [cutOff([1], 1, 3)] };
-  assert.is(play(scripted(script), 2, faults).agreed, 3000);
-  assert.is(play(scripted(script.slice(0, 2)), 2, faults).agreed, null);
-  assert.is(play(scripted([]), 2, faults).agreed, 0);
+  assert.is(simulate(scripted(script), 2, faults).agreed, 3000);
+  assert.is(simulate(scripted(script.slice(0, 2)), 2, faults).agreed, null);
+  assert.is(simulate(scripted([]), 2, faults).agreed, 0);
 });
 
 test('the overlay of partial views has only the nodes that are up', () => {
@@ -90,7 +92,7 @@ test('the overlay of partial views has only the nodes that are up', () => {
     [3, 4],
   ];
   const script = links.map((link) => [0, ...link, 'alive']);
-  const measured = play(scripted(script, 'partial'), 6, { outages: [outage([5], 1)] });
+  const measured = simulate(scripted(script, 'partial'), 6, { outages: [outage([5], 1)] });
   assert.equal(measured.overlay, { nodes: 5, links: 4, oneSided: 2, largestPart: 3 });
   assert.equal([measured.crashes, measured.detected, measured.isWhole], [1, 0, false]);
 });
@@ -107,7 +109,7 @@ test('the first contacts form a tree, and later ones are up', () => {
     timeout: (node) => contacts.push(node.contact()),
   };
   const crashed = Array.from({ length: 498 }, (_, node) => node + 1);
-  play(protocol, 500, { outages: [outage(crashed, 1)] });
+  simulate(protocol, 500, { outages: [outage(crashed, 1)] });
   assert.is(contacts[0], undefined);
   assert.ok(contacts.slice(1, 500).every((contact, index) => contact <= index));
   assert.equal(contacts.slice(500), [499, 0]);
@@ -119,7 +121,7 @@ test('only full views lose messages in the warm-up', () => {
       for (let copy = 0; copy < 50; copy++) node.sendDatagram(1 - node.id, 0, 1);
     };
     const changes = { warmUp: 1e6, faults: { loss: 0.5 } };
-    const { trace } = playTraced(clusterOf({ ...scripted([], views), start }, 2, changes));
+    const { trace } = runTraced(clusterOf({ ...scripted([], views), start }, 2, changes));
     return trace.filter(({ arrives }) => arrives === null).length;
   };
   assert.ok(lost('full') > 30);
@@ -127,7 +129,7 @@ test('only full views lose messages in the warm-up', () => {
 });
 
 test('wrong reports name their cause', () => {
-  const fails = (protocol, message) => assert.throws(() => play(protocol, 2), message);
+  const fails = (protocol, message) => assert.throws(() => simulate(protocol, 2), message);
   fails(
     scripted([[1, 0, 0, 'dead']]),
     /timeout of node 0 .* the peer is 0, but must be another node/,
@@ -183,7 +185,7 @@ test('running totals equal a count of all pairs after each report', () => {
       },
     };
     const configuration = clusterOf(protocol, nodes, { duration: 10e6, ...changes });
-    const { overlay: _, isWhole, ...ours } = playTraced(configuration).membership;
+    const { overlay: _, isWhole, ...ours } = runTraced(configuration).membership;
     const faults = createTimedFaults(configuration, configuration.time, 1);
     assert.equal(ours, naiveMembership(configuration, faults, log));
     for (const [name, value] of Object.entries(ours)) if (value > 0) seen.add(name);

@@ -265,8 +265,8 @@ function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
     }
     return {
       ...agreement,
-      hear(node, hops, hasChanged) {
-        agreement.hear(node, hops, hasChanged);
+      receive(node, hops, hasChanged) {
+        agreement.receive(node, hops, hasChanged);
         if (hasChanged) counts.delivered++;
         if (hasChanged || hops > 0 || recorded[node] !== values[node]) {
           note(hasChanged ? FACT.change : FACT.hear, node, hops);

@@ -15,11 +15,11 @@ export function hostsOf({ graph: { nodeCount } }, latency = (a, b) => 100 + 3000
 }
 
 /**
- * Plays a run and returns what its judge finds.
+ * Executes a run and returns what its judge finds.
  *
  * @param options `wakeAt` returns when a host gets to what is due at a time; `skews` are the errors of the clocks
  */
-export function playOnHosts(configuration, options = {}) {
+export function runOnHosts(configuration, options = {}) {
   const { hosts = hostsOf(configuration), wakeAt = (_, due) => due } = options;
   const { skews = hosts.map(() => 0), repetition = 1 } = options;
   const judge = createJudge(configuration, repetition, hosts.length);

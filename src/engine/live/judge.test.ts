@@ -13,7 +13,7 @@ import { SCENARIOS } from '../events/golden.fixture.ts';
 import { clusterOf, cutOff, outage, randomFaults } from '../events/membership.fixture.ts';
 import { broadcastOf, exchangesOf } from '../events/run.fixture.ts';
 import { createTimedRun } from '../events/run.ts';
-import { hostsOf, playOnHosts } from './hosts.fixture.ts';
+import { hostsOf, runOnHosts } from './hosts.fixture.ts';
 import { judgeTrace } from './judge.ts';
 import { FACT, WIDTH, withMeasuredLatencies } from './trace.ts';
 
@@ -38,7 +38,7 @@ const UNEVEN = { latency: { kind: 'uniform', low: 1000, high: 90_000 }, jitter: 
 const RING = { graph: ring(8), duration: 1e6 };
 
 /**
- * Leaves out what hosts play in another order, with the same distribution: messages that reach a node in one microsecond,
+ * Leaves out what hosts run in another order, with the same distribution: messages that reach a node in one microsecond,
  * as those that have waited at a slow one do, and the draws for the answers to handshakes, which are the receiver's.
  */
 function comparable({ time, faults, ...rest }, dials) {
@@ -54,7 +54,7 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
     const single = /hyparview/.test(name) ? [{ first: 0, end: 40, latencies: [500] }] : undefined;
     // Real links have congestion windows of their own, which those of the fixture lack.
     const hosts = hasWindow(scenario.time.network.streams) ? hostsOf(scenario, () => 0) : single;
-    const measured = playOnHosts(configuration, { hosts });
+    const measured = runOnHosts(configuration, { hosts });
     assert.equal(outcomesOf(measured), outcomesOf(predict(configuration, hosts)));
     assert.is(measured.timekeeping.latenessMax, 0);
     const again = judgeTrace(configuration, 1, measured.trace);
@@ -72,7 +72,7 @@ test('the same holds for peaks, and for views with a former address', () => {
     duration: 120e6,
   };
   const configuration = comparable(clusterOf(swim, 9, changes), true);
-  const measured = playOnHosts(configuration, {});
+  const measured = runOnHosts(configuration, {});
   assert.equal(outcomesOf(measured), outcomesOf(predict(configuration)));
   assert.is(measured.counters.queue_peak, 5);
   assert.ok(measured.membership.agreed > 30_000);
@@ -95,8 +95,8 @@ test('the same holds under random faults, and the facts of late hosts with wrong
       const ofExchanges = { ...UNEVEN, graph: ring(10), faults: ofSwim.faults, duration: 9e6 };
       const configuration = isSwim ? ofSwim : exchangesOf(ofExchanges);
       const exact = comparable(configuration, isSwim);
-      assert.equal(outcomesOf(playOnHosts(exact)), outcomesOf(predict(exact)));
-      const late = playOnHosts(configuration, { wakeAt: every(70_000), skews });
+      assert.equal(outcomesOf(runOnHosts(exact)), outcomesOf(predict(exact)));
+      const late = runOnHosts(configuration, { wakeAt: every(70_000), skews });
       assert.equal(outcomesOf(judgeTrace(configuration, 1, late.trace)), outcomesOf(late));
       assert.ok(late.spread.delivered <= late.spread.pairs && !(late.spread.times?.mean < 0));
       const wrong = late.membership?.wrongShare ?? 0;
@@ -115,13 +115,13 @@ test('views do not agree at the return of a node that at once suspects another',
     clusterOf(swim, 10, { faults, items: 3, interval: 1e6, duration: 9e6 }),
     true,
   );
-  assert.is(playOnHosts(configuration).membership.agreed, 495.299);
+  assert.is(runOnHosts(configuration).membership.agreed, 495.299);
 });
 
 test('times are those of the clock, and count from the moment at which the source has published', () => {
   const configuration = broadcastOf(flood, { ...RING, warmUp: 1 });
   const hosts = hostsOf(configuration, () => 0);
-  const { spread, timekeeping } = playOnHosts(configuration, { hosts, wakeAt: every(4000) });
+  const { spread, timekeeping } = runOnHosts(configuration, { hosts, wakeAt: every(4000) });
   // Each hop of 50 ms ends at the next multiple of 4 ms.
   assert.equal([spread.delivered, spread.times.max], [7, 4 * 52]);
   assert.equal([timekeeping.latenessMax, timekeeping.isLate], [3.999, false]);
@@ -131,7 +131,7 @@ test('a run is late if the timers of one host often are, or once by much, but no
   const quiet = { publish() {}, receive() {} };
   const configuration = broadcastOf(quiet, { ...RING, warmUp: 1e6, duration: 60e6 });
   const timekeeping = (wakeAt) =>
-    playOnHosts(configuration, { wakeAt: (host, due) => (host === 1 ? wakeAt(due) : due) })
+    runOnHosts(configuration, { wakeAt: (host, due) => (host === 1 ? wakeAt(due) : due) })
       .timekeeping;
   const stall = (from, length) => (due) => (due >= from ? Math.max(due, from + length) : due);
   assert.not.ok(timekeeping((due) => due + 5000).isLate);
@@ -153,7 +153,7 @@ test('a run is late if the timers of one host often are, or once by much, but no
 test('a long quiet time does not hide that the timers of the one item were late', () => {
   const configuration = broadcastOf(flood, { ...RING, duration: 60e6 });
   const wakeAt = (_, due) => (due < 300_000 ? Math.ceil(due / 30_000) * 30_000 : due);
-  const { latenessMax, isLate } = playOnHosts(configuration, { wakeAt }).timekeeping;
+  const { latenessMax, isLate } = runOnHosts(configuration, { wakeAt }).timekeeping;
   assert.ok(latenessMax < 100 && isLate);
 });
 
@@ -165,7 +165,7 @@ test('nodes of a late host start at time 0, as in the event engine, and later on
     partitions: [],
     outages: [outage([7], 0.001, 0.002, { forgets: true })],
   };
-  playOnHosts(broadcastOf(starting, { ...RING, faults }), { wakeAt: (_, due) => due + 9000 });
+  runOnHosts(broadcastOf(starting, { ...RING, faults }), { wakeAt: (_, due) => due + 9000 });
   assert.equal(starts, [0, 0, 0, 0, 0, 0, 0, 0, 3]);
 });
 
@@ -177,7 +177,7 @@ test('nodes of a host that sleeps through its whole run start before they end', 
     end: ({ state }) => ended.push(state.id),
   };
   const configuration = broadcastOf(ending, RING);
-  const { timekeeping } = playOnHosts(configuration, { wakeAt: (_, due) => due + 2e6 });
+  const { timekeeping } = runOnHosts(configuration, { wakeAt: (_, due) => due + 2e6 });
   assert.equal([ended, timekeeping.isLate], [[...Array(8).keys()], true]);
 });
 
@@ -185,7 +185,7 @@ test('hosts that are a little late measure about what is predicted, with each bu
   for (const protocol of [gossipsub, plumtree, swim, withFlooding(hyparview)]) {
     const changes = { ...UNEVEN, graph: complete(20), items: 5, interval: 1e6, warmUp: 8e6 };
     const configuration = broadcastOf(protocol, { ...changes, itemBytes: 8, duration: 20e6 });
-    const measured = playOnHosts(configuration, { wakeAt: (_, due) => due + 300 });
+    const measured = runOnHosts(configuration, { wakeAt: (_, due) => due + 300 });
     // The bytes of one run of hyparview vary by more than the bound.
     const sizeOf = ({ traffic, membership }) => membership?.overlay?.links ?? traffic.bytes;
     const ratio = sizeOf(measured) / sizeOf(predict(configuration));
@@ -199,7 +199,7 @@ test('no node of a late host acts after its crash', () => {
   const configuration = broadcastOf(flood, { ...RING, faults });
   const hosts = hostsOf(configuration, () => 0);
   const acts = (wakeAt) =>
-    factsOf(playOnHosts(configuration, { hosts, wakeAt })).some(([, , node]) => node === 1);
+    factsOf(runOnHosts(configuration, { hosts, wakeAt })).some(([, , node]) => node === 1);
   assert.equal([acts(every(1)), acts(every(4000))], [true, false]);
 });
 
@@ -214,12 +214,12 @@ test('messages on a stream stay in order, also if one is overdue', () => {
     receive: (_, __, number) => got.push(number),
   };
   const changes = { ...RING, latency: { kind: 'constant', delay: 0 }, jitter: 1 };
-  playOnHosts(broadcastOf(counting, changes), { wakeAt: every(700) });
+  runOnHosts(broadcastOf(counting, changes), { wakeAt: every(700) });
   assert.equal(got, [...Array(201).keys()]);
 });
 
 test('errors of a protocol name the handler and the node', () => {
-  const failing = (publish) => () => playOnHosts(broadcastOf({ publish, receive() {} }, RING));
+  const failing = (publish) => () => runOnHosts(broadcastOf({ publish, receive() {} }, RING));
   assert.throws(
     failing((node) => node.send(1, 0, 2 ** 24 + 1)),
     /publish of node 0 failed at 0ms in run 1: a message has 16777217 bytes, but a live run allows at most 16777216/,
@@ -230,14 +230,14 @@ test('errors of a protocol name the handler and the node', () => {
   );
   const lying = { ...flood, receive: (node, _, item) => node.deliver(item, node.id) };
   assert.throws(
-    () => playOnHosts(broadcastOf(lying, RING)),
+    () => runOnHosts(broadcastOf(lying, RING)),
     /deliver\(0, \d\) has an invalid sender: the second argument must be the index of another node/,
   );
 });
 
 test('a fact that cannot have happened is refused', () => {
   const configuration = broadcastOf(flood, { graph: complete(4), duration: 1e6 });
-  const { trace } = playOnHosts(configuration);
+  const { trace } = runOnHosts(configuration);
   for (const [fact, problem] of [
     [[1e6, FACT.deliver, 1, 0, 0, 0], /after the end of the run/],
     [[5, FACT.deliver, 1, 0, 0, 0], /out of order/],
@@ -260,7 +260,7 @@ test('hosts pace a window by the emulated latency, and the prediction by the rea
   const changes = { graph: complete(6), streams: 'tcp', itemBytes: 2 ** 14 };
   const configuration = broadcastOf(flood, changes);
   const hosts = hostsOf(configuration, () => 10_000);
-  assert.is(playOnHosts(configuration, { hosts }).spread.times.mean, 3 * 50 + 10);
+  assert.is(runOnHosts(configuration, { hosts }).spread.times.mean, 3 * 50 + 10);
   assert.is(predict(configuration, hosts).spread.times.mean, 3 * 60);
 });
 
@@ -268,7 +268,7 @@ test('a trace from before a protocol gained a counter is judged without it', () 
   const current = broadcastOf(gossipsub, { ...RING, warmUp: 2e6 });
   const workload = { ...current.time.workload, counters: ['mesh_degree', 'pulled_items'] };
   const stored = { ...current, time: { ...current.time, workload } };
-  const { counters } = judgeTrace(stored, 1, playOnHosts(stored).trace);
+  const { counters } = judgeTrace(stored, 1, runOnHosts(stored).trace);
   assert.equal(counters, { mesh_degree: 16, pulled_items: 0 });
 });
 

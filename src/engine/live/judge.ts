@@ -210,7 +210,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     else if (agreement && type >= FACT.hear && isBelow(type, FACT.expect)) {
       agreement.values[node] = amount;
       if (type === FACT.restart) agreement.restart(node);
-      else agreement.hear(node, detail, type === FACT.change);
+      else agreement.receive(node, detail, type === FACT.change);
     } else throw new Error('this kind of recorded event cannot occur in this simulation');
     return true;
   }

@@ -51,7 +51,7 @@ export interface Round {
  * it is absent if the loop does not count them.
  */
 export type ExecuteRound = (round: Round) => {
-  readonly played: RoundActivity;
+  readonly activity: RoundActivity;
   readonly arrived?: number;
 };
 
@@ -65,7 +65,7 @@ export interface Engine {
   /** Begins a run (repetition counts from 1). */
   reset(repetition: number): Progress;
   /** Executes one round (counted from 1). */
-  play(round: number): RoundActivity & Progress;
+  runRound(round: number): RoundActivity & Progress;
   /** Returns the effects of faults on the nodes. */
   damage(): Damage;
 }
@@ -135,14 +135,14 @@ export function createEngine(
       resetChoice(nodes.choice);
       return progress();
     },
-    play(round) {
+    runRound(round) {
       const { final } = beginning;
       faults = allFaults?.ofRound(round) ?? null;
       for (const node of faults?.restarted ?? []) {
         holding += +(beginning.values[node] === final) - +(values[node] === final);
         behavior.restart(node);
       }
-      const { played, arrived } = executeRound({
+      const { activity, arrived } = executeRound({
         turns: order.turnsOf(round),
         round,
         faults,
@@ -151,7 +151,7 @@ export function createEngine(
       behavior.endRound(0, nodeCount, round);
       const byDefault = progress(arrived === undefined ? undefined : holding + arrived);
       const state = { values, beginning, faults, isStuck: ending !== null && isStuck() };
-      return Object.assign(played, ending?.judge(byDefault, state) ?? byDefault);
+      return Object.assign(activity, ending?.judge(byDefault, state) ?? byDefault);
     },
   };
 }

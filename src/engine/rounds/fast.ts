@@ -74,7 +74,7 @@ export function createFast(configuration: HostConfiguration): Engine | null {
   function runRound({ turns, round, faults, final }: Round, { interests }: Behavior) {
     const { count, nodeKey, key } = turns;
     const used = [nodeKey, key, faults?.lossKey ?? NO_KEY, interests?.coinsOf(round) ?? NO_KEY];
-    const heard: RoundTally = { useful: 0, arrived: 0, arrivals: [] };
+    const tally: RoundTally = { useful: 0, arrived: 0, arrivals: [] };
     if (faults !== null && states.length > 0) states.set(faults.states);
     for (let at = 0; at < used.length; at++) {
       keys[2 * at] = used[at].k0;
@@ -83,24 +83,24 @@ export function createFast(configuration: HostConfiguration): Engine | null {
     begin(final);
     for (let from = 0; from < count; from += block) {
       const listed = play(from, Math.min(count, from + block));
-      custom?.(listed, final, heard);
+      custom?.(listed, final, tally);
     }
     end();
     const [exchanges, useful, rumors, lostRequests, lost, arrived] = counts;
-    const { arrivals } = heard;
+    const { arrivals } = tally;
     for (let at = 0; order.hasClocks && at < arrived; at++) arrivals.push(places[at]);
     const messages = exchanges + replies * (exchanges - lostRequests);
     return {
-      played: {
+      activity: {
         ...ZERO_COUNTS,
         exchanges,
-        useful: useful + heard.useful,
+        useful: useful + tally.useful,
         messages,
         rumors,
         lost,
         arrivals,
       },
-      arrived: arrived + heard.arrived,
+      arrived: arrived + tally.arrived,
     };
   }
 

@@ -59,7 +59,7 @@ export function createGeneral(configuration: HostConfiguration, watcher?: Watche
 
 /**
  * Creates the function that simulates one round. Once the initiator has written its request, an exchange has four
- * steps: `answer`, `hear`, `forgetContacts` and `conclude`. Normally an exchange completes all four steps before the
+ * steps: `answer`, `receive`, `forgetContacts` and `conclude`. Normally an exchange completes all four steps before the
  * next exchange begins. In a synchronous round, each step is performed for all exchanges before the next step begins.
  */
 function createLoop(
@@ -103,14 +103,18 @@ function createLoop(
     contacts[partner] += +arrives;
   }
 
-  function hear({ initiator, partner, slot, back, fate, request, reply }: Exchange, round: number) {
+  function receive(
+    { initiator, partner, slot, back, fate, request, reply }: Exchange,
+    round: number,
+  ) {
     if (fate === 'request lost') return balance?.loseRequest(initiator, request.content);
-    const isHeard = fate === 'delivered';
+    const isDelivered = fate === 'delivered';
     const busier = contacts === null ? 0 : Math.max(contacts[initiator], contacts[partner]);
     const held = balance?.heldBy(partner) ?? 0;
-    behavior.hear(partner, back, round, false, request, reply, busier);
-    balance?.answer(partner, held, request.content, isHeard ? reply.content : null);
-    if (hasReplies && isHeard) behavior.hear(initiator, slot, round, true, reply, request, busier);
+    behavior.receive(partner, back, round, false, request, reply, busier);
+    balance?.answer(partner, held, request.content, isDelivered ? reply.content : null);
+    if (hasReplies && isDelivered)
+      behavior.receive(initiator, slot, round, true, reply, request, busier);
   }
 
   function forgetContacts({ initiator, partner, initiatorBefore, partnerBefore }: Exchange): void {
@@ -122,8 +126,8 @@ function createLoop(
 
   function conclude(exchange: Exchange, round: number): void {
     const { initiator, fate, request, reply } = exchange;
-    const heard = fate === 'delivered' ? reply : null;
-    behavior.completeAsInitiator(initiator, round, exchange.place, request, heard);
+    const received = fate === 'delivered' ? reply : null;
+    behavior.completeAsInitiator(initiator, round, exchange.place, request, received);
     if (memory !== null) remember(memory, exchange.slot);
     if (fate !== 'request lost') {
       behavior.completeAsPartner(exchange.partner, request, reply);
@@ -156,7 +160,7 @@ function createLoop(
         continue;
       }
       answer(exchange, round);
-      hear(exchange, round);
+      receive(exchange, round);
       forgetContacts(exchange);
       conclude(exchange, round);
       if (!hasArrivals) continue;
@@ -178,10 +182,10 @@ function createLoop(
       takeTurn(node, drawsByPlace ? turn : node, current);
     }
     contacts?.fill(0);
-    for (const step of [answer, hear, forgetContacts, conclude]) {
+    for (const step of [answer, receive, forgetContacts, conclude]) {
       for (let index = 0; index < waiting; index++) step(exchanges[index], round);
     }
-    return { played: { ...counters.take(0, round), arrivals } };
+    return { activity: { ...counters.take(0, round), arrivals } };
   };
 }
 

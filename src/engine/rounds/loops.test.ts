@@ -42,15 +42,15 @@ test('a new setting, value or fault gets the general loop', () => {
   }
 });
 
-test('a setting that no fast loop declares plays in the general loop', async () => {
+test('a setting that no fast loop declares runs in the general loop', async () => {
   // Only the general loop calls the protocol.
   const { hear } = PUSH_PULL;
   let calls = 0;
-  PUSH_PULL.hear = (...heard) => {
+  PUSH_PULL.hear = (...received) => {
     calls++;
-    hear(...heard);
+    hear(...received);
   };
-  async function play(host) {
+  async function simulate(host) {
     const rounds = [];
     const run = { maxRounds: 100, aggregate: host.aggregate };
     const repetitions = Array.from({ length: 500 }, (_, index) => index + 1);
@@ -60,9 +60,9 @@ test('a setting that no fast loop declares plays in the general loop', async () 
     return rounds;
   }
   try {
-    const plain = await play(BASE);
+    const plain = await simulate(BASE);
     assert.is(calls, 0);
-    assert.equal(await play({ ...BASE, skip: 0.5 }), plain);
+    assert.equal(await simulate({ ...BASE, skip: 0.5 }), plain);
     assert.ok(calls > 0);
     assert.ok(plain.some((rounds) => rounds > 0));
   } finally {

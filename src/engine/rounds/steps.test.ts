@@ -49,7 +49,7 @@ function compareExchanges(configuration: HostConfiguration, rounds: number): voi
     const before = start.map((value, node) =>
       now?.isRestarted(node) ? value : steps.values[node],
     );
-    const { exchanges } = steps.play(round);
+    const { exchanges } = steps.runRound(round);
     const seen = steps.exchanges();
     assert.is(seen.initiators.length, exchanges);
     assert.is(seen.fates.length, configuration.faults === undefined ? 0 : exchanges);
@@ -73,7 +73,7 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
   const ranges = [{ first: 0, end: graph.nodeCount }];
   const link = {
     exchange: () => assert.unreachable('all nodes are copied into one place'),
-    announce: (_: unknown, __: unknown, onTold: () => void) => queueMicrotask(onTold),
+    announce: (_: unknown, __: unknown, onAnnounced: () => void) => queueMicrotask(onAnnounced),
   };
   const shards = createShards({ ...configuration, ranges }, link);
   shards.reset(1, computeRunStart(configuration, 1).values);
@@ -83,9 +83,9 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
     return own;
   });
   for (let round = 0; round <= rounds; round++) {
-    if (round > 0) await shards.play(round, round);
+    if (round > 0) await shards.runRounds(round, round);
     for (const [node, own] of steps.entries()) {
-      if (round > 0) own.play(round);
+      if (round > 0) own.runRound(round);
       assert.equal(own.weightsOf(node), shards.weightsOf(node), `weights of node ${node}`);
       const expected = round === 0 ? null : shards.explain(node, nameOf);
       assert.equal(own.explain(nameOf), expected, `node ${node} in round ${round}`);
@@ -107,24 +107,25 @@ test('useful counts the exchanges in which a node hears a better value than it h
     // Which nodes tell a rumor is not recorded.
     fc.pre(!behavior?.interest);
     const protocol = behavior?.origin.protocol.name ?? 'push-pull';
-    const isBetter = (heard: number, own: number) =>
-      ({ minimum: heard < own, maximum: heard > own, mean: heard !== own })[aggregate];
+    const isBetter = (received: number, own: number) =>
+      ({ minimum: received < own, maximum: received > own, mean: received !== own })[aggregate];
     const [host, steps] = [createHost(), createSteps(configuration)];
     await host.configure(configuration);
     await host.reset(1);
     steps.reset(1, null);
     for (let round = 1; round <= 3; round++) {
-      steps.play(round);
+      steps.runRound(round);
       const { initiatorsBefore, partnersBefore, fates } = steps.exchanges();
       const counted = initiatorsBefore.filter((initiator, turn) => {
         const [partner, fate] = [partnersBefore[turn], fates[turn] ?? 'delivered'];
-        const isTold = protocol !== 'pull' && fate !== 'request lost';
+        const isReceiver = protocol !== 'pull' && fate !== 'request lost';
         const isAnswered = !['push', 'push-sum'].includes(protocol) && fate === 'delivered';
         return (
-          (isTold && isBetter(initiator, partner)) || (isAnswered && isBetter(partner, initiator))
+          (isReceiver && isBetter(initiator, partner)) ||
+          (isAnswered && isBetter(partner, initiator))
         );
       });
-      const { useful } = await host.play(round);
+      const { useful } = await host.runRound(round);
       // Push-sum compares a sum with a product, so rounding decides between values that are nearly equal.
       const close = initiatorsBefore.filter(
         (own, turn) => protocol === 'push-sum' && Math.abs(own - partnersBefore[turn]) < 1e-9,
@@ -148,7 +149,7 @@ test('in a synchronous round, more exchanges can be useful than nodes change', a
   await host.configure({ ...BASE, graph: star(5), schedule: 'synchronous', start });
   await host.reset(1);
   // Each leaf tells the center, which also asks one of them.
-  assert.is((await host.play(1)).useful, 5);
+  assert.is((await host.runRound(1)).useful, 5);
 });
 
 test('explains a pick like hosts do for every configuration', async () => {
@@ -180,11 +181,11 @@ for (const [name, graph] of [
 test('explains no pick if none was recorded', () => {
   const steps = createSteps(BASE);
   steps.reset(1, null);
-  steps.play(1);
+  steps.runRound(1);
   assert.is(steps.explain(nameOf), null);
   steps.reset(1, 1);
   assert.is(steps.explain(nameOf), null);
-  steps.play(1);
+  steps.runRound(1);
   assert.is(steps.explain(nameOf)?.exchange.round, 1);
   steps.reset(1, 1);
   assert.is(steps.explain(nameOf), null);

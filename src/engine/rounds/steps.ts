@@ -28,7 +28,7 @@ export interface RoundExchanges {
 export interface Steps {
   /**
    * Per node: its current value, and the number of exchanges in which it has taken part in this run. The next call to
-   * `reset` or `play` overwrites both arrays.
+   * `reset` or `runRound` overwrites both arrays.
    */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
@@ -40,7 +40,7 @@ export interface Steps {
    */
   reset(repetition: number, noted: number | null): Progress;
   /** Simulates one round (1-based). */
-  play(round: number): RoundActivity & Progress;
+  runRound(round: number): RoundActivity & Progress;
   /** Returns the exchanges of the last round. The result is valid until the next round is simulated. */
   exchanges(): RoundExchanges;
   /** Returns the weights that a node will use to pick its next partner, one per neighbor. */
@@ -117,10 +117,10 @@ export function createSteps(configuration: HostConfiguration): Steps {
       current = 0;
       return engine.reset(repetition);
     },
-    play(round) {
+    runRound(round) {
       current = round;
       exchanges = createList();
-      return engine.play(round);
+      return engine.runRound(round);
     },
     exchanges: () => exchanges,
     explain(nameOf) {

@@ -19,15 +19,15 @@ export function createHosts(configuration: HostConfiguration, count: number, dra
         const reply = (other: Message) => void mailbox.push(() => onReply(other));
         mailbox.push(() => partner.shardOf(meeting.partner)!.receive(meeting, request, reply));
       },
-      announce(meeting, isAsked, onTold) {
+      announce(meeting, isAsked, onAnnounced) {
         const isInformed = (host: Shards) => isAsked && host.shardOf(meeting.partner) !== undefined;
         const others = hosts.filter((host, other) => other !== index && !isInformed(host));
         let left = others.length;
-        if (left === 0) mailbox.push(onTold);
+        if (left === 0) mailbox.push(onAnnounced);
         for (const other of others) {
           mailbox.push(() => {
-            other.hear(meeting);
-            if (--left === 0) mailbox.push(onTold);
+            other.receivePick(meeting);
+            if (--left === 0) mailbox.push(onAnnounced);
           });
         }
       },
@@ -41,21 +41,22 @@ export function createHosts(configuration: HostConfiguration, count: number, dra
       hosts
         .map((host) => host.shardOf(node))
         .find((shard) => shard !== undefined)!
-        .look(node).initiated,
+        .inspect(node).initiated,
     reset(repetition: number): void {
       const { values } = computeRunStart(configuration, repetition);
       for (const host of hosts) host.reset(repetition, values);
     },
     /** The results of each host by round. */
-    async play(from: number, to: number): Promise<ShardRound[][]> {
-      let played: ShardRound[][] | null = null;
-      Promise.all(hosts.map((host) => host.play(from, to))).then((rounds) => {
-        played = rounds.flat();
+    async runRounds(from: number, to: number): Promise<ShardRound[][]> {
+      let simulated: ShardRound[][] | null = null;
+      Promise.all(hosts.map((host) => host.runRounds(from, to))).then((rounds) => {
+        simulated = rounds.flat();
       });
       while (mailbox.length > 0) mailbox.splice(Math.floor(draw() * mailbox.length), 1)[0]();
       await new Promise((resolve) => setImmediate(resolve));
-      if (played === null) throw new Error('no message is left, and the rounds are not complete');
-      const parts: ShardRound[][] = played;
+      if (simulated === null)
+        throw new Error('no message is left, and the rounds are not complete');
+      const parts: ShardRound[][] = simulated;
       return Array.from({ length: to - from + 1 }, (_, i) => parts.map((rounds) => rounds[i]));
     },
   };

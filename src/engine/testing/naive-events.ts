@@ -137,8 +137,8 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
   }
   if (protocol.start) for (const node of nodes) at(0, () => call(node, 'start'));
 
-  /** Plays until the end, which an event may move to the present. Returns all but the outcomes of the workload. */
-  function play() {
+  /** Runs until the end, which an event may move to the present. Returns all but the outcomes of the workload. */
+  function simulate() {
     while (events.length > 0 && clock.now < clock.end) {
       const { when, happen } = events.shift();
       clock.now = when;
@@ -194,7 +194,7 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     };
   }
 
-  return { nodes, faults, clock, trace, at, call, play };
+  return { nodes, faults, clock, trace, at, call, simulate };
 }
 
 /** The edges of a histogram of delays, in microseconds, up to 100,000 s. */
@@ -264,7 +264,7 @@ export function naiveSpread(items: { pairs: number; duplicates: number; firsts; 
   };
 }
 
-/** Plays a timed protocol, and returns what `playTraced` does. */
+/** Runs a timed protocol, and returns what `runTraced` does. */
 export function naiveBroadcast(configuration: HostConfiguration, repetition: number) {
   const { graph, time, timedProtocol, start, weights } = configuration;
   const { parameters, items: itemCount, interval } = time!.workload;
@@ -273,7 +273,7 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
   const picks: number[] = [];
   /** Each has when it was published, and by node all copies. The source has one with 0 hops. */
   const items = [];
-  const { nodes, faults, clock, at, call, play } = naiveNodes(
+  const { nodes, faults, clock, at, call, simulate } = naiveNodes(
     configuration,
     repetition,
     timedProtocol,
@@ -324,7 +324,7 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
 
   for (let item = 0; item < itemCount; item++)
     at(time!.warmUp + item * interval, () => publish(item));
-  const played = play();
+  const simulated = simulate();
   const spread = naiveSpread(
     items.map(({ copies, others, watched }) => ({
       watched,
@@ -341,5 +341,5 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
     );
   if (configuration.faults?.outages.length || configuration.faults?.join?.length)
     spread.owed = { pairs: owed.length, delivered: owed.filter(Boolean).length };
-  return { ...played, spread, value: null, meanError: null };
+  return { ...simulated, spread, value: null, meanError: null };
 }

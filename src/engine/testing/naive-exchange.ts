@@ -77,39 +77,39 @@ export function createExchanges(
     return { value: node.value, sum: node.sum, weight: node.weight, flow: side.flow };
   }
 
-  function isNews(value: number, heard: Words): boolean {
-    if (heard === null) return false;
-    if (protocol === 'push-sum') return heard.sum !== value * heard.weight;
-    if (aggregate === 'mean') return heard.value !== value;
-    return aggregate === 'minimum' ? heard.value < value : heard.value > value;
+  function isNews(value: number, received: Words): boolean {
+    if (received === null) return false;
+    if (protocol === 'push-sum') return received.sum !== value * received.weight;
+    if (aggregate === 'mean') return received.value !== value;
+    return aggregate === 'minimum' ? received.value < value : received.value > value;
   }
 
   /** `busier` is the number of exchanges of the busier node in a synchronous round, else 0. */
-  function hear(
+  function receive(
     side: NaiveSide,
     isInitiator: boolean,
     said: Words,
-    heard: Words,
+    received: Words,
     busier: number,
   ): void {
     const node = side.owner;
-    if (heard === null) return;
+    if (received === null) return;
     if (protocol === 'push-sum') {
-      node.sum += heard.sum;
-      node.weight += heard.weight;
+      node.sum += received.sum;
+      node.weight += received.weight;
       node.value = node.sum / node.weight;
     } else if (protocol === 'flow-updating') {
-      const [asked, answered] = isInitiator ? [said!, heard] : [heard, said!];
+      const [asked, answered] = isInitiator ? [said!, received] : [received, said!];
       const partner = answered.value + answered.flow + asked.flow;
       const middle = asked.value + (partner - asked.value) / 2;
       const flow = asked.flow + asked.value - middle;
       side.flow = isInitiator ? flow : -flow;
       node.value = middle;
-    } else if (aggregate === 'minimum') node.value = Math.min(node.value, heard.value);
-    else if (aggregate === 'maximum') node.value = Math.max(node.value, heard.value);
-    else if (protocol !== 'push-pull') node.value += (heard.value - node.value) / 2;
+    } else if (aggregate === 'minimum') node.value = Math.min(node.value, received.value);
+    else if (aggregate === 'maximum') node.value = Math.max(node.value, received.value);
+    else if (protocol !== 'push-pull') node.value += (received.value - node.value) / 2;
     else {
-      const [asked, answered] = isInitiator ? [said!, heard] : [heard, said!];
+      const [asked, answered] = isInitiator ? [said!, received] : [received, said!];
       if (busier > 0) {
         const step = (answered.value - asked.value) / (1 + busier);
         node.value = isInitiator ? node.value + step : node.value - step;
@@ -143,12 +143,12 @@ export function createExchanges(
     const request = say(side, true);
     if (protocol === 'push' && request === null) return null;
     const reply = say(back, false);
-    const told = (node: NaiveSide) => {
-      const numbers = new Float64Array(learner?.tells ?? 0);
-      learner?.tell(node.owner.index, node.owner.value, round, numbers);
+    const reported = (node: NaiveSide) => {
+      const numbers = new Float64Array(learner?.piggybackLength ?? 0);
+      learner?.piggyback(node.owner.index, node.owner.value, round, numbers);
       return numbers;
     };
-    const [asked, answered] = [told(side), told(back)];
+    const [asked, answered] = [reported(side), reported(back)];
     const knew = [knows(initiator), knows(partner)];
     const fate = faults?.drawFate(place, initiator.index, partner.index) ?? 'delivered';
     const isAsked = fate !== 'request lost';
@@ -158,13 +158,14 @@ export function createExchanges(
     const rumors = interest === null ? 0 : +(request !== null) + +(isAsked && reply !== null);
     return {
       exchange: { side, isUseful, messages: hasReply && isAsked ? 2 : 1, rumors, fate },
-      hear(busier: number): void {
+      receive(busier: number): void {
         if (!isAsked) return;
-        learner?.hear(partner.index, back.slot, partner.value, round, asked);
-        hear(back, false, reply, request, busier);
+        learner?.receive(partner.index, back.slot, partner.value, round, asked);
+        receive(back, false, reply, request, busier);
         if (!isAnswered) return;
-        if (hasReply) learner?.hear(initiator.index, side.slot, initiator.value, round, answered);
-        hear(side, true, request, reply, busier);
+        if (hasReply)
+          learner?.receive(initiator.index, side.slot, initiator.value, round, answered);
+        receive(side, true, request, reply, busier);
       },
       conclude(): void {
         initiator.participations++;
@@ -186,7 +187,7 @@ export function createExchanges(
       const before = [side.owner.value, back.owner.value];
       const spoken = speak(side, place);
       if (spoken === null) return null;
-      spoken.hear(0);
+      spoken.receive(0);
       spoken.conclude();
       const reached = spoken.exchange.fate === 'request lost' ? [side] : [side, back];
       for (const [index, one] of reached.entries()) {
@@ -207,8 +208,8 @@ export function createExchanges(
         sizes[side.owner.index]++;
         if (fate !== 'request lost') sizes[side.neighbor]++;
       }
-      for (const { exchange, hear } of spoken) {
-        hear(Math.max(sizes[exchange.side.owner.index], sizes[exchange.side.neighbor]));
+      for (const { exchange, receive } of spoken) {
+        receive(Math.max(sizes[exchange.side.owner.index], sizes[exchange.side.neighbor]));
       }
       for (const { conclude } of spoken) conclude();
       for (const [index, node] of nodes.entries()) if (node.value !== before[index]) forget(node);

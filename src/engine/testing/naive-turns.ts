@@ -11,7 +11,7 @@ import { createTimedFaults } from '../../model/time/faults.ts';
 import { moveToSurvivingSources } from '../events/exchanges.ts';
 import { naiveNodes, naiveSpread, sum } from './naive-events.ts';
 
-/** Plays an exchange protocol, and returns what `playTraced` does, but with other contents in the trace. */
+/** Runs an exchange protocol, and returns what `runTraced` does, but with other contents in the trace. */
 export function naiveExchanges(configuration: HostConfiguration, repetition: number) {
   const { graph, schedule, rates, aggregate } = configuration;
   const { warmUp, itemBytes, workload } = configuration.time!;
@@ -89,8 +89,8 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
       if (kind === 'request') {
         behavior.answer(id, reverse[slot], round(), request, reply);
         if (behavior.hasReplies) send(node, from, 'reply', exchanges[index]);
-        behavior.hear(id, reverse[slot], round(), false, request, reply, 0);
-      } else behavior.hear(id, slot, round(), true, reply, request, 0);
+        behavior.receive(id, reverse[slot], round(), false, request, reply, 0);
+      } else behavior.receive(id, slot, round(), true, reply, request, 0);
       if (values[id] !== before) {
         Object.assign(kept[id], { time: clock.now - warmUp, hops });
         if (choice.memory) forget(choice.memory, graph.offsets[id], graph.offsets[id + 1]);
@@ -100,7 +100,7 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
       if (choice.memory && kind === 'request') remember(choice.memory, reverse[slot]);
     },
   };
-  const { faults, clock, trace, at, play } = naiveNodes(
+  const { faults, clock, trace, at, simulate } = naiveNodes(
     configuration,
     repetition,
     protocol,
@@ -133,7 +133,7 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
   }
 
   at(warmUp, atChange);
-  const played = play();
+  const simulated = simulate();
   const up = upAt(isAgreed ? clock.end : clock.end - 1);
   const live = ids.filter((id) => faults.isLive(id, clock.end));
   const others = live.filter((id) => isMean || start[id] !== final);
@@ -149,7 +149,7 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
   const mean = sum(up.map((id) => values[id])) / up.length;
   const range = Math.max(...start) - Math.min(...start);
   return {
-    ...played,
+    ...simulated,
     spread: isMean ? { ...spread, hops: null } : spread,
     value: isAgreed ? mean : null,
     meanError: isMean && up.length > 0 ? Math.abs(mean - final) / (range || 1) : null,

@@ -82,21 +82,21 @@ export function createNaive(configuration: HostConfiguration) {
       nodes.push(node);
     }
     learner?.begin(values);
-    played = 0;
+    simulated = 0;
     agreed = 0;
     return progress();
   }
 
   /** Number of rounds, and of the last ones in a row after which nodes agreed. */
-  let played = 0;
+  let simulated = 0;
   let agreed = 0;
 
   function progressAfterRound(): Progress {
     const { converged, holding } = progress();
     const { until } = configuration;
-    played++;
+    simulated++;
     if (until === undefined) return { converged, holding };
-    if (until.kind === 'rounds') return { converged: played >= until.rounds, holding };
+    if (until.kind === 'rounds') return { converged: simulated >= until.rounds, holding };
     if (until.kind === 'coverage') {
       return { converged: holding / nodes.length >= until.share, holding };
     }
@@ -137,21 +137,21 @@ export function createNaive(configuration: HostConfiguration) {
     const left = nodes.filter(({ index }) => isLeft(index));
     if (left.some(({ index }) => ofRound?.mayForget(index))) return progress;
     // For each node, the values of all nodes from which it can still hear.
-    const heard = nodes.map(({ index }) => {
+    const received = nodes.map(({ index }) => {
       const found = new Set([index]);
       for (const node of isLeft(index) ? found : []) {
         for (const { neighbor } of nodes[node].sides) if (isLeft(neighbor)) found.add(neighbor);
       }
       return [...found].map((node) => nodes[node].value);
     });
-    const cutOff = nodes.length - Math.max(0, ...left.map(({ index }) => heard[index].length));
+    const cutOff = nodes.length - Math.max(0, ...left.map(({ index }) => received[index].length));
     const most = mean ? tolerance * range : 0;
     const isAbove = (some: number[], others: number[]) =>
       Math.min(...some) - Math.max(...others) > most;
-    const isSettled = heard.every((values) => Math.max(...values) - Math.min(...values) <= most);
+    const isSettled = received.every((values) => Math.max(...values) - Math.min(...values) <= most);
     const isAll = until?.kind === 'agreement' && until.among === 'all';
-    const asked = heard.filter((_, node) => isAll || isLeft(node));
-    const mayHold = heard.filter((one) => !isAbove(one, [final]) && !isAbove([final], one));
+    const asked = received.filter((_, node) => isAll || isLeft(node));
+    const mayHold = received.filter((one) => !isAbove(one, [final]) && !isAbove([final], one));
     const isHopeless =
       until?.kind === 'coverage'
         ? mayHold.length / nodes.length < until.share
@@ -230,7 +230,7 @@ export function createNaive(configuration: HostConfiguration) {
     for (const side of node.sides) side.flow = 0;
   }
 
-  function play(round: number): RoundActivity & Progress {
+  function runRound(round: number): RoundActivity & Progress {
     const choiceKey = deriveKey([round], key(Purpose.choice, repetition));
     const interestKey = deriveKey([round], key(Purpose.interest, repetition));
     ofRound = faults?.ofRound(round) ?? null;
@@ -277,5 +277,5 @@ export function createNaive(configuration: HostConfiguration) {
     };
   }
 
-  return { nodes, picks, reset, play, isStuck };
+  return { nodes, picks, reset, runRound, isStuck };
 }

@@ -41,9 +41,9 @@ async function checkBalance(configuration: HostConfiguration, hosts: number): Pr
   shards.reset(1);
   const keepsSum = (configuration.behavior ?? PLAIN).protocol.sum !== undefined;
   for (let round = 1; round <= 6; round++) {
-    await host.play(round);
+    await host.runRound(round);
     const { sums } = await host.damage!();
-    const [parts] = await shards.play(round, round);
+    const [parts] = await shards.runRounds(round, round);
     const of = (name: 'held' | 'missing') => parts.flatMap((part) => [...part[name]]);
     assert.equal(of('held'), [...(sums?.held ?? [])]);
     assert.equal(of('missing'), [...(sums?.missing ?? [])]);

@@ -73,7 +73,7 @@ export interface Behavior {
    * @param exchanges passed to the protocol as `Participant.exchanges`
    * @returns whether the node's value changed
    */
-  hear(
+  receive(
     node: number,
     slot: number,
     round: number,
@@ -152,7 +152,7 @@ export function createBehavior(
     speaks: boolean,
     message: Message,
   ): void {
-    learner?.tell(node, values[node], round, message.told);
+    learner?.piggyback(node, values[node], round, message.piggybacked);
     message.flags = interests !== null && knows(node) ? KNOWS : 0;
     if (!speaks || (interests !== null && !isSpreading(node))) {
       message.flags |= EMPTY;
@@ -178,7 +178,7 @@ export function createBehavior(
     hasReplies: hasReplies({ protocol, interest }),
     balance,
     counters,
-    createMessage: () => createMessage(numbers.message, learner?.tells ?? 0),
+    createMessage: () => createMessage(numbers.message, learner?.piggybackLength ?? 0),
     isSpreading,
     isStuck(node, faults) {
       if (!isSpreading(node) || faults?.isGone(node)) return true;
@@ -218,8 +218,8 @@ export function createBehavior(
       current.isInitiator = true;
       return protocol.isNews(load(initiator, slot), reply.content);
     },
-    hear(node, slot, round, isInitiator, received, sent, exchanges) {
-      learner?.hear(node, slot, values[node], round, received.told);
+    receive(node, slot, round, isInitiator, received, sent, exchanges) {
+      learner?.receive(node, slot, values[node], round, received.piggybacked);
       if ((received.flags & EMPTY) !== 0) return false;
       const before = values[node];
       current.isInitiator = isInitiator;
@@ -246,7 +246,7 @@ export function createBehavior(
       interests.recordAsPartner(node, (request.flags & KNOWS) === 0);
     },
     acknowledge({ flags }) {
-      const message = createMessage(numbers.message, learner?.tells ?? 0);
+      const message = createMessage(numbers.message, learner?.piggybackLength ?? 0);
       message.flags = flags;
       return message;
     },

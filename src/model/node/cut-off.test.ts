@@ -33,26 +33,26 @@ const faultsOf = (outages: Outage[], partitions: Partition[] = []): FaultSetting
   partitions,
 });
 
-/** Plays a run until it is over, or up to the limit. */
-function play(configuration: HostConfiguration) {
+/** Executes a run until it is over, or up to the limit. */
+function simulate(configuration: HostConfiguration) {
   const steps = createSteps({ ...configuration, endsCutOff: true });
   steps.reset(1, null);
   for (let round = 1; ; round++) {
-    const progress = steps.play(round);
+    const progress = steps.runRound(round);
     if (isOver(progress) || round === LIMIT) return { ...progress, round, values: steps.values };
   }
 }
 
-/** Plays the naive implementation without the rule, and returns the state after each round, from 0. */
-function playOn({ endsCutOff: _, ...configuration }: HostConfiguration) {
+/** Executes the naive implementation without the rule, and returns the state after each round, from 0. */
+function runOn({ endsCutOff: _, ...configuration }: HostConfiguration) {
   const naive = createNaive(configuration);
   return Array.from({ length: LIMIT + 1 }, (_, round) => ({
-    converged: round === 0 ? naive.reset(1) && false : naive.play(round).converged,
+    converged: round === 0 ? naive.reset(1) && false : naive.runRound(round).converged,
     values: Float64Array.from(naive.nodes, ({ value }) => value),
   }));
 }
 
-test('playing on after a cut-off changes no value, and a mean by no more than the tolerance', async () => {
+test('running on after a cut-off changes no value, and a mean by no more than the tolerance', async () => {
   const crashes = fc.record({ count: fc.nat(5), round: fc.integer({ min: 1, max: 4 }) });
   let cutOff = 0;
   fc.assert(
@@ -63,10 +63,10 @@ test('playing on after a cut-off changes no value, and a mean by no more than th
         ...given,
         faults: { loss, outages: [...outages, crash], partitions },
       };
-      const ended = play(configuration);
+      const ended = simulate(configuration);
       if (ended.cutOff === undefined) return;
       cutOff++;
-      const rounds = playOn(configuration);
+      const rounds = runOn(configuration);
       assert.equal(rounds[ended.round].values, ended.values);
       // Flow updating repairs lost messages later, which can move values again, as it can after they have converged.
       const repairs = given.behavior?.origin.protocol.name === 'flow-updating' && given.faults;
@@ -98,8 +98,8 @@ test('a run is cut off in the round of its last change, and only if it would nev
         behavior: { ...(given.behavior ?? PLAIN), createLearner: null },
         faults: faultsOf([{ ...outage([], 1), nodes: { kind: 'random', count } }]),
       };
-      const ended = play(configuration);
-      const rounds = playOn(configuration);
+      const ended = simulate(configuration);
+      const rounds = runOn(configuration);
       const converged = rounds.findIndex((round) => round.converged);
       if (converged > 0) return assert.equal([ended.converged, ended.round], [true, converged]);
       cutOff++;
@@ -124,7 +124,11 @@ const MIDDLE = outage([2], 1);
 
 /** Returns how a run on the path ends: its round, and whether it converged or how many nodes were cut off. */
 function endOf(outages: Outage[], settings: Partial<HostConfiguration> = {}) {
-  const { round, converged, cutOff } = play({ ...PATH, faults: faultsOf(outages), ...settings });
+  const { round, converged, cutOff } = simulate({
+    ...PATH,
+    faults: faultsOf(outages),
+    ...settings,
+  });
   return [round, cutOff ?? converged];
 }
 

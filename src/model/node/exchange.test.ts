@@ -1,5 +1,5 @@
 /**
- * The rule of gossip is implemented twice, once simply and once in fast loops, and four players use it. They must play
+ * The rule of gossip is implemented twice, once simply and once in fast loops, and four executors use it. They must produce
  * the same, draw by draw, and agree with an oracle that shares no code with them.
  */
 import fc from 'fast-check';
@@ -29,10 +29,10 @@ import { PLAIN } from './settings.ts';
 
 /** Number of configurations to try; `.ci/run long-fuzz` tries more. */
 const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
-/** Number of rounds that shards play per call. */
+/** Number of rounds that shards execute per call. */
 const AT_ONCE = 3;
 
-/** Plays the same configuration in every way and compares all results after every round. */
+/** Executes the same configuration in every way and compares all results after every round. */
 async function compare(
   configuration: HostConfiguration,
   { rounds, repetitions, hosts }: { rounds: number; repetitions: number[]; hosts: number },
@@ -60,12 +60,12 @@ async function compare(
     let parts: ShardRound[][] = [];
     for (let round = 1; round <= rounds; round++) {
       const where = `round ${round} of run ${repetition}`;
-      const played = naive.play(round);
+      const simulated = naive.runRound(round);
       const { values, participations } = now();
-      assert.equal(await host.play(round), played, where);
+      assert.equal(await host.runRound(round), simulated, where);
       assert.equal(await host.values(), values, where);
       assert.equal(await host.participations(), participations, where);
-      assert.equal(steps.play(round), played, where);
+      assert.equal(steps.runRound(round), simulated, where);
       assert.equal(steps.values, values, where);
       assert.equal(steps.participations, participations, where);
       const { initiators, partners } = steps.exchanges();
@@ -76,12 +76,12 @@ async function compare(
       );
       if (shards === null) continue;
       if (parts.length === 0) {
-        parts = await shards.play(round, Math.min(rounds, round + AT_ONCE - 1));
+        parts = await shards.runRounds(round, Math.min(rounds, round + AT_ONCE - 1));
       }
       const part = parts.shift()!;
       for (const count of ['exchanges', 'useful', 'messages', 'rumors', 'lost'] as const) {
         const sum = part.reduce((all, one) => all + one[count], 0);
-        assert.is(sum, played[count], `${where}: ${count}`);
+        assert.is(sum, simulated[count], `${where}: ${count}`);
       }
       if (configuration.behavior?.interest) {
         assert.is(
@@ -91,7 +91,7 @@ async function compare(
         );
       }
       const arrivals = part.flatMap((one) => one.arrivals).sort((a, b) => a - b);
-      assert.equal(arrivals, played.arrivals, where);
+      assert.equal(arrivals, simulated.arrivals, where);
       assert.equal(
         part.flatMap((one) => [...one.values]),
         [...values],
@@ -123,7 +123,7 @@ test('the configurations include every optional setting, and its absence', () =>
   }
 });
 
-test('all implementations play the same for every configuration', async () => {
+test('all implementations run the same for every configuration', async () => {
   await fc.assert(
     fc.asyncProperty(configurations, fc.integer({ min: 1, max: 6 }), (configuration, hosts) =>
       compare(configuration, { rounds: 5, repetitions: [1, 7], hosts }),
@@ -172,7 +172,7 @@ function asCustom(configuration) {
   return { ...configuration, behavior: { ...behavior, protocol: { ...behavior.protocol } } };
 }
 
-test('the fast loop plays a custom protocol as the other loops do', async () => {
+test('the fast loop runs a custom protocol as the other loops do', async () => {
   const plain = configurations.map((drawn) => ({ ...drawn, memory: 'none' }));
   const fast = plain.filter((one) => chooseLoop(asCustom(one), 1) === 'fast');
   await fc.assert(

@@ -21,8 +21,8 @@ test('without feedback, a node loses interest even if all its messages are lost'
         faults: faults(1),
       });
       steps.reset(1, null);
-      assert.is(steps.play(1).converged, false);
-      assert.is(steps.play(2).converged, true, `${name}, ${schedule}`);
+      assert.is(steps.runRound(1).converged, false);
+      assert.is(steps.runRound(2).converged, true, `${name}, ${schedule}`);
     }
   }
 });
@@ -31,7 +31,7 @@ test('with feedback, a node keeps its interest as long as it gets no reply', () 
   const behavior = behaviorWith('push', { after: 'feedback', by: 'counter', k: 1 });
   const steps = createSteps({ ...BASE, ...RUMOR, graph, behavior, faults: faults(1) });
   steps.reset(1, null);
-  for (let round = 1; round <= 5; round++) assert.is(steps.play(round).converged, false);
+  for (let round = 1; round <= 5; round++) assert.is(steps.runRound(round).converged, false);
 });
 
 test('a protocol without replies cannot lose them', () => {
@@ -43,7 +43,7 @@ test('a protocol without replies cannot lose them', () => {
     faults: faults(0.5),
   });
   steps.reset(1, null);
-  steps.play(1);
+  steps.runRound(1);
   assert.equal(new Set(steps.exchanges().fates), new Set(['delivered', 'request lost']));
 });
 

@@ -5,8 +5,8 @@ export interface Message {
   /** The protocol's payload. Not valid if the `EMPTY` flag is set. */
   readonly content: Float64Array;
   /** The data piggybacked by a strategy that learns from exchanges. */
-  readonly told: Float64Array;
-  /** `content` followed by `told`, in one array, as they are sent. */
+  readonly piggybacked: Float64Array;
+  /** `content` followed by `piggybacked`, in one array, as they are sent. */
   readonly numbers: Float64Array;
 }
 
@@ -26,7 +26,7 @@ export function createMessage(content: number, piggybacked: number): Message {
     flags: 0,
     numbers,
     content: numbers.subarray(0, content),
-    told: numbers.subarray(content),
+    piggybacked: numbers.subarray(content),
   };
 }
 

@@ -4,13 +4,19 @@
  */
 export interface Learner {
   /** The number of values that the strategy piggybacks on each message. */
-  readonly tells: number;
+  readonly piggybackLength: number;
   /** Clears all learned state for a new run. `values` holds each node's start value. */
   begin(values: Float64Array): void;
   /** Writes the weight of each neighbor of a node to out[0..degree). */
   weigh(node: number, value: number, round: number, out: Float64Array): void;
   /** Writes the data that a node piggybacks on its message into `piggybacked`. */
-  tell(node: number, value: number, round: number, piggybacked: Float64Array): void;
+  piggyback(node: number, value: number, round: number, piggybacked: Float64Array): void;
   /** Processes the piggybacked data that a node received from the neighbor in `slot`. */
-  hear(node: number, slot: number, value: number, round: number, piggybacked: Float64Array): void;
+  receive(
+    node: number,
+    slot: number,
+    value: number,
+    round: number,
+    piggybacked: Float64Array,
+  ): void;
 }

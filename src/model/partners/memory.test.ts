@@ -63,7 +63,7 @@ test('with factor 0, nodes pick new neighbors first, so all have a similar numbe
     await host.reset(1);
     // 4,900 exchanges; there are 4,950 pairs. Of 200 seeds, the least difference without memory was 25, the greatest
     // with it 15.
-    for (let round = 1; round <= 49; round++) await host.play(round);
+    for (let round = 1; round <= 49; round++) await host.runRound(round);
     const participations = await host.participations();
     const difference = Math.max(...participations) - Math.min(...participations);
     assert.is(difference < 20, memory !== 'none', `${memory}: ${difference}`);

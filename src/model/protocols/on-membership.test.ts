@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterOf, outage } from '../../engine/events/membership.fixture.ts';
-import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
+import { broadcastOf, runTraced } from '../../engine/events/run.fixture.ts';
 import { ring } from '../../graph/generators/index.ts';
 import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';
@@ -23,7 +23,7 @@ test('on views that are the edges of a graph, a protocol sends what it sends on 
   const changes = { graph: ring(9), items: 5, start: { kind: 'source', source: 'random' } };
   for (const protocol of [flood, gossipsub, plumtree]) {
     const [plain, layered] = [protocol, onMembership(protocol, inRing)].map((code) => {
-      const { trace, spread, counters } = playTraced(broadcastOf(code, changes));
+      const { trace, spread, counters } = runTraced(broadcastOf(code, changes));
       return { spread, counters, trace: trace.map(({ message: _, ...header }) => header) };
     });
     assert.is(plain.spread.delivered, 40);
@@ -32,17 +32,17 @@ test('on views that are the edges of a graph, a protocol sends what it sends on 
 });
 
 test('the upper protocol hears when neighbors come and go, after the lower one has sent', () => {
-  const heard = [];
-  const hear = (what) => (node, peer) => {
-    if (node.id === 0) heard.push([node.now, what, peer, node.state, node.neighbors()]);
+  const received = [];
+  const receive = (what) => (node, peer) => {
+    if (node.id === 0) received.push([node.now, what, peer, node.state, node.neighbors()]);
   };
   const upper = {
     start: () => 'upper',
     publish() {},
-    receive: hear('receive'),
-    unreachable: hear('unreachable'),
+    receive: receive('receive'),
+    unreachable: receive('unreachable'),
     reachable(node, peer) {
-      hear('reachable')(node, peer);
+      receive('reachable')(node, peer);
       node.send(peer, { kind: 'hello' }, 1);
     },
   };
@@ -63,8 +63,8 @@ test('the upper protocol hears when neighbors come and go, after the lower one h
       if (belief === 'alive') node.send(1 - node.id, 7, 2);
     },
   };
-  const { trace } = playTraced(clusterOf(onMembership(upper, lower), 2));
-  assert.equal(heard, [
+  const { trace } = runTraced(clusterOf(onMembership(upper, lower), 2));
+  assert.equal(received, [
     [10, 'reachable', 1, 'upper', [1]],
     [30, 'unreachable', 1, 'upper', []],
     [41, 'receive', 1, 'upper', []],
@@ -83,9 +83,7 @@ test('on swim, the neighbors are all members until they are declared dead', () =
     itemBytes: 5000,
     faults: { outages: [outage([1], 0)] },
   };
-  const { trace, spread, membership } = playTraced(
-    clusterOf(onMembership(flood, swim), 8, changes),
-  );
+  const { trace, spread, membership } = runTraced(clusterOf(onMembership(flood, swim), 8, changes));
   const times = trace.filter(({ kind, to }) => kind === 'item' && to === 1).map(({ sent }) => sent);
   assert.equal([spread.delivered, membership.detected, times.length], [12, 1, 7]);
   assert.ok(times.every((time) => time < 30_000));
@@ -98,7 +96,7 @@ test('a protocol keeps a parameter that has the name of an optional one of swim'
   const layered = onMembership({ ...flood, parameters }, swim);
   assert.is(layered.parameters.rejoinInterval.default, 7);
   assert.is(layered.presets.alertmanager.rejoinInterval, undefined);
-  const traffic = (protocol) => playTraced(clusterOf(protocol, 4)).traffic;
+  const traffic = (protocol) => runTraced(clusterOf(protocol, 4)).traffic;
   assert.equal(traffic(layered), traffic(onMembership(flood, swim)));
 });
 
@@ -112,7 +110,7 @@ test('the upper protocol reaches a node only once the view has its new address',
     const faults = { outages: [outage([1], 0.5, 0.01, { forgets: true, hasNewAddress: true })] };
     const start = { kind: 'source', source: { node: 0 } };
     const changes = { faults, start, items: 2, interval: 2e6, parameters: { randomNames } };
-    return playTraced(clusterOf(onMembership(flood, swim), 4, changes)).spread.delivered;
+    return runTraced(clusterOf(onMembership(flood, swim), 4, changes)).spread.delivered;
   };
   assert.equal([delivered(false), delivered(true)], [5, 6]);
 });

@@ -39,7 +39,7 @@ for (const [n, full] of [
         let { converged } = await host.reset(repetition);
         let arrivals: readonly number[] = [];
         let round = 0;
-        while (!converged) ({ converged, arrivals } = await host.play(++round));
+        while (!converged) ({ converged, arrivals } = await host.runRound(++round));
         times.push(await host.timeOf!(round, arrivals.at(-1)!));
       }
       // A correct host fails with a probability of 6e-5. With all runs, these 4 standard errors are below 1 %.
@@ -96,7 +96,7 @@ for (const [name, graph] of [
     for (let repetition = 1; repetition <= runsOf(150, 10_000); repetition++) {
       await host.reset(repetition);
       for (let round = 1; round <= 8; round++) {
-        await host.play(round);
+        await host.runRound(round);
         samples[after.indexOf(round)]?.push(squares(await host.values()) / squares(values));
       }
     }

@@ -16,7 +16,7 @@ function learnerOf(strategy: Strategy, origin = {}) {
 test('community_label_propagation takes the most frequent label, and chooses communities uniformly', () => {
   const learner = learnerOf(labelPropagation);
   learner.begin(new Float64Array(4));
-  const told = new Float64Array(1);
+  const reported = new Float64Array(1);
   const weights = new Float64Array(3);
   // By round: the neighbor that node 0 hears, its label, then the label of node 0 and the weights of its neighbors.
   const steps = [
@@ -30,17 +30,17 @@ test('community_label_propagation takes the most frequent label, and chooses com
     // All labels are equally frequent, and node 0 keeps its own.
     [2, 5, 9, 1, 1, 1],
   ];
-  learner.tell(0, 0, 1, told);
-  assert.is(told[0], 0, 'a node begins with its own number');
+  learner.piggyback(0, 0, 1, reported);
+  assert.is(reported[0], 0, 'a node begins with its own number');
   for (const [index, [neighbor, label, own, ...expected]] of steps.entries()) {
-    learner.hear(0, neighbor - 1, 0, index + 1, Float64Array.of(label));
-    learner.tell(0, 0, index + 1, told);
+    learner.receive(0, neighbor - 1, 0, index + 1, Float64Array.of(label));
+    learner.piggyback(0, 0, index + 1, reported);
     learner.weigh(0, 0, index + 1, weights);
-    assert.equal([told[0], ...weights], [own, ...expected], `step ${index}`);
+    assert.equal([reported[0], ...weights], [own, ...expected], `step ${index}`);
   }
   learner.begin(new Float64Array(4));
-  learner.tell(0, 0, 1, told);
-  assert.is(told[0], 0, 'a new run forgets everything');
+  learner.piggyback(0, 0, 1, reported);
+  assert.is(reported[0], 0, 'a new run forgets everything');
 });
 
 test('shows each node its own state, and its neighbors by their numbers', () => {
@@ -52,8 +52,8 @@ test('shows each node its own state, and its neighbors by their numbers', () => 
     attributes: ['battery'],
     learning: {
       numbers: { told: 1, node: 1, neighbor: 1 },
-      hear({ node }, _, neighbor, told) {
-        node.keptForNeighbors[neighbor] = told[0];
+      hear({ node }, _, neighbor, reported) {
+        node.keptForNeighbors[neighbor] = reported[0];
       },
     },
     weigh({ degree, measures, attributes, node }, _, out) {
@@ -69,7 +69,7 @@ test('shows each node its own state, and its neighbors by their numbers', () => 
     attributes: { battery: Float64Array.of(0.2, 0.3, 0.4, 0.1, 0.1, 0.1) },
   });
   learner.begin(new Float64Array(4));
-  learner.hear(0, 1, 5, 7, Float64Array.of(8));
+  learner.receive(0, 1, 5, 7, Float64Array.of(8));
   learner.weigh(0, 6, 9, new Float64Array(3));
   learner.weigh(3, 4, 9, new Float64Array(3));
   assert.equal(seen, [

@@ -81,7 +81,7 @@ function createLearner(
   }
 
   return {
-    tells: numbers.told,
+    piggybackLength: numbers.told,
     begin(values) {
       lastMet.fill(0);
       kept.fill(0);
@@ -100,14 +100,14 @@ function createLearner(
         );
       }
     },
-    tell(node, value, round, told) {
+    piggyback(node, value, round, piggybacked) {
       if (tell === undefined) return;
       // Clear the array first: it is reused, so it still holds another node's data.
-      for (let i = 0; i < numbers.told; i++) told[i] = 0;
-      tell(getView(node, value, round), parameters, told);
+      for (let i = 0; i < numbers.told; i++) piggybacked[i] = 0;
+      tell(getView(node, value, round), parameters, piggybacked);
     },
-    hear(node, slot, value, round, told) {
-      hear?.(getView(node, value, round), parameters, slot - offsets[node], told);
+    receive(node, slot, value, round, piggybacked) {
+      hear?.(getView(node, value, round), parameters, slot - offsets[node], piggybacked);
       lastMet[slot] = round;
     },
   };

@@ -17,7 +17,7 @@ export function createLearningOrigin(
 ): LearningOrigin | null {
   if (strategy.learning === undefined) return null;
   const { nodeCount, offsets, neighbors } = graph;
-  const { view, look } = createView(graph, strategy, data);
+  const { view, moveTo } = createView(graph, strategy, data);
   const { SharedArrayBuffer: Memory = ArrayBuffer } = globalThis;
   const createSlots = (arrays: Readonly<Record<string, Float64Array>>) =>
     Object.keys(arrays).map((name) => {
@@ -28,7 +28,7 @@ export function createLearningOrigin(
   const attributes = createSlots(view.attributes);
   const edgeAttributes = createSlots(view.edgeAttributes);
   for (let node = 0; node < nodeCount; node++) {
-    look(node);
+    moveTo(node);
     for (const { shown, slots } of [...measures, ...attributes, ...edgeAttributes]) {
       slots.set(shown.subarray(0, view.degree), offsets[node]);
     }

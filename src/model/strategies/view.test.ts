@@ -29,9 +29,9 @@ test("a view shows every measure of the current node's neighbors", () => {
     hubScore: values.map((value) => value / 3),
     decimals: 2,
   };
-  const { view, look } = createView(twoTriangles, { measures }, data);
+  const { view, moveTo } = createView(twoTriangles, { measures }, data);
   const shown = (measure: Measure) => [...view.measures[measure].subarray(0, view.degree)];
-  look(2); // 0, 1, 3
+  moveTo(2); // 0, 1, 3
   assert.is(view.degree, 3);
   assert.equal(shown('degree'), [2, 2, 3]);
   assert.equal(shown('community'), [0, 0, 1]);
@@ -40,7 +40,7 @@ test("a view shows every measure of the current node's neighbors", () => {
   assert.equal(shown('betweenness'), [0.11, 0.22, 0.44]);
   assert.equal(shown('eigenvector'), [0.06, 0.11, 0.22]);
   assert.equal(shown('hubScore'), [0.04, 0.07, 0.15]);
-  look(5); // 3, 4
+  moveTo(5); // 3, 4
   assert.is(view.degree, 2);
   assert.equal(shown('degree'), [3, 2]);
   assert.equal(shown('communityProbability'), [0.67, 1]);
@@ -49,7 +49,7 @@ test("a view shows every measure of the current node's neighbors", () => {
     { measures: ['betweenness'] },
     { ...data, decimals: null },
   );
-  exact.look(0);
+  exact.moveTo(0);
   assert.equal([...exact.view.measures.betweenness.subarray(0, 2)], [0.22222, 0.33333]);
   assert.is(exact.view.measures.degree, undefined, 'not asked for');
   assert.throws(

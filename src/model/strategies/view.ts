@@ -25,10 +25,10 @@ export interface NodeData extends NodeMeasures {
   readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
 }
 
-/** A `View` that shows one node at a time. `look(node)` overwrites the view's arrays with that node's data. */
+/** A `View` that shows one node at a time. `moveTo(node)` overwrites the view's arrays with that node's data. */
 export interface MovingView {
   readonly view: View;
-  look(node: number): void;
+  moveTo(node: number): void;
 }
 
 /** Writes the value of one measure for each of a node's neighbors to out[0..degree). */
@@ -75,7 +75,7 @@ export function createView(
   } as MovingView['view'] & { degree: number };
   return {
     view,
-    look(node) {
+    moveTo(node) {
       view.degree = offsets[node + 1] - offsets[node];
       for (let i = 0; i < fills.length; i++) fills[i](node, outs[i]);
     },

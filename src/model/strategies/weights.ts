@@ -29,7 +29,7 @@ export function weigh(
   data: NodeData,
 ): Weights {
   const { nodeCount, offsets, neighbors } = graph;
-  const { view, look } = createView(graph, strategy, data);
+  const { view, moveTo } = createView(graph, strategy, data);
   // Most browser pages have no SharedArrayBuffer, but they also have no threads to share memory with.
   const { SharedArrayBuffer: Memory = ArrayBuffer } = globalThis;
   const slots = new Float64Array(new Memory(neighbors.length * Float64Array.BYTES_PER_ELEMENT));
@@ -42,7 +42,7 @@ export function weigh(
     const begin = offsets[node];
     const end = offsets[node + 1];
     if (begin === end) continue;
-    look(node);
+    moveTo(node);
     outs[end - begin] ??= new Float64Array(end - begin);
     const out = outs[end - begin];
     strategy.weigh(view, parameters, out);

@@ -2,7 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { outage } from '../../engine/events/membership.fixture.ts';
-import { broadcastOf, exchangesOf, playTraced } from '../../engine/events/run.fixture.ts';
+import { broadcastOf, exchangesOf, runTraced } from '../../engine/events/run.fixture.ts';
 import { complete } from '../../graph/generators/index.ts';
 import flood from '../protocols/builtin/flood.ts';
 import { parseSetup, toSetup } from '../setup.ts';
@@ -41,7 +41,7 @@ function reads(times, some) {
     publish() {},
   };
   const changes = { graph: complete(2), streamTimeout: 300_000, faults: faults(some) };
-  return { read, ...playTraced(broadcastOf(protocol, changes)) };
+  return { read, ...runTraced(broadcastOf(protocol, changes)) };
 }
 
 test('a slow node reads late and in order, writes on time, and catches up when its slowness ends', () => {
@@ -63,14 +63,14 @@ test('what waits at a slow node is lost if the node crashes, however briefly', (
 });
 
 test('a slow node is not healthy, and recovers only if its slowness ends in the run', () => {
-  const told = (one) => {
+  const reported = (one) => {
     const { isHealthy, lastRecovery } = drawn({ slow: one }, { warmUp: 2e6 });
     return [isHealthy(0), isHealthy(1), lastRecovery];
   };
-  assert.equal(told(slow(1, 4)), [true, false, 6e6]);
-  assert.equal(told(slow(1, Infinity)), [true, false, null]);
-  assert.equal(told(slow(13, 20)), [true, true, null]);
-  assert.equal(told(slow(1, 4, { delay: 0 })), [true, true, null]);
+  assert.equal(reported(slow(1, 4)), [true, false, 6e6]);
+  assert.equal(reported(slow(1, Infinity)), [true, false, null]);
+  assert.equal(reported(slow(13, 20)), [true, true, null]);
+  assert.equal(reported(slow(1, 4, { delay: 0 })), [true, true, null]);
 });
 
 test('repeated pauses have their length and their mean distance, between from and until', () => {
@@ -119,7 +119,7 @@ test('a joiner starts once, and neither publishes nor lacks the items before', (
       flood.publish(node, item);
     },
   };
-  const { spread, liveNodes } = playTraced(
+  const { spread, liveNodes } = runTraced(
     broadcastOf(protocol, {
       graph: complete(3),
       start: { kind: 'source', source: 'random' },
@@ -142,7 +142,7 @@ test('a joiner knows nobody but gets its contact, and its absence is no crash', 
     receive() {},
   };
   const changes = { graph: complete(3), faults: faults({ join: join(nodes(0), 3, 0, 2) }) };
-  const { membership } = playTraced(broadcastOf(protocol, changes));
+  const { membership } = runTraced(broadcastOf(protocol, changes));
   assert.equal(seen, [
     [1, [2], false],
     [2, [1], false],
@@ -170,7 +170,7 @@ test('nodes that join or restart together do not form a cluster of their own', (
         publish() {},
         receive() {},
       };
-      playTraced(broadcastOf(protocol, { graph: complete(12), faults: faults(some) }), run);
+      runTraced(broadcastOf(protocol, { graph: complete(12), faults: faults(some) }), run);
       const reached = new Set([0]);
       for (const id of reached)
         for (const other of links.filter((link) => link.includes(id)).flat()) reached.add(other);
@@ -181,7 +181,7 @@ test('nodes that join or restart together do not form a cluster of their own', (
 
 test('exchanges wait for the last node that joins in the run', () => {
   const changes = { graph: complete(6), faults: faults({ join: join(nodes(1, 2), 30, 1000) }) };
-  const { spread, duration, liveNodes } = playTraced(exchangesOf(changes));
+  const { spread, duration, liveNodes } = runTraced(exchangesOf(changes));
   assert.equal([liveNodes, spread.pairs, spread.delivered], [5, 4, 4]);
   assert.ok(duration > 30_000 && duration < 32_000, `${duration}`);
 });
@@ -212,7 +212,7 @@ test('a burst loses what is sent during it, and the highest of overlapping losse
       receive: (_node, _from, second) => counts[second]++,
       publish() {},
     };
-    playTraced(broadcastOf(protocol, { graph: complete(2), faults: faults(some) }));
+    runTraced(broadcastOf(protocol, { graph: complete(2), faults: faults(some) }));
     return counts.map((count) => Math.round(count / 400) / 10);
   };
   const burst = (probability, from, until) => ({
@@ -241,7 +241,7 @@ function lifeOf(outages) {
     receive: note('receive'),
     publish() {},
   };
-  playTraced(broadcastOf(protocol, { graph: complete(2), faults: faults({ outages }) }));
+  runTraced(broadcastOf(protocol, { graph: complete(2), faults: faults({ outages }) }));
   return calls.slice(1).join(', ');
 }
 
@@ -269,7 +269,7 @@ test('a node that is leaving neither publishes nor lacks items', () => {
   const spreadFrom = (node) => {
     const start = { kind: 'source', source: { node } };
     const changes = { graph: complete(3), start, items: 5, interval: 1e6 };
-    const { spread } = playTraced(broadcastOf(flood, { ...changes, faults: faults({ outages }) }));
+    const { spread } = runTraced(broadcastOf(flood, { ...changes, faults: faults({ outages }) }));
     return [spread.published, spread.pairs, spread.delivered];
   };
   assert.equal(spreadFrom(0), [5, 7, 7]);

@@ -129,8 +129,8 @@ export const SECRET = { assignment: 1800, graph: 90 } as const;
  * - `slot`, `weight`: per slot of the graph
  * - `address`: per host
  * - `planned`: per node of the graph, for each concurrent run
- * - `played`: per node on this host, for each concurrent run
- * - `mostPlayed`: caps the count that `played` is multiplied by (nodes × concurrent runs), because at most this many
+ * - `running`: per node on this host, for each concurrent run
+ * - `maxRunning`: caps the count that `running` is multiplied by (nodes × concurrent runs), because at most this many
  *   nodes have a pending message
  */
 export const HOST = {
@@ -139,8 +139,8 @@ export const HOST = {
   weight: 70,
   address: 220,
   planned: 200,
-  played: 14_000,
-  mostPlayed: 4000,
+  running: 14_000,
+  maxRunning: 4000,
 } as const;
 /**
  * Bytes used by a runner.

@@ -177,8 +177,8 @@ test('reports if the list of graphs exceeds the size of a Secret', () => {
 test('notes graphs that are too large for a resource, and quotas that require limits', () => {
   const large = sizesOf([graph(100_000)]);
   const deployment = { nodesPerHost: 1000 };
-  const told = estimateNeeds(large, { on: 'kubernetes', deployment }).notes.join('\n');
-  assert.match(told, /a graph needs 3.8 MiB.*spec.source/);
+  const reported = estimateNeeds(large, { on: 'kubernetes', deployment }).notes.join('\n');
+  assert.match(reported, /a graph needs 3.8 MiB.*spec.source/);
   const medium = sizesOf([graph(10_000)]);
   assert.match(
     estimateNeeds(medium, { on: 'kubernetes', deployment }).notes.join('\n'),
@@ -270,12 +270,12 @@ test('uses the rounds of pilot runs instead of the model', () => {
 });
 
 test('the kernel shortens runs in memory, but not on hosts', () => {
-  const playing = (deployment: DeploymentSpec['deployment'], loop: GraphSizes['loop']) => {
+  const runTime = (deployment: DeploymentSpec['deployment'], loop: GraphSizes['loop']) => {
     const sizes = sizesOf([{ ...graph(1000), loop }], { history: 'none' });
     return estimateNeeds(sizes, { on: 'kubernetes', deployment: { deployment } }, {}).time.playing;
   };
-  assert.ok(playing('memory', 'lanes') < playing('memory', 'fast') / 2);
-  assert.is(playing('hosts', 'lanes'), playing('hosts', 'fast'));
+  assert.ok(runTime('memory', 'lanes') < runTime('memory', 'fast') / 2);
+  assert.is(runTime('hosts', 'lanes'), runTime('hosts', 'fast'));
 });
 
 test.run();

@@ -145,7 +145,7 @@ export function hostBytes(graph: PodGraph, nodesPerHost: number): number {
     countSlots(graph) * (HOST.slot + HOST.weight) +
     hosts * HOST.address +
     nodes * runs * HOST.planned +
-    Math.min(nodesPerHost * runs, HOST.mostPlayed) * HOST.played
+    Math.min(nodesPerHost * runs, HOST.maxRunning) * HOST.running
   );
 }
 

@@ -39,14 +39,14 @@ export interface TimeNeeds {
  * take the same time on every machine.
  */
 export function scaleTime(time: TimeNeeds, slowdown: number, isLive: boolean): TimeNeeds {
-  const playing = time.playing * (isLive ? 1 : slowdown);
+  const running = time.playing * (isLive ? 1 : slowdown);
   return {
     starting: time.starting * slowdown,
     measuring: time.measuring * slowdown,
     configuring: time.configuring * slowdown,
-    playing,
+    playing: running,
     storing: time.storing * slowdown,
-    total: (time.total - time.playing) * slowdown + playing,
+    total: (time.total - time.playing) * slowdown + running,
   };
 }
 

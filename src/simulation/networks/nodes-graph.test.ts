@@ -154,7 +154,7 @@ test('flags, studies and Simulations take nodes', () =>
     },
   ));
 
-test('measures are those of the graph that was played', () =>
+test('measures are those of the graph that was simulated', () =>
   inFolder({}, async (folder) => {
     const run = [
       'run',

@@ -28,8 +28,8 @@ const slow = (share: number): Protocol => ({
   ...MEAN,
   keepsMean: false,
   supports: IN_TURN,
-  hear(node, [heard]) {
-    node.value += share * (heard - node.value);
+  hear(node, [received]) {
+    node.value += share * (received - node.value);
   },
 });
 
@@ -38,7 +38,7 @@ const RIGHT: Record<string, Protocol> = {
   'only one node of an exchange tells that it is news': {
     ...MINIMUM,
     supports: IN_TURN,
-    isNews: (node, [heard]) => node.isInitiator && heard !== node.value,
+    isNews: (node, [received]) => node.isInitiator && received !== node.value,
   },
   'say numbers its messages, but their order changes nothing': {
     ...MEAN,

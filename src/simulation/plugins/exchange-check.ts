@@ -140,7 +140,7 @@ async function runCase(protocol: Protocol, testCase: Case, filler: number, isRev
   await host.configure(createConfiguration(watched, testCase, random));
   try {
     await host.reset(1);
-    for (; round <= ROUNDS; round++) await host.play(round);
+    for (; round <= ROUNDS; round++) await host.runRound(round);
   } catch (thrown) {
     report(
       'runs',
@@ -161,10 +161,10 @@ function createConfiguration(
   random: () => number,
 ): HostConfiguration {
   const learner: Learner = {
-    tells: 0,
+    piggybackLength: 0,
     begin() {},
-    tell() {},
-    hear() {},
+    piggyback() {},
+    receive() {},
     weigh(node, _value, _round, weights) {
       const places = new Set<number>();
       while (places.size < fanOut) {

@@ -136,28 +136,28 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       });
     },
     isNews(node, index) {
-      const heard = sentMessages[index[0]];
-      const isNews = heard.message && prepareCall('isNews', node, heard.message);
-      callOrDefer('isNews', () => (heard.isNews = isNews?.() === true));
+      const received = sentMessages[index[0]];
+      const isNews = received.message && prepareCall('isNews', node, received.message);
+      callOrDefer('isNews', () => (received.isNews = isNews?.() === true));
       // Always return false, so that the engine calls `isNews` for both nodes. If the result for the first node were
       // true, the engine might skip the second node.
       return false;
     },
     hear(node, index) {
       for (const calls of [deferred.say, deferred.isNews]) while (calls.length > 0) calls.pop()!();
-      const [said, heard, before] = [
+      const [said, received, before] = [
         sentMessages[node.said[0]],
         sentMessages[index[0]],
         node.value,
       ];
-      heard.isNews ??=
-        heard.message !== null && prepareCall('isNews', node, heard.message)() === true;
-      if (heard.message !== null)
-        prepareCall('hear', node, heard.message, said.message ?? blankMessage)();
+      received.isNews ??=
+        received.message !== null && prepareCall('isNews', node, received.message)() === true;
+      if (received.message !== null)
+        prepareCall('hear', node, received.message, said.message ?? blankMessage)();
       if (!Number.isFinite(node.value)) reportInfinite(`hear sets value to ${node.value}`);
-      heard.change = Math.abs(node.value - before) || 0;
+      received.change = Math.abs(node.value - before) || 0;
       if (said.change === undefined) return;
-      watch.exchanged(said.isNews || heard.isNews, Math.max(said.change, heard.change));
+      watch.exchanged(said.isNews || received.isNews, Math.max(said.change, received.change));
     },
   };
 }

@@ -86,9 +86,9 @@ test('names the file, the invalid field and what it must be', async ({ directory
   for (const [index, [from, to, message]] of wrong.entries()) {
     const name = `wrong-${index}`;
     writeFileSync(join(directory, `${name}.js`), GOOD.replace(from, to));
-    const told = await refusal(() => openProtocols([directory]).load(name));
-    assert.match(told, message);
-    assert.match(told, `${name}.js`);
+    const reported = await refusal(() => openProtocols([directory]).load(name));
+    assert.match(reported, message);
+    assert.match(reported, `${name}.js`);
   }
 });
 
@@ -97,8 +97,8 @@ test('rejects the name of a built-in protocol, and unknown names', async ({ dire
   assert.match(await refusal(() => load('pussh')), /unknown protocol "pussh"; did you mean push\?/);
   assert.match(await refusal(() => load('constructor')), /unknown protocol "constructor"/);
   writeFileSync(join(directory, 'push-sum.js'), GOOD);
-  const told = await refusal(() => openProtocols([directory]));
-  assert.match(told, /push-sum is a built-in protocol; give the file another name/);
+  const reported = await refusal(() => openProtocols([directory]));
+  assert.match(reported, /push-sum is a built-in protocol; give the file another name/);
 });
 
 test('an exchange protocol may have the name and the methods of a timed one', async ({

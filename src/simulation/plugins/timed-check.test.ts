@@ -241,7 +241,7 @@ for (const [what, rule, message, changes] of WRONG) {
 const { hyparview } = TIMED_PROTOCOLS;
 const example = new URL('../../../examples/protocols/heartbeat.ts', import.meta.url);
 const { default: heartbeat } = await import(example.href);
-const told = new Set();
+const reported = new Set();
 const WRONG_MEMBERSHIP = [
   ['no detection', 'views', /has a crashed node in its view/, { ...hyparview, unreachable() {} }],
   [
@@ -280,8 +280,8 @@ const WRONG_MEMBERSHIP = [
     {
       ...heartbeat,
       timeout(node) {
-        if (!told.has(node.id)) node.random();
-        told.add(node.id);
+        if (!reported.has(node.id)) node.random();
+        reported.add(node.id);
         heartbeat.timeout(node);
       },
     },

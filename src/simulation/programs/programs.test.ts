@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { outage } from '../../engine/events/membership.fixture.ts';
-import { broadcastOf, playTraced } from '../../engine/events/run.fixture.ts';
+import { broadcastOf, runTraced } from '../../engine/events/run.fixture.ts';
 import { buildFromEdges } from '../../graph/csr.ts';
 import flood from '../../model/protocols/builtin/flood.ts';
 import { canSuspend } from './coroutine.ts';
@@ -75,7 +75,7 @@ withModules(
       const regionOf = Uint32Array.from({ length: count }, (_, node) => node);
       const changes = { graph, items: 3, latency: { kind: 'regions', count, delays, regionOf } };
       const [program, model] = [flooding, flood].map((code) =>
-        playTraced(broadcastOf(code, changes)),
+        runTraced(broadcastOf(code, changes)),
       );
       assert.is(program.spread.delivered, 3 * (count - 1));
       assert.equal(program.spread.times, model.spread.times);
@@ -89,17 +89,17 @@ withModules(
   'duplicates and hops are unknown unless the program reports its deliveries',
   async () => {
     const graph = randomGraph(1);
-    const { spread } = playTraced(broadcastOf(flooding, { graph }));
+    const { spread } = runTraced(broadcastOf(flooding, { graph }));
     assert.equal([spread.duplicates, spread.firstDuplicates, spread.hops], [null, null, null]);
 
-    const lonely = playTraced(broadcastOf(flooding, { graph, faults: { ...NO_FAULTS, loss: 1 } }));
+    const lonely = runTraced(broadcastOf(flooding, { graph, faults: { ...NO_FAULTS, loss: 1 } }));
     assert.equal([lonely.spread.delivered, lonely.spread.duplicates], [0, null]);
 
     // The source reports its item too, with the client as the sender.
     const report = `send("gossip", '"type":"deliver","message":' + item + ',"from":"' + from + '"')`;
     const reporting = loadWasmProtocol(await floodModule(report, { reports: ['deliveries'] }));
     const [program, model] = [reporting, flood].map((code) =>
-      playTraced(broadcastOf(code, { graph })),
+      runTraced(broadcastOf(code, { graph })),
     );
     assert.equal(
       [program.spread.hops, program.spread.times],
@@ -124,8 +124,8 @@ withModules(
       for (const warmUp of [0, 2e6]) {
         const { launch, seen } = watchFlooding();
         const settings = { graph, items: 2, warmUp, faults: { ...NO_FAULTS, ...changes } };
-        const program = playTraced(broadcastOf(createProgramProtocol(launch, undefined), settings));
-        const model = playTraced(broadcastOf(flood, settings));
+        const program = runTraced(broadcastOf(createProgramProtocol(launch, undefined), settings));
+        const model = runTraced(broadcastOf(flood, settings));
         assert.equal(program.spread.curve, model.spread.curve, name);
         assert.equal([seen.started, seen.closed], Array(2).fill(graph.nodeCount + moreInstances));
       }
@@ -147,7 +147,7 @@ withModules('a program that does not answer read or init fails, however short th
     const { launch, seen } = watchFlooding(/"src":"n1".*init_ok/);
     const settings = { graph: randomGraph(4), duration };
     const configuration = broadcastOf(createProgramProtocol(launch, undefined), settings);
-    assert.throws(() => playTraced(configuration), expected);
+    assert.throws(() => runTraced(configuration), expected);
     assert.is(seen.closed, seen.started);
   }
 });
@@ -157,7 +157,7 @@ withModules(
   () => {
     const { launch, seen } = watchFlooding();
     const protocol = createProgramProtocol(launch, { membership: { views: 'full' } });
-    playTraced(broadcastOf(protocol, { graph: randomGraph(4), items: 0 }));
+    runTraced(broadcastOf(protocol, { graph: randomGraph(4), items: 0 }));
     assert.is(seen.inputs.length, randomGraph(4).nodeCount);
     for (const { node_id, gossip } of seen.inputs) {
       if (node_id === 'n0') assert.is(gossip.contact, undefined);
@@ -173,7 +173,7 @@ withModules('every message arrives with one id, which is its own if it has one',
   const nested = '{"src":"n0","dest":"n1","body":{"type":"nested","id":88}}\r';
   const publish = (node) => [own, nested].map((line) => node.send(1, { line }, 0));
   const graph = buildFromEdges(2, Uint32Array.of(0), Uint32Array.of(1)).graph;
-  playTraced(broadcastOf({ ...protocol, publish }, { graph }));
+  runTraced(broadcastOf({ ...protocol, publish }, { graph }));
   assert.ok(seen.lines.includes(own));
   assert.ok(seen.inputs.some(({ type, id }) => type === 'nested' && id === 88));
   for (const line of seen.lines) assert.type(JSON.parse(line).id, 'number', line);
@@ -182,7 +182,7 @@ withModules('every message arrives with one id, which is its own if it has one',
 withModules('a program that promises sizes must state them', () => {
   const protocol = createProgramProtocol(watchFlooding().launch, { reports: ['bytes'] });
   const configuration = broadcastOf(protocol, { graph: randomGraph(4) });
-  assert.throws(() => playTraced(configuration), /without body\.gossip\.bytes/);
+  assert.throws(() => runTraced(configuration), /without body\.gossip\.bytes/);
 });
 
 withModules(
@@ -195,7 +195,7 @@ withModules(
       if (now() - before != pause) unreachable()`),
     );
     const configuration = broadcastOf(sleeping, { graph: randomGraph(2) });
-    const [first, again, second] = [1, 1, 2].map((run) => playTraced(configuration, run).trace);
+    const [first, again, second] = [1, 1, 2].map((run) => runTraced(configuration, run).trace);
     assert.ok(first[0].sent >= 1 && first[0].sent <= 1.255, `sent at ${first[0].sent} ms`);
     assert.equal(first, again);
     assert.not.equal(first, second);
@@ -206,7 +206,7 @@ withModules('a message can state its transport, size and kind', async () => {
   const options = '"type":"x","gossip":{"transport":"stream","bytes":999,"kind":"note"}';
   const declaration = { kinds: ['broadcast', 'note'] };
   const bytes = await floodModule(`if (id == "n0") send("n1", '${options}')`, declaration);
-  const { trace } = playTraced(broadcastOf(loadWasmProtocol(bytes), { graph: randomGraph(3) }));
+  const { trace } = runTraced(broadcastOf(loadWasmProtocol(bytes), { graph: randomGraph(3) }));
   const [stated, plain] = trace;
   assert.equal([stated.transport, stated.bytes, stated.kind], ['stream', 999, 'note']);
   assert.equal(
@@ -249,7 +249,7 @@ async function assertFailures(failures) {
     const line = `{"src":"n0","dest":"n1","body":{"type":"broadcast","message":${index},"ttl":0}}`;
     const sending = { ...protocol, publish: (node) => node.send(1, { line }, 0) };
     assert.throws(
-      () => playTraced(broadcastOf(sending, { graph })),
+      () => runTraced(broadcastOf(sending, { graph })),
       ({ message }) => {
         assert.match(message, expected);
         assert.match(message, /node n?1 failed at 50 ?ms in run 1/);
@@ -269,7 +269,7 @@ slow(withModules)('a program that runs away is stopped', () => assertFailures(RU
 withModules('a program that keeps sending to itself is stopped', async () => {
   const again = `send(id, '"type":"broadcast","message":0,"ttl":0'); if (item != "") return`;
   const configuration = broadcastOf(loadWasmProtocol(await floodModule(again)));
-  assert.throws(() => playTraced(configuration), /more than 100,000 messages to itself/);
+  assert.throws(() => runTraced(configuration), /more than 100,000 messages to itself/);
 });
 
 withModules(
@@ -283,7 +283,7 @@ withModules(
   }`;
     const graph = buildFromEdges(2, Uint32Array.of(0), Uint32Array.of(1)).graph;
     const protocol = loadWasmProtocol(await floodModule(work));
-    assert.is(playTraced(broadcastOf(protocol, { graph })).spread.delivered, 1);
+    assert.is(runTraced(broadcastOf(protocol, { graph })).spread.delivered, 1);
   },
 );
 
@@ -291,17 +291,17 @@ withModules(
   'only a program that asks is told to leave, and how much of the warm-up remains',
   () => {
     const faults = { ...NO_FAULTS, outages: [outage([2], 1, 1, { grace: 1e6, forgets: true })] };
-    const told = (declaration) => {
+    const reported = (declaration) => {
       const { launch, seen } = watchFlooding();
       const settings = { graph: randomGraph(4), warmUp: 2e6, faults };
-      playTraced(broadcastOf(createProgramProtocol(launch, declaration), settings));
+      runTraced(broadcastOf(createProgramProtocol(launch, declaration), settings));
       const ofType = (wanted) => seen.inputs.filter(({ type }) => type === wanted);
       return [ofType('leave').length, ofType('init').map(({ gossip }) => gossip.warmUp)];
     };
-    const [leaves, warmUps] = told({ receives: ['leave', 'warmUp'] });
+    const [leaves, warmUps] = reported({ receives: ['leave', 'warmUp'] });
     assert.equal([leaves, warmUps.pop()], [1, 0]);
     assert.ok(warmUps.every((remaining) => remaining > 1000 && remaining <= 2000));
-    assert.equal([...new Set(told({}).flat())], [0, undefined]);
+    assert.equal([...new Set(reported({}).flat())], [0, undefined]);
   },
 );
 
@@ -310,7 +310,7 @@ withModules(
   async () => {
     const stream = `if (id == "n0") send("n1", '"type":"x","gossip":{"transport":"stream"}')`;
     const launchModule = compileProgram(await floodModule(stream));
-    const told = (receives) => {
+    const reported = (receives) => {
       const requests = [];
       const launch = (environment) => {
         const instance = launchModule(environment);
@@ -323,22 +323,22 @@ withModules(
       };
       const faults = { ...NO_FAULTS, outages: [outage([1], 0, 5)] };
       const settings = { graph: randomGraph(4), warmUp: 2e6, streamTimeout: 1e6, faults };
-      playTraced(broadcastOf(createProgramProtocol(launch, { receives }), settings));
+      runTraced(broadcastOf(createProgramProtocol(launch, { receives }), settings));
       return requests;
     };
-    assert.equal(told(['unreachable', 'reachable']), [
+    assert.equal(reported(['unreachable', 'reachable']), [
       [3, 'n0', 'unreachable', 'n1'],
       [7, 'n0', 'reachable', 'n1'],
     ]);
-    assert.equal(told(['unreachable']), [[3, 'n0', 'unreachable', 'n1']]);
-    assert.equal(told([]), []);
+    assert.equal(reported(['unreachable']), [[3, 'n0', 'unreachable', 'n1']]);
+    assert.equal(reported([]), []);
   },
 );
 
 withModules('without declared kinds, a trace names each message after its type', async () => {
   const acknowledge = `if (from.startsWith("n")) send(from, '"type":"ack"')`;
   const protocol = loadWasmProtocol(await floodModule(acknowledge));
-  const { trace } = playTraced(broadcastOf(protocol, { graph: randomGraph(3) }));
+  const { trace } = runTraced(broadcastOf(protocol, { graph: randomGraph(3) }));
   assert.equal([...new Set(trace.map(({ kind }) => kind))], ['broadcast', 'ack']);
 });
 
@@ -346,7 +346,7 @@ withModules('an error shows the message of a panic, however long its stack trace
   const panic = 'log("panic: boom"); for (let i = 0; i < 30; i++) log("frame " + i.toString())';
   const protocol = loadWasmProtocol(await floodModule(`${panic}; proc_exit(2)`));
   assert.throws(
-    () => playTraced(broadcastOf(protocol, { graph: randomGraph(3) })),
+    () => runTraced(broadcastOf(protocol, { graph: randomGraph(3) })),
     /stderr:\n {2}panic: boom\n {2}frame 0\n.*frame 8\n {2}…\n {2}frame 20\n.*frame 29$/s,
   );
 });

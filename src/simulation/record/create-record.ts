@@ -23,7 +23,7 @@ export interface RowsOrigin {
   readonly aggregate: Aggregate;
   /** Null if the seeds that the nodes use are unknown. */
   readonly seed: number | null;
-  readonly played: ConfiguredAlgorithm;
+  readonly configured: ConfiguredAlgorithm;
   /** The outcomes that the simulation has; see listRunOutcomes. */
   readonly outcomes: readonly RunOutcome[];
   /** Whether a timed protocol spreads items. */
@@ -65,17 +65,17 @@ export function listRunOutcomes({
 
 /** Creates the stored record of a run from its result. */
 export function createRunRecord(
-  { place, seed, played, aggregate, outcomes, isBroadcast = false, rules = 1 }: RowsOrigin,
+  { place, seed, configured, aggregate, outcomes, isBroadcast = false, rules = 1 }: RowsOrigin,
   run: number,
   result: RunResult | TimedMeasurements,
 ): RunRecord {
   const record: Record<string, unknown> = {
     simulation: place.simulation,
     graph: place.graph,
-    algorithm: played.algorithm,
-    factor: played.factor ?? null,
-    prior_partner_factor: played.priorPartnerFactor ?? null,
-    weighting_param_a: played.weightingParamA ?? null,
+    algorithm: configured.algorithm,
+    factor: configured.factor ?? null,
+    prior_partner_factor: configured.priorPartnerFactor ?? null,
+    weighting_param_a: configured.weightingParamA ?? null,
     execution: place.execution,
     run,
     seed,

@@ -70,9 +70,9 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
 }
 
 /** Returns a caption such as "karate · weighted_factor · factor 1.5 · run 3". */
-function formatCaption({ place, played }: RecordedExecution, run: number): string {
-  const parts = [place.graph, played.algorithm];
-  const { factor, priorPartnerFactor, weightingParamA } = played;
+function formatCaption({ place, configured }: RecordedExecution, run: number): string {
+  const parts = [place.graph, configured.algorithm];
+  const { factor, priorPartnerFactor, weightingParamA } = configured;
   for (const [name, value] of Object.entries({ factor, priorPartnerFactor, weightingParamA })) {
     if (value != null) parts.push(`${name} ${value}`);
   }

@@ -40,7 +40,7 @@ export function recordedExecution(
     hasCurves: manifest.format > 1,
     aggregate: plan.aggregate,
     seed: plan.seed,
-    played: algorithm,
+    configured: algorithm,
     // For a timed simulation, take the outcomes from the manifest. A built-in protocol may have gained message kinds or
     // counters since the manifest was written.
     outcomes: listRunOutcomes(plan.timedKind === undefined ? plan : manifest),
@@ -77,7 +77,7 @@ function createSummary(
   plan: SimulationPlan,
   manifest: Manifest,
   graphIndex: number,
-  algorithm: RowsOrigin['played'],
+  algorithm: RowsOrigin['configured'],
 ): Omit<Summary, 'rounds'> {
   const { source } = plan.graphs[graphIndex];
   const adjacency =

@@ -32,7 +32,7 @@ async function planIn(folder: string): Promise<SimulationPlan> {
   return planOne({ name: 'sim', spec, place: 'a test' }, graphs, openStrategies(), 7);
 }
 
-/** Returns the objects of workers that each play their share, one after the other or in parallel. */
+/** Returns the objects of workers that each run their share, one after the other or in parallel. */
 async function left(plan: SimulationPlan, workers: number, order: readonly number[] | null) {
   return inFolder({}, async (folder) => {
     const { signal } = new AbortController();

@@ -49,9 +49,9 @@ test('a worker that is not the last one stops looking early', () =>
     for (let place = 300; place < 400; place++) {
       await storage.remove(runKey(runPlaceAt(plan, place)));
     }
-    let looked = 0;
+    let inspected = 0;
     const get = (key: string) => {
-      looked++;
+      inspected++;
       return storage.get(key);
     };
     const rows: RunRow[] = [];
@@ -59,7 +59,7 @@ test('a worker that is not the last one stops looking early', () =>
       rows[place] = (await readStoredRows(storage, runPlaceAt(plan, place), null))[0];
     }
     await writeSharedObjects(plan, manifest, { first: 100, end: 200 }, rows, { ...storage, get });
-    assert.ok(looked > 0 && looked <= 2 * 16, String(looked));
+    assert.ok(inspected > 0 && inspected <= 2 * 16, String(inspected));
   }));
 
 test.run();

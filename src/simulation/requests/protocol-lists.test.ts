@@ -57,7 +57,7 @@ test('the flags of faults take durations', async () => {
   );
 });
 
-test('each protocol of a list is played once with each value that it uses', async () => {
+test('each protocol of a list is simulated once with each value that it uses', async () => {
   const all = '--protocol push-pull,gossipsub,flood';
   const cases = {
     '--period 1s,2s': 'push-pull-period-1s push-pull-period-2s gossipsub flood',

@@ -57,7 +57,7 @@ test('a list of protocols does the same work, in one table', () =>
     );
   }));
 
-test('swim plays all parts of a graph, and is exported beside runs with items', () =>
+test('swim simulates all parts of a graph, and is exported beside runs with items', () =>
   inFolder({ 'parts.txt': 'a b\nb c\nd e\n' }, async (folder) => {
     const [graph, results, trace] = ['parts.txt', 'results', 'trace'].map((one) =>
       join(folder, one),
@@ -105,7 +105,7 @@ for (const protocol of ['relay+hyparview', 'plumtree+ring', 'ring']) {
   );
 }
 
-test('the library plays swim, and two custom protocols as one', async () => {
+test('the library runs swim, and two custom protocols as one', async () => {
   const faults = { crash: { count: 1, at: '5s' } };
   const [row] = (await simulate({ nodes: 20, protocol: 'swim', faults, seed: 1, repetitions: 1 }))
     .rows;

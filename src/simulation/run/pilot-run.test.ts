@@ -42,7 +42,7 @@ function planOf(graphs: readonly GraphSource[], more: object = {}): Promise<Simu
   return planOne({ name: 'trial', spec, place: 'test' }, graphs, openStrategies(), 1);
 }
 
-test('plays a small graph, whose shape the model ignores', async () => {
+test('runs a small graph, whose shape the model ignores', async () => {
   const plan = await planOf([path(200)]);
   const [model] = modelRounds(computeSimulationSizes(plan)).byGraph;
   const { byGraph, tried, unfinished } = await estimateRoundsByPilot(plan, measurer);
@@ -51,7 +51,7 @@ test('plays a small graph, whose shape the model ignores', async () => {
   assert.ok(byGraph[0] > 3 * model, `${byGraph[0]} rounds, the model says ${model}`);
 });
 
-test('plays some of many graphs and corrects the model for the others', async () => {
+test('runs some of many graphs and corrects the model for the others', async () => {
   const plan = await planOf(
     Array.from({ length: 40 }, (_, i) => path(100, `path-${i}`)),
     { repetitions: 1 },

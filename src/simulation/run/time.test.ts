@@ -21,7 +21,7 @@ async function output(...args: string[]): Promise<string> {
   return stdout;
 }
 
-/** Returns the arguments that play twice on the path, into the folder `results`. */
+/** Returns the arguments that run twice on the path, into the folder `results`. */
 function onPath(folder: string, ...flags: string[]): string[] {
   const places = [join(folder, 'path.txt'), '--results', join(folder, 'results')];
   return ['run', ...places, ...SEED, '--repetitions', '2', '--format', 'csv', ...flags];

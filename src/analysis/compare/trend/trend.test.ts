@@ -283,14 +283,16 @@ test('pools graphs that are too many for panels, unless panels are asked for', (
 });
 
 test('does not pool different parts of one graph', () => {
-  const played = (kind, factor) => {
+  const simulated = (kind, factor) => {
     const one = generated('a', 10, factor);
     return {
       ...one,
       conditions: { ...one.conditions, sha256: kind, connection: { played: kind } },
     };
   };
-  const { trend } = compare([played('largest', 1), played('joined', 2)], { outcome: 'rounds' });
+  const { trend } = compare([simulated('largest', 1), simulated('joined', 2)], {
+    outcome: 'rounds',
+  });
   assert.equal(
     trend.panels.map(({ title }) => title),
     ['ring (largest part)', 'ring (parts joined)'],

@@ -101,7 +101,7 @@ test('packs only the given simulation', async () => {
   assert.equal(notices, [`${note} is not packed: it is not part of a simulation's results`]);
 });
 
-test('packing a simulation during play includes a mark only with the objects of its run', async () => {
+test('packing a simulation during a run includes a mark only with the objects of its run', async () => {
   const { folder: top, objects, rows } = ownObjects('own', ['0', 'a'], 2);
   const table = { [runsCsvKey(top)]: runsCsv(rows) };
   const everything = Object.entries({ ...objects, ...table });
@@ -120,7 +120,7 @@ test('packing a simulation during play includes a mark only with the objects of 
       if (now++ !== moment) return;
       for (const [key, text] of late) await storage.put(key, text);
     };
-    const played: Storage = {
+    const simulated: Storage = {
       ...storage,
       async get(key) {
         await tick();
@@ -139,7 +139,7 @@ test('packing a simulation during play includes a mark only with the objects of 
       },
     };
     const file = newFile();
-    await pack(played, top, file);
+    await pack(simulated, top, file);
     const { storage: there, held } = memoryStorage();
     await unpackSimulation(file, there, MAX);
     for (const [key] of everything) {

@@ -16,8 +16,8 @@ const FILES = {
 
 async function exported(folder: string, ...args: string[]): Promise<string> {
   const results = join(folder, 'results');
-  const played = await gossip('run', ...args, '--seed', '1', '--results', results);
-  assert.is(played.code, 0, played.stderr);
+  const simulated = await gossip('run', ...args, '--seed', '1', '--results', results);
+  assert.is(simulated.code, 0, simulated.stderr);
   const archive = join(folder, 'archive.tar.gz');
   const { code, stderr } = await gossip('results', 'export', results, '--output', archive);
   assert.is(code, 0, stderr);

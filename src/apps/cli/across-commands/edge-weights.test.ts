@@ -33,7 +33,7 @@ slow(test)(
       const file = join(folder, 'calls.csv');
       const own = ['--strategies', join(folder, 'own')];
       await succeed('strategies', 'check', join(folder, 'own/learner.js'));
-      const play = async (name: string, ...flags: string[]) => {
+      const simulate = async (name: string, ...flags: string[]) => {
         const results = join(folder, name);
         const all = [
           '--algorithm',
@@ -45,10 +45,10 @@ slow(test)(
         await succeed('run', file, ...own, ...all, '--repetitions', '4', '--results', results);
         return filesNamed(results, 'runs.csv');
       };
-      const rows = await play('one', '--jobs', '1');
+      const rows = await simulate('one', '--jobs', '1');
       assert.is(rows.length, 2);
-      assert.equal(await play('two', '--jobs', '2'), rows);
-      assert.equal(await play('processes', '--on', 'processes', '--processes', '2'), rows);
+      assert.equal(await simulate('two', '--jobs', '2'), rows);
+      assert.equal(await simulate('processes', '--on', 'processes', '--processes', '2'), rows);
       rmSync(file);
       assert.match((await succeed('verify', join(folder, 'one'), ...own)).stdout, '8 of 8 equal');
     }),
@@ -172,7 +172,7 @@ test('advises no flags for a Graph resource, on which they have no effect', asyn
   );
 });
 
-test('weights of 0 play if values can get around them, or with a limit of rounds; sums are noted', () => {
+test('weights of 0 are allowed if values can get around them, or with a limit of rounds; sums are noted', () => {
   const files = {
     'leaf.csv': table('a,b,1', 'a,b,2', 'b,c,0'),
     'cut.csv': table('a,b,1', 'b,c,0', 'c,d,1'),

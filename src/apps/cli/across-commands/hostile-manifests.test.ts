@@ -4,9 +4,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { shellPath } from '../../../base/errors/index.ts';
 import { filesBelow, gossip } from '../command.fixture.ts';
-import { playMarked } from './marked-strategy.fixture.ts';
+import { runMarked } from './marked-strategy.fixture.ts';
 
-const { folder, mark, objects, top } = await playMarked();
+const { folder, mark, objects, top } = await runMarked();
 test.after(() => rmSync(folder, { recursive: true }));
 
 const honest = objects[`${top}/manifest.json`];

@@ -16,7 +16,7 @@ export interface Marked {
 }
 
 /** For tests that custom code runs only on request: runs such a simulation. */
-export async function playMarked(): Promise<Marked> {
+export async function runMarked(): Promise<Marked> {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-marked-'));
   const mark = join(folder, 'mark');
   const results = join(folder, 'results');

@@ -60,10 +60,17 @@ for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
             `--tls-${file}`,
             join(folder, file),
           ]);
-          const play = ['--seed', '1', '--repetitions', '1', '--results', join(folder, 'results')];
+          const simulate = [
+            '--seed',
+            '1',
+            '--repetitions',
+            '1',
+            '--results',
+            join(folder, 'results'),
+          ];
           for (const command of [
             ['inspect', address],
-            ['runner', KARATE, '--hosts', address, ...play],
+            ['runner', KARATE, '--hosts', address, ...simulate],
             ...(message === null ? [] : [['inspect', address, '--watch']]),
           ]) {
             const { code, stderr } = await gossip(...command, ...flags);

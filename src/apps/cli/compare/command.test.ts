@@ -4,18 +4,18 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
-const PLAYED = ['--seed', '1', '--algorithm', 'default,default_memory,betweenness_weighted'];
+const RUN_FLAGS = ['--seed', '1', '--algorithm', 'default,default_memory,betweenness_weighted'];
 
 test('gives the same comparison for new and stored runs, in every format', () =>
   inFolder({}, async (folder) => {
     const results = join(folder, 'results');
-    const played = await gossip('compare', KARATE, ...PLAYED, '--results', results);
-    assert.is(played.code, 0, played.stderr);
-    assert.match(played.stdout, /^On karate, betweenness_weighted is fastest: /);
-    assert.match(played.stdout, 'each node must know the whole graph');
+    const simulated = await gossip('compare', KARATE, ...RUN_FLAGS, '--results', results);
+    assert.is(simulated.code, 0, simulated.stderr);
+    assert.match(simulated.stdout, /^On karate, betweenness_weighted is fastest: /);
+    assert.match(simulated.stdout, 'each node must know the whole graph');
     const stored = await gossip('compare', results);
     // Stored simulations are sorted by the names of their folders, so the lines have another order.
-    assert.equal(stored.stdout.split('\n').sort(), played.stdout.split('\n').sort());
+    assert.equal(stored.stdout.split('\n').sort(), simulated.stdout.split('\n').sort());
 
     const twice = await gossip('compare', results, results);
     assert.equal([twice.code, twice.stdout], [0, stored.stdout], twice.stderr);
@@ -34,7 +34,7 @@ test('gives the same comparison for new and stored runs, in every format', () =>
     const json = await gossip('compare', results, '--format', 'json');
     const comparison = JSON.parse(json.stdout);
     // gossip run prints the same numbers for the same runs.
-    const run = await gossip('run', KARATE, ...PLAYED, '--results', results, '--format', 'json');
+    const run = await gossip('run', KARATE, ...RUN_FLAGS, '--results', results, '--format', 'json');
     const speedUps = JSON.parse(run.stdout).rows.map(
       (row: { algorithm: string; speedUp: { interval: unknown } }) => [
         row.algorithm,
@@ -49,7 +49,7 @@ test('gives the same comparison for new and stored runs, in every format', () =>
 test('does not pair runs of the published system, which have no manifest', () =>
   inFolder({}, async (folder) => {
     const kept = ['--history', 'summaries', '--results', folder];
-    assert.is((await gossip('run', KARATE, ...PLAYED, ...kept)).code, 0);
+    assert.is((await gossip('run', KARATE, ...RUN_FLAGS, ...kept)).code, 0);
     for (const simulation of readdirSync(folder)) {
       rmSync(join(folder, simulation, '_gossip'), { recursive: true, force: true });
       for (const file of ['manifest.json', 'runs.csv']) {

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { hostsOf, playOnHosts } from '../../../engine/live/hosts.fixture.ts';
+import { hostsOf, runOnHosts } from '../../../engine/live/hosts.fixture.ts';
 import { createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import { openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { runOptions } from '../flags/run-flags.ts';
@@ -23,7 +23,7 @@ export async function measure(results: string, flags: string, options = {}): Pro
     async function executeLive({ host }, repetition) {
       const hosts = hostsOf(host, (a, b) => latency(a, b, repetition));
       const delay = delayOf(repetition, plan.spec.protocol);
-      return playOnHosts(host, { hosts, repetition, wakeAt: (_, due) => due + delay });
+      return runOnHosts(host, { hosts, repetition, wakeAt: (_, due) => due + delay });
     }
     await runSimulations([plan], {
       ...quiet,

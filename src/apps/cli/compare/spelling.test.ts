@@ -4,12 +4,7 @@ import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { compare, readGraph } from '../../library/index.ts';
-import {
-  inResults,
-  playInto,
-  reader,
-  refused,
-} from '../../web-ui/server/stored/reading.fixture.ts';
+import { inResults, reader, refused, runInto } from '../../web-ui/server/stored/reading.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 /** Publishing stops before the crash, so these runs decide no limit. */
@@ -66,7 +61,7 @@ test('the library names options, and its fix works', async () => {
 
 test('the web server names controls', () =>
   inResults(async (storage) => {
-    const { plan } = await playInto(storage, 'default', {
+    const { plan } = await runInto(storage, 'default', {
       spec: { ...SPEC, randomInitialization: undefined },
     });
     const ask = (request) =>

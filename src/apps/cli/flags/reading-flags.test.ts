@@ -8,19 +8,19 @@ import { filesBelow, gossip, graphYaml, inFolder, KARATE } from '../command.fixt
 const TESTING = fileURLToPath(new URL('../../../../testing', import.meta.url));
 /** Columns 1 and 2 are a path of 4 nodes. Columns 2 and 3 are a triangle, and apart from it an edge. */
 const TABLE = '1 2 3\n2 3 4\n3 4 2\n1 8 9\n';
-const PLAY = ['--repetitions', '2', '--seed', '1'];
+const RUN_FLAGS = ['--repetitions', '2', '--seed', '1'];
 
 const run = (folder: string, path: string, ...args: string[]) =>
-  gossip('run', join(folder, path), '--results', join(folder, '.results'), ...PLAY, ...args);
+  gossip('run', join(folder, path), '--results', join(folder, '.results'), ...RUN_FLAGS, ...args);
 const firstLine = (folder: string, { stderr }: { stderr: string }) =>
   stderr.split('\n')[0].replaceAll(folder + sep, '');
 
-test('says in one line what was read and is played, also if planning fails', () =>
+test('says in one line what was read and is simulated, also if planning fails', () =>
   inFolder({ 'g.dat': TABLE }, async (folder) => {
     const read = 'g.dat: edge list, columns 2 and 3; 5 nodes, 4 edges, 2 components';
-    const played = await run(folder, 'g.dat', '--columns', '2,3');
-    assert.is(firstLine(folder, played), `${read}; using the largest, without 2 nodes`);
-    assert.not.match(played.stderr, 'gossip: ');
+    const simulated = await run(folder, 'g.dat', '--columns', '2,3');
+    assert.is(firstLine(folder, simulated), `${read}; using the largest, without 2 nodes`);
+    assert.not.match(simulated.stderr, 'gossip: ');
     const joined = await run(folder, 'g.dat', '--columns', '2,3', '--connect', 'edges');
     assert.is(firstLine(folder, joined), `${read}; using all, joined by 1 random edge`);
     const failed = await run(folder, 'g.dat', '--columns', '2,3', '--algorithm', 'none');
@@ -74,14 +74,14 @@ test('a study takes the controls beside its file, and names them as fields', () 
     'weight.yaml': study('columns: [2, 3], weight: cost'),
   };
   return inFolder(files, async (folder) => {
-    const play = (file: string) =>
+    const simulate = (file: string) =>
       gossip('study', join(folder, file), '--results', join(folder, 'results'));
     for (const file of ['list.yaml', 'text.yaml'])
       assert.match(
-        firstLine(folder, await play(file)),
+        firstLine(folder, await simulate(file)),
         'columns 2 and 3; 5 nodes, 4 edges, 2 components; using',
       );
-    assert.match((await play('weight.yaml')).stderr, '"weight: cost": the edges have no such');
+    assert.match((await simulate('weight.yaml')).stderr, '"weight: cost": the edges have no such');
   });
 });
 

@@ -47,7 +47,7 @@ test('writes a folder of graphs for a range of parameters, which can be checked 
   const checked = await gossip('generate', '--check', graphs);
   assert.is(checked.code, 0);
   assert.match(checked.stdout, /erdos-renyi-20-0.4 equals the erdos-renyi graph with seed 7/);
-  const played = await gossip(
+  const simulated = await gossip(
     'run',
     graphs,
     '--repetitions',
@@ -55,7 +55,7 @@ test('writes a folder of graphs for a range of parameters, which can be checked 
     '--results',
     join(folder, 'results'),
   );
-  assert.match(played.stdout, /all 3 graphs/);
+  assert.match(simulated.stdout, /all 3 graphs/);
 });
 
 test('--check reports a graph that was edited', async () => {

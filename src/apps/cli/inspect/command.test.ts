@@ -25,11 +25,11 @@ const TOKEN = 'a secret';
 const NAMES = Array.from({ length: 34 }, (_, node) => `m${node + 1}`);
 
 /**
- * Starts a host with the karate graph, whose nodes are named m1 to m34, plays some rounds, and passes its address on.
+ * Starts a host with the karate graph, whose nodes are named m1 to m34, executes some rounds, and passes its address on.
  */
 async function afterRounds(
   rounds: number,
-  use: (address: string, play: (rounds: number) => Promise<unknown>) => Promise<void>,
+  use: (address: string, simulate: (rounds: number) => Promise<unknown>) => Promise<void>,
   token = '',
 ): Promise<void> {
   const before = process.env.GOSSIP_TOKEN;
@@ -41,8 +41,8 @@ async function afterRounds(
         const driver = driverOf(hosts, settings({ memory: 'complex' }), token);
         await driver.configure({ names: NAMES });
         await driver.reset(1);
-        if (rounds > 0) await driver.play(rounds);
-        await use(`127.0.0.1:${hosts[0].port}`, driver.play);
+        if (rounds > 0) await driver.runRounds(rounds);
+        await use(`127.0.0.1:${hosts[0].port}`, driver.runRounds);
       },
       { token },
     );
@@ -158,14 +158,14 @@ timedTest('--why prints the weights, the draw and the chosen neighbor', () =>
 );
 
 needs(test, 'POSIX')('--watch prints every round until the host stops', () =>
-  afterRounds(1, async (address, play) => {
+  afterRounds(1, async (address, simulate) => {
     for (const format of ['table', 'json']) {
       const { child, ended } = startGossip('inspect', address, '--watch', '--format', format);
       const lines: string[] = [];
       await new Promise<void>((resolve) => {
         child.stdout!.on('data', async (chunk) => {
           lines.push(chunk.toString());
-          if (lines.length === 1) await play(1);
+          if (lines.length === 1) await simulate(1);
           else resolve();
         });
       });

@@ -46,13 +46,13 @@ interface Cluster {
   readonly state?: object | null;
   readonly logs?: Readonly<Record<string, ApiReply | ApiReply[]>>;
   /** Called at each request for the Simulation. */
-  readonly onLook?: (looks: number) => Partial<Cluster>;
+  readonly onPoll?: (polls: number) => Partial<Cluster>;
 }
 
 /** Runs the command with a cluster in this state. Returns its output and the requested logs. */
 async function logs(cluster: Cluster, ...flags: string[]): Promise<Said & { asked: string[] }> {
   let now = cluster;
-  let looks = 0;
+  let polls = 0;
   const given = new Map<string, number>();
   const answer = (path: string): ApiReply => {
     const [, name] = /\/pods\/([^/]+)\/log$/.exec(path) ?? [];
@@ -63,7 +63,7 @@ async function logs(cluster: Cluster, ...flags: string[]): Promise<Said & { aske
       return found[Math.min(times, found.length - 1)];
     }
     if (path.endsWith('/pods')) return json({ items: now.pods });
-    now = { ...now, ...cluster.onLook?.(++looks) };
+    now = { ...now, ...cluster.onPoll?.(++polls) };
     const { state = { state: 'Running' } } = now;
     if (state === null) return status(404, 'NotFound');
     const spec = { graphSelector: {} };
@@ -140,8 +140,8 @@ test('--follow continues interrupted logs and includes later pods until the Simu
     {
       pods: [first],
       logs: { 'runner-a': [log('1\n', '2\n'), log('1\n', '2\n', '3\n')] },
-      onLook: (looks) =>
-        looks < 2
+      onPoll: (polls) =>
+        polls < 2
           ? {}
           : {
               pods: [pod('runner-a'), pod('runner-b', { graph: 1 })],

@@ -140,10 +140,10 @@ test('an exported page gives the same answers and runs as the stored results', (
     );
     const contestants = [];
     for (const folder of folders) {
-      const told = await stored.getSimulation({ folder });
+      const reported = await stored.getSimulation({ folder });
       assert.equal(
         toJson(GetSimulationResponseSchema, await offline.getSimulation({ folder })),
-        toJson(GetSimulationResponseSchema, told),
+        toJson(GetSimulationResponseSchema, reported),
       );
       const { runs } = await stored.listRuns({ folder });
       assert.equal(
@@ -164,7 +164,7 @@ test('an exported page gives the same answers and runs as the stored results', (
           (await stored.getMeasure({ ...at, measure })).values,
         );
       }
-      for (const { execution } of told.executions) contestants.push({ ...at, execution });
+      for (const { execution } of reported.executions) contestants.push({ ...at, execution });
       for (const { execution, run, rounds } of runs) {
         const place = { ...at, execution, run };
         const asked = { place, exact: true };
@@ -253,7 +253,7 @@ async function partsOf(parts: AsyncIterable<Parameters<typeof toJson>[1]>) {
   return all;
 }
 
-test('an exported page plays further runs and pages through many, but starts no simulations', () =>
+test('an exported page executes further runs and pages through many, but starts no simulations', () =>
   inFolder({}, async (folder) => {
     const [karate, seed] = [
       [KARATE, '--algorithm', 'default'],

@@ -41,7 +41,7 @@ test('estimates the needs of runs in memory without storing any', async () => {
 const PROTOCOLS = fileURLToPath(new URL('../../../../examples/protocols', import.meta.url));
 const HEAR_TWICE = '--protocol hear-twice';
 
-test('names the loop that plays, and estimates its time', async () => {
+test('names the loop that runs, and estimates its time', async () => {
   const cases = [
     ['lanes', ''],
     ['fast', '--repetitions 1'],
@@ -63,7 +63,7 @@ test('names the loop that plays, and estimates its time', async () => {
     );
     assert.match(lineOf(stdout, 'loop'), new RegExp(`^loop +${loop} `), flags);
   }
-  const playing = async (...flags: string[]) => {
+  const runTime = async (...flags: string[]) => {
     const fixed = ['--until', 'fixed=1000', '--history', 'none', '--format', 'json'];
     const { stdout } = await gossip('plan', KARATE, ...fixed, ...flags);
     // The ratio does not depend on the speed of the machine.
@@ -72,7 +72,7 @@ test('names the loop that plays, and estimates its time', async () => {
   };
   const general = `${HEAR_TWICE} --algorithm default_memory`.split(' ');
   assert.ok(
-    (await playing('--protocols', PROTOCOLS, ...general)) > 4 * (await playing('--crash', '1@2')),
+    (await runTime('--protocols', PROTOCOLS, ...general)) > 4 * (await runTime('--crash', '1@2')),
   );
 });
 

@@ -12,8 +12,8 @@ const EXAMPLE = fileURLToPath(
 const FILES = { 'mine/hear-twice.ts': readFileSync(EXAMPLE, 'utf8') };
 const RUN = ['run', KARATE, '--protocol', 'hear-twice', '--seed', '1', '--repetitions', '2'];
 
-/** Plays the custom protocol, and returns the path of the manifest and all written files. */
-async function played(folder: string, name = 'results', ...more: string[]) {
+/** Runs the custom protocol, and returns the path of the manifest and all written files. */
+async function simulated(folder: string, name = 'results', ...more: string[]) {
   const results = join(folder, name);
   const { code, stderr } = await gossip(
     ...RUN,
@@ -142,11 +142,11 @@ slow(test)('gossip protocols check exits with 1 if there are problems', () =>
   }),
 );
 
-test('a custom protocol plays the same runs in memory, in threads and on processes', () =>
+test('a custom protocol executes the same runs in memory, in threads and on processes', () =>
   inFolder(FILES, async (folder) => {
-    const memory = await played(folder, 'memory', '--jobs', '1');
-    const threads = await played(folder, 'threads', '--jobs', '2');
-    const processes = await played(
+    const memory = await simulated(folder, 'memory', '--jobs', '1');
+    const threads = await simulated(folder, 'threads', '--jobs', '2');
+    const processes = await simulated(
       ...([folder, 'processes', '--on', 'processes', '--processes', '2'] as const),
       '--nodes-per-host',
       '17',
@@ -160,7 +160,7 @@ test('a custom protocol plays the same runs in memory, in threads and on process
 
 test('repeats a custom protocol only with permission, and only if its file is the same', () =>
   inFolder(FILES, async (folder) => {
-    const { manifest, files } = await played(folder);
+    const { manifest, files } = await simulated(folder);
     const again = ['run', '--from', manifest, '--results', join(folder, 'again')];
     const verify = ['verify', join(folder, 'results'), KARATE];
     rmSync(join(folder, 'mine'), { recursive: true });

@@ -5,10 +5,10 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { archiveOf, type Entry } from '../../../analysis/results/archive/archive.fixture.ts';
-import { playMarked } from '../across-commands/marked-strategy.fixture.ts';
+import { runMarked } from '../across-commands/marked-strategy.fixture.ts';
 import { filesBelow, gossip } from '../command.fixture.ts';
 
-const { folder, objects: honest, top } = await playMarked();
+const { folder, objects: honest, top } = await runMarked();
 const results = join(folder, 'results');
 test.after(() => rm(folder, { recursive: true, maxRetries: 5 }));
 

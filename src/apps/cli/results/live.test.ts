@@ -154,8 +154,8 @@ test('counters and parameters may have the names of live columns, unless the run
     const run = (protocol: string, ...more: string[]) =>
       gossip('run', ...flags, '--protocol', protocol, '--results', join(folder, protocol), ...more);
     for (const protocol of ['counting', 'tuned']) {
-      const played = await run(protocol, '--repetitions', '1');
-      assert.is(played.code, 0, played.stderr);
+      const simulated = await run(protocol, '--repetitions', '1');
+      assert.is(simulated.code, 0, simulated.stderr);
       const { stdout } = await gossip('results', join(folder, protocol), '--format', 'json');
       const cells = Object.entries(JSON.parse(stdout)[0]);
       assert.equal(

@@ -202,8 +202,8 @@ const TEXT_COLUMNS: readonly string[] = ['simulation', 'graph', 'algorithm'];
  * Formats runs as tables of at most 1,000 rows each. A table must be buffered, because its column widths depend on all
  * its rows.
  */
-async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<string> {
-  const columns = [...first, ...telling.map(({ name }) => name)];
+async function* runTables({ first, distinguishing, rows }: RunsTable): AsyncGenerator<string> {
+  const columns = [...first, ...distinguishing.map(({ name }) => name)];
   let batch: DescribedRow[] = [];
   for await (const row of rows) {
     batch.push(row);

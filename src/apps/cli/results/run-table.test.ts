@@ -19,7 +19,7 @@ const EXPERIMENTS = [
   ['--algorithm', 'by_degree', '--parameter', 'power=1,2'],
 ];
 
-async function playAll(folder: string): Promise<string> {
+async function runAll(folder: string): Promise<string> {
   const results = join(folder, 'results');
   for (const experiment of EXPERIMENTS) {
     const { code, stderr } = await gossip(
@@ -67,7 +67,7 @@ const WITH_NULL = Object.fromEntries(
 
 test('tables of runs distinguish experiments that differ in any field', () =>
   inFolder(FILES, async (folder) => {
-    const results = await playAll(folder);
+    const results = await runAll(folder);
     const json = await gossip('results', results, '--format', 'json');
     const byName = (record: Record<string, number>) => Object.entries(record).sort();
     assert.equal(byName(groups(JSON.parse(json.stdout))), byName(WITH_NULL));
@@ -86,7 +86,7 @@ test('tables of runs distinguish experiments that differ in any field', () =>
 
 test('lists simulations with the same name with the fields in which they differ', () =>
   inFolder(FILES, async (folder) => {
-    const results = await playAll(folder);
+    const results = await runAll(folder);
     const { stdout } = await gossip('results', results);
     const lines = stdout.split('\n').filter((line) => line.includes('weighted-factor'));
     assert.is(lines.length, 3);

@@ -22,7 +22,7 @@ const SWEEP = [
 ];
 const RUN = [...SWEEP, '--history', 'none'];
 
-async function played(results: string, ...more: string[]): Promise<Record<string, string>> {
+async function simulated(results: string, ...more: string[]): Promise<Record<string, string>> {
   return left(results, ...RUN, ...more);
 }
 
@@ -37,7 +37,7 @@ const withoutTime = (files: Record<string, string>) =>
 
 test('stores runs without histories in blocks, with their curves', () =>
   inFolder({}, async (folder) => {
-    const files = await played(folder);
+    const files = await simulated(folder);
     const blocks = Object.keys(files).filter((key) => key.endsWith('.jsonl'));
     assert.is(blocks.length, 50);
     assert.is(Object.keys(files).length, 53, Object.keys(files).slice(0, 9).join());
@@ -50,7 +50,7 @@ test('stores runs without histories in blocks, with their curves', () =>
 test('lists, reads, verifies and exports runs in blocks', () =>
   inFolder({}, async (folder) => {
     const results = join(folder, 'results');
-    const files = await played(results);
+    const files = await simulated(results);
     const csv = Object.keys(files).find((key) => key.endsWith('runs.csv'))!;
     assert.match((await gossip('results', results)).stdout, / 200 of 200 /);
     const verified = await gossip('verify', results, '--sample', '200');
@@ -71,7 +71,7 @@ test('lists, reads, verifies and exports runs in blocks', () =>
 
 test('resumes a simulation with missing blocks and writes the same bytes', () =>
   inFolder({}, async (folder) => {
-    const files = await played(folder);
+    const files = await simulated(folder);
     const gone = Object.keys(files).filter((key) => /runs\.csv|runs-(41|4[5-9]|101)/.test(key));
     assert.ok(gone.length > 3);
     for (const key of gone) rmSync(join(folder, key));
@@ -84,7 +84,7 @@ test('resumes a simulation with missing blocks and writes the same bytes', () =>
 test('gives the same rows from blocks and from the published layout', () =>
   inFolder({}, async (folder) => {
     const [blocks, published] = [join(folder, 'blocks'), join(folder, 'published')];
-    const one = await played(blocks);
+    const one = await simulated(blocks);
     const other = await left(published, ...SWEEP, '--history', 'summaries');
     const csv = Object.keys(one).find((key) => key.endsWith('runs.csv'))!;
     assert.is(one[csv], other[csv]);
@@ -95,7 +95,7 @@ test('gives the same rows from blocks and from the published layout', () =>
 
 test('stores the spread of values for the aggregate mean', () =>
   inFolder({}, async (folder) => {
-    const files = await played(folder, '--aggregate', 'mean');
+    const files = await simulated(folder, '--aggregate', 'mean');
     const [block] = Object.entries(files)
       .find(([key]) => key.endsWith('.jsonl'))!
       .slice(1);

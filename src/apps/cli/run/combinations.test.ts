@@ -13,7 +13,7 @@ import {
 } from '../command.fixture.ts';
 
 /** Runs a command with its own results. Returns its output and the folders of its simulations. */
-async function played(folder: string, ...args: string[]) {
+async function simulated(folder: string, ...args: string[]) {
   const results = join(folder, `results-${readdirSync(folder).length}`);
   const said = await gossip(...args, '--results', results);
   assert.is(said.code, 0, said.stderr);
@@ -22,12 +22,12 @@ async function played(folder: string, ...args: string[]) {
 }
 
 const run = (folder: string, flags: string) =>
-  played(folder, 'run', KARATE, '--repetitions', '2', ...flags.split(' '));
+  simulated(folder, 'run', KARATE, '--repetitions', '2', ...flags.split(' '));
 
 function study(folder: string, fields: string) {
   const file = join(folder, 'karate.yaml');
   writeFileSync(file, `graphs: ${KARATE}\nrepetitions: 2\n${fields}\n`);
-  return played(folder, 'study', file);
+  return simulated(folder, 'study', file);
 }
 
 const namesOf = (folders: readonly string[]) => folders.map((folder) => folder.slice(7, -9)).sort();
@@ -161,7 +161,7 @@ test('lists override Simulation resources, and 0 removes their fault', () =>
     },
     async (folder) => {
       const files = ['star.yaml', 'sim.yaml'].map((file) => join(folder, file));
-      const { stdout } = await played(
+      const { stdout } = await simulated(
         folder,
         'run',
         ...files,
@@ -190,7 +190,7 @@ test('a comma in the name of an attribute makes no list', () =>
     },
     async (folder) => {
       const flags = ['--schedule', 'asynchronous', '--clock', 'calls, daily'];
-      const { folders } = await played(folder, 'run', join(folder, 'pair.json'), ...flags);
+      const { folders } = await simulated(folder, 'run', join(folder, 'pair.json'), ...flags);
       assert.is(folders.length, 1);
     },
   ));

@@ -76,16 +76,16 @@ for (const settings of [
 ]) {
   slow(test)(`processes end the same runs as memory: ${settings.join(' ')}`, () =>
     inFolder({}, async (folder) => {
-      const play = async (name: string, ...on: string[]) => {
+      const simulate = async (name: string, ...on: string[]) => {
         const flags = ['--crash', '3@2', '--seed', '1', '--repetitions', '12', '--format', 'csv'];
         const results = join(folder, name);
         const args = [FRIENDS, ...flags, ...settings, ...on, '--results', results];
         return (await gossip('run', ...args)).stdout;
       };
-      const rows = await play('memory');
+      const rows = await simulate('memory');
       assert.match(rows, /,\d\d?,false,/);
       assert.not.match(rows, ',10000,false,');
-      assert.is(await play('processes', '--on', 'processes', '--processes', '2'), rows);
+      assert.is(await simulate('processes', '--on', 'processes', '--processes', '2'), rows);
     }),
   );
 }

@@ -20,7 +20,7 @@ const ALGORITHMS = 'default,weighted_factor_memory,hub_score_weighted_complex_me
 const SEEDED = ['--seed', '7', '--repetitions', '3', '--algorithm', ALGORITHMS];
 
 /** Runs a command that must succeed. Returns its output and all files in the results folder. */
-async function play(results: string, ...args: string[]) {
+async function simulate(results: string, ...args: string[]) {
   const { code, stdout, stderr } = await gossip('run', ...args, '--results', results);
   assert.is(code, 0, stderr);
   return { stdout, stderr, files: filesBelow(results) };
@@ -48,8 +48,8 @@ function histories(files: Record<string, string>): string[] {
 test('writes the same files when a command is repeated', () =>
   inFolder({}, async (folder) => {
     const [one, two] = [join(folder, '1'), join(folder, '2')];
-    const first = await play(one, KARATE, ...SEEDED, '--format', 'json');
-    const second = await play(two, KARATE, ...SEEDED, '--format', 'json');
+    const first = await simulate(one, KARATE, ...SEEDED, '--format', 'json');
+    const second = await simulate(two, KARATE, ...SEEDED, '--format', 'json');
     assert.ok(Object.keys(first.files).length > 30);
     assertSame(timeless(first.files), timeless(second.files));
     assert.is(first.stdout, second.stdout);
@@ -57,8 +57,8 @@ test('writes the same files when a command is repeated', () =>
 
 test('writes other runs for another seed, and keeps the first ones', () =>
   inFolder({}, async (folder) => {
-    const first = await play(folder, KARATE, '--seed', '7', '--repetitions', '3');
-    const second = await play(folder, KARATE, '--seed', '8', '--repetitions', '3');
+    const first = await simulate(folder, KARATE, '--seed', '7', '--repetitions', '3');
+    const second = await simulate(folder, KARATE, '--seed', '8', '--repetitions', '3');
     for (const [path, text] of Object.entries(first.files)) assert.is(second.files[path], text);
     assert.is(Object.keys(second.files).length, 2 * Object.keys(first.files).length);
     const histories = new Set(
@@ -71,8 +71,8 @@ test('writes other runs for another seed, and keeps the first ones', () =>
 
 test('a graph gives the same runs alone and in a series', () =>
   inFolder({ 'tail.yaml': graphYaml('tail', ['0 1 2', '1 2', '2 3', '3']) }, async (folder) => {
-    const alone = await play(join(folder, '1'), KARATE, ...SEEDED, '--format', 'csv');
-    const series = await play(
+    const alone = await simulate(join(folder, '1'), KARATE, ...SEEDED, '--format', 'csv');
+    const series = await simulate(
       join(folder, '2'),
       join(folder, 'tail.yaml'),
       KARATE,
@@ -95,8 +95,8 @@ test('a graph gives the same runs from YAML and from an edge list', () => {
   };
   return inFolder(files, async (folder) => {
     const csv = [...SEEDED, '--format', 'csv'];
-    const yaml = await play(join(folder, '1'), join(folder, 'graph.yaml'), ...csv);
-    const list = await play(join(folder, '2'), join(folder, 'graph.txt'), ...csv);
+    const yaml = await simulate(join(folder, '1'), join(folder, 'graph.yaml'), ...csv);
+    const list = await simulate(join(folder, '2'), join(folder, 'graph.txt'), ...csv);
     assert.is(rowsOf(yaml.stdout).length, 9);
     assert.equal(rowsOf(yaml.stdout), rowsOf(list.stdout));
     assert.equal(histories(yaml.files), histories(list.files));
@@ -105,22 +105,22 @@ test('a graph gives the same runs from YAML and from an edge list', () => {
 
 test('restores missing objects of a finished simulation with the same bytes', () =>
   inFolder({}, async (folder) => {
-    const { files } = await play(folder, KARATE, ...SEEDED);
+    const { files } = await simulate(folder, KARATE, ...SEEDED);
     const lost = Object.keys(files).filter((path) =>
       /run-2|runs\.csv|averaged|manifest/.test(path),
     );
     assert.ok(lost.length > 9);
     for (const path of lost.filter((path) => !path.endsWith('manifest.json')))
       rmSync(join(folder, path));
-    const again = await play(folder, KARATE, ...SEEDED);
+    const again = await simulate(folder, KARATE, ...SEEDED);
     assertSame(again.files, files);
     assert.match(again.stderr, '6 of 9 runs, which were already finished');
   }));
 
 test('does not repeat a finished simulation, even with another --history', () =>
   inFolder({}, async (folder) => {
-    const first = await play(folder, KARATE, '--seed', '7', '--repetitions', '2');
-    const again = await play(
+    const first = await simulate(folder, KARATE, '--seed', '7', '--repetitions', '2');
+    const again = await simulate(
       folder,
       KARATE,
       '--seed',
@@ -138,7 +138,7 @@ test('does not repeat a finished simulation, even with another --history', () =>
 
 test('rejects a results folder with a different manifest', () =>
   inFolder({}, async (folder) => {
-    const { files } = await play(folder, KARATE, '--seed', '7', '--repetitions', '2');
+    const { files } = await simulate(folder, KARATE, '--seed', '7', '--repetitions', '2');
     const manifest = Object.keys(files).find((path) => path.endsWith('manifest.json'))!;
     writeFileSync(join(folder, manifest), files[manifest].replace('"edges": 78', '"edges": 77'));
     const { code, stderr } = await gossip(

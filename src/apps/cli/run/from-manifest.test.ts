@@ -39,7 +39,7 @@ const FILES = {
 };
 
 /** Runs FILES, and returns the path of the manifest and all written files. */
-async function played(
+async function simulated(
   folder: string,
 ): Promise<{ manifest: string; files: Record<string, string> }> {
   const results = join(folder, 'results');
@@ -63,7 +63,7 @@ const mine = (folder: string) => ['--strategies', join(folder, 'mine')];
 
 test('--from writes the same bytes for every object', () =>
   inFolder(FILES, async (folder) => {
-    const { manifest, files } = await played(folder);
+    const { manifest, files } = await simulated(folder);
     const again = join(folder, 'again');
     const args = ['run', '--from', manifest, '--results', again, ...mine(folder)];
     const { code, stderr } = await gossip(...args);
@@ -80,7 +80,7 @@ test('--from continues an interrupted simulation, and accepts other paths of its
   inFolder(
     { ...FILES, 'elsewhere/all.yaml': `${GRAPHS['b.yaml']}---\n${GRAPHS['a.yaml']}` },
     async (folder) => {
-      const { manifest, files } = await played(folder);
+      const { manifest, files } = await simulated(folder);
       writeFileSync(join(folder, 'a.yaml'), 'gone: true');
       const { code, stderr } = await gossip(
         'run',
@@ -105,7 +105,7 @@ function refuses(
 ) {
   test(`--from fails ${what}`, () =>
     inFolder(FILES, async (folder) => {
-      const { manifest } = await played(folder);
+      const { manifest } = await simulated(folder);
       const more = change(folder, manifest) ?? [];
       const results = join(folder, 'again');
       const args = ['run', '--from', manifest, '--results', results, ...mine(folder), ...more];
@@ -139,7 +139,7 @@ refuses('if start values were edited', given('a.yaml', '5,4', '4,5'), 'ring', 'S
 
 test('--from uses the graph in the results if its file was edited or deleted', () =>
   inFolder(FILES, async (folder) => {
-    const { manifest, files } = await played(folder);
+    const { manifest, files } = await simulated(folder);
     writeFileSync(join(folder, 'b.yaml'), 'gone: true');
     rmSync(join(folder, 'a.yaml'));
     const again = join(folder, 'again');
@@ -180,7 +180,7 @@ refuses(
 
 test('--from does not run the custom strategy of a manifest unless --strategies names its folder', () =>
   inFolder(FILES, async (folder) => {
-    const { manifest, files } = await played(folder);
+    const { manifest, files } = await simulated(folder);
     const again = ['run', '--from', manifest, '--results', join(folder, 'again')];
     const { code, stderr } = await gossip(...again);
     assert.is(code, 2);

@@ -12,7 +12,7 @@ const GRAPH = graphYaml(
   'valueList: "3,1,4,1,5,9"',
 );
 
-async function played(folder: string, ...args: string[]): Promise<Record<string, string>> {
+async function simulated(folder: string, ...args: string[]): Promise<Record<string, string>> {
   const { code, stderr } = await gossip('run', ...args, '--seed', '1', '--results', folder);
   assert.is(code, 0, stderr);
   return filesBelow(folder);
@@ -36,7 +36,9 @@ test('stores a sweep of two factors with two repetitions under the published key
     'simulationProperties: {note: tried}',
   );
   return inFolder({ 'all.yaml': `${GRAPH}---\n${simulation}` }, async (folder) => {
-    const [top, files] = folderOf(await played(join(folder, 'results'), join(folder, 'all.yaml')));
+    const [top, files] = folderOf(
+      await simulated(join(folder, 'results'), join(folder, 'all.yaml')),
+    );
     assert.match(top, /^sim-wf-[0-9a-f]{8}$/);
     assert.equal(Object.keys(files).sort(), [
       '_gossip/twins/exec-1/run-1/sim-wf_run.json',
@@ -109,7 +111,7 @@ test('stores a sweep of two factors with two repetitions under the published key
 test('stores a single run without subfolders', () =>
   inFolder({ 'graph.yaml': GRAPH }, async (folder) => {
     const args = [join(folder, 'graph.yaml'), '--repetitions', '1', '--name', 'one'];
-    const [, files] = folderOf(await played(join(folder, 'results'), ...args));
+    const [, files] = folderOf(await simulated(join(folder, 'results'), ...args));
     assert.equal(Object.keys(files).sort(), [
       '_gossip/twins/graph.json',
       '_gossip/twins/one-default_run.json',
@@ -127,7 +129,7 @@ test('stores text labels in nodes.csv, with quotes if needed', () =>
   inFolder({ 'friends.adjlist': 'Ann Bob "Cy"\nBob "Cy"\n' }, async (folder) => {
     const args = [join(folder, 'friends.adjlist'), '--start', 'source', '--source', 'Bob'];
     const [, files] = folderOf(
-      await played(join(folder, 'results'), ...args, '--repetitions', '1'),
+      await simulated(join(folder, 'results'), ...args, '--repetitions', '1'),
     );
     assert.is(files['_gossip/friends/nodes.csv'], 'number,label\n0,Ann\n1,Bob\n2,"""Cy"""\n');
     const history = JSON.parse(files['friends/friends-default_node_value_history.json']);
@@ -138,7 +140,7 @@ test('a history of changes has the same values as a history of rounds, and summa
   inFolder({ 'graph.yaml': GRAPH }, async (folder) => {
     const args = [join(folder, 'graph.yaml'), '--repetitions', '1', '--aggregate', 'mean'];
     const of = async (kind: string) =>
-      folderOf(await played(join(folder, kind), ...args, '--history', kind))[1];
+      folderOf(await simulated(join(folder, kind), ...args, '--history', kind))[1];
     const rounds = await of('rounds');
     const changes = await of('changes');
     const summaries = await of('summaries');

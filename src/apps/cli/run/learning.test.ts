@@ -32,7 +32,7 @@ slow(test)(
   'strategies that learn play the same runs in one thread, in several, and on processes',
   () =>
     inFolder({}, async (folder) => {
-      const play = async (name: string, algorithm: string, ...more: string[]) => {
+      const simulate = async (name: string, algorithm: string, ...more: string[]) => {
         const results = join(folder, name);
         const flags = ['--algorithm', algorithm, '--strategies', STRATEGIES, '--repetitions', '3'];
         const all = [...flags, '--seed', '7', '--results', results, ...more];
@@ -41,12 +41,15 @@ slow(test)(
         return rowsBelow(results);
       };
       const all = 'community_label_propagation,least_recently_met,least_loaded_memory';
-      const one = await play('one', all, '--jobs', '1');
+      const one = await simulate('one', all, '--jobs', '1');
       assert.is(one.length, 3);
-      assert.equal(await play('two', all, '--jobs', '2'), one);
-      const builtin = await play('memory', 'community_label_propagation');
+      assert.equal(await simulate('two', all, '--jobs', '2'), one);
+      const builtin = await simulate('memory', 'community_label_propagation');
       const processes = ['--on', 'processes', '--processes', '3'];
-      assert.equal(await play('processes', 'community_label_propagation', ...processes), builtin);
+      assert.equal(
+        await simulate('processes', 'community_label_propagation', ...processes),
+        builtin,
+      );
       const { code, stdout } = await gossip(
         'verify',
         join(folder, 'one'),
@@ -62,14 +65,14 @@ test('numeric node attributes set weights and rates, change the id, and are stor
     const results = join(folder, 'results');
     const file = join(folder, 'team.json');
     const own = ['--strategies', join(folder, 'own')];
-    const play = (...flags: string[]) =>
+    const simulate = (...flags: string[]) =>
       gossip('run', file, ...own, '--seed', '3', '--repetitions', '2', ...flags);
     const clocks = ['--schedule', 'asynchronous', '--clock'];
     for (const flags of [
       ['--algorithm', 'charged'],
       [...clocks, 'battery'],
     ]) {
-      const { code, stderr } = await play('--results', results, ...flags);
+      const { code, stderr } = await simulate('--results', results, ...flags);
       assert.is(code, 0, stderr);
     }
     const graphs = Object.entries(filesBelow(results)).filter(([path]) =>
@@ -87,7 +90,7 @@ test('numeric node attributes set weights and rates, change the id, and are stor
       ['idle', /\(attribute idle\) is 0 for all nodes/],
     ] as const;
     for (const [name, message] of refused) {
-      const { code, stderr } = await play(...clocks, name);
+      const { code, stderr } = await simulate(...clocks, name);
       assert.is(code, 2, name);
       assert.match(stderr, message);
     }

@@ -22,7 +22,7 @@ const SHORT = [
 ];
 
 /** Runs a command that must succeed and leave no process behind. Returns what it has said on standard error. */
-async function play(results: string | null, ...flags: string[]): Promise<string> {
+async function simulate(results: string | null, ...flags: string[]): Promise<string> {
   const where = results === null ? [] : ['--results', results];
   const before = childrenOf(process.pid);
   const { code, stderr } = await gossip('run', ...flags, ...ON, ...where);
@@ -56,7 +56,7 @@ function assertCompleted(folder: string, before: Record<string, string>): void {
 test('flooding delivers to all, with exactly the copies and bytes of the prediction', () =>
   inFolder({}, async (results) => {
     const flags = [...TEN, '--protocol', 'flood', '--duration', '5s', '--repetitions', '1'];
-    assert.match(await play(results, ...flags, '--live'), '1 live run takes 5 s');
+    assert.match(await simulate(results, ...flags, '--live'), '1 live run takes 5 s');
     const memory = join(results, 'memory');
     await gossip('run', ...flags, '--results', memory);
     const [[measured], [predicted]] = [results, memory].map((place) =>
@@ -73,19 +73,19 @@ test('flooding delivers to all, with exactly the copies and bytes of the predict
 
 slow(test)('a repeat has a folder of its own, and --resume completes the latest one', () =>
   inFolder({}, async (results) => {
-    await play(results, ...SHORT, '--seed', '1');
+    await simulate(results, ...SHORT, '--seed', '1');
     const [earlier] = readdirSync(results);
     const unfinished = withoutSecondRun(join(results, earlier));
     // Measurements are ordered to the second.
     await sleep(1010 - (Date.now() % 1000));
-    await play(results, ...SHORT, '--seed', '1');
+    await simulate(results, ...SHORT, '--seed', '1');
     const latest = join(results, readdirSync(results).find((name) => name !== earlier)!);
     const before = withoutSecondRun(latest);
-    const said = await play(results, ...SHORT, '--resume');
+    const said = await simulate(results, ...SHORT, '--resume');
     assert.match(said, '1 live run takes 1 s');
     assert.match(said, 'skipped 1 of 2 runs');
     assertCompleted(latest, before);
-    const again = await play(results, ...SHORT, '--resume', '--seed', '1');
+    const again = await simulate(results, ...SHORT, '--resume', '--seed', '1');
     assert.match(again, 'skipped 2 of 2 runs');
     assert.not.match(again, 'plus the time');
     assert.is(readdirSync(results).length, 2);
@@ -96,13 +96,13 @@ slow(test)('a repeat has a folder of its own, and --resume completes the latest 
 slow(test)('--from completes a measurement in its folder, and begins another one elsewhere', () =>
   inFolder({}, async (folder) => {
     const [results, other] = [join(folder, 'results'), join(folder, 'other')];
-    await play(results, ...SHORT);
+    await simulate(results, ...SHORT);
     const [name] = readdirSync(results);
     const before = withoutSecondRun(join(results, name));
     const from = ['--from', join(results, name, 'manifest.json')];
-    assert.match(await play(null, ...from), 'skipped 1 of 2 runs');
+    assert.match(await simulate(null, ...from), 'skipped 1 of 2 runs');
     assertCompleted(join(results, name), before);
-    assert.match(await play(other, ...from), '2 live runs take');
+    assert.match(await simulate(other, ...from), '2 live runs take');
     assert.is(readdirSync(other).length, 1);
     assert.is.not(readdirSync(other)[0], name);
   }),
@@ -114,7 +114,7 @@ slow(test)(
     inFolder({}, async (results) => {
       const faults = '--rolling-restart all@0s:batch=2:down=1s:wait=1s:leave=true --loss 0.1@1s-2s';
       const flags = `--nodes 6 --protocol swim --warm-up 500ms --duration 11s --repetitions 1 ${faults}`;
-      await play(results, ...flags.split(' '), '--live');
+      await simulate(results, ...flags.split(' '), '--live');
       const [{ leaves, crashes, all_left_ms: time }] = rowsOf(
         join(results, readdirSync(results)[0]),
       );
@@ -130,7 +130,7 @@ const THROWS = `export default {
   receive() {},
 };`;
 
-slow(test)('a protocol that throws gives one error, and its run is not played again', () =>
+slow(test)('a protocol that throws gives one error, and its run is not executed again', () =>
   inFolder({ 'protocols/broken.ts': THROWS }, async (folder) => {
     const code = ['--protocol', 'broken', '--protocols', join(folder, 'protocols')];
     const where = [...ON, '--results', join(folder, 'results')];

@@ -158,7 +158,7 @@ const REFUSED: readonly [flags: readonly string[], problem: RegExp][] = [
   ],
 ];
 
-test('refuses what cannot be played live before it writes anything', () =>
+test('refuses what cannot be simulated live before it writes anything', () =>
   inFolder({}, async (folder) => {
     for (const [flags, problem] of REFUSED) {
       const results = ['--results', join(folder, 'results')];

@@ -5,8 +5,8 @@ import { gossip, inFolder } from '../command.fixture.ts';
 
 const SMALL = ['--nodes', '12', '--seed', '1', '--jobs', '1', '--repetitions', '5'];
 
-/** Plays in a folder, and passes what `gossip run` printed and a function that compares the results. */
-const played = (args, check) =>
+/** Runs in a folder, and passes what `gossip run` printed and a function that compares the results. */
+const simulated = (args, check) =>
   inFolder({}, async (results) => {
     const printed = async (...all) => {
       const { code, stdout, stderr } = await gossip(...all);
@@ -20,7 +20,7 @@ const played = (args, check) =>
 const tablesIn = (text) => text.split('\n\n').filter((part) => part.includes('─'));
 
 test('one run of swim is answered in sentences, with the names that Consul has', () =>
-  played(
+  simulated(
     '--protocol swim --preset consul-lan --latency regions --crash 1@10s --explain',
     async (text, compare) => {
       assert.match(text, /^On average, all nodes know of a crash after 6\.64 s/);
@@ -38,18 +38,18 @@ test('one run of swim is answered in sentences, with the names that Consul has',
   ));
 
 test('a short answer has the unit of false alarms, and only the parameters that are changed', async () => {
-  await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
+  await simulated('--protocol swim --preset lan,wan --duration 5s', (text) => {
     assert.match(text, 'false alarms are per node and hour.');
     assert.not.match(text, /Consul|probe interval|settings also differ/);
   });
-  await played(
+  await simulated(
     '--protocol swim --preset consul-lan --parameter suspicionMult=6 --duration 5s',
     (text) => assert.match(text, /; duration 5s; suspicion mult 6; 5 runs;/),
   );
 });
 
 test("Consul's WAN pool gossips to 3 nodes, and has no setting for some parameters", () =>
-  played(
+  simulated(
     '--protocol swim --preset consul-wan --parameter indirectChecks=1 --duration 5s --explain',
     (text) =>
       assert.match(text, /\(gossip_wan\): .*gossip_nodes 3, .*no setting for: indirect checks 1\./),
@@ -66,14 +66,14 @@ test('with coordinates, nodes send the 226 B/s of UDP that were measured on Cons
   }));
 
 test('without a question, a line names the flags that ask one', () =>
-  played('--protocol swim --preset local --duration 5s', (text) => {
+  simulated('--protocol swim --preset local --duration 5s', (text) => {
     assert.match(text, /These runs have no faults and no items: add --crash 1@10s/);
     assert.not.match(text, 'Consul');
     assert.not.match(tablesIn(text)[0], /dead for all|views agree/);
   }));
 
 test('views that never agreed differ from a run without a fault that ends', () =>
-  played('--protocol swim --partition 0,0.5@1s-30s --duration 30010ms', (text) => {
+  simulated('--protocol swim --partition 0,0.5@1s-30s --duration 30010ms', (text) => {
     assert.match(text, /^ +0 +- /m);
     assert.match(text, /^ +0\.5 +- \(0 of 5 runs\) /m);
     assert.match(text, 'With partition share 0.5, 5 of 5 runs ended before views agreed.');
@@ -81,7 +81,7 @@ test('views that never agreed differ from a run without a fault that ends', () =
   }));
 
 test('a list of protocols with both kinds of views has one table with the outcomes of both', () =>
-  played(
+  simulated(
     '--protocol swim,hyparview --crash 1@2s --items 2 --duration 30s',
     async (text, compare) => {
       for (const [table, ...more] of [tablesIn(text), tablesIn(await compare())]) {
@@ -92,14 +92,14 @@ test('a list of protocols with both kinds of views has one table with the outcom
   ));
 
 test('a trend of detection times has the false alarms beside it', () =>
-  played('--protocol swim --crash 0,1@2s --duration 20s', async (_, compare) => {
+  simulated('--protocol swim --crash 0,1@2s --duration 20s', async (_, compare) => {
     const text = await compare();
     assert.match(text, /False alarms per node and hour.*\n +1 +0 \(at most/s);
     assert.not.match(text, 'is no crash');
   }));
 
 test('a restart that nobody marks is not blamed on the duration', () =>
-  played('--protocol swim --restart 1@1s-3s --duration 20s --explain', (text) => {
+  simulated('--protocol swim --restart 1@1s-3s --duration 20s --explain', (text) => {
     assert.match(text, /or the node came back.*goes undetected if its node is back/s);
     assert.not.match(text, 'A longer --duration');
     assert.match(text, 'so rates depend on the duration');
@@ -107,11 +107,11 @@ test('a restart that nobody marks is not blamed on the duration', () =>
 
 test('a short warm-up of hyparview is named, and its traffic is told by purpose', async () => {
   const flags = '--protocol hyparview --items 1 --duration 5s';
-  await played(`${flags} --warm-up 2s --explain`, (text) => {
+  await simulated(`${flags} --warm-up 2s --explain`, (text) => {
     assert.match(text, `much shorter than the default of ${hyparview.warmUp / 1000}s`);
     assert.match(text, /by kind.*: (?=.*items \d)(?=.*overlay maintenance \d)/);
   });
-  await played(flags, (text) => assert.not.match(text, 'settled'));
+  await simulated(flags, (text) => assert.not.match(text, 'settled'));
 });
 
 test('the names of what runs swim lead to it', async () => {
@@ -120,7 +120,7 @@ test('the names of what runs swim lead to it', async () => {
 });
 
 test('application broadcasts report their queue, and may be larger than metadata', () =>
-  played(
+  simulated(
     '--protocol swim --parameter broadcasts=true --parameter maxQueueSize=4 --items 30 --item-interval 1ms --item-size 600B',
     async (text, compare) => {
       assert.match(text, /^Items reach .*queues dropped items.*queue peak +4\.0\nqueue drops /s);
@@ -129,14 +129,14 @@ test('application broadcasts report their queue, and may be larger than metadata
   ));
 
 test('presets take their own names of settings, and say what they leave out', async () => {
-  await played(
+  await simulated(
     '--protocol swim --preset mimir --parameter memberlist.rejoin-interval=1min --duration 5s',
     (text) => {
       assert.match(text, /dskit opens a TCP connection.*rejoin interval 60s/s);
       assert.not.match(text, 'Alertmanager');
     },
   );
-  await played(
+  await simulated(
     '--protocol swim --preset alertmanager --parameter cluster.gossip-interval=1s --duration 5s',
     (text) => assert.match(text, /Alertmanager 0\.35\.0.*gossip interval 1s/s),
   );
@@ -144,7 +144,7 @@ test('presets take their own names of settings, and say what they leave out', as
 
 test('a new address is answered with the time until views agree, or refused', async () => {
   const flags = '--restart 1@2s-4s:address=new --duration 3min';
-  await played(`--protocol swim ${flags}`, (text) =>
+  await simulated(`--protocol swim ${flags}`, (text) =>
     assert.match(
       text,
       /^On average, views agree \d\d\.\d s after.*\nRunning nodes were declared dead/,

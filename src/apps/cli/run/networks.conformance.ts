@@ -5,8 +5,8 @@ import * as assert from 'uvu/assert';
 import { advisedFlags } from '../../../graph/formats/content.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-/** Plays a file, and returns the nodes and edges that the command says it has read, and the nodes that played. */
-export async function play(file: string, ...flags: string[]) {
+/** Runs a file, and returns the nodes and edges that the command says it has read, and the nodes that were simulated. */
+export async function simulate(file: string, ...flags: string[]) {
   const output = ['--repetitions', '1', '--format', 'json'];
   const start = flags.includes('--start') ? [] : ['--start', 'source'];
   const { code, stdout, stderr } = await inFolder({}, (results) =>
@@ -27,7 +27,7 @@ export function testNetworks(test: Test, folder: string): void {
     test(`${name}: ${right}`, async () => {
       const file = join(folder, name);
       const expected = [nodes, edges, largest];
-      const plain = await play(file);
+      const plain = await simulate(file);
       const isAsked = right === 'ask' || (right === 'read or ask' && plain.code !== 0);
       assert.is(plain.code, isAsked ? 2 : 0, plain.stderr);
       if (!isAsked && right !== 'note') return assert.equal(plain.counts, expected);
@@ -35,7 +35,7 @@ export function testNetworks(test: Test, folder: string): void {
       const counts = right === 'note' ? [plain.counts] : [];
       assert.ok(advice.length > 0, plain.stderr);
       for (const flags of advice) {
-        const advised = await play(file, ...flags);
+        const advised = await simulate(file, ...flags);
         assert.is(advised.code, 0, advised.stderr);
         counts.push(advised.counts);
       }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { play, testNetworks } from './networks.conformance.ts';
+import { simulate, testNetworks } from './networks.conformance.ts';
 
 const FOLDER = fileURLToPath(new URL('../../../../testing/networks', import.meta.url));
 
@@ -10,7 +10,7 @@ testNetworks(test, FOLDER);
 
 test('warns of what may be wrong, and of nothing in ordinary files', async () => {
   const warnings = async (name: string) =>
-    (await play(join(FOLDER, name))).stderr.match(/^gossip: .*/gm)?.join() ?? '';
+    (await simulate(join(FOLDER, name))).stderr.match(/^gossip: .*/gm)?.join() ?? '';
   assert.match(await warnings('case.csv'), /"Cid" and "CID" differ only in case/);
   assert.match(await warnings('cp1252.csv'), /read as Windows-1252/);
   for (const name of ['gephi_dir.csv', 'snap_dir.txt', 'yed_directed.graphml'])
@@ -35,7 +35,7 @@ test('finds a source by its name or its number', async () => {
     ['np_edges.txt', '1', '1.000000000000000000e+00'],
   ];
   for (const [name, source, id] of sources) {
-    const { code, stderr } = await play(join(FOLDER, name), '--source', source);
+    const { code, stderr } = await simulate(join(FOLDER, name), '--source', source);
     assert.is(code, 0, stderr);
     assert.match(stderr, `${source} is the node ${id.slice(0, 60)}`);
   }

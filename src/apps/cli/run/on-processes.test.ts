@@ -27,7 +27,7 @@ const SYNCHRONOUS_MEAN = ['--schedule', 'synchronous', '--aggregate', 'mean'];
 
 slow(test)('writes the same files for one seed in memory, on one process and on four', () =>
   inFolder({}, async (folder) => {
-    const play = async (name: string, ...more: string[]) => {
+    const simulate = async (name: string, ...more: string[]) => {
       const results = join(folder, name);
       const flags = ['--algorithm', ALGORITHMS, '--strategies', STRATEGIES, '--repetitions', '2'];
       const where = ['--seed', '7', '--results', results, ...more];
@@ -35,11 +35,17 @@ slow(test)('writes the same files for one seed in memory, on one process and on 
       assert.is(code, 0, stderr);
       return { stdout, files: filesBelow(results) };
     };
-    const memory = await play('memory');
+    const memory = await simulate('memory');
     assert.is(Object.keys(memory.files).filter((path) => path.endsWith('/runs.csv')).length, 3);
     assert.is(Object.keys(memory.files).filter((path) => /history\.json$/.test(path)).length, 6);
     for (const processes of [1, 4]) {
-      const there = await play(`p${processes}`, '--on', 'processes', '--processes', `${processes}`);
+      const there = await simulate(
+        `p${processes}`,
+        '--on',
+        'processes',
+        '--processes',
+        `${processes}`,
+      );
       assert.is(there.stdout, memory.stdout);
       const [files, expected] = [reproducible(there.files), reproducible(memory.files)];
       assert.equal(Object.keys(files), Object.keys(expected));
@@ -53,7 +59,7 @@ slow(test)('writes the same files for one seed in memory, on one process and on 
     }
     // A second command finds the finished runs, and keeps their timings.
     const before = filesBelow(join(folder, 'p4'));
-    const again = await play('p4');
+    const again = await simulate('p4');
     assert.equal(again.files, before);
     assert.not.ok(Object.keys(memory.files).some((path) => path.endsWith('/timings.csv')));
   }),
@@ -117,7 +123,7 @@ const FAULTY = simulationYaml('faulty', FAULTS.trim()).replace('series: tests', 
 
 slow(test)('simulated faults are the same in memory and on processes, and delay no host', () =>
   inFolder({ 'faulty.yaml': FAULTY }, async (folder) => {
-    const play = async (name: string, ...flags: string[]) => {
+    const simulate = async (name: string, ...flags: string[]) => {
       const results = join(folder, name);
       const files = [KARATE, join(folder, 'faulty.yaml')];
       const all = ['--seed', '7', '--results', results, '--format', 'csv', ...flags];
@@ -130,8 +136,8 @@ slow(test)('simulated faults are the same in memory and on processes, and delay 
       ['--aggregate', 'mean', '--protocol', 'flow-updating'],
       ['--aggregate', 'mean', '--schedule', 'synchronous'],
     ]) {
-      const memory = await play('memory', ...flags);
-      const processes = await play('there', ...flags, '--on', 'processes', '--processes', '3');
+      const memory = await simulate('memory', ...flags);
+      const processes = await simulate('there', ...flags, '--on', 'processes', '--processes', '3');
       assert.is(processes.stdout, memory.stdout);
       assert.equal(processes.files, memory.files);
     }

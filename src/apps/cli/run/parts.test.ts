@@ -247,7 +247,7 @@ withFiles(
   },
 );
 
-test('the library plays the same part', async () => {
+test('the library runs the same part', async () => {
   const { rows, nodes } = await simulate(ISLANDS, { seed: 1, repetitions: 1, rounds: true });
   assert.equal([rows[0].left_out_nodes, nodes], [5, NAMES.slice(2, 7)]);
   const joined = await simulate(ISLANDS, { seed: 1, repetitions: 1, connect: 'edges' });

@@ -11,7 +11,7 @@ test.after(() => rmSync(folder, { recursive: true }));
 /**
  * Runs a ring of six nodes whose resource has this line. Returns the communities in the manifest, or the error message.
  */
-async function play(name: string, line: string, ...flags: string[]): Promise<string> {
+async function simulate(name: string, line: string, ...flags: string[]): Promise<string> {
   const file = join(folder, `${name}.yaml`);
   const list = ['0 1 5', '1 2', '2 3', '3 4', '4 5', '5'].map((text) => `"${text}"`).join(', ');
   writeFileSync(
@@ -34,29 +34,29 @@ ${line}`,
 
 test('strategies use planted communities if they are requested', async () => {
   const own = '  communities: 0,1,0,1,0,1\n';
-  assert.is(await play('planted', own, '--communities', 'planted'), '0 1 0 1 0 1');
+  assert.is(await simulate('planted', own, '--communities', 'planted'), '0 1 0 1 0 1');
   // Like a valueList, the list may end in a comma.
   const ended = own.replace('\n', ',\n');
-  assert.is(await play('ended', ended, '--communities', 'planted'), '0 1 0 1 0 1');
-  assert.is.not(await play('louvain', own), '0 1 0 1 0 1');
+  assert.is(await simulate('ended', ended, '--communities', 'planted'), '0 1 0 1 0 1');
+  assert.is.not(await simulate('louvain', own), '0 1 0 1 0 1');
 });
 
 test('rejects missing and incomplete planted communities', async () => {
   const planted = ['--communities', 'planted'];
   assert.match(
-    await play('none', '', ...planted),
+    await simulate('none', '', ...planted),
     /planted", but the graph none has no communities/,
   );
   assert.match(
-    await play('far', '  communities: 0,1,999999999,0,0,0\n', ...planted),
+    await simulate('far', '  communities: 0,1,999999999,0,0,0\n', ...planted),
     /has "999999999" among its communities: each must be an integer from 0 to 9999999/,
   );
   assert.match(
-    await play('few', '  communities: 0,1\n', ...planted),
+    await simulate('few', '  communities: 0,1\n', ...planted),
     /has 2 community entries for 6 nodes/,
   );
   assert.match(
-    await play('wrong', '  communities: 0,1,x,0,0,0\n', ...planted),
+    await simulate('wrong', '  communities: 0,1,x,0,0,0\n', ...planted),
     /has "x" among its communities/,
   );
 });

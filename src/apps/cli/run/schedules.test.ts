@@ -24,8 +24,8 @@ test('repeated flags are one schedule in any order, and commas sweep it', () =>
       '--loss 0.01',
       '--partition name=0@5s-10s',
     ];
-    const play = (some) => rowsOf(folder, `--protocol swim --repetitions 1 ${some.join(' ')}`);
-    const rows = await play(flags);
+    const simulate = (some) => rowsOf(folder, `--protocol swim --repetitions 1 ${some.join(' ')}`);
+    const rows = await simulate(flags);
     assert.equal(
       rows.map(({ loss, fault_schedule }) => [
         loss,
@@ -37,14 +37,14 @@ test('repeated flags are one schedule in any order, and commas sweep it', () =>
       ],
     );
     assert.equal(
-      (await play(flags.toReversed())).map(({ id }) => id),
+      (await simulate(flags.toReversed())).map(({ id }) => id),
       rows.map(({ id }) => id),
     );
   }));
 
 test('a rolling restart gives the runs of the schedule that it stands for, and lasts as long', () =>
   inFolder({}, async (folder) => {
-    const play = async (faults) =>
+    const simulate = async (faults) =>
       (await rowsOf(folder, `--protocol swim --loss 0.1 --repetitions 3 ${faults}`)).map(
         ({ duration_ms, bytes_per_s, agreed_ms, all_left_ms }) => [
           duration_ms,
@@ -58,15 +58,15 @@ test('a rolling restart gives the runs of the schedule that it stands for, and l
       (names, at) => `--restart name=${names}@${1 + 7 * at}s-${6 + 7 * at}s`,
     );
     assert.equal(
-      await play('--rolling-restart all@1s:batch=3:wait=2s:stagger=0s'),
-      await play(restarts.join(' ')),
+      await simulate('--rolling-restart all@1s:batch=3:wait=2s:stagger=0s'),
+      await simulate(restarts.join(' ')),
     );
     const leaves = batches.map(
       (names, at) => `--leave name=${names}@${1 + 6 * at}s-${7 + 6 * at}s`,
     );
     assert.equal(
-      await play('--rolling-restart all@1s:batch=3:wait=0s:leave=true:stagger=0s'),
-      await play(leaves.join(' ')),
+      await simulate('--rolling-restart all@1s:batch=3:wait=0s:leave=true:stagger=0s'),
+      await simulate(leaves.join(' ')),
     );
   }));
 
@@ -235,7 +235,7 @@ test('a flag replaces only the entries of its kind in a file', () =>
 test('the longest schedule is stored, verified and exported, and a longer one is refused', () =>
   inFolder({}, async (folder) => {
     const results = join(folder, 'out');
-    const play = (length) => {
+    const simulate = (length) => {
       const schedule = Array.from({ length }, (_, at) => ({
         pause: { count: 1, from: `${at}ms`, until: `${at + 1}ms` },
       }));
@@ -248,10 +248,10 @@ test('the longest schedule is stored, verified and exported, and a longer one is
         results,
       );
     };
-    assert.match((await play(2000)).stdout, '""until"":""2s""}}]"');
+    assert.match((await simulate(2000)).stdout, '""until"":""2s""}}]"');
     assert.ok(readFileSync(join(results, readdirSync(results)[0], 'runs.csv')).length < 10_000);
     assert.is((await gossip('verify', results)).stdout, '2 of 2 equal\n');
-    assert.match((await play(2001)).stderr, 'more than 2000 entries');
+    assert.match((await simulate(2001)).stderr, 'more than 2000 entries');
   }));
 
 test('a comparison names the entries in which schedules differ, and the others once', () =>

@@ -16,7 +16,7 @@ import {
   comparable,
   GRAPHS,
   NAMESPACE,
-  playedAtOnce,
+  runAtOnce,
 } from '../../../cluster/kubernetes/runner/assignment.fixture.ts';
 import type { RunnerProgress } from '../../../cluster/kubernetes/runner/progress.ts';
 import { withCollector } from '../../../cluster/telemetry/collector.fixture.ts';
@@ -134,7 +134,7 @@ timedTest(
       const said = await run(pod);
       assert.is(said.code, 0, said.stderr);
       assert.is(said.stdout, '');
-      const expected = await playedAtOnce();
+      const expected = await runAtOnce();
       assert.equal(comparable(pod.results), expected);
       const [folder] = Object.keys(expected)[0].split('/');
       assert.equal(pod.message(), { folder, runs: 20 });
@@ -288,14 +288,14 @@ slow(test)('a pod reports an unreachable storage, and exits after SIGTERM', () =
     const env = { ...process.env, ...pod.environment, ...minio };
     const child = spawn(program, args, { env, stdio: 'ignore' });
     const ended = once(child, 'close');
-    const trouble = async () => {
+    const problem = async () => {
       const answer = await fetch(`http://127.0.0.1:${pod.port}/progress`).catch(() => null);
       return answer && ((await answer.json()) as Partial<RunnerProgress>).trouble;
     };
-    let said = await trouble();
+    let said = await problem();
     while (!said && child.exitCode === null) {
       await sleep(50);
-      said = await trouble();
+      said = await problem();
     }
     child.kill('SIGTERM');
     assert.equal(await ended, [143, null]);

@@ -114,7 +114,7 @@ async function openAndRun(
   const notice = withoutRepeats((text) => log(render(text, spellInPod)));
   const storage = await openWithRetries(assignment.results, {
     notice,
-    onTrouble: (problem) => progress.update({ trouble: problem }),
+    onProblem: (problem) => progress.update({ trouble: problem }),
     signal,
   });
   const identity = await loadIdentity(assignment, flags, notice);

@@ -33,9 +33,9 @@ test('gives the same results as gossip run under each of the conditions', () =>
   inFolder({}, async (folder) => {
     const { code, stderr, files, stdout, results } = await study(folder, STUDY);
     assert.is(code, 0, stderr);
-    const played = join(folder, 'played');
+    const simulated = join(folder, 'played');
     for (const schedule of ['ascending', 'shuffled']) {
-      const flags = ['--schedule', schedule, '--name', `club-${schedule}`, '--results', played];
+      const flags = ['--schedule', schedule, '--name', `club-${schedule}`, '--results', simulated];
       const algorithms = ['--algorithm', 'default,default_memory', '--history', 'none'];
       const said = await gossip(
         'run',
@@ -52,7 +52,7 @@ test('gives the same results as gossip run under each of the conditions', () =>
     const own = Object.keys(files).filter((path) => path.endsWith('.study.json'));
     assert.is(own.length, 1);
     const { [own[0]]: _, ...simulations } = files;
-    assert.equal(timeless(filesBelow(played)), simulations);
+    assert.equal(timeless(filesBelow(simulated)), simulations);
     const compared = await gossip('compare', results);
     assert.equal(compared.stdout.split('\n').sort(), stdout.split('\n').sort());
   }));
@@ -83,7 +83,7 @@ slow(test)('writes a report, figures and tables if the file or flags ask for the
   }),
 );
 
-test('plays all algorithms with each kind of faults', () =>
+test('runs all algorithms with each kind of faults', () =>
   inFolder({}, async (folder) => {
     const faults = 'faults: [{loss: 0.1}, {crash: {count: 2, at: 3}}]';
     const text = `graphs: ${KARATE}\nalgorithm: default\nrepetitions: 5\nstart: source\n${faults}\n`;
@@ -405,8 +405,8 @@ test('gossip study init writes a valid study, and overwrites no file', () =>
     const file = join(folder, 'new.yaml');
     const { code, stderr } = await gossip('study', 'init', file);
     assert.is(code, 0, stderr);
-    const played = await gossip('study', file, '--dry-run', '--format', 'json');
-    assert.is(JSON.parse(played.stdout).runs, 90);
+    const simulated = await gossip('study', file, '--dry-run', '--format', 'json');
+    assert.is(JSON.parse(simulated.stdout).runs, 90);
     assert.match((await gossip('study', 'init', file)).stderr, /the file already exists/);
 
     const asked = join(folder, 'asked.yaml');

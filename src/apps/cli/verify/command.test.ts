@@ -28,15 +28,15 @@ const STRATEGY = `export default {
   summary: 'by degree', measures: ['degree'], parameters: {},
   weigh(view, parameters, out) { for (let i = 0; i < view.degree; i++) out[i] = view.measures.degree[i]; } };`;
 
-async function play(folder: string, ...args: string[]): Promise<string> {
+async function simulate(folder: string, ...args: string[]): Promise<string> {
   const results = join(folder, 'results');
   const { code, stderr } = await gossip('run', ...args, '--seed', '3', '--results', results);
   assert.is(code, 0, stderr);
   return results;
 }
 
-const playFiles = (folder: string, ...more: string[]) =>
-  play(folder, ...Object.keys(FILES).map((name) => join(folder, name)), ...more);
+const simulateFiles = (folder: string, ...more: string[]) =>
+  simulate(folder, ...Object.keys(FILES).map((name) => join(folder, name)), ...more);
 
 /** Runs gossip verify and returns the printed lines. */
 async function verified(expectedCode: number, ...args: string[]): Promise<string[]> {
@@ -55,7 +55,7 @@ function spoil(results: string, pattern: RegExp, change: (text: string) => strin
 
 test('reports unchanged runs as equal, for a sample, all runs or one simulation', () =>
   inFolder(FILES, async (folder) => {
-    const results = await playFiles(folder);
+    const results = await simulateFiles(folder);
     assert.equal(await verified(0, results), ['16 of 16 equal']);
     assert.equal(await verified(0, results, '--sample', '5', '--seed', '1'), ['5 of 5 equal']);
     const [manifest] = Object.keys(filesBelow(results)).filter((path) => /manifest/.test(path));
@@ -65,7 +65,7 @@ test('reports unchanged runs as equal, for a sample, all runs or one simulation'
 
 test('prints the first difference with object, round, node and both values', () =>
   inFolder(FILES, async (folder) => {
-    const results = await playFiles(folder);
+    const results = await simulateFiles(folder);
     const history = spoil(results, /values\/exec-2\/run-3\/.*history/, (text) =>
       text.replace(/("round_num": 1,[^}]*"3": )\d+/, '$177'),
     );
@@ -79,7 +79,7 @@ test('prints the first difference with object, round, node and both values', () 
 
 test('compares the summary, the row and the line in runs.csv of each run', () =>
   inFolder(FILES, async (folder) => {
-    const results = await playFiles(folder, '--history', 'changes');
+    const results = await simulateFiles(folder, '--history', 'changes');
     const at = (place: string) => new RegExp(`plain/${place}`);
     const rounds = (text: string) => text.replace(/"num_rounds": \d+/, '"num_rounds": 99');
     const summary = spoil(results, at('exec-1/run-1/sim_summary'), rounds);
@@ -115,7 +115,7 @@ test('compares the summary, the row and the line in runs.csv of each run', () =>
 slow(test)('compares pictures', () =>
   inFolder({ 'pair.yaml': graphYaml('pair', ['0 1', '1']) }, async (folder) => {
     const pair = join(folder, 'pair.yaml');
-    const results = await play(folder, pair, '--repetitions', '1', '--visualize');
+    const results = await simulate(folder, pair, '--repetitions', '1', '--visualize');
     assert.equal(await verified(0, results), ['1 of 1 equal']);
     const drawn = spoil(results, /pair\/.*round-1\.gexf/, (text) =>
       text.replace('value="', 'value="9'),
@@ -131,9 +131,9 @@ test('rebuilds graphs from the results, even if the original file has changed', 
     { ...FILES, 'friends.txt': 'Ann "Bob, B"\n"Bob, B" Cid\nCid Dan\nAnn Dan\n' },
     async (folder) => {
       for (const history of ['rounds', 'changes']) {
-        await playFiles(folder, '--history', history, '--name', `n-${history}`);
+        await simulateFiles(folder, '--history', history, '--name', `n-${history}`);
       }
-      const results = await play(folder, join(folder, 'friends.txt'), '--repetitions', '2');
+      const results = await simulate(folder, join(folder, 'friends.txt'), '--repetitions', '2');
       for (const name of ['values.yaml', 'plain.yaml', 'friends.txt']) rmSync(join(folder, name));
       const away = join(folder, 'away');
       renameSync(results, away);
@@ -143,7 +143,7 @@ test('rebuilds graphs from the results, even if the original file has changed', 
 
 test("reads graphs that the results lack from the manifest's paths or from the arguments", () =>
   inFolder(FILES, async (folder) => {
-    const results = await playFiles(folder, '--history', 'none');
+    const results = await simulateFiles(folder, '--history', 'none');
     for (const path of Object.keys(filesBelow(results))) {
       if (path.endsWith('/graph.json')) rmSync(join(results, path));
     }
@@ -164,7 +164,7 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
   inFolder(FILES, async (folder) => {
     const properties = '  simulationProperties: {note: "two\\nlines"}\n';
     writeFileSync(join(folder, 'sim.yaml'), `${FILES['sim.yaml'].trimEnd()}\n${properties}`);
-    const results = await playFiles(folder, '--history', 'none');
+    const results = await simulateFiles(folder, '--history', 'none');
     const [path, whole] = Object.entries(filesBelow(results)).find(([key]) =>
       /runs\.csv/.test(key),
     )!;
@@ -198,7 +198,7 @@ test('runs a custom strategy only if its folder is named', () =>
   inFolder({ ...FILES, 'mine/by_degree.js': STRATEGY }, async (folder) => {
     const mine = ['--strategies', join(folder, 'mine')];
     const graph = join(folder, 'plain.yaml');
-    const results = await play(folder, graph, '--algorithm', 'by_degree', ...mine);
+    const results = await simulate(folder, graph, '--algorithm', 'by_degree', ...mine);
     const { code, stderr } = await gossip('verify', results);
     assert.is(code, 2);
     assert.match(stderr, /by_degree is a custom strategy.*--strategies/);
@@ -207,7 +207,7 @@ test('runs a custom strategy only if its folder is named', () =>
 
 test('reports edited manifests, unknown seeds and missing runs', () =>
   inFolder(FILES, async (folder) => {
-    const results = await playFiles(folder);
+    const results = await simulateFiles(folder);
     const published = Object.entries(publishedObjects('sim-wf-18946627')).map(
       ([key, text]) => [`published/${key}`, text] as const,
     );

@@ -180,6 +180,6 @@ async function* findRepeatableRuns(
   }
 }
 
-function formatDifference({ key, where, stored, played }: Difference, verb: string): string {
-  return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, ${verb} ${played}`;
+function formatDifference({ key, where, stored, repeated }: Difference, verb: string): string {
+  return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, ${verb} ${repeated}`;
 }

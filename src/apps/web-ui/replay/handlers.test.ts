@@ -39,7 +39,7 @@ function clientOf(open: (place: RunPlace) => OpenedRun) {
   return { client: createClient(SimulationService, transport), asked };
 }
 
-function played(host: Partial<HostConfiguration> = {}, lastRound: number | null = null) {
+function simulated(host: Partial<HostConfiguration> = {}, lastRound: number | null = null) {
   const replay = createReplay({ host: { ...HOST, ...host }, maxRounds: MAX_ROUNDS }, 1);
   return openReplay(replay, NAMES, lastRound);
 }
@@ -68,8 +68,8 @@ const place = { folder: 'club-1a2b3c4d', graph: 'karate' };
 
 test('reads the history of a run in steps or exactly', async () => {
   for (const aggregate of ['minimum', 'mean'] as const) {
-    const { client } = clientOf(() => played({ aggregate }));
-    const expected = await valuesOf(played({ aggregate }));
+    const { client } = clientOf(() => simulated({ aggregate }));
+    const expected = await valuesOf(simulated({ aggregate }));
     for (const exact of [false, true]) {
       const decoder = createHistoryDecoder();
       for await (const { part } of client.readHistory({ place, exact })) decoder.add(part!);
@@ -89,8 +89,10 @@ test('reads the history of a run in steps or exactly', async () => {
 });
 
 test('returns values, exchanges and nodes after each round', async () => {
-  const { client, asked } = clientOf(() => played({ memory: 'complex', priorPartnerFactor: 0.25 }));
-  const rounds = await valuesOf(played({ memory: 'complex', priorPartnerFactor: 0.25 }));
+  const { client, asked } = clientOf(() =>
+    simulated({ memory: 'complex', priorPartnerFactor: 0.25 }),
+  );
+  const rounds = await valuesOf(simulated({ memory: 'complex', priorPartnerFactor: 0.25 }));
   const met = new Map<number, number>();
   for (const [round, values] of rounds.entries()) {
     assert.equal((await client.getValues({ place, round })).values, values);
@@ -166,8 +168,8 @@ test('reads stored runs and explains why they cannot be replayed', async () => {
 });
 
 test('explains which run, round or node does not exist', async () => {
-  const { client } = clientOf(() => played());
-  const last = (await valuesOf(played())).length - 1;
+  const { client } = clientOf(() => simulated());
+  const last = (await valuesOf(simulated())).length - 1;
   const beyond = [
     'OutOfRange',
     `round ${last + 1} does not exist: the run ended after round ${last}`,
@@ -194,7 +196,7 @@ test('keeps a few runs open, and retries one that could not be opened', async ()
   let broken = true;
   const { client, asked } = clientOf(() => {
     if (broken) throw new ConnectError('there is no such run', Code.NotFound);
-    return played();
+    return simulated();
   });
   const ask = (run: number) => refusal(client.getValues({ place: { ...place, run }, round: 0 }));
   assert.equal(await ask(1), ['NotFound', 'there is no such run']);

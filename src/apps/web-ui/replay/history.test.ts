@@ -61,7 +61,7 @@ const runs = fc
 
 test('decodes the encoded codes, values and figures in any order', () => {
   fc.assert(
-    fc.property(runs, fc.infiniteStream(fc.nat(35)), ({ rounds, flushEach, ...run }, looks) => {
+    fc.property(runs, fc.infiniteStream(fc.nat(35)), ({ rounds, flushEach, ...run }, queries) => {
       const decoder = createHistoryDecoder();
       for (const part of partsOf(run, rounds, flushEach)) decoder.add(part);
       assert.equal(
@@ -80,9 +80,9 @@ test('decodes the encoded codes, values and figures in any order', () => {
       const isExact = aggregate !== 'mean' || run.exact;
       const least = finalValue('minimum', start);
       const step = finalValue('maximum', start) / 255 - least / 255;
-      for (const look of [...looks.take(20)]) {
-        const shown = [...rounds.keys()].findLast((round) => round <= look);
-        const codes = decoder.codes(look);
+      for (const query of [...queries.take(20)]) {
+        const shown = [...rounds.keys()].findLast((round) => round <= query);
+        const codes = decoder.codes(query);
         const values = shown === undefined ? [] : rounds.get(shown)!;
         assert.is(codes.length, values.length);
         values.forEach((value, node) => {

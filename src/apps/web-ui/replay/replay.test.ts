@@ -12,12 +12,12 @@ const nameOf = (node: number) => `node ${node}`;
 
 /** Returns the values by round that a listener of the run gets. */
 async function valuesOfRun({ host, maxRounds }: ReplaySettings, repetition: number) {
-  const player = createHost();
-  await player.configure(host);
+  const executor = createHost();
+  await executor.configure(host);
   const { aggregate } = host;
   const rounds: Float64Array[] = [];
   const onRound = (_: number, values: Float64Array) => void rounds.push(values.slice());
-  await executeRun(player, { maxRounds, aggregate }, repetition, undefined, onRound);
+  await executeRun(executor, { maxRounds, aggregate }, repetition, undefined, onRound);
   return rounds;
 }
 
@@ -33,8 +33,8 @@ function expectedStory(settings: ReplaySettings, repetition: number, node: numbe
   steps.reset(repetition, node);
   const values = [steps.values[node]];
   const met = new Map<number, [initiated: number, answered: number, lastRound: number]>();
-  for (let played = 1; played <= round; played++) {
-    steps.play(played);
+  for (let simulated = 1; simulated <= round; simulated++) {
+    steps.runRound(simulated);
     values.push(steps.values[node]);
     const { initiators, partners, fates } = steps.exchanges();
     initiators.forEach((initiator, turn) => {
@@ -43,7 +43,7 @@ function expectedStory(settings: ReplaySettings, repetition: number, node: numbe
       const other = initiator === node ? partners[turn] : initiator;
       const [initiated, answered] = met.get(other) ?? [0, 0];
       const own = Number(initiator === node);
-      met.set(other, [initiated + own, answered + 1 - own, played]);
+      met.set(other, [initiated + own, answered + 1 - own, simulated]);
     });
   }
   const meetings = [...met].sort(([a], [b]) => a - b);
@@ -103,7 +103,7 @@ test('rounds and stories do not depend on the order of the calls', async () => {
             if (isOver) return assert.is(seen, null);
             const steps = createSteps(host);
             steps.reset(2, null);
-            for (let played = 1; played <= round; played++) steps.play(played);
+            for (let simulated = 1; simulated <= round; simulated++) steps.runRound(simulated);
             assert.equal(seen, steps.exchanges());
           }
         };

@@ -77,7 +77,7 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     const activeSteps = canContinue ? steps! : begin(node ?? recorder?.node ?? null);
     const yieldIfDue = createYield(signal);
     for (await yieldIfDue(); round < target && !hasEnded; await yieldIfDue()) {
-      const progress = activeSteps.play(round + 1);
+      const progress = activeSteps.runRound(round + 1);
       round++;
       recorder?.record(round);
       hasEnded = endsAfter(round, progress);
@@ -102,7 +102,7 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
       const yieldIfDue = createYield(signal);
       await historyHost.configure(host);
       let progress = await historyHost.reset(repetition);
-      for (let completedRounds = 0; ; progress = await historyHost.play(++completedRounds)) {
+      for (let completedRounds = 0; ; progress = await historyHost.runRound(++completedRounds)) {
         await yieldIfDue();
         yield await historyHost.values();
         if (endsAfter(completedRounds, progress)) return;

@@ -28,7 +28,7 @@ function served(handlers: Handlers) {
   return { client: createClient(SimulationService, transport), calls, logged };
 }
 
-async function told(call: Promise<unknown>): Promise<string> {
+async function reported(call: Promise<unknown>): Promise<string> {
   try {
     await call;
     return 'ok';
@@ -56,8 +56,8 @@ test('reports invalid requests in detail, but hides internal errors', async () =
         throw thrown;
       },
     });
-    assert.is(await told(client.getSimulation({})), expected);
-    assert.is(await told(collectAll(client.readHistory({}))), expected);
+    assert.is(await reported(client.getSimulation({})), expected);
+    assert.is(await reported(collectAll(client.readHistory({}))), expected);
     const problems = expected.startsWith('Internal') ? 1 : 0;
     assert.is(logged.length, problems, 'at most one line a second');
     if (problems > 0) assert.match(`${logged[0]}`, inside);
@@ -88,11 +88,11 @@ test('counts calls by code, and open streams', () => {
     const client = createClient(SimulationService, transport);
     await client.getServer({});
     await client.getServer({});
-    await told(client.getSimulation({}));
+    await reported(client.getSimulation({}));
     await collectAll(client.readHistory({}));
     const leaving = [new AbortController(), new AbortController()];
     const streams = leaving.map(({ signal }) =>
-      told(collectAll(client.watchServer({}, { signal }))),
+      reported(collectAll(client.watchServer({}, { signal }))),
     );
     while (calls.streams < 2) await sleep(1);
     for (const left of [1, 0]) {

@@ -37,22 +37,22 @@ function watcher(addresses: readonly string[], token: string) {
     close: () => ending.abort(),
     watch(request = {}) {
       const stopping = new AbortController();
-      const told: WatchHostsResponse[] = [];
+      const reported: WatchHostsResponse[] = [];
       const decoder = createHistoryDecoder();
       const over = (async () => {
         for await (const message of client.watchHosts(request, { signal: stopping.signal })) {
-          told.push(message);
+          reported.push(message);
           if (message.part !== undefined) decoder.add(message.part);
         }
       })().catch((error) => {
         if (!stopping.signal.aborted) throw error;
       });
       return {
-        told,
+        reported,
         decoder,
-        graphs: () => told.flatMap(({ graph }) => graph ?? []),
-        nodeServices: () => told.findLast(({ nodeServices }) => nodeServices)?.nodeServices,
-        problems: () => told.at(-1)?.problems ?? [],
+        graphs: () => reported.flatMap(({ graph }) => graph ?? []),
+        nodeServices: () => reported.findLast(({ nodeServices }) => nodeServices)?.nodeServices,
+        problems: () => reported.at(-1)?.problems ?? [],
         lastRound: () => decoder.rounds.at(-1)?.round ?? null,
         async end() {
           stopping.abort();
@@ -95,7 +95,12 @@ function drive(
           nodes: [ranges[index]],
         }),
       ),
-    play: (repetition: number, firstRound: number, rounds: number, start: readonly number[] = []) =>
+    runRounds: (
+      repetition: number,
+      firstRound: number,
+      rounds: number,
+      start: readonly number[] = [],
+    ) =>
       each((index) =>
         remotes[index].client.play({
           epoch: BigInt(epoch),
@@ -108,14 +113,14 @@ function drive(
   };
 }
 
-/** Returns the values by round, from round 0, played in memory. */
+/** Returns the values by round, from round 0, executed in memory. */
 async function inMemory(of: HostConfiguration, repetition: number, rounds: number) {
   const host = createHost();
   await host.configure(of);
   await host.reset(repetition);
   const values = [Array.from(await host.values())];
   for (let round = 1; round <= rounds; round++) {
-    await host.play(round);
+    await host.runRound(round);
     values.push(Array.from(await host.values()));
   }
   return values;
@@ -141,7 +146,7 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
   );
   try {
     const of = settings({ memory: 'complex', aggregate: 'minimum' });
-    const played = await inMemory(of, 1, 6);
+    const simulated = await inMemory(of, 1, 6);
     const driver = drive(processes, of, 1, NAMES);
     const one = watching.watch();
     await until('both wait', () => one.problems().length === 2);
@@ -152,7 +157,7 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
       ),
     );
     await driver.configure();
-    await driver.play(1, 1, 1, played[0]);
+    await driver.runRounds(1, 1, 1, simulated[0]);
     await until('the first round', () => one.lastRound() === 1);
     assert.equal(one.problems(), []);
     const [graph] = one.graphs();
@@ -168,11 +173,11 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
     assert.is(new Set(graph.communities).size > 1, true);
     assert.is(one.decoder.beginning?.aggregate, Aggregate.MINIMUM);
 
-    await driver.play(1, 2, 3);
+    await driver.runRounds(1, 2, 3);
     await until('three more', () => one.lastRound() === 4);
     const values = (round: number) =>
       Array.from(one.decoder.codes(round), (code) => one.decoder.valueOf(code));
-    for (const round of [1, 2, 3, 4]) assert.equal(values(round), played[round]);
+    for (const round of [1, 2, 3, 4]) assert.equal(values(round), simulated[round]);
 
     const two = watching.watch();
     await until('who comes later', () => two.lastRound() === 4);
@@ -182,9 +187,9 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
       [1, 1],
     );
     await one.end();
-    await driver.play(1, 5, 2);
+    await driver.runRounds(1, 5, 2);
     await until('the last completed round', () => two.lastRound() === 6);
-    assert.is(two.decoder.rounds.at(-1)?.distinct, new Set(played[6]).size);
+    assert.is(two.decoder.rounds.at(-1)?.distinct, new Set(simulated[6]).size);
     await two.end();
     await until('nobody watches', () => proxies.every(({ open }) => open() === 0));
   } finally {
@@ -199,15 +204,15 @@ timedTest('hosts: follows the next run and simulation, and reconnects to a lost 
   const watching = watcher([client.address, proxy.address], processes.token);
   try {
     const of = settings({ aggregate: 'mean', tolerance: 0.01 });
-    const played = await inMemory(of, 1, 3);
+    const simulated = await inMemory(of, 1, 3);
     const driver = drive(processes, of, 2, NAMES);
     await driver.configure();
-    await driver.play(1, 1, 3, played[0]);
+    await driver.runRounds(1, 1, 3, simulated[0]);
     const seen = watching.watch();
     await until('the round before', () => seen.lastRound() === 3);
     assert.is(seen.decoder.beginning?.aggregate, Aggregate.MEAN);
 
-    await driver.play(2, 1, 2, played[0]);
+    await driver.runRounds(2, 1, 2, simulated[0]);
     await until('another run', () => seen.decoder.beginning?.place?.run === 2);
     await until('its second round', () => seen.lastRound() === 2);
 
@@ -221,7 +226,7 @@ timedTest('hosts: follows the next run and simulation, and reconnects to a lost 
     const path = graphFromEdges(4, Uint32Array.of(0, 1, 2), Uint32Array.of(1, 2, 3));
     const anew = drive(processes, settings({ graph: path }), 3, ['<b>a</b>', 'b', 'c', 'd']);
     await anew.configure();
-    await anew.play(2, 1, 1, [4, 3, 2, 1]);
+    await anew.runRounds(2, 1, 1, [4, 3, 2, 1]);
     await until('the graph of the next simulation', () => seen.graphs().length > before);
     await until('its first round', () => seen.decoder.beginning?.nodes === 4);
     const { names, sources, targets } = seen.graphs().at(-1)!;
@@ -261,7 +266,7 @@ timedTest('hosts: notices a new host at the same address with the same epoch', a
       await driver.configure();
       proxy.cut();
       proxy.mend(processes.remotes[index].client.address);
-      await driver.play(1, 1, 1, [...names.keys()]);
+      await driver.runRounds(1, 1, 1, [...names.keys()]);
       await until(`a path of ${nodes}`, () => seen.decoder.beginning?.nodes === nodes);
       assert.equal(seen.graphs().at(-1)?.names, names);
     }
@@ -285,7 +290,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
   const of = settings();
   const driver = drive(processes, of, 5, NAMES);
   await driver.configure();
-  await driver.play(1, 1, 1, (await inMemory(of, 1, 0))[0]);
+  await driver.runRounds(1, 1, 1, (await inMemory(of, 1, 0))[0]);
   await said([nobody], '', new RegExp(`^the host at ${nobody} does not answer`));
   await said([client.address], 'another', /requires a token: set GOSSIP_HOSTS_TOKEN/);
   await said(

@@ -161,14 +161,14 @@ function useHeadingFocus(view: string): void {
 }
 
 function waitForElement(selector: string, found: (element: HTMLElement) => void): () => void {
-  const look = () => {
+  const check = () => {
     const element = document.querySelector<HTMLElement>(selector);
     if (element === null) return;
     observer.disconnect();
     found(element);
   };
-  const observer = new MutationObserver(look);
+  const observer = new MutationObserver(check);
   observer.observe(document.body, { childList: true, subtree: true });
-  look();
+  check();
   return () => observer.disconnect();
 }

@@ -118,7 +118,7 @@ for (const protocol of Object.keys(PROTOCOLS) as (keyof typeof PROTOCOLS)[]) {
         const driver = driverOf(hosts, settings());
         await driver.configure();
         await driver.reset(1);
-        await driver.play(1);
+        await driver.runRounds(1);
         const client = clientOf(hosts[0], '', protocol);
         for (const headers of LONG_DEADLINES[protocol]) {
           const done = new AbortController();
@@ -131,7 +131,7 @@ for (const protocol of Object.keys(PROTOCOLS) as (keyof typeof PROTOCOLS)[]) {
             (error) => ConnectError.from(error).code,
           );
           assert.is(ended, Code.DeadlineExceeded);
-          await driver.play(1);
+          await driver.runRounds(1);
           assert.is((await rounds.next()).value?.round, round + 1);
           done.abort();
         }

@@ -37,7 +37,7 @@ export interface ConcurrentRun {
   /** Begins a run. Throws GossipError `input` if the request is invalid. */
   begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void;
   /** Runs the requested rounds. If the request has start values, begins the run first. Rejects if an exchange fails. */
-  play(request: PlayRequest): Promise<RoundsWithTraffic>;
+  runRounds(request: PlayRequest): Promise<RoundsWithTraffic>;
   /** Returns the values of a node of this process after each round. See `SimulationHost.history`. */
   history(node: number): Float64Array;
   /** Answers an exchange request from a peer. */
@@ -140,12 +140,12 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
     const problem = findExchangeProblem(first, shards, completed.last?.round ?? 0);
     if (problem !== null) return refused('unknown-node', problem);
     if (shard === undefined || first.pickOnly) {
-      shards.hear(first);
+      shards.receivePick(first);
       return { value: 0 };
     }
     const request = readInto(shards.createMessage(), first);
     if (request instanceof TransportError) return request;
-    shards.hear(first);
+    shards.receivePick(first);
     return answerInTurn(waiting, (reply) => shard.receive(first, request, reply));
   }
 
@@ -158,7 +158,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
       return completed.last;
     },
     begin,
-    async play(request) {
+    async runRounds(request) {
       const { firstRound, rounds } = request;
       if (rounds < 1 || rounds > MAX_ROUNDS) throw inputError(`rounds must be 1..${MAX_ROUNDS}`);
       if (firstRound === 1 && request.start.length > 0) begin(request);
@@ -177,7 +177,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
       meter = traffic;
       const parts = await new Promise<ShardRound[][]>((resolve, reject) => {
         fail = reject;
-        shards.play(firstRound, firstRound + rounds - 1).then(resolve, reject);
+        shards.runRounds(firstRound, firstRound + rounds - 1).then(resolve, reject);
       });
       fail = () => {};
       unfinished = 0;

@@ -204,7 +204,7 @@ timedTest('an invalid request is refused and changes nothing', () =>
     const [good] = driver.requests;
     await driver.configure({ epoch: 3n });
     await driver.reset(1);
-    const before = await driver.play(2);
+    const before = await driver.runRounds(2);
     const hostless = good.peers!.filter((_, index) => index > 0);
     const twice = [...good.peers!, good.peers![0]];
     const bad: [Promise<unknown>, string][] = [
@@ -256,7 +256,7 @@ timedTest('an invalid request is refused and changes nothing', () =>
       assert.match(said, says);
       assert.is(code, Code.InvalidArgument, says);
     }
-    assert.equal([...before, ...(await driver.play(2))], (await inMemory(of, 1, 4)).values);
+    assert.equal([...before, ...(await driver.runRounds(2))], (await inMemory(of, 1, 4)).values);
   }),
 );
 
@@ -268,7 +268,7 @@ timedTest('unknown callers cannot control a host or change the trace', () =>
       const driver = driverOf(hosts, of, TOKEN);
       await driver.configure();
       await driver.reset(1);
-      const values = await driver.play(2);
+      const values = await driver.runRounds(2);
 
       const [good] = driver.requests;
       for (const token of ['', 'a secret', `${TOKEN}.`]) {
@@ -315,7 +315,7 @@ timedTest('unknown callers cannot control a host or change the trace', () =>
         [8, 9, 13, 14, 15].map((id) => `${id}: refusal 3`),
       );
 
-      values.push(...(await driver.play(3)));
+      values.push(...(await driver.runRounds(3)));
       assert.equal(values, (await inMemory(of, 1, 5)).values);
     },
     { token: TOKEN },
@@ -372,16 +372,16 @@ timedTest('Watch sends the rounds of all runs to several watchers', () =>
     await driver.reset(1);
     // Waits until both watchers are connected.
     while (seen.some((rounds) => rounds.length === 0)) {
-      await driver.play(1);
+      await driver.runRounds(1);
       await sleep(20);
     }
     await driver.reset(2);
-    await driver.play(2);
+    await driver.runRounds(2);
     await driver.reset(3);
-    await driver.play(1);
+    await driver.runRounds(1);
     await driver.configure({ epoch: 2n });
     await driver.reset(1);
-    await driver.play(1);
+    await driver.runRounds(1);
     await Promise.all(watchers);
     for (const rounds of seen) {
       assert.match(rounds[0], /^1 1 \d+$/);
@@ -397,23 +397,23 @@ timedTest('Stop closes everything before the deadline, even during rounds and wi
     const driver = driverOf(hosts, settings());
     await driver.configure();
     await driver.reset(1);
-    await driver.play(1);
+    await driver.runRounds(1);
     let isWatching = false;
     const watching = (async () => {
       for await (const _ of clientOf(host).watch({})) isWatching = true;
     })().catch((error: Error) => error);
     while (!isWatching) await sleep(5);
-    // The other host does not play, so the rounds of this one do not finish, and exchanges wait at both.
-    const plays = [0, 1].map(() =>
+    // The other host does not execute, so the rounds of this one do not finish, and exchanges wait at both.
+    const runs = [0, 1].map(() =>
       refusal(driver.clients[0].play({ epoch: 1n, repetition: 1, firstRound: 2, rounds: 3 })),
     );
     // The refusal of one call shows that the rounds of the other are in progress.
-    const refused = await Promise.race(plays.map((play, index) => play.then(() => index)));
-    const playing = plays[1 - refused];
+    const refused = await Promise.race(runs.map((simulate, index) => simulate.then(() => index)));
+    const running = runs[1 - refused];
     await sleep(100);
     await driver.clients[0].stop({ deadlineMilliseconds: 10_000 });
     await within('it stops', host.stopped);
-    const [code, said] = await playing;
+    const [code, said] = await running;
     assert.is(code, Code.Aborted);
     assert.match(said, 'the host has stopped');
     const ending = await watching;

@@ -83,11 +83,11 @@ export function hostService(
       host.reset(request);
       return {};
     }),
-    play: withConnectErrors(async (request) => toPlayResponse(await host.play(request))),
+    play: withConnectErrors(async (request) => toPlayResponse(await host.runRounds(request))),
     async *playEach(requests) {
       const answer = async ({ play = create(PlayRequestSchema) }: PlayEachRequest) => ({
         lane: play.lane,
-        played: toPlayResponse(await host.play(play)),
+        played: toPlayResponse(await host.runRounds(play)),
       });
       try {
         yield* answerEach(requests, answer);
@@ -97,7 +97,7 @@ export function hostService(
     },
     async *playLive(requests) {
       try {
-        yield* live.play(requests);
+        yield* live.run(requests);
       } catch (error) {
         throw asConnectError(error, process.spell);
       }

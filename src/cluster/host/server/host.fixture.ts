@@ -50,14 +50,14 @@ export function startOf(of: HostConfiguration): number[] {
   return [...computeRunStart(of, 1).values];
 }
 
-/** For tests: plays rounds on one host in memory and returns all values by round. */
+/** For tests: executes rounds on one host in memory and returns all values by round. */
 export async function inMemory(of: HostConfiguration, repetition: number, rounds: number) {
   const host = createHost();
   await host.configure(of);
   await host.reset(repetition);
   const values: number[][] = [];
   for (let round = 1; round <= rounds; round++) {
-    await host.play(round);
+    await host.runRound(round);
     values.push([...(await host.values())]);
   }
   return { values, participations: [...(await host.participations())] };
@@ -145,8 +145,8 @@ export interface Driver {
   readonly requests: readonly Configuration[];
   configure(given?: Configuration): Promise<void>;
   reset(repetition: number): Promise<void>;
-  /** Plays the next rounds and returns all values after each of them. */
-  play(rounds: number): Promise<number[][]>;
+  /** Executes the next rounds and returns all values after each of them. */
+  runRounds(rounds: number): Promise<number[][]>;
 }
 
 /** For tests: distributes the nodes evenly. The first host has two ranges, which exchange over TCP too. */
@@ -185,7 +185,7 @@ export function driverOf(hosts: readonly ServedHost[], of: HostConfiguration, to
       firstRound = 1;
       await Promise.all(clients.map((client) => client.reset({ ...now, start })));
     },
-    async play(rounds) {
+    async runRounds(rounds) {
       const answers = await Promise.all(
         clients.map((client) => client.play({ ...now, firstRound, rounds })),
       );

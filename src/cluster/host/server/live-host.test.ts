@@ -50,13 +50,13 @@ async function withoutServer(createTcp: CreateTcp, patience?: number) {
   const live = createLiveHost(tcp, () => host.configured, patience);
   const [request] = liveRequests([await tcp.listen(host.answer)], liveFlood());
   await host.configure(create(proto.ConfigureRequestSchema, request));
-  const play = (...steps: Step[]) => {
+  const simulate = (...steps: Step[]) => {
     const requests = new PassThrough({ objectMode: true });
     for (const step of steps)
       requests.write(create(proto.PlayLiveRequestSchema, { epoch: 1n, step }));
-    return live.play(requests);
+    return live.run(requests);
   };
-  return { host, live, play };
+  return { host, live, simulate };
 }
 
 timedTest('Watch streams a live run over gRPC, gRPC-web and Connect, to its end', () =>
@@ -129,16 +129,16 @@ timedTest('a run goes on while a watcher reads nothing', () =>
 );
 
 tcpTest('only the last 16 messages wait for a watcher', async (createTcp) => {
-  const { host, live, play } = await withoutServer(createTcp);
+  const { host, live, simulate } = await withoutServer(createTcp);
   const stopping = new AbortController();
   const process = { version: '', peerPort: 1, useToken() {}, stop() {}, stopping: stopping.signal };
   const transport = createRouterTransport((router) => hostService(router, host, process, live));
-  await play(prepare(1)).next();
+  await simulate(prepare(1)).next();
   const watcher = createClient(proto.HostService, transport).watch({})[Symbol.asyncIterator]();
   await watcher.next();
   // Each ends the run before it, which watchers are told.
   for (let repetition = 2; repetition <= 101; repetition++)
-    await play(prepare(1, repetition)).next();
+    await simulate(prepare(1, repetition)).next();
   let count = 1;
   while ((await watcher.next()).value.repetition < 100) count++;
   assert.is(count, 16);
@@ -146,8 +146,8 @@ tcpTest('only the last 16 messages wait for a watcher', async (createTcp) => {
 });
 
 tcpTest('a run fails if its runner does not read the facts', async (createTcp) => {
-  const { live, play } = await withoutServer(createTcp, 10);
-  const answers = play(prepare(1), { case: 'start', value: clock() });
+  const { live, simulate } = await withoutServer(createTcp, 10);
+  const answers = simulate(prepare(1), { case: 'start', value: clock() });
   await answers.next();
   await answers.next();
   await until(() => live.status()!.isOver);

@@ -31,7 +31,7 @@ export interface LiveHost {
    * Handles the steps of a `PlayLive` stream. Throws GossipError `input` if a step is invalid or the protocol throws,
    * and GossipError `failed` for other errors.
    */
-  play(requests: AsyncIterable<proto.PlayLiveRequest>): AsyncGenerator<Answer>;
+  run(requests: AsyncIterable<proto.PlayLiveRequest>): AsyncGenerator<Answer>;
   /** Handles a message from a peer. Messages that belong to other runs are dropped. */
   readonly receive: MessageHandler;
   /**
@@ -127,7 +127,7 @@ export function createLiveHost(
   }
 
   return {
-    async *play(requests) {
+    async *run(requests) {
       const steps = requests[Symbol.asyncIterator]();
       let run: ClockedRun | undefined;
       const stop = () => run?.stop();

@@ -58,12 +58,12 @@ async function twoHosts(of: HostConfiguration) {
       const parts = create(ResetRequestSchema, { epoch, repetition, start });
       for (const host of hosts) host.reset(parts);
     },
-    async play(repetition: number, firstRound: number, rounds: number, epoch = 1n) {
+    async runRounds(repetition: number, firstRound: number, rounds: number, epoch = 1n) {
       const parts = create(PlayRequestSchema, { epoch, repetition, firstRound, rounds });
-      const played = await Promise.all(hosts.map((host) => host.play(parts)));
-      return played[0].rounds.map((round, index) => [
+      const simulated = await Promise.all(hosts.map((host) => host.runRounds(parts)));
+      return simulated[0].rounds.map((round, index) => [
         ...round.values,
-        ...played[1].rounds[index].values,
+        ...simulated[1].rounds[index].values,
       ]);
     },
   };
@@ -80,7 +80,7 @@ async function oneHost(): Promise<SimulationHost> {
 
 const resetWith = (given: { epoch?: bigint; repetition?: number; start?: number[] }) =>
   create(ResetRequestSchema, { epoch: 1n, repetition: 1, start: [5, 6], ...given });
-const playOf = (given: {
+const requestOf = (given: {
   epoch?: bigint;
   repetition?: number;
   firstRound?: number;
@@ -98,7 +98,7 @@ async function refusal(promise: Promise<unknown>): Promise<string> {
 timedTest('has nothing to play or to inspect before Configure', async () => {
   const host = createSimulationHost(createDirect(new Map(), 'a:1'));
   assert.throws(() => host.reset(resetWith({})), /not configured/);
-  assert.match(await refusal(host.play(playOf({}))), 'not configured');
+  assert.match(await refusal(host.runRounds(requestOf({}))), 'not configured');
   assert.throws(() => host.history(0), /not on this host/);
   assert.throws(() => host.explain(0), /not on this host/);
   assert.equal(host.inspect().nodes, []);
@@ -125,10 +125,10 @@ test('Reset refuses another epoch, an earlier repetition and invalid start value
 
 timedTest('Play refuses rounds that are not next or belong to no run', async () => {
   const host = await oneHost();
-  assert.match(await refusal(host.play(playOf({}))), 'repetition 1 has not begun');
+  assert.match(await refusal(host.runRounds(requestOf({}))), 'repetition 1 has not begun');
   host.reset(resetWith({}));
-  await host.play(playOf({ rounds: 2 }));
-  const refused: [Parameters<typeof playOf>[0], string][] = [
+  await host.runRounds(requestOf({ rounds: 2 }));
+  const refused: [Parameters<typeof requestOf>[0], string][] = [
     [{ epoch: 2n, firstRound: 3 }, 'epoch 2 is not the configured epoch'],
     [{ firstRound: 2 }, 'the next round is 3, not 2'],
     [{ firstRound: 4 }, 'the next round is 3, not 4'],
@@ -137,43 +137,44 @@ timedTest('Play refuses rounds that are not next or belong to no run', async () 
     [{ firstRound: 3, rounds: 1025 }, 'rounds must be 1..1024'],
     [{ start: [5, 6] }, 'repetition 1 must be greater'],
   ];
-  for (const [given, says] of refused) assert.match(await refusal(host.play(playOf(given))), says);
+  for (const [given, says] of refused)
+    assert.match(await refusal(host.runRounds(requestOf(given))), says);
   assert.is(host.last?.round, 2);
-  await host.play(playOf({ firstRound: 3 }));
+  await host.runRounds(requestOf({ firstRound: 3 }));
   assert.is(host.last?.round, 3);
-  await host.play(playOf({ repetition: 2, start: [8, 9] }));
+  await host.runRounds(requestOf({ repetition: 2, start: [8, 9] }));
   assert.equal([...host.history(1)], [9, 8]);
 });
 
 timedTest('only a later Configure replaces an earlier one', async () => {
-  const { hosts, configure, reset, play } = await twoHosts(settings());
+  const { hosts, configure, reset, runRounds } = await twoHosts(settings());
   await configure({ epoch: 5n });
   for (const epoch of [4n, 5n]) {
     assert.match(await refusal(configure({ epoch })), 'must be later than');
   }
   reset(1, 5n);
-  await play(1, 1, 2, 5n);
+  await runRounds(1, 1, 2, 5n);
   await configure({ epoch: 6n });
   assert.is(hosts[0].last, null);
   assert.throws(() => reset(1, 5n), /epoch 5 is not the configured epoch, 6/);
   reset(1, 6n);
-  assert.equal(await play(1, 1, 3, 6n), (await inMemory(settings(), 1, 3)).values);
+  assert.equal(await runRounds(1, 1, 3, 6n), (await inMemory(settings(), 1, 3)).values);
 });
 
 for (const memory of ['none', 'complex'] as const) {
   timedTest(`an abandoned run does not affect the next one: memory ${memory}`, async () => {
     const of = settings({ memory });
-    const { hosts, configure, reset, play } = await twoHosts(of);
+    const { hosts, configure, reset, runRounds } = await twoHosts(of);
     await configure();
     reset(1);
-    // The other host does not play, so exchanges wait at it.
-    const given = playOf({ rounds: 4 });
-    const first = refusal(hosts[0].play(given));
+    // The other host does not run, so exchanges wait at it.
+    const given = requestOf({ rounds: 4 });
+    const first = refusal(hosts[0].runRounds(given));
     await new Promise((resolve) => setTimeout(resolve, 20));
-    assert.match(await refusal(hosts[0].play(given)), 'are in progress or have failed');
+    assert.match(await refusal(hosts[0].runRounds(given)), 'are in progress or have failed');
     reset(2);
     assert.match(await within('the first run fails', first), 'a new run has begun');
-    assert.equal(await play(2, 1, 4), (await inMemory(of, 2, 4)).values);
+    assert.equal(await runRounds(2, 1, 4), (await inMemory(of, 2, 4)).values);
   });
 }
 
@@ -191,8 +192,8 @@ timedTest('exchanges of an earlier run do not affect a later one', async () => {
   ];
   const parts = { ...configureRequest(PAIR), nodes: [nodes], peers };
   await host.configure(create(ConfigureRequestSchema, parts));
-  const first = refusal(host.play(playOf({ start: [5, 6] })));
-  const second = host.play(playOf({ repetition: 2, start: [5, 4] }));
+  const first = refusal(host.runRounds(requestOf({ start: [5, 6] })));
+  const second = host.runRounds(requestOf({ repetition: 2, start: [5, 4] }));
   assert.match(await first, 'a new run has begun');
   assert.is(sent.length, 2);
   const [[, , lose], [peer, { repetition, value }, reply]] = sent;
@@ -208,20 +209,20 @@ timedTest('exchanges of an earlier run do not affect a later one', async () => {
 
 timedTest('failed rounds cannot be repeated in the same run', async () => {
   const of = settings();
-  const { hosts, configure, reset, play } = await twoHosts(of);
+  const { hosts, configure, reset, runRounds } = await twoHosts(of);
   await configure();
   reset(1);
   const [host, other] = hosts;
-  const first = refusal(host.play(playOf({})));
+  const first = refusal(host.runRounds(requestOf({})));
   await new Promise((resolve) => setTimeout(resolve, 20));
   other.stop();
   assert.match(
     await first,
     /^round 1: the exchange of node \d+ with node \d+ failed: the host has stopped$/,
   );
-  assert.match(await refusal(host.play(playOf({}))), 'begin a new run');
+  assert.match(await refusal(host.runRounds(requestOf({}))), 'begin a new run');
   reset(2);
-  assert.equal(await play(2, 1, 2), (await inMemory(of, 2, 2)).values);
+  assert.equal(await runRounds(2, 1, 2), (await inMemory(of, 2, 2)).values);
 });
 
 timedTest('answers exchanges of the plan and refuses all others', async () => {
@@ -262,11 +263,11 @@ timedTest('answers exchanges of the plan and refuses all others', async () => {
 timedTest('history has the start and each round, but at most the last 10,000', async () => {
   const host = await oneHost();
   host.reset(resetWith({ start: [3, 4] }));
-  await host.play(playOf({ rounds: 2 }));
+  await host.runRounds(requestOf({ rounds: 2 }));
   assert.equal([...host.history(0)], [3, 3, 3]);
   assert.equal([...host.history(1)], [4, 3, 3]);
   for (let round = 3; round < 10_000; round += 1024) {
-    await host.play(playOf({ firstRound: round, rounds: 1024 }));
+    await host.runRounds(requestOf({ firstRound: round, rounds: 1024 }));
   }
   assert.is(host.last?.round, 10_242);
   assert.equal([...host.history(1)], new Array(10_000).fill(3));
@@ -289,22 +290,22 @@ for (const { memory, schedule } of CASES) {
       const weights = Float64Array.from(settings().graph.neighbors, (_, slot) => 1 + (slot % 3));
       const of = settings({ memory, schedule, weights: memory === 'none' ? null : weights });
       const names = Array.from({ length: 34 }, (_, node) => `member ${node}`);
-      const { hosts, configure, reset, play } = await twoHosts(of);
+      const { hosts, configure, reset, runRounds } = await twoHosts(of);
       await configure({ names });
       assert.equal(hosts[0].inspect().nodes, []);
       reset(1);
-      const look = (): InspectResponse['nodes'] =>
+      const inspect = (): InspectResponse['nodes'] =>
         hosts.flatMap((host) => create(InspectResponseSchema, host.inspect()).nodes);
       assert.throws(() => hosts[0].explain(0), /node member 0 has not initiated an exchange/);
-      let before = look();
+      let before = inspect();
       assert.ok(before.every(({ lastExchange }) => lastExchange === undefined));
       assert.equal(
         before[0].neighbors.map(({ weight }) => weight),
         [...(of.weights ?? new Array(156).fill(1))].slice(0, 16),
       );
       for (let round = 1; round <= 5; round++) {
-        const [values] = await play(1, round, 1);
-        const nodes = look();
+        const [values] = await runRounds(1, round, 1);
+        const nodes = inspect();
         assert.equal(
           nodes.map(({ value }) => value),
           values,

@@ -48,7 +48,7 @@ export interface SimulationHost {
   configure(request: ConfigureRequest, onValid?: () => void): Promise<void>;
   reset(request: ResetRequest): void;
   /** Runs the requested rounds. Rejects if an exchange fails. */
-  play(request: PlayRequest): Promise<RoundsWithTraffic>;
+  runRounds(request: PlayRequest): Promise<RoundsWithTraffic>;
   /**
    * Returns the values of a node after each round of the latest run, with the start value first. For long runs, only
    * the most recent rounds are kept. Throws GossipError if the node is on another host.
@@ -138,8 +138,8 @@ export function createSimulationHost(
       );
     },
     reset: (request) => requireRun(request).begin(request),
-    async play(request) {
-      const result = await requireRun(request).play(request);
+    async runRounds(request) {
+      const result = await requireRun(request).runRounds(request);
       for (const round of result.rounds) for (const watcher of watchers) watcher(round);
       return result;
     },
@@ -175,7 +175,7 @@ function inspectNodes(
   const nodes: MessageInitShape<typeof InspectedNodeSchema>[] = [];
   for (const { first, end } of configured.ranges) {
     for (let node = first; node < end; node++) {
-      const state = shards.shardOf(node)?.look(node);
+      const state = shards.shardOf(node)?.inspect(node);
       if (state === undefined) continue;
       const { value, participations, last, initiated } = state;
       nodes.push({

@@ -7,8 +7,8 @@ test('yields news in order, omits removed ones, and unsubscribes at the end', as
   let isOver = false;
   const leaving = new AbortController();
   const reader = slowReader<number>(
-    (told) => {
-      tell = told;
+    (reported) => {
+      tell = reported;
       tell(0);
       return () => {
         isOver = true;

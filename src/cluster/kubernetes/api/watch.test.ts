@@ -46,7 +46,7 @@ const stream =
 const HOLD = stream([], 'hold');
 
 /** The changes that a watch reported, as `name version uid` or `name gone`, and its notices. */
-interface Told {
+interface Reports {
   readonly changes: string[];
   readonly notices: string[];
   /** Waits for this change. */
@@ -56,7 +56,11 @@ interface Told {
 /** Watches a server that gives these answers to lists and watches in order, and repeats the last one. */
 async function watching(
   { lists, watches }: { lists: readonly ApiReply[]; watches: readonly ApiReply[] },
-  use: (told: Told, asked: readonly ApiCall[], objects: ReadonlyMap<string, ConfigMap>) => unknown,
+  use: (
+    reported: Reports,
+    asked: readonly ApiCall[],
+    objects: ReadonlyMap<string, ConfigMap>,
+  ) => unknown,
   timing: Partial<WatchTiming> = {},
 ): Promise<void> {
   const next = { list: 0, watch: 0 };
@@ -65,11 +69,11 @@ async function watching(
       ? watches[Math.min(next.watch++, watches.length - 1)]
       : lists[Math.min(next.list++, lists.length - 1)];
   await withApiServer(answer, async (cluster, asked) => {
-    const told = telling();
-    const { onChange, notices } = told;
+    const reported = createReports();
+    const { onChange, notices } = reported;
     const notice = (text: string) => notices.push(text);
     await whileWatching(cluster, { onChange, notice, timing: { ...QUICK, ...timing } }, (objects) =>
-      use(told, asked, objects),
+      use(reported, asked, objects),
     );
   });
 }
@@ -93,7 +97,7 @@ async function whileWatching(
   }
 }
 
-function telling() {
+function createReports() {
   const changes: string[] = [];
   const notices: string[] = [];
   const onChange = (key: string, object: ConfigMap | null) => {
@@ -171,15 +175,15 @@ timedTest('after a broken stream, a new list reports exactly the missed changes'
   ];
   for (const [what, answer, notices] of broken) {
     const script = { lists: [before, after], watches: [answer, HOLD] };
-    await watching(script, async (told, asked, objects) => {
-      await told.change('e 18 e');
+    await watching(script, async (reported, asked, objects) => {
+      await reported.change('e 18 e');
       while (watchesIn(asked).length < 2) await sleep(2);
       const missed = ['d gone', 'b 16 b', 'c 17 other', 'e 18 e'];
-      assert.equal(told.changes, ['a 5 a', 'b 6 b', 'c 7 c', 'd 8 d', ...missed], what);
+      assert.equal(reported.changes, ['a 5 a', 'b 6 b', 'c 7 c', 'd 8 d', ...missed], what);
       assert.equal([...objects.keys()].sort(), ['ns/a', 'ns/b', 'ns/c', 'ns/e'], what);
       assert.equal(watchesIn(asked), ['10', '20'], what);
       // One notice for the failure, and one for the recovery.
-      assert.is(told.notices.length, 2 * notices, `${what}: ${told.notices}`);
+      assert.is(reported.notices.length, 2 * notices, `${what}: ${reported.notices}`);
     });
   }
 });
@@ -268,10 +272,10 @@ timedTest('cache and reported changes match the server, however streams end', as
   for (const seed of [1, 2, 3]) {
     const server = unreliableServer(seededDraw(seed));
     await withApiServer(server.answer, async (cluster) => {
-      const told = new Map<string, string | undefined>();
+      const reported = new Map<string, string | undefined>();
       const onChange = (key: string, object: ConfigMap | null) => {
-        if (object === null) assert.ok(told.delete(key), 'only what was there goes');
-        else told.set(key, object.metadata?.resourceVersion);
+        if (object === null) assert.ok(reported.delete(key), 'only what was there goes');
+        else reported.set(key, object.metadata?.resourceVersion);
       };
       const timing = { ...QUICK, initialBackoffMs: 1, maxBackoffMs: 2 };
       await whileWatching(cluster, { onChange, timing }, async (objects) => {
@@ -284,7 +288,7 @@ timedTest('cache and reported changes match the server, however streams end', as
         const known = () =>
           text([...objects].map(([key, { metadata }]) => [key, metadata?.resourceVersion]));
         while (known() !== text(server.state())) await sleep(2);
-        assert.is(text(told), text(server.state()));
+        assert.is(text(reported), text(server.state()));
         assert.ok(server.ends() > 10, `${server.ends()} streams ended early`);
       });
     });

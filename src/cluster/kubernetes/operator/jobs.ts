@@ -130,7 +130,7 @@ export interface GraphJobs {
   /** The Job of hosts, or of workers. */
   readonly hosts: Job | undefined;
   /** The Job that executes the runs and completes when all are finished: the runner's Job, or the workers' Job. */
-  readonly player: Job | undefined;
+  readonly executor: Job | undefined;
 }
 
 /** Returns the Jobs of a Simulation's current graph. */
@@ -141,7 +141,7 @@ export function currentJobs(simulation: ParsedSimulation, jobs: readonly Job[]):
   const names = createObjectNames(simulation, graph);
   const named = (name: string) => jobs.find(({ metadata }) => metadata?.name === name);
   const hosts = named(names.hosts);
-  return { graph, hosts, player: hosted ? named(names.runner) : hosts };
+  return { graph, hosts, executor: hosted ? named(names.runner) : hosts };
 }
 
 /** Returns the image and the storage Secret that a runner or worker Job uses. Returns undefined for any other Job. */

@@ -128,7 +128,7 @@ test('late runs show in the status and in a warning, with what to change', async
   }
 });
 
-test('live Simulations of a namespace take turns, but others play beside them', () => {
+test('live Simulations of a namespace take turns, but others run beside them', () => {
   for (const [second, state] of [
     [live({}, 'b', 'b'), 'Queued'],
     [live({}, 'b', 'b', 'elsewhere'), 'Starting'],

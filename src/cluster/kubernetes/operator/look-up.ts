@@ -17,7 +17,7 @@ export async function lookUp(
   context: OperatorContext,
 ): Promise<Observation['lookups']> {
   const { cluster, signal } = context;
-  const { hosts, player } = currentJobs(observed.simulation, observed.jobs);
+  const { hosts, executor } = currentJobs(observed.simulation, observed.jobs);
   const explainIfPresent = async (job: Job | undefined) =>
     job === undefined ? 'the Job was deleted' : explainJob(cluster, job, signal);
   switch (lookup) {
@@ -25,12 +25,13 @@ export async function lookUp(
       return { acceptance: await acceptance(observed, context) };
     case 'ending':
       return {
-        ending: player === undefined ? null : await readTerminationMessage(cluster, player, signal),
+        ending:
+          executor === undefined ? null : await readTerminationMessage(cluster, executor, signal),
       };
     case 'crash':
-      return { crash: await explainIfPresent(player) };
+      return { crash: await explainIfPresent(executor) };
     case 'obstacle':
-      return { obstacle: await findObstacle(cluster, [player, hosts], signal) };
+      return { obstacle: await findObstacle(cluster, [executor, hosts], signal) };
     case 'missing':
       return { missing: await explainIfPresent(hosts) };
     case 'unscheduled':

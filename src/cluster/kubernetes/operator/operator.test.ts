@@ -108,15 +108,15 @@ test('records a Simulation as a trace with its UID if the environment enables tr
     ['accepting', 'queued'].map((name) => ['gossip-operator', name, uid.replaceAll('-', '')]),
   );
   const { hosts, runner } = createObjectNames({ name: 'a', uid }, 0);
-  const told = (name: string) =>
+  const reported = (name: string) =>
     cluster
       .find(JOB, name)
       .spec!.template.spec!.containers[0].env!.filter(({ name }) => name in ENVIRONMENT)
       .map(({ value }) => value);
-  assert.equal([told(hosts), told(runner)], [[], Object.values(ENVIRONMENT)]);
+  assert.equal([reported(hosts), reported(runner)], [[], Object.values(ENVIRONMENT)]);
 });
 
-test('does not play Simulations that are older than the installation', async () => {
+test('does not run Simulations that are older than the installation', async () => {
   const cluster = withSimulation();
   installed(cluster, '2026-11-23T07:00:00Z');
   const controller = new AbortController();
@@ -128,7 +128,7 @@ test('does not play Simulations that are older than the installation', async () 
   await operated;
 });
 
-test('without a Deployment, requires an image and plays all Simulations', async () => {
+test('without a Deployment, requires an image and runs all Simulations', async () => {
   const cluster = withSimulation();
   const controller = new AbortController();
   try {

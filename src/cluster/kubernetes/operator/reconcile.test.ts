@@ -41,7 +41,7 @@ function ready() {
   return { cluster, observation };
 }
 
-const look = ({ cluster, observation }: ReturnType<typeof ready>, version: string) =>
+const inspect = ({ cluster, observation }: ReturnType<typeof ready>, version: string) =>
   reconcile(
     observation,
     version,
@@ -51,7 +51,7 @@ const look = ({ cluster, observation }: ReturnType<typeof ready>, version: strin
 
 test('creates nothing if the status could not be written, because the observation is outdated', async () => {
   const world = ready();
-  const { written, decision } = await look(world, 'another');
+  const { written, decision } = await inspect(world, 'another');
   assert.is(written, null);
   assert.ok((decision.again ?? 0) > 0, 'it is looked at again');
   assert.equal(world.cluster.changes, []);
@@ -61,7 +61,7 @@ test('writes the status before it creates objects', async () => {
   const world = ready();
   const { resourceVersion = '' } =
     world.cluster.find<RawSimulation>(SIMULATION, 'a').metadata ?? {};
-  const { written } = await look(world, resourceVersion);
+  const { written } = await inspect(world, resourceVersion);
   assert.is.not(written, null);
   const [first, ...rest] = world.cluster.changes;
   assert.is(first, 'status Simulation a');

@@ -74,7 +74,7 @@ async function accept(more: object): Promise<Omit<Assignment, 'play'>> {
 }
 
 /** For tests: returns the files that `gossip run` writes for the same Simulation. */
-export function playedAtOnce(): Promise<Record<string, string>> {
+export function runAtOnce(): Promise<Record<string, string>> {
   leftByRun ??= inFolder(filesOf({}), async (folder) => {
     const results = join(folder, 'results');
     const { code, stderr } = await gossip('run', folder, '--results', results);
@@ -141,7 +141,7 @@ function sorted(value: unknown): unknown {
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** For tests: plays as one of several workers that write to a folder. */
+/** For tests: runs as one of several workers that write to a folder. */
 export async function work(
   folder: string,
   workers: number,

@@ -8,13 +8,7 @@ import type { HostConfiguration } from '../../../model/configuration.ts';
 import { csvRecords } from '../../../simulation/storage/index.ts';
 import { createRemoteHosts } from '../../processes/remote-host.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
-import {
-  accepted,
-  comparable,
-  dependencies,
-  NAMESPACE,
-  playedAtOnce,
-} from './assignment.fixture.ts';
+import { accepted, comparable, dependencies, NAMESPACE, runAtOnce } from './assignment.fixture.ts';
 import { type TestCluster, withCluster } from './cluster-hosts.fixture.ts';
 import { type ClusterHosts, openClusterHosts } from './cluster-hosts.ts';
 import { hostNames } from './dns.ts';
@@ -203,8 +197,8 @@ timedTest('supports hosts with IPv6 addresses', () =>
 const NODES = [16, 12];
 const NODES_PER_HOST = 4;
 
-/** Plays the runs on one graph on the hosts of a cluster. */
-async function playGraph(
+/** Executes the runs on one graph on the hosts of a cluster. */
+async function runGraph(
   cluster: TestCluster,
   folder: string,
   graph: number,
@@ -229,7 +223,7 @@ async function playGraph(
     if (progress.now().phase !== phases.at(-1)) phases.push(progress.now().phase);
     if (changes.runsDone !== undefined) void onRun(changes.runsDone);
   };
-  const played = await executeAssignment(
+  const simulated = await executeAssignment(
     { ...(await accepted(more)), play },
     dependencies(folder, {
       lookup: cluster.lookup,
@@ -238,17 +232,17 @@ async function playGraph(
       notice: (text) => notices.push(text),
     }),
   );
-  return { played, notices, phases, progress: progress.now(), names };
+  return { simulated, notices, phases, progress: progress.now(), names };
 }
 
 timedTest('two graphs on separate hosts give the same files as gossip run', () =>
   withCluster((cluster) =>
     inFolder({}, async (folder) => {
-      const expected = await playedAtOnce();
+      const expected = await runAtOnce();
       for (const graph of [0, 1]) {
-        const { progress, played, phases } = await playGraph(cluster, folder, graph);
+        const { progress, simulated, phases } = await runGraph(cluster, folder, graph);
         const hosts = NODES[graph] / NODES_PER_HOST;
-        assert.is(played.runs, 10);
+        assert.is(simulated.runs, 10);
         assert.equal(progress, {
           phase: 'playing',
           hostsReady: hosts,
@@ -256,7 +250,7 @@ timedTest('two graphs on separate hosts give the same files as gossip run', () =
           runsDone: 10,
           runs: 10,
           runsKnown: 10,
-          folder: played.folder,
+          folder: simulated.folder,
         });
         assert.is(phases.at(-1), 'playing');
         const csv = Object.keys(comparable(folder)).some((path) => path.endsWith('runs.csv'));
@@ -280,14 +274,14 @@ timedTest('finds a host that is replaced during a run, with the same results', (
         await sleep(300);
         await hostFor(cluster, name);
       };
-      const { notices, phases, names } = await playGraph(cluster, folder, 0, replace);
+      const { notices, phases, names } = await runGraph(cluster, folder, 0, replace);
       assert.ok(replaced);
       assert.match(notices.join('\n'), /run \d+: .*g?.*; retrying the run/);
       assert.ok(phases.lastIndexOf('waiting') > phases.indexOf('playing'), phases.join());
       const asked = cluster.queries.filter((question) => question === names[0]).length;
       assert.is(asked, 2, 'each is looked up once a time');
-      await playGraph(cluster, folder, 1);
-      assert.equal(comparable(folder), await playedAtOnce());
+      await runGraph(cluster, folder, 1);
+      assert.equal(comparable(folder), await runAtOnce());
     }),
   ),
 );
@@ -347,13 +341,16 @@ timedTest('the runners of two graphs fill one live folder, and the last counts t
         warmUp: '0s',
         duration: '300ms',
       };
-      const first = await playGraph(cluster, folder, 0, undefined, live);
-      const last = await playGraph(cluster, folder, 1, undefined, live);
+      const first = await runGraph(cluster, folder, 0, undefined, live);
+      const last = await runGraph(cluster, folder, 1, undefined, live);
       const files = comparable(folder);
-      const [header, ...rows] = csvRecords(files[`${first.played.folder}/runs.csv`]);
+      const [header, ...rows] = csvRecords(files[`${first.simulated.folder}/runs.csv`]);
       const late = rows.filter((row) => row![header!.indexOf('is_late')] === '1').length;
       const said = [...first.notices, ...last.notices].filter((text) => / was late: /.test(text));
-      assert.equal([first.played.late, last.played.late, said.length], [undefined, late, late]);
+      assert.equal(
+        [first.simulated.late, last.simulated.late, said.length],
+        [undefined, late, late],
+      );
       assert.is(Object.keys(files).filter((path) => path.endsWith('_trace.csv.gz')).length, 2);
     }),
   ),

@@ -11,14 +11,14 @@ import {
   comparable,
   dependencies,
   GRAPHS,
-  playedAtOnce,
+  runAtOnce,
   work,
 } from './assignment.fixture.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { executeAssignment } from './execute-assignment.ts';
 import { createProgressTracker } from './progress.ts';
 
-const EXPECTED = await playedAtOnce();
+const EXPECTED = await runAtOnce();
 const RUNS = 20;
 
 test('the expected files contain all objects of a simulation', () => {
@@ -33,17 +33,17 @@ test('the expected files contain all objects of a simulation', () => {
 for (const workers of [1, 3, 30]) {
   test(`${workers} workers, one after the other, write the files of gossip run`, () =>
     inFolder({}, async (folder) => {
-      const played = [];
+      const simulated = [];
       for (let worker = 0; worker < workers; worker++) {
-        played.push(await work(folder, workers, worker));
+        simulated.push(await work(folder, workers, worker));
       }
       assertSame(comparable(folder), EXPECTED);
       assert.is(
-        played.reduce((sum, { runs }) => sum + runs, 0),
+        simulated.reduce((sum, { runs }) => sum + runs, 0),
         RUNS,
       );
       assert.equal(
-        [...new Set(played.map((one) => one.folder))],
+        [...new Set(simulated.map((one) => one.folder))],
         [Object.keys(EXPECTED)[0].split('/')[0]],
       );
     }));
@@ -61,13 +61,13 @@ test('each worker reports how many runs of the whole simulation were cut off', (
   inFolder({}, async (folder) => {
     const faults = { crash: { count: 4, at: 1 } };
     const assignment = { ...(await accepted({ faults })), play: { on: 'memory', workers: 2 } };
-    const played = await Promise.all(
+    const simulated = await Promise.all(
       [0, 1].map((worker) => executeAssignment(assignment, dependencies(folder, { worker }))),
     );
-    const table = comparable(folder)[`${played[0].folder}/runs.csv`];
+    const table = comparable(folder)[`${simulated[0].folder}/runs.csv`];
     const cutOff = table.match(/,\d\d?,false,/g)!.length;
     assert.equal(
-      played.map((one) => one.cutOff),
+      simulated.map((one) => one.cutOff),
       [cutOff, cutOff],
     );
   }));

@@ -13,14 +13,14 @@ import {
   assertSame,
   comparable,
   dependencies,
-  playedAtOnce,
+  runAtOnce,
   work,
 } from './assignment.fixture.ts';
 import { executeAssignment } from './execute-assignment.ts';
 import { readAssignedGraphs } from './graphs.ts';
 import { createProgressTracker } from './progress.ts';
 
-const EXPECTED = await playedAtOnce();
+const EXPECTED = await runAtOnce();
 const RUNS = 20;
 
 /** Creates a storage that calls `strike` before one operation of a worker and before all later ones. */
@@ -74,7 +74,7 @@ for (const moment of MOMENTS) {
     }));
 }
 
-test('a worker that resumes after the results were deleted stops playing', () =>
+test('a worker that resumes after the results were deleted stops running', () =>
   inFolder({}, async (folder) => {
     const woken = Promise.withResolvers<void>();
     const directory = createDirectoryStorage(folder);
@@ -90,7 +90,7 @@ test('a worker that resumes after the results were deleted stops playing', () =>
     assert.ok(runs.length < RUNS / 2, String(runs));
   }));
 
-test('workers write the same blocks, whichever of them plays a run', async () => {
+test('workers write the same blocks, whichever of them executes a run', async () => {
   const nodes = 10_001;
   const lines = Array.from({ length: nodes }, (_, node) =>
     [0, 1, 10, 100, 1000].map((step) => (node + step) % nodes).join(' '),
@@ -106,7 +106,7 @@ test('workers write the same blocks, whichever of them plays a run', async () =>
   };
   const large = parse(graphYaml('large', lines));
   const readGraph = async () => large;
-  const playedBy = (workers: number) =>
+  const runBy = (workers: number) =>
     inFolder({}, async (folder) => {
       const play = { on: 'memory', workers } as const;
       const strike = () => Promise.reject(new GossipError('failed', 'killed'));
@@ -121,12 +121,12 @@ test('workers write the same blocks, whichever of them plays a run', async () =>
       assert.is((await Promise.all(worked))[1], workers === 1 ? undefined : 'killed');
       return comparable(folder);
     });
-  const expected = await playedBy(1);
+  const expected = await runBy(1);
   assert.is(Object.keys(expected).filter((path) => /runs-\d+-\d+\.jsonl$/.test(path)).length, 35);
-  assertSame(await playedBy(3), expected);
+  assertSame(await runBy(3), expected);
 });
 
-test('shares runs with a worker of an earlier version, which only plays its own share', () =>
+test('shares runs with a worker of an earlier version, which only executes its own share', () =>
   inFolder({}, async (folder) => {
     const assignment = { ...(await accepted()), play: { on: 'memory', workers: 3 } as const };
     const around = dependencies(folder);

@@ -132,11 +132,11 @@ test("without Jobs, needs no rights in the operator's namespace", async () => {
 });
 
 test('reports why a pod does not run in the words of Kubernetes', () => {
-  const trouble = (status: Pod['status']) => describePodProblem({ status });
-  assert.is(trouble({}), null);
+  const problem = (status: Pod['status']) => describePodProblem({ status });
+  assert.is(problem({}), null);
   const waiting = { reason: 'ErrImagePull', message: 'no such image' };
   assert.is(
-    trouble({
+    problem({
       conditions: [{ type: 'Ready', status: 'False', message: 'containers with unready status' }],
       containerStatuses: [
         {
@@ -153,12 +153,12 @@ test('reports why a pod does not run in the words of Kubernetes', () => {
   );
   const message = '0/1 nodes are available: 1 Insufficient cpu.';
   assert.is(
-    trouble({
+    problem({
       conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }],
     }),
     `Unschedulable: ${message}`,
   );
-  assert.is(trouble({ reason: 'Evicted' }), 'Evicted');
+  assert.is(problem({ reason: 'Evicted' }), 'Evicted');
 });
 
 test.run();

@@ -41,7 +41,7 @@ interface Followed {
 /** Follows two algorithms on a path, 2 runs each. */
 async function following(
   use: (followed: Followed) => Promise<void>,
-  silence?: { told: number; longest: number },
+  silence?: { warning: number; longest: number },
 ): Promise<void> {
   await inFolder({ 'path.txt': '0 1\n1 2\n' }, async (folder) => {
     const cluster = clusterFixture();
@@ -142,7 +142,7 @@ test('warns if no operator processes a Simulation, and then fails with advice', 
         /^no operator has processed path-default; .*docs\/operate\/kubernetes\/install\.md/,
       );
     },
-    { told: 1, longest: 50 },
+    { warning: 1, longest: 50 },
   ));
 
 test.run();

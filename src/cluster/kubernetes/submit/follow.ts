@@ -9,11 +9,11 @@ import { deleteCommand } from './kubectl.ts';
 import type { Submitted } from './submit.ts';
 
 /**
- * How long to wait for an operator to process a Simulation, in milliseconds. A warning is printed after `told`, and the
+ * How long to wait for an operator to process a Simulation, in milliseconds. The user is warned after `warning`, and the
  * command fails after `longest`. A running operator reacts within a second, and a replacement operator takes 15 seconds
  * to start.
  */
-const OPERATOR_TIMEOUTS = { told: 5000, longest: 30_000 };
+const OPERATOR_TIMEOUTS = { warning: 5000, longest: 30_000 };
 
 /** Shows the progress of simulations. */
 interface FollowProgress {
@@ -102,7 +102,7 @@ export async function follow(
       if (silent !== undefined) onSilent(silent.one.name);
     }, after);
   const timers = [
-    ifSilent(silence.told, (name) =>
+    ifSilent(silence.warning, (name) =>
       report(name, `no operator has processed the Simulation yet; ${remedy(namespace)}`),
     ),
     ifSilent(silence.longest, (name) => reject(noOperatorError(name, cluster, namespace))),

@@ -32,7 +32,7 @@ transportConformance('faulty, without faults', () => {
 });
 
 /** Returns the outcomes of consecutive exchanges, and how often the partner applied each. */
-async function play(faults: TransportFaults, count = 60) {
+async function simulate(faults: TransportFaults, count = 60) {
   const create = openDirect();
   let applied = 0;
   const peer = await create().listen(() => ({ value: ++applied }));
@@ -47,36 +47,36 @@ async function play(faults: TransportFaults, count = 60) {
 
 timedTest('the fault of an exchange depends only on the seed and its number', async () => {
   const faults = { dropRequest: 0.3, dropReply: 0.3 };
-  const first = await play({ seed: 5, ...faults });
-  assert.equal(await play({ seed: 5, ...faults }), first);
-  assert.not.equal((await play({ seed: 6, ...faults })).ends, first.ends);
-  assert.not.equal((await play({ seed: 5 + 2 ** 32, ...faults })).ends, first.ends);
+  const first = await simulate({ seed: 5, ...faults });
+  assert.equal(await simulate({ seed: 5, ...faults }), first);
+  assert.not.equal((await simulate({ seed: 6, ...faults })).ends, first.ends);
+  assert.not.equal((await simulate({ seed: 5 + 2 ** 32, ...faults })).ends, first.ends);
 });
 
 timedTest('a dropped request is not applied, but the exchange of a dropped reply is', async () => {
-  const dropped = await play({ seed: 1, dropRequest: 0.5 });
+  const dropped = await simulate({ seed: 1, dropRequest: 0.5 });
   assert.ok(dropped.right > 10 && dropped.right < 50);
   assert.is(dropped.applied, dropped.right);
   assert.ok(dropped.ends.includes('timeout'));
-  const unheard = await play({ seed: 1, dropReply: 0.5 });
-  assert.is(unheard.right, dropped.right, 'the same exchanges');
-  assert.is(unheard.applied, 60);
+  const unanswered = await simulate({ seed: 1, dropReply: 0.5 });
+  assert.is(unanswered.right, dropped.right, 'the same exchanges');
+  assert.is(unanswered.applied, 60);
 });
 
 timedTest('a duplicate is applied twice without a ledger', async () => {
-  const { applied, right } = await play({ seed: 1, duplicate: 1, longestDelay: 1 });
+  const { applied, right } = await simulate({ seed: 1, duplicate: 1, longestDelay: 1 });
   assert.is(right, 60);
   assert.is(applied, 120);
 });
 
 timedTest('a delayed exchange succeeds', async () => {
-  const { applied, right } = await play({ seed: 1, delay: 1, longestDelay: 1 }, 20);
+  const { applied, right } = await simulate({ seed: 1, delay: 1, longestDelay: 1 }, 20);
   assert.is(right, 20);
   assert.is(applied, 20);
 });
 
 timedTest('a lost connection loses requests and replies', async () => {
-  const { applied, ends } = await play({ seed: 1, cut: 1 });
+  const { applied, ends } = await simulate({ seed: 1, cut: 1 });
   assert.equal([...new Set(ends)], ['closed']);
   assert.ok(applied > 10 && applied < 50, `${applied}`);
 });

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { mean } from '../../../base/statistics/index.ts';
 import { complete } from '../../../graph/generators/index.ts';
 import gossipsub from '../../../model/protocols/builtin/gossipsub.ts';
-import { broadcastOf, playTraced } from '../run.fixture.ts';
+import { broadcastOf, runTraced } from '../run.fixture.ts';
 
 const SEGMENT = 1448;
 /** A full segment with its headers takes 1 ms. */
@@ -30,7 +30,7 @@ function simulate(writes, changes = {}, repetition = 1) {
     unreachable: (node) => timeouts.push(node.now),
   };
   const configuration = broadcastOf(protocol, { graph: complete(4), streams: 'tcp', ...changes });
-  return { ...playTraced(configuration, repetition), times, backlogs, timeouts };
+  return { ...runTraced(configuration, repetition), times, backlogs, timeouts };
 }
 
 const timesOf = (...args) => simulate(...args).times;
@@ -198,7 +198,7 @@ test('after a loss, quic grows by one segment for each window that is full but f
 test('a burst of small items does not overflow the outbound queue of gossipsub', () => {
   const parameters = { outboundQueue: 32 };
   const changes = { graph: complete(2), streams: 'tcp', items: 500, interval: 1000, parameters };
-  const { spread, counters } = playTraced(broadcastOf(gossipsub, changes));
+  const { spread, counters } = runTraced(broadcastOf(gossipsub, changes));
   assert.equal([spread.delivered, counters.dropped_frames], [500, 0]);
 });
 

@@ -16,7 +16,7 @@ const CONFIGURATIONS = Number(process.env.GOSSIP_FUZZ ?? 100);
 /** Number of rounds of a run. Its lane is then idle for one round. */
 const ROUNDS = 5;
 
-/** Plays repetitions in every number of lanes, and checks every round against a host. */
+/** Executes repetitions in every number of lanes, and checks every round against a host. */
 async function check(configuration: HostConfiguration): Promise<void> {
   let count = 0;
   for (const wanted of [1, 16, 32] as const) {
@@ -34,16 +34,16 @@ async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promi
     // Lanes begin at different times: in the upper half, all four of a vector of draws together.
     const roundOf = (lane: number) =>
       (time + 1 - ((2 * lane < lanes.count ? lane : lane >> 2) % 3)) % (ROUNDS + 1);
-    const playing = [...hosts.keys()].filter((lane) => roundOf(lane) > 0);
-    for (const lane of playing.filter((one) => roundOf(one) === 1)) {
+    const running = [...hosts.keys()].filter((lane) => roundOf(lane) > 0);
+    for (const lane of running.filter((one) => roundOf(one) === 1)) {
       const { holding } = await hosts[lane].reset(next);
       assert.is(lanes.begin(lane, next++), holding);
     }
-    const rounds = lanes.play();
-    const busiest = lanes.busiest(playing);
-    for (const [index, lane] of playing.entries()) {
+    const rounds = lanes.runRound();
+    const busiest = lanes.busiest(running);
+    for (const [index, lane] of running.entries()) {
       const host = hosts[lane];
-      const { exchanges, useful, holding } = await host.play(roundOf(lane));
+      const { exchanges, useful, holding } = await host.runRound(roundOf(lane));
       assert.equal(
         [lanes.exchanges, rounds.useful[lane], rounds.holding[lane]],
         [exchanges, useful, holding],
@@ -55,7 +55,7 @@ async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promi
   }
 }
 
-test('lanes play the same rounds as a host', async () => {
+test('lanes execute the same rounds as a host', async () => {
   const forLanes = configurations.map((configuration) => {
     const { behavior: _, faults: __, until: ___, ...plain } = configuration;
     const { aggregate, schedule } = plain;
@@ -113,13 +113,13 @@ test('picks near the border between two neighbors are exact', async () => {
   }
 });
 
-test('plays more nodes and values than 16 bits can count', async () => {
+test('runs more nodes and values than 16 bits can count', async () => {
   const large = { ...BASE, graph: ring(70_001), start: { kind: 'numbers' } } as const;
   await check(large);
   await check({ ...large, memory: 'complex', priorPartnerFactor: 0.3 });
 });
 
-test('plays any start values, or leaves them to the host', async () => {
+test('runs any start values, or leaves them to the host', async () => {
   const from = (...values: number[]): HostConfiguration => ({
     ...BASE,
     start: { kind: 'values', values: Float64Array.from(values) },

@@ -33,7 +33,7 @@ export interface Lanes {
   /** Begins a repetition (1-based) in a lane. Returns the number of nodes that start with the final value. */
   begin(lane: number, repetition: number): number;
   /** Simulates the next round of all runs. The result is valid until the next call. */
-  play(): LaneRounds;
+  runRound(): LaneRounds;
   /** Returns the value that all nodes hold once the lane's run has converged. */
   finalOf(lane: number): number;
   /** Returns the current value of each node in a lane. The array is valid until the next call. */
@@ -120,7 +120,7 @@ export function createLanes(
       runs[lane] = { key: deriveKey([repetition], choices), round: 0 };
       return start.holding;
     },
-    play() {
+    runRound() {
       writeStart();
       for (let lane = 0; lane < count; lane++) {
         if (((running >> lane) & 1) === 0) continue;

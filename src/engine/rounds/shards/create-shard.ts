@@ -17,7 +17,7 @@ export function createShard(
   const roundOf = new Uint32Array(nodeCount);
   /** Per node: the last round that it has begun. */
   const begun = new Uint32Array(nodeCount);
-  const telling = new Uint8Array(nodeCount);
+  const announcing = new Uint8Array(nodeCount);
   const picks = createPicks(settings);
   const records = createRecords(settings, picks, roundOf);
   const arrivals = new Map<string, Arrival>();
@@ -31,7 +31,7 @@ export function createShard(
   /** Notifies all local nodes that may be waiting for the initiator's pick. */
   function notifyNeighbors({ round, turn, initiator }: Meeting): void {
     for (let slot = offsets[initiator]; slot < offsets[initiator + 1]; slot++) {
-      if (holds(neighbors[slot])) moves.hear(neighbors[slot], round, turn);
+      if (holds(neighbors[slot])) moves.notify(neighbors[slot], round, turn);
     }
   }
 
@@ -48,7 +48,7 @@ export function createShard(
   const moves = createMoves({
     ...settings,
     roundOf,
-    telling,
+    announcing,
     holds,
     wake,
     enter,
@@ -58,11 +58,11 @@ export function createShard(
     announce(initiator, round, turn) {
       const meeting = { round, turn, initiator, partner: picks.partnerOf(initiator, round, turn) };
       plan(round).partners[turn] = meeting.partner;
-      telling[initiator - first] = 1;
+      announcing[initiator - first] = 1;
       const isRequestDelivered = drawFate(round, turn) !== 'request lost';
       link.announce(meeting, isRequestDelivered, () =>
         run(() => {
-          telling[initiator - first] = 0;
+          announcing[initiator - first] = 0;
           wake(initiator);
         }),
       );
@@ -112,13 +112,13 @@ export function createShard(
   function advance(node: number): void {
     while (roundOf[node - first] <= lastRound) {
       enter(node);
-      if (!moves.play(node, roundOf[node - first])) return;
+      if (!moves.advance(node, roundOf[node - first])) return;
       leave(node);
     }
   }
 
   return {
-    play(from, to) {
+    runRounds(from, to) {
       return new Promise((resolve, reject) => {
         begin(reject);
         const takeCounts = (round: number) => behavior.counters.take(first, round);
@@ -134,14 +134,14 @@ export function createShard(
       const { round, turn, partner } = meeting;
       run(() => {
         arrivals.set(toArrivalKey(round, turn), { request, reply });
-        if (picks.areFixed) moves.hear(partner, round, turn);
+        if (picks.areFixed) moves.notify(partner, round, turn);
         else learnPick(meeting);
       });
     },
-    hear(meeting) {
+    receivePick(meeting) {
       run(() => learnPick(meeting));
     },
-    look(node) {
+    inspect(node) {
       const index = node - first;
       return {
         value: values[node],

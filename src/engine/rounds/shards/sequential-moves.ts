@@ -12,7 +12,7 @@ import type { Moves, ShardNodes } from './shard-nodes.ts';
  * each other can proceed in parallel, even into later rounds.
  */
 export function createSequentialMoves(nodes: ShardNodes): Moves {
-  const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
+  const { first, last, behavior, plan, roundOf, announcing, holds, slotOf } = nodes;
   const { values, hasReplies, balance } = behavior;
   /** Per node: the number of completed exchanges in its current round. */
   const passed = new Uint32Array(last - first);
@@ -43,10 +43,17 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
     behavior.answer(partner, slot, round, request, reply);
     const fate = nodes.drawFate(round, turn);
     const held = balance?.heldBy(partner) ?? 0;
-    behavior.hear(partner, slot, round, false, request, reply, 0);
+    behavior.receive(partner, slot, round, false, request, reply, 0);
     balance?.answer(partner, held, request.content, fate === 'reply lost' ? null : reply.content);
     behavior.completeAsPartner(partner, request, reply);
-    const side = { turn, isInitiator: false, other: initiator, said: reply, heard: request, fate };
+    const side = {
+      turn,
+      isInitiator: false,
+      other: initiator,
+      sent: reply,
+      received: request,
+      fate,
+    };
     nodes.record(partner, before, [side], 0);
     return fate === 'delivered' ? reply : behavior.acknowledge(reply);
   }
@@ -58,20 +65,20 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
     if (isIdle(request)) return;
     const before = values[initiator];
     const fate = nodes.drawFate(round, turn);
-    const isHeard = fate === 'delivered';
+    const isDelivered = fate === 'delivered';
     if (reply === null) balance?.loseRequest(initiator, request.content);
     const slot = slotOf(initiator, partner);
-    const isUseful = reply !== null && behavior.isUseful(initiator, slot, reply, isHeard);
-    if (reply !== null && isHeard && hasReplies) {
-      behavior.hear(initiator, slot, round, true, reply, request, 0);
+    const isUseful = reply !== null && behavior.isUseful(initiator, slot, reply, isDelivered);
+    if (reply !== null && isDelivered && hasReplies) {
+      behavior.receive(initiator, slot, round, true, reply, request, 0);
     }
-    behavior.completeAsInitiator(initiator, round, turn, request, isHeard ? reply : null);
-    const side = { turn, isInitiator: true, other: partner, said: request, heard: reply, fate };
+    behavior.completeAsInitiator(initiator, round, turn, request, isDelivered ? reply : null);
+    const side = { turn, isInitiator: true, other: partner, sent: request, received: reply, fate };
     nodes.record(initiator, before, [side], isUseful ? 1 : 0);
   }
 
   return {
-    play(node, round) {
+    advance(node, round) {
       const index = node - first;
       const { begin, exchanges, initiators, partners } = plan(round);
       while (begin[node] + passed[index] < begin[node + 1]) {
@@ -80,7 +87,7 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
         if (partners[turn] === UNDECIDED) {
           // A node picks its next partner only after its previous pick has been announced, so that announcements arrive
           // in order.
-          if (initiator !== node || telling[index] === 1) return false;
+          if (initiator !== node || announcing[index] === 1) return false;
           nodes.announce(node, round, turn);
         }
         const partner = partners[turn];
@@ -113,6 +120,6 @@ export function createSequentialMoves(nodes: ShardNodes): Moves {
       passed[index] = 0;
       return true;
     },
-    hear: nodes.wake,
+    notify: nodes.wake,
   };
 }

@@ -26,12 +26,12 @@ export interface ShardSettings {
 /** The schedule-dependent part of a shard. It decides when each node performs each of its exchanges. */
 export interface Moves {
   /** Advances a node as far as possible in its round. Returns whether it has finished the round. */
-  play(node: number, round: number): boolean;
+  advance(node: number, round: number): boolean;
   /**
    * Called when the initiator of an exchange has picked its partner or sent its request. There is one call for each
    * local node that may be waiting for that exchange.
    */
-  hear(node: number, round: number, turn: number): void;
+  notify(node: number, round: number, turn: number): void;
 }
 
 /** An exchange as seen by one of its two nodes. */
@@ -39,9 +39,9 @@ export interface Side {
   readonly turn: number;
   readonly isInitiator: boolean;
   readonly other: number;
-  /** The messages that the node sent and received. `heard` is null if it received nothing. */
-  readonly said: Message;
-  readonly heard: Message | null;
+  /** The messages that the node sent and received. `received` is null if it received nothing. */
+  readonly sent: Message;
+  readonly received: Message | null;
   readonly fate: DeliveryResult;
 }
 
@@ -56,7 +56,7 @@ export interface ShardNodes extends ShardSettings {
   /** The current round of each node of the shard. */
   readonly roundOf: Uint32Array;
   /** Per node: 1 while the node's latest choice of partner is still being announced to the hosts of its neighbors. */
-  readonly telling: Uint8Array;
+  readonly announcing: Uint8Array;
   /**
    * Begins a local node's current round, unless it has already begun. A node that restarts in this round loses its
    * state.

@@ -56,14 +56,14 @@ export interface NodeState {
 /** A range of a graph's nodes. In each round, they perform their exchanges in the order given by the `RoundPlan`. */
 export interface Shard {
   /** Simulates rounds `from` to `to`, and resolves when this shard has finished them. Calls must not overlap. */
-  play(from: number, to: number): Promise<ShardRound[]>;
+  runRounds(from: number, to: number): Promise<ShardRound[]>;
   /**
    * Receives a request from a node on another host. `reply` is called once the local partner is ready for this
    * exchange.
    */
   receive(meeting: Meeting, request: Message, reply: (reply: Message) => void): void;
   /** Receives the announcement that a node on another host has picked a partner. */
-  hear(meeting: Meeting): void;
+  receivePick(meeting: Meeting): void;
   /** Returns the current state of a node. While rounds are in progress, nodes may be in different rounds. */
-  look(node: number): NodeState;
+  inspect(node: number): NodeState;
 }

@@ -19,13 +19,13 @@ test('an error in a protocol fails the rounds, also if a message from another ho
         const partner = shards.shardOf(meeting.partner)!;
         setImmediate(() => partner.receive(meeting, request, onReply));
       },
-      announce: (...[, , onTold]) => void setImmediate(onTold),
+      announce: (...[, , onAnnounced]) => void setImmediate(onAnnounced),
     };
     const ranges = [0, 1, 2].map((first) => ({ first, end: first + 1 }));
     const behavior = { ...PLAIN, protocol };
     const shards = createShards({ ...BASE, schedule, behavior, ranges }, link);
     shards.reset(1, Float64Array.of(1, 2, 3));
-    const error = await shards.play(1, 2).catch((thrown) => thrown);
+    const error = await shards.runRounds(1, 2).catch((thrown) => thrown);
     assert.is(error.message, 'hear failed', schedule);
   }
 });

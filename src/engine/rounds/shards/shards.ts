@@ -31,14 +31,14 @@ export interface Shards {
   /** Begins a run. `start` has the start values of all nodes in the graph. */
   reset(repetition: number, start: Float64Array): void;
   /** Simulates rounds `from` to `to`. The results are indexed by range, then by round. */
-  play(from: number, to: number): Promise<ShardRound[][]>;
+  runRounds(from: number, to: number): Promise<ShardRound[][]>;
   /**
    * Returns the shard that holds a node, or undefined if the node is in another process or `reset` has not been called
    * yet.
    */
   shardOf(node: number): Shard | undefined;
   /** Tells all shards which partner a node on another host has picked. */
-  hear(meeting: Meeting): void;
+  receivePick(meeting: Meeting): void;
   /**
    * Checks whether an exchange matches the round's plan. If partners are not known in advance, any neighbor of the
    * initiator is accepted as the partner.
@@ -106,17 +106,17 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
         createShard({ choice, behavior, first, last, link, plan, awaited }, createMoves),
       );
     },
-    play(from, to) {
+    runRounds(from, to) {
       for (const round of plans.keys()) if (round < from - EARLIER_PLANS) plans.delete(round);
       nextRound = to + 1;
-      return Promise.all(shards.map((shard) => shard.play(from, to)));
+      return Promise.all(shards.map((shard) => shard.runRounds(from, to)));
     },
     shardOf,
     createMessage: behavior.createMessage,
     weightsOf: weightsNow,
     explain(initiator, nameOf) {
       const { initiated: exchange = null, pickedBy = null } =
-        shardOf(initiator)?.look(initiator) ?? {};
+        shardOf(initiator)?.inspect(initiator) ?? {};
       if (exchange === null) return null;
       const weights = pickedBy ?? weightsNow(initiator);
       const { round, turn } = exchange;
@@ -125,8 +125,8 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
       const pick = { initiator, weights, ...drawn };
       return { exchange, weights, ...explainPick(choice, partners, pick, nameOf) };
     },
-    hear(meeting) {
-      if (!picksAreFixed) for (const shard of shards) shard.hear(meeting);
+    receivePick(meeting) {
+      if (!picksAreFixed) for (const shard of shards) shard.receivePick(meeting);
     },
     isPlanned(round, turn, initiator, partner) {
       const { initiators, partners } = plan(round);

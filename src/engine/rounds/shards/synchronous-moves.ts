@@ -39,7 +39,7 @@ interface NodeRoundState {
  * because averaging needs to know how many exchanges the other node has in the round.
  */
 export function createSynchronousMoves(nodes: ShardNodes): Moves {
-  const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
+  const { first, last, behavior, plan, roundOf, announcing, holds, slotOf } = nodes;
   /** Per node: its state in the current round, or null until it enters the round. */
   const entered: (NodeRoundState | null)[] = new Array(last - first).fill(null);
 
@@ -75,14 +75,7 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
     const fate = nodes.drawFate(round, turn);
     if (fate === 'request lost' && initiator === node) {
       const sent = findState(node, round)!.requests[findPosition(node, round, turn)]!;
-      end(node, round, turn, {
-        turn,
-        isInitiator: true,
-        other: partner,
-        said: sent,
-        heard: null,
-        fate,
-      });
+      end(node, round, turn, initiatorSide(turn, partner, sent, null, fate));
     } else if (fate === 'request lost' || (initiator !== node && partner !== node)) {
       end(node, round, turn, null);
     } else if (holds(initiator) && holds(partner)) {
@@ -90,8 +83,7 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
       if (asking === null || findState(partner, round) === null) return;
       const request = asking.requests[findPosition(initiator, round, turn)]!;
       const reply = answer(partner, initiator, round, turn, request);
-      const side = { turn, isInitiator: true, other: partner, said: request, heard: reply, fate };
-      end(initiator, round, turn, side);
+      end(initiator, round, turn, initiatorSide(turn, partner, request, reply, fate));
     } else if (partner === node) {
       const arrival = nodes.takeArrival(round, turn);
       if (arrival === undefined) return;
@@ -111,7 +103,14 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
       behavior.answer(partner, slotOf(partner, initiator), round, request, reply);
     }
     const fate = nodes.drawFate(round, turn);
-    const side = { turn, isInitiator: false, other: initiator, said: reply, heard: request, fate };
+    const side = {
+      turn,
+      isInitiator: false,
+      other: initiator,
+      sent: reply,
+      received: request,
+      fate,
+    };
     end(partner, round, turn, side);
     return fate === 'delivered' ? reply : behavior.acknowledge(reply);
   }
@@ -136,7 +135,7 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
     for (; state.next < state.requests.length; state.next++) {
       const request = state.requests[state.next];
       if (request === undefined) continue;
-      if (state.isSending || telling[node - first] === 1) return;
+      if (state.isSending || announcing[node - first] === 1) return;
       const turn = exchanges[begin[node] + state.next];
       if (partners[turn] === UNDECIDED) nodes.announce(node, round, turn);
       const partner = partners[turn];
@@ -148,61 +147,69 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
       state.isSending = true;
       nodes.send({ round, turn, initiator: node, partner }, request, (reply) => {
         state.isSending = false;
-        end(node, round, turn, {
-          turn,
-          isInitiator: true,
-          other: partner,
-          said: request,
-          heard: reply,
-          fate,
-        });
+        end(node, round, turn, initiatorSide(turn, partner, request, reply, fate));
       });
     }
   }
 
   return {
-    play(node, round) {
+    advance(node, round) {
       const state = entered[node - first] ?? enter(node, round);
       send(node, round, state);
-      if (state.missing > 0 || telling[node - first] === 1) return false;
-      hearAll(nodes, node, round, state);
+      if (state.missing > 0 || announcing[node - first] === 1) return false;
+      receiveAll(nodes, node, round, state);
       entered[node - first] = null;
       return true;
     },
-    hear(node, round, turn) {
+    notify(node, round, turn) {
       if (findState(node, round) !== null) handleExchange(node, round, turn);
     },
   };
 }
 
+function initiatorSide(
+  turn: number,
+  other: number,
+  sent: Message,
+  received: Message | null,
+  fate: Side['fate'],
+): Side {
+  return { turn, isInitiator: true, other, sent, received, fate };
+}
+
 /** Makes a node process all messages that it received in the round, in turn order. */
-function hearAll(nodes: ShardNodes, node: number, round: number, { sides }: NodeRoundState): void {
+function receiveAll(
+  nodes: ShardNodes,
+  node: number,
+  round: number,
+  { sides }: NodeRoundState,
+): void {
   const { behavior, plan, slotOf } = nodes;
   const { values, hasReplies, balance } = behavior;
   const { begin } = plan(round);
   const countExchanges = (of: number) => begin[of + 1] - begin[of];
   const before = values[node];
   const activeSides = sides.filter(
-    (side): side is Side => side != null && !isIdle(side.isInitiator ? side.said : side.heard!),
+    (side): side is Side => side != null && !isIdle(side.isInitiator ? side.sent : side.received!),
   );
-  const isUseful = ({ isInitiator, other, heard, fate }: Side) =>
+  const isUseful = ({ isInitiator, other, received, fate }: Side) =>
     isInitiator &&
-    heard !== null &&
-    behavior.isUseful(node, slotOf(node, other), heard, fate === 'delivered');
+    received !== null &&
+    behavior.isUseful(node, slotOf(node, other), received, fate === 'delivered');
   const useful = activeSides.filter(isUseful).length;
-  for (const { isInitiator, other, said, heard, fate } of activeSides) {
-    if (heard === null) balance?.loseRequest(node, said.content);
-    if (heard === null || (isInitiator && (!hasReplies || fate === 'reply lost'))) continue;
+  for (const { isInitiator, other, sent, received, fate } of activeSides) {
+    if (received === null) balance?.loseRequest(node, sent.content);
+    if (received === null || (isInitiator && (!hasReplies || fate === 'reply lost'))) continue;
     const busier = Math.max(countExchanges(node), countExchanges(other));
     const held = balance?.heldBy(node) ?? 0;
-    behavior.hear(node, slotOf(node, other), round, isInitiator, heard, said, busier);
+    behavior.receive(node, slotOf(node, other), round, isInitiator, received, sent, busier);
     if (isInitiator) continue;
-    balance?.answer(node, held, heard.content, fate === 'reply lost' ? null : said.content);
+    balance?.answer(node, held, received.content, fate === 'reply lost' ? null : sent.content);
   }
-  for (const { turn, isInitiator, said, heard, fate } of activeSides) {
-    const reply = fate === 'delivered' ? heard : null;
-    if (isInitiator) behavior.completeAsInitiator(node, round, turn, said, reply);
-    else behavior.completeAsPartner(node, heard!, said);
+  for (const { turn, isInitiator, sent, received, fate } of activeSides) {
+    const reply = fate === 'delivered' ? received : null;
+    if (isInitiator) behavior.completeAsInitiator(node, round, turn, sent, reply);
+    else behavior.completeAsPartner(node, received!, sent);
   }
   nodes.record(node, before, activeSides, useful);
 }

@@ -23,9 +23,9 @@ export default {
     message[0] = keptForNeighbor[0];
     message[1] = value;
   },
-  hear(node, heard) {
+  hear(node, received) {
     const { said, isInitiator } = node;
-    const [initiator, partner] = isInitiator ? [said, heard] : [heard, said];
+    const [initiator, partner] = isInitiator ? [said, received] : [received, said];
     // Compute the partner's estimate after it has replaced its flow with the negative of the initiator's flow. This
     // only changes the estimate if an earlier message was lost.
     const repaired = partner[1] + partner[0] + initiator[0];
@@ -37,5 +37,5 @@ export default {
     node.keptForNeighbor[0] = isInitiator ? flow : -flow;
     node.value = mean + meanwhile;
   },
-  isNews: ({ value }, heard) => heard[1] !== value,
+  isNews: ({ value }, received) => received[1] !== value,
 } satisfies Protocol;

@@ -4,7 +4,7 @@ import { deriveKey, sequence } from '../../../base/random/index.ts';
 import {
   type BroadcastChanges,
   broadcastOf,
-  playTraced,
+  runTraced,
 } from '../../../engine/events/run.fixture.ts';
 import { createTimedRun } from '../../../engine/events/run.ts';
 import { complete, randomRegular, star } from '../../../graph/generators/index.ts';
@@ -13,7 +13,7 @@ import * as frames from './frames.ts';
 import gossipsub from './gossipsub.ts';
 
 const graph = randomRegular(100, 20, sequence(deriveKey([1])));
-function play(changes: BroadcastChanges, repetition = 1, protocol: object = gossipsub) {
+function simulate(changes: BroadcastChanges, repetition = 1, protocol: object = gossipsub) {
   const start = { kind: 'source', source: 'random' } as const;
   return createTimedRun(broadcastOf(protocol, { graph, start, ...changes }), repetition).advance(
     Infinity,
@@ -34,13 +34,13 @@ const crashes = (count: number, down = Infinity) => ({
   ],
 });
 
-/** Plays, and returns the state of each node at the end too. */
-function playWithStates(changes: BroadcastChanges) {
+/** Runs, and returns the state of each node at the end too. */
+function runWithStates(changes: BroadcastChanges) {
   const states = [];
   const end = (node) => {
     states[node.id] = node.state;
   };
-  return { ...play(changes, 1, { ...gossipsub, end }), states };
+  return { ...simulate(changes, 1, { ...gossipsub, end }), states };
 }
 
 const oneSided = (states) =>
@@ -63,7 +63,10 @@ for (const [name, changes, measured] of [
 ] as const) {
   test(`is close to the Go library with ${name}`, () => {
     const runs = [1, 2, 3, 4, 5].map((repetition) => {
-      const { spread, traffic, counters, liveNodes } = play({ ...changes, items: 20 }, repetition);
+      const { spread, traffic, counters, liveNodes } = simulate(
+        { ...changes, items: 20 },
+        repetition,
+      );
       assert.is(spread.delivered, spread.pairs);
       const perItem = [spread.duplicates, traffic.bytes].map((total) => total / liveNodes / 20);
       return [spread.times!.mean, ...perItem, counters.mesh_degree / liveNodes];
@@ -81,7 +84,7 @@ for (const [name, changes, measured] of [
 test('IDONTWANT saves bytes while large items are validated, and is not sent for small ones', () => {
   const latency = { kind: 'uniform', low: 10_000, high: 150_000 } as const;
   const traffic = (itemBytes: number, idontwant: boolean) =>
-    play({ latency, itemBytes, parameters: { idontwant, validate: 50 } }).traffic;
+    simulate({ latency, itemBytes, parameters: { idontwant, validate: 50 } }).traffic;
   assert.ok(traffic(1024, true).bytes < 0.85 * traffic(1024, false).bytes);
   assert.equal(traffic(1023, true), traffic(1023, false));
 });
@@ -93,7 +96,7 @@ test('copies that arrive during the validation are duplicates', () => {
     kind: 'edges',
     delays: Float64Array.of(10, 50, 10, 10, 50, 10).map((ms) => ms * 1000),
   } as const;
-  const { spread } = play({ ...three, latency, parameters: { validate: 100 } });
+  const { spread } = simulate({ ...three, latency, parameters: { validate: 100 } });
   assert.equal(
     [spread.times!.mean, spread.times!.max, spread.hops!.max, spread.duplicates],
     [130, 150, 1, 2],
@@ -101,7 +104,7 @@ test('copies that arrive during the validation are duplicates', () => {
 });
 
 test('a pruned link is not grafted again for a minute', () => {
-  const { trace } = playTraced(
+  const { trace } = runTraced(
     broadcastOf(gossipsub, { graph: star(20), warmUp: 0, duration: 200e6 }),
   );
   const pruned = new Map<number, number>();
@@ -119,7 +122,7 @@ test('a pruned link is not grafted again for a minute', () => {
 });
 
 test('without a mesh, IHAVE and IWANT carry all items', () => {
-  const { spread, traffic, counters } = play({
+  const { spread, traffic, counters } = simulate({
     items: 2,
     parameters: { d: 0, dLow: 0, dHigh: 0, dOut: 0 },
   });
@@ -131,7 +134,7 @@ test('without a mesh, IHAVE and IWANT carry all items', () => {
 
 test('the mesh replaces crashed peers after the stream timeout, and not before', () => {
   const dead = (streamTimeout: number) => {
-    const { states } = playWithStates({ items: 10, faults: crashes(30), streamTimeout });
+    const { states } = runWithStates({ items: 10, faults: crashes(30), streamTimeout });
     const live = states.filter(Boolean);
     assert.ok(live.every(({ mesh }) => mesh.length >= 5));
     return live.flatMap(({ mesh }) => mesh.filter((peer) => !states[peer])).length;
@@ -148,14 +151,14 @@ test('peers come back after a partition and after a restart, and both ends agree
     partitions: [{ nodes, from: 0, until: 20e6, isOneWay: false }],
   };
   for (const faults of [partition, crashes(10, 1)]) {
-    const { states } = playWithStates({ items: 10, faults, streamTimeout: 2e6 });
+    const { states } = runWithStates({ items: 10, faults, streamTimeout: 2e6 });
     assert.ok(states.every(({ peers }) => peers.size === 20));
     assert.equal(oneSided(states), []);
   }
 });
 
 test('keeps nothing of finished items', () => {
-  const { states } = playWithStates({ items: 5, itemBytes: 2048, parameters: { validate: 20 } });
+  const { states } = runWithStates({ items: 5, itemBytes: 2048, parameters: { validate: 20 } });
   assert.ok(
     states.every(
       ({ cache, cachedIn, pulls, validating, unwanted }) =>
@@ -198,7 +201,7 @@ test('refuses given bounds that contradict d', () => {
 test('IDONTWANT overtakes queued items, unless the queue is unbounded', () => {
   const load = { graph: complete(5), items: 10, interval: 1000, itemBytes: 50_000, upload: 1e7 };
   const overtakers = (outboundQueue) => {
-    const { trace } = playTraced(
+    const { trace } = runTraced(
       broadcastOf(gossipsub, {
         ...load,
         start: { kind: 'source', source: 'random' },

@@ -4,14 +4,14 @@ import { deriveKey, sequence } from '../../../base/random/index.ts';
 import {
   type BroadcastChanges,
   broadcastOf,
-  playTraced,
+  runTraced,
 } from '../../../engine/events/run.fixture.ts';
 import { randomRegular, ring } from '../../../graph/generators/index.ts';
 import plumtree from './plumtree.ts';
 
 const graph = randomRegular(100, 5, sequence(deriveKey([1])));
-const play = (changes: BroadcastChanges, protocol: object = plumtree) =>
-  playTraced(broadcastOf(protocol, { graph, ...changes }));
+const simulate = (changes: BroadcastChanges, protocol: object = plumtree) =>
+  runTraced(broadcastOf(protocol, { graph, ...changes }));
 const fixed = (seconds: number) => ({ kind: 'fixed', rounds: seconds * 1e6 }) as const;
 const crashOf = (nodes: number[], down = Infinity) => ({
   loss: 0,
@@ -34,7 +34,7 @@ const ENDS = {
 } as const;
 
 test('the first item floods, and later ones take a spanning tree', () => {
-  const { spread, counters, trace } = play({
+  const { spread, counters, trace } = simulate({
     items: 3,
     latency: { kind: 'uniform', low: 10_000, high: 100_000 },
   });
@@ -48,7 +48,7 @@ test('the first item floods, and later ones take a spanning tree', () => {
 });
 
 test('a node grafts an announcer if the tree is too slow', () => {
-  const { trace, spread } = play(ENDS);
+  const { trace, spread } = simulate(ENDS);
   // Node 4 announces at 5 ms, which arrives at 55 ms. Node 5 waits 80 ms, and has the item a round trip later.
   const [graft] = trace.filter(({ kind }) => kind === 'graft');
   assert.equal([graft.from, graft.to, graft.sent, graft.bytes], [5, 4, 3135, 36]);
@@ -63,7 +63,7 @@ test('a node grafts an announcer if the tree is too slow', () => {
 
 test('a lazy link replaces an eager one if it saves the threshold of hops', () => {
   const grafts = (threshold: number) =>
-    play({ ...ENDS, parameters: { threshold, graftTimeout: 1000 } })
+    simulate({ ...ENDS, parameters: { threshold, graftTimeout: 1000 } })
       .trace.filter(({ kind }) => kind === 'graft')
       .map(({ from, to, bytes }) => [from, to, bytes]);
   assert.equal(grafts(8), [[5, 4, 4]]);
@@ -71,7 +71,7 @@ test('a lazy link replaces an eager one if it saves the threshold of hops', () =
 });
 
 test('announcements within the dispatch timeout share a frame', () => {
-  const { trace } = play({
+  const { trace } = simulate({
     ...ENDS,
     items: 3,
     interval: 1e6,
@@ -90,7 +90,7 @@ test('repairs the tree after crashes, and keeps nothing of finished items', () =
   const lost = [...graph.neighbors.subarray(0, 3)];
   // With a timer that is shorter than the new tree's detours, some nodes would graft for every item.
   const parameters = { graftTimeout: 1000, graftRetry: 200 };
-  const { spread, trace } = play(
+  const { spread, trace } = simulate(
     { items: 8, faults: crashOf(lost), streamTimeout: 5e6, parameters },
     { ...plumtree, end },
   );
@@ -103,7 +103,7 @@ test('repairs the tree after crashes, and keeps nothing of finished items', () =
 });
 
 test('a node that its peers have given up gets items again when it is back', () => {
-  const { spread } = play({ items: 8, faults: crashOf([7], 12), streamTimeout: 2e6 });
+  const { spread } = simulate({ items: 8, faults: crashOf([7], 12), streamTimeout: 2e6 });
   assert.equal([spread.delivered, spread.pairs], [8 * 99 - 4, 8 * 99 - 4]);
 });
 

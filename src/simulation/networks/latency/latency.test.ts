@@ -190,7 +190,7 @@ test('places nodes that are named after regions, and records that only if it mat
 
 const FLOOD = ['--protocol', 'flood', '--items', '1', '--seed', '1', '--repetitions', '1'];
 
-/** Plays a command into a folder, and returns the row of its first run. */
+/** Executes a command into a folder, and returns the row of its first run. */
 async function rowOf(results: string, ...args: string[]) {
   const { code, stderr } = await gossip(...args, '--results', results);
   assert.is(code, 0, stderr);

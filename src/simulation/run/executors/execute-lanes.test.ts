@@ -90,7 +90,7 @@ test('results in lanes have the same bytes as those of the loops in JavaScript',
   );
 });
 
-test('a worker thread plays the same runs in lanes, with every kind of start value', async () => {
+test('a worker thread executes the same runs in lanes, with every kind of start value', async () => {
   const here = recordRounds(createExecutor());
   const there = createThreadExecutor();
   const repetitions = Array.from({ length: 40 }, (_, i) => 3 + i);
@@ -113,9 +113,9 @@ test('a worker thread plays the same runs in lanes, with every kind of start val
     };
     const expected = new Map<number, RecordedRun>();
     for (const run of repetitions) expected.set(run, await here.execute(setup, run));
-    for (const player of [here, there]) {
+    for (const executor of [here, there]) {
       const found = new Map<number, RecordedRun>();
-      await player.executeAll(
+      await executor.executeAll(
         setup,
         repetitions,
         async (run, recorded) => void found.set(run, recorded),

@@ -47,7 +47,7 @@ export type OnRound = (round: number, values: Float64Array, over: boolean) => vo
  * @throws the signal's reason if it aborts
  */
 export async function executeRun(
-  host: Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'>,
+  host: Pick<Host, 'reset' | 'runRound' | 'values' | 'participations' | 'timeOf' | 'damage'>,
   settings: RunSettings,
   repetition: number,
   signal?: AbortSignal,
@@ -62,7 +62,7 @@ export async function executeRun(
   const tally = createTally(values.length, holding, isMean ? roundedSpread(values) : holding);
   do {
     const round = tally.rounds + 1;
-    const roundResult = await host.play(round);
+    const roundResult = await host.runRound(round);
     progress = roundResult;
     addCounts(counts, roundResult);
     tally.add(
@@ -171,7 +171,7 @@ export async function executeInLanes(
 
   const runs = Array.from({ length: lanes.count }, (_, lane) => begin(lane));
   while (runs.some((run) => run !== null)) {
-    const rounds = lanes.play();
+    const rounds = lanes.runRound();
     const over: number[] = [];
     for (let lane = 0; lane < runs.length; lane++) {
       const run = runs[lane];

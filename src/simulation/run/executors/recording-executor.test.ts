@@ -30,7 +30,7 @@ function setup(history: HistoryKind, maxRounds = 1000): RecordingSetup {
   };
 }
 
-test('a worker thread plays the same runs as this thread, with every kind of history', async () => {
+test('a worker thread executes the same runs as this thread, with every kind of history', async () => {
   const here = recordRounds(createExecutor());
   const there = createThreadExecutor();
   for (const kind of ['rounds', 'changes', 'none'] as const) {
@@ -47,15 +47,15 @@ test('a worker thread plays the same runs as this thread, with every kind of his
 });
 
 test('keeps the values of runs up to the requested length, and only on request', async () => {
-  const player = recordRounds(createExecutor());
+  const executor = recordRounds(createExecutor());
   const what = setup('rounds');
-  const recorded = await player.execute(what, 1);
+  const recorded = await executor.execute(what, 1);
   const history = JSON.parse(Buffer.concat(recorded.history!).toString());
   for (const [round, values] of recorded.valuesByRound!.entries()) {
     assert.equal([...values], Object.values(history[round].nodes));
   }
   for (const pictureRounds of [recorded.rounds, recorded.rounds - 1, 0]) {
-    const { valuesByRound } = await player.execute(
+    const { valuesByRound } = await executor.execute(
       { ...what, run: { ...what.run, pictureRounds } },
       1,
     );
@@ -64,7 +64,7 @@ test('keeps the values of runs up to the requested length, and only on request',
 });
 
 test('many short runs do not block the event loop', async () => {
-  const player = recordRounds(createExecutor());
+  const executor = recordRounds(createExecutor());
   const what = setup('none', 5);
   const { now } = performance;
   // A clock by which no run takes long, even on a busy machine.
@@ -75,7 +75,7 @@ test('many short runs do not block the event loop', async () => {
     setImmediate(() => {
       hadTurn = true;
     });
-    for (let run = 1; run <= 1000 && !hadTurn; run++) await player.execute(what, run);
+    for (let run = 1; run <= 1000 && !hadTurn; run++) await executor.execute(what, run);
     assert.ok(hadTurn, 'nothing else was done during 1000 runs');
   } finally {
     performance.now = now;
@@ -83,30 +83,30 @@ test('many short runs do not block the event loop', async () => {
 });
 
 test('a listener gets every round and does not change the run', async () => {
-  const player = recordRounds(createExecutor());
+  const executor = recordRounds(createExecutor());
   const what = { ...setup('none'), run: { ...setup('none').run, pictureRounds: 0 } };
-  const expected = await player.execute(what, 1);
-  const told: number[][] = [];
+  const expected = await executor.execute(what, 1);
+  const reported: number[][] = [];
   const ends: boolean[] = [];
-  const result = await player.execute(what, 1, (round, values, over) => {
-    assert.is(round, told.length);
-    told.push([...values]);
+  const result = await executor.execute(what, 1, (round, values, over) => {
+    assert.is(round, reported.length);
+    reported.push([...values]);
     ends.push(over);
   });
   assert.equal(result, expected);
-  const { valuesByRound } = await player.execute(setup('none'), 1);
+  const { valuesByRound } = await executor.execute(setup('none'), 1);
   assert.equal(
-    told,
+    reported,
     valuesByRound!.map((values) => [...values]),
   );
   assert.equal(ends, [...Array(expected.rounds).fill(false), true]);
   const short = { ...what, run: { ...what.run, maxRounds: 2 } };
   const last: boolean[] = [];
-  await player.execute(short, 1, (_, __, over) => last.push(over));
+  await executor.execute(short, 1, (_, __, over) => last.push(over));
   assert.equal(last, [false, false, true]);
 });
 
-test('closing a player ends an endless run', async () => {
+test('closing an executor ends an endless run', async () => {
   const endless = setup('none', 1_000_000_000);
   // Two pairs: the value of one never reaches the other.
   const graph = shareGraph(graphFromEdges(4, Uint32Array.of(0, 2), Uint32Array.of(1, 3)));
@@ -114,25 +114,25 @@ test('closing a player ends an endless run', async () => {
     host: { ...endless.host, graph, start: { kind: 'numbers' } },
     run: endless.run,
   };
-  for (const player of [createExecutor(), createThreadExecutor()]) {
-    const result = player.execute(parts, 1).then(
+  for (const executor of [createExecutor(), createThreadExecutor()]) {
+    const result = executor.execute(parts, 1).then(
       () => 'played',
       () => 'refused',
     );
-    setTimeout(() => player.close(), 20);
+    setTimeout(() => executor.close(), 20);
     assert.is(await result, 'refused');
   }
 });
 
 test('rejects with the error of a worker thread', async () => {
-  const player = createThreadExecutor();
+  const executor = createThreadExecutor();
   const broken = { host: { ...setup('none').host, graph: {} }, run: setup('none').run };
-  const error = await player.execute(broken as unknown as RecordingSetup, 1).then(
+  const error = await executor.execute(broken as unknown as RecordingSetup, 1).then(
     () => null,
     (reason: Error) => reason,
   );
   assert.instance(error, TypeError);
-  await player.close();
+  await executor.close();
 });
 
 test('the error of a worker thread keeps its settings as data', async () => {
@@ -141,19 +141,19 @@ test('the error of a worker thread keeps its settings as data', async () => {
   const outages = [outage([1], 0, 1e-6, { up: microsecond })];
   const host = clusterOf(TIMED_PROTOCOLS.swim, 2, { faults: { outages } });
   Object.assign(host.time!.workload.protocol, { name: 'swim' });
-  const player = createThreadExecutor();
-  const error = await player.execute({ ...setup('none'), host }, 1).catch((reason) => reason);
-  await player.close();
+  const executor = createThreadExecutor();
+  const error = await executor.execute({ ...setup('none'), host }, 1).catch((reason) => reason);
+  await executor.close();
   assert.match(error.message, /use a shorter "duration"$/);
   assert.match(spellError(error, spellResource).message, /use a shorter spec\.duration$/);
 });
 
 test('a thread refuses a setting that its schema does not know', async () => {
-  const player = createThreadExecutor();
+  const executor = createThreadExecutor();
   const unknown = { ...setup('none'), host: { ...setup('none').host, skip: 0.5 } };
-  const error = await player.execute(unknown, 1).catch((reason: Error) => reason);
+  const error = await executor.execute(unknown, 1).catch((reason: Error) => reason);
   assert.match(error.message, 'Unrecognized key: "skip"');
-  await player.close();
+  await executor.close();
 });
 
 test.run();

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { MessageFate, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
-import { broadcastOf, exchangesOf, playTraced } from '../../../../engine/events/run.fixture.ts';
-import { playOnHosts } from '../../../../engine/live/hosts.fixture.ts';
+import { broadcastOf, exchangesOf, runTraced } from '../../../../engine/events/run.fixture.ts';
+import { runOnHosts } from '../../../../engine/live/hosts.fixture.ts';
 import { runsOf } from '../../../../engine/theory.fixture.ts';
 import { graphFromEdges } from '../../../../graph/index.ts';
 import { TIMED_PROTOCOLS } from '../../../../model/protocols/timed-protocols.ts';
@@ -30,7 +30,7 @@ const stepsOf = ({ steps }) =>
     name,
   ]);
 
-/** Returns the row of a first run, and the configuration that plays it. */
+/** Returns the row of a first run, and the configuration that executes it. */
 async function simulated(options) {
   const hosts = [];
   const { rows } = await simulateWith(NO_GRAPH, { repetitions: 1, ...options }, (setup) => {
@@ -150,8 +150,8 @@ test('in any run, steps add up to the times of deliveries, and counts are those 
         const recordings = [];
         for (const item of isExchange ? [1] : [1, 2])
           recordings.push(await recordRun(host, 1, { item, outcomes }));
-        for (const { item, items, hops, outcomes: played, length } of recordings) {
-          for (const [name, value] of Object.entries(played)) close(value, row[name], name);
+        for (const { item, items, hops, outcomes: result, length } of recordings) {
+          for (const [name, value] of Object.entries(result)) close(value, row[name], name);
           for (const { time, before, steps, isSource } of hops) {
             const since = isSource ? 0 : hops[before].time;
             close(since + sum(steps.map(({ duration }) => duration)), time, 'steps');
@@ -193,7 +193,7 @@ test('has each message of a whole run, with its fate', async () => {
     latency: '50ms',
     seed: 2,
   });
-  const { trace, spread } = playTraced(host);
+  const { trace, spread } = runTraced(host);
   const { messages } = await recordRun(host, 1, { item: 0 });
   const count = (wanted) => messages.fates.filter((fate) => fate === wanted).length;
   assert.equal(
@@ -221,7 +221,7 @@ test('marks the copies that are delivered after a validation', async () => {
     seed: 1,
   });
   const { messages, duplicates } = await recordRun(host, 1, { item: 0 });
-  const { spread } = playTraced(host);
+  const { spread } = runTraced(host);
   const count = (wanted) => messages.fates.filter((fate) => fate === wanted).length;
   assert.equal(
     [count(MessageFate.FIRST_COPY), count(MessageFate.DUPLICATE), duplicates],
@@ -266,7 +266,7 @@ test('has the beliefs from which the times of a detection follow', async () => {
 
 test('reads a live run from its trace, also while it goes on', async () => {
   const configuration = broadcastOf(flood, { graph: line(6) });
-  const { trace, spread } = playOnHosts(configuration);
+  const { trace, spread } = runOnHosts(configuration);
   const follow = () => createTraceRecorder(configuration, 1, trace.hosts, { item: 1 });
   const whole = await follow()(trace);
   const { hops, items, messages, isLive } = whole;

@@ -264,9 +264,9 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     };
     return {
       ...agreement,
-      hear(node, length, hasChanged) {
+      receive(node, length, hasChanged) {
         const had = holds(node);
-        agreement.hear(node, length, hasChanged);
+        agreement.receive(node, length, hasChanged);
         const isFirst = !had && holds(node);
         if (isFirst) since[node] = driver.now();
         if (isFirst || (had && length > 0))

@@ -39,7 +39,7 @@ export function createJobQueue(slots: number, onChange: () => void): JobQueue {
   const freeSlots = () => slots - (jobs.length - waiting().length - over().length);
 
   function advance(): void {
-    if (!stopped) for (const job of waiting().slice(0, Math.max(0, freeSlots()))) job.play();
+    if (!stopped) for (const job of waiting().slice(0, Math.max(0, freeSlots()))) job.start();
     const old = over().slice(0, -MAX_FINISHED_JOBS);
     jobs = jobs.filter((job) => !old.includes(job));
     const known = new Set(jobs.flatMap((job) => job.graphs.map(({ sha256 }) => sha256)));

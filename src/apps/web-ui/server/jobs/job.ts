@@ -26,7 +26,7 @@ export interface ServerJob {
   readonly over: Promise<JobResult>;
   isWaiting(): boolean;
   isOver(): boolean;
-  play(): void;
+  start(): void;
   cancel(): void;
   /**
    * Returns the job's current state as a protobuf message.
@@ -140,7 +140,7 @@ export function createJob(
     isOver,
     isWaiting: () => state === JobState.WAITING,
     message,
-    play() {
+    start() {
       state = JobState.MEASURING;
       const { simulation, seed } = prepared;
       jobThread = startJobThread({ ...request, simulation, seed, graphs, counters }, handleEvent);

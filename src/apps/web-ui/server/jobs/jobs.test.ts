@@ -95,10 +95,10 @@ test('followers receive each run once, and valid rounds, until the end', async (
   const csv = readFileSync(join(started.results, job.folder, 'runs.csv'));
   const rows = [...parseRunsCsv(csv, 'runs.csv')];
   for (const { runs, shown } of [first, second]) {
-    const told = runs.map(({ run, rounds, maxLoad }) => [run, rounds, maxLoad]);
+    const reported = runs.map(({ run, rounds, maxLoad }) => [run, rounds, maxLoad]);
     const key = ([run]: (number | undefined)[]) => run!;
     assert.equal(
-      told.toSorted((a, b) => key(a) - key(b)),
+      reported.toSorted((a, b) => key(a) - key(b)),
       rows.map((row) => [row.run, row.num_rounds, row.max_load]),
     );
     // The last round shown must exist, and must hold the final values if it is the run's last.

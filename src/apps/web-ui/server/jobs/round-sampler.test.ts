@@ -47,37 +47,37 @@ function thread() {
     () => clock.now,
   );
   const values = new Float64Array(10);
-  const play = (run: number, rounds: number, milliseconds: number) => {
+  const simulate = (run: number, rounds: number, milliseconds: number) => {
     const onRound = watch(SETUP, place(run));
     for (let round = 0; round <= rounds; round++) {
       onRound(round, values.fill(round), round === rounds);
       clock.now += milliseconds;
     }
   };
-  const told = () =>
+  const reported = () =>
     posted.splice(0).map((news) => {
       if (news.kind === 'run') return `run ${news.place.run}`;
       assert.equal([...news.values], Array(10).fill(news.round));
       return news.round;
     });
-  return { counters, posted, clock, watch, play, told };
+  return { counters, posted, clock, watch, simulate, reported };
 }
 
 test('sends nothing without followers', () => {
-  const { counters, play, told } = thread();
-  play(1, 50, 100);
-  assert.equal(told(), []);
+  const { counters, simulate, reported } = thread();
+  simulate(1, 50, 100);
+  assert.equal(reported(), []);
   counters[FOLLOWERS] = 1;
-  play(2, 2, 100);
-  assert.equal(told(), ['run 2', 0, 1, 2]);
+  simulate(2, 2, 100);
+  assert.equal(reported(), ['run 2', 0, 1, 2]);
   counters[FOLLOWERS] = 0;
   counters[PENDING_ROUNDS] = 0;
-  play(3, 3, 100);
-  assert.equal(told(), []);
+  simulate(3, 3, 100);
+  assert.equal(reported(), []);
 });
 
 test('sends the start values to followers that join during a run', () => {
-  const { counters, watch, posted, told } = thread();
+  const { counters, watch, posted, reported } = thread();
   const onRound = watch(SETUP, place(3));
   const values = new Float64Array(10);
   onRound(0, values, false);
@@ -87,17 +87,17 @@ test('sends the start values to followers that join during a run', () => {
   assert.is(run.kind, 'run');
   const { values: start } = computeRunStart(SETUP.host, 3);
   assert.equal(run.kind === 'run' ? run.start : null, start);
-  assert.equal(told(), ['run 3', 7]);
+  assert.equal(reported(), ['run 3', 7]);
 });
 
 test('limits rounds to 15 per second, but always sends the last one of a run', () => {
-  const { counters, play, told, clock } = thread();
+  const { counters, simulate, reported, clock } = thread();
   counters[FOLLOWERS] = 1;
   const begin = clock.now;
   const all: (string | number)[] = [];
   for (let run = 1; run <= 1000; run++) {
-    play(run, 9, 1);
-    all.push(...told());
+    simulate(run, 9, 1);
+    all.push(...reported());
     counters[PENDING_ROUNDS] = 0;
   }
   const seconds = (clock.now - begin) / 1000;
@@ -110,17 +110,17 @@ test('limits rounds to 15 per second, but always sends the last one of a run', (
 });
 
 test('pauses while the server is busy, but always sends the last round of a run', () => {
-  const { counters, play, told } = thread();
+  const { counters, simulate, reported } = thread();
   counters[FOLLOWERS] = 1;
-  play(1, 20, 100);
-  assert.equal(told(), ['run 1', 0, 1, 20]);
+  simulate(1, 20, 100);
+  assert.equal(reported(), ['run 1', 0, 1, 20]);
   assert.is(counters[PENDING_ROUNDS], 3);
-  play(2, 20, 100);
-  assert.equal(told(), []);
+  simulate(2, 20, 100);
+  assert.equal(reported(), []);
 });
 
-test('shows one run at a time if several are played together', () => {
-  const { counters, watch, told, clock } = thread();
+test('shows one run at a time if several are executed together', () => {
+  const { counters, watch, reported, clock } = thread();
   counters[FOLLOWERS] = 1;
   const listeners = [1, 2].map((run) => watch(SETUP, place(run)));
   for (let round = 0; round <= 2; round++) {
@@ -130,7 +130,7 @@ test('shows one run at a time if several are played together', () => {
       counters[PENDING_ROUNDS] = 0;
     }
   }
-  assert.equal(told(), ['run 1', 0, 1, 2, 'run 2', 2]);
+  assert.equal(reported(), ['run 1', 0, 1, 2, 'run 2', 2]);
 });
 
 test.run();

@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
 import { blockKey, runsCsvKey, type Storage } from '../../../../simulation/storage/index.ts';
-import { inResults, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const SPEC = { factor: [1.5, 3], repetitions: 50 };
 
@@ -27,14 +27,14 @@ async function answersOf(storage: Storage, folder: string) {
   };
 }
 
-const play = (storage: Storage, history: HistoryKind) =>
-  playInto(storage, 'weighted_factor', { spec: SPEC, history });
+const simulate = (storage: Storage, history: HistoryKind) =>
+  runInto(storage, 'weighted_factor', { spec: SPEC, history });
 
 test('runs in blocks behave like runs in separate objects', () =>
   inResults((own) =>
     inResults(async (blocks) => {
-      const { plan } = await play(own, 'rounds');
-      await play(blocks, 'none');
+      const { plan } = await simulate(own, 'rounds');
+      await simulate(blocks, 'none');
       const expected = await answersOf(own, plan.folder);
       assert.is(expected.runs.length, 100);
       assert.equal(await answersOf(blocks, plan.folder), expected);
@@ -43,7 +43,7 @@ test('runs in blocks behave like runs in separate objects', () =>
 
 test('shows the runs in completed blocks of an unfinished simulation', () =>
   inResults(async (storage, path) => {
-    const { plan } = await play(storage, 'none');
+    const { plan } = await simulate(storage, 'none');
     const { folder } = plan;
     const blocks: string[] = [];
     for await (const key of storage.list(`${folder}/_gossip/karate/runs-`)) blocks.push(key);

@@ -12,16 +12,16 @@ import {
 } from '../../../../analysis/results/storage.fixture.ts';
 import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
-import { inResults, karate, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, karate, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 
 test('speed-ups are those of gossip run', () =>
   inResults(async (storage) => {
     const finished = [
-      await playInto(storage, 'default'),
-      await playInto(storage, 'weighted_factor_memory', { spec: { factor: [1.5, 9] } }),
-      await playInto(storage, 'default_complex_memory'),
+      await runInto(storage, 'default'),
+      await runInto(storage, 'weighted_factor_memory', { spec: { factor: [1.5, 9] } }),
+      await runInto(storage, 'default_complex_memory'),
     ];
     const rows = summaryRows(finished);
     const contestants = finished.flatMap(({ plan: { folder, executions } }) =>
@@ -53,7 +53,7 @@ test('the baseline is the named contestant, else default, else the first', () =>
   inResults(async (storage) => {
     const contestants: { folder: string; graph: string }[] = [];
     for (const algorithm of ['default_memory', 'default', 'default_complex_memory']) {
-      const { plan } = await playInto(storage, algorithm);
+      const { plan } = await runInto(storage, algorithm);
       contestants.push({ folder: plan.folder, graph: 'karate' });
     }
     const client = reader(storage);
@@ -76,7 +76,7 @@ test('the answer, ranks and probabilities are those of gossip compare', () =>
     const strategies = openStrategies();
     const samples: Sample[] = [];
     for (const algorithm of ['default', 'default_complex_memory', 'betweenness_weighted']) {
-      const { plan } = await playInto(storage, algorithm);
+      const { plan } = await runInto(storage, algorithm);
       const wanted = { folder: plan.folder, simulations: null, algorithms: null };
       for await (const simulation of findSimulations(storage, wanted, assert.unreachable)) {
         const rows = await Array.fromAsync(readRows(storage, simulation, null));
@@ -86,11 +86,13 @@ test('the answer, ranks and probabilities are those of gossip compare', () =>
     }
     const comparison = compare(samples);
     const contestants = samples.map(({ folder }) => ({ folder, graph: 'karate' }));
-    const told = await reader(storage).compareSimulations({ contestants });
-    assert.equal(told.answer, conclusionsOf(comparison));
-    assert.equal(told.problems, warningsOf(comparison));
+    const reported = await reader(storage).compareSimulations({ contestants });
+    assert.equal(reported.answer, conclusionsOf(comparison));
+    assert.equal(reported.problems, warningsOf(comparison));
     for (const [index, row] of comparison.graphs[0].rows.entries()) {
-      const { ranks, speedUp, knows } = told.contestants.find(({ place }) => place === index + 1)!;
+      const { ranks, speedUp, knows } = reported.contestants.find(
+        ({ place }) => place === index + 1,
+      )!;
       assert.equal([ranks!.first, ranks!.last], [row.ranks!.first, row.ranks!.last]);
       assert.is(speedUp?.probability, row.contrast?.probability ?? undefined);
       assert.is(knows, row.knows);
@@ -104,8 +106,10 @@ test('pairs only runs with the same number', async () => {
   held.delete(`${one.folder}/_gossip/a/run-1/one_run.json`);
   for (const run of [7, 8]) held.delete(`${two.folder}/_gossip/a/run-${run}/two_run.json`);
   const contestants = [one, two].map(({ folder }) => ({ folder, graph: 'a' }));
-  const { contestants: told, problems } = await reader(storage).compareSimulations({ contestants });
-  const [first, second] = told;
+  const { contestants: reported, problems } = await reader(storage).compareSimulations({
+    contestants,
+  });
+  const [first, second] = reported;
   assert.equal(
     [first.runs, second.runs],
     [
@@ -123,8 +127,8 @@ test('explains why runs cannot be compared', () =>
   inResults(async (storage) => {
     const club = await karate();
     const larger = { ...club, graphType: 'another' };
-    const first = await playInto(storage, 'default');
-    const cases: [RegExp, Parameters<typeof playInto>[2]][] = [
+    const first = await runInto(storage, 'default');
+    const cases: [RegExp, Parameters<typeof runInto>[2]][] = [
       [/its value for "seed of the start" is 8, but the baseline's is 7/, { seed: 8 }],
       [
         /its value for "aggregate" is maximum, but the baseline's is minimum/,
@@ -140,7 +144,7 @@ test('explains why runs cannot be compared', () =>
       [/^6 of 6 runs did not converge \(54 to 100 %\)/, { spec: { maxRounds: 1 } }],
     ];
     for (const [expected, asked] of cases) {
-      const { plan } = await playInto(storage, 'default_memory', asked);
+      const { plan } = await runInto(storage, 'default_memory', asked);
       const contestants = [first.plan, plan].map(({ folder, graphs }) => ({
         folder,
         graph: graphs[0].source.name,

@@ -10,7 +10,7 @@ import {
 } from '../../../../simulation/storage/index.ts';
 import { asStored, gossip } from '../../../cli/command.fixture.ts';
 import { runsCsv } from '../../web/views/simulations/runs-csv.ts';
-import { inResults, playInto, reader } from './reading.fixture.ts';
+import { inResults, reader, runInto } from './reading.fixture.ts';
 
 const SWEEP = { factor: [1.5, 3], favor: 'inside' };
 
@@ -33,7 +33,7 @@ for (const history of ['rounds', 'none'] as const) {
     inResults(async (storage) => {
       // Some runs do not converge, which tests that unknown cells stay empty.
       const spec = { ...SWEEP, maxRounds: 5 };
-      const { plan } = await playInto(storage, 'weighted_factor', { spec, history });
+      const { plan } = await runInto(storage, 'weighted_factor', { spec, history });
       const client = reader(storage);
       const expected = await stored(storage, plan.folder);
       assert.match(expected, ',true,');
@@ -55,10 +55,10 @@ test('the CSV of several simulations has the columns of all', () =>
   inResults(async (storage) => {
     const folders: string[] = [];
     for (const spec of [SWEEP, { ...SWEEP, schedule: 'synchronous' }]) {
-      folders.push((await playInto(storage, 'weighted_factor', { spec })).plan.folder);
+      folders.push((await runInto(storage, 'weighted_factor', { spec })).plan.folder);
     }
     const property = { simulationProperties: { note: 'first, "one"' } };
-    folders.push((await playInto(storage, 'default', { spec: property })).plan.folder);
+    folders.push((await runInto(storage, 'default', { spec: property })).plan.folder);
     const records = recordsOf(await runsCsv(reader(storage), folders.map(all)));
     const groups = Map.groupBy(records, ({ algorithm, schedule, factor, property_note }) =>
       [algorithm, schedule, factor, property_note].join(' '),
@@ -78,7 +78,7 @@ test('the CSV of several simulations has the columns of all', () =>
 test('the CSV of timed runs has the histogram of each run', () =>
   inResults(async (storage) => {
     const spec = { protocol: 'flood', items: 2, jitter: '20ms', randomInitialization: undefined };
-    const { folder } = (await playInto(storage, 'default', { spec })).plan;
+    const { folder } = (await runInto(storage, 'default', { spec })).plan;
     const downloaded = await runsCsv(reader(storage), [all(folder)]);
     assert.is(downloaded, (await gossip('results', storage.describe(), '--format', 'csv')).stdout);
     assert.is(new Set(recordsOf(downloaded).map((run) => run.delivery_histogram)).size, 6);
@@ -92,7 +92,7 @@ test('the CSV of mixed simulations is that of gossip results', () =>
       ['default', { faults: { loss: 0.1, crash: { count: 2, at: 2 } }, maxRounds: 20 }],
       ['default_memory', { start: 'source', protocol: 'push', interest: { k: 2 } }],
     ] as const) {
-      folders.push((await playInto(storage, algorithm, { spec })).plan.folder);
+      folders.push((await runInto(storage, algorithm, { spec })).plan.folder);
     }
     const { stdout } = await gossip('results', storage.describe(), '--format', 'csv');
     const downloaded = await runsCsv(reader(storage), folders.sort().map(all));

@@ -15,13 +15,13 @@ import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { graphKey, manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
 import { MAIN_MEASURES } from '../../web/measures/words.ts';
 import { openStoredReader } from './index.ts';
-import { inResults, karate, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, karate, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 
 test('returns a graph with layout and communities', () =>
   inResults(async (storage) => {
-    const { plan } = await playInto(storage, 'community_based', { spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'community_based', { spec: { repetitions: 1 } });
     const source = await karate();
     const client = reader(storage);
     const request = { folder: plan.folder, graph: 'karate' };
@@ -56,7 +56,7 @@ test('the layout depends only on the graph', () =>
   inResults(async (storage) => {
     const places: (readonly number[])[] = [];
     for (const seed of [1, 2]) {
-      const { plan } = await playInto(storage, 'default', { seed, spec: { repetitions: 1 } });
+      const { plan } = await runInto(storage, 'default', { seed, spec: { repetitions: 1 } });
       const { graph } = await reader(storage).getGraph({ folder: plan.folder, graph: 'karate' });
       places.push([...graph!.x, ...graph!.y]);
     }
@@ -69,7 +69,7 @@ test('communities depend on the seed of the simulation', () =>
     const drawn = new Set<string>();
     for (const seed of [1, 2]) {
       const asked = { graphs, seed, spec: { repetitions: 1 } };
-      const { plan } = await playInto(storage, 'community_based', asked);
+      const { plan } = await runInto(storage, 'community_based', asked);
       const { folder } = plan;
       const { graph } = await reader(storage).getGraph({ folder, graph: 'ring' });
       const manifest = parseManifest((await storage.get(manifestKey(folder)))!, '');
@@ -81,7 +81,7 @@ test('communities depend on the seed of the simulation', () =>
 
 test('returns measures in full precision', () =>
   inResults(async (storage) => {
-    const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'default', { spec: { repetitions: 1 } });
     const { graph } = await karate();
     const client = reader(storage);
     const request = { folder: plan.folder, graph: 'karate' };
@@ -109,7 +109,7 @@ test('returns measures of the whole graph for the seed of the simulation', () =>
   inResults(async (storage) => {
     const labels = Array.from({ length: 200 }, (_, node) => `node ${node}`);
     const graphs = [sourceOf('ring', { ...ring(200), labels })];
-    const { plan } = await playInto(storage, 'default', { graphs, spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'default', { graphs, spec: { repetitions: 1 } });
     const request = { folder: plan.folder, graph: 'ring' };
     const client = reader(storage);
     const all = await client.measureGraph(request);
@@ -127,10 +127,10 @@ test('returns measures of the whole graph for the seed of the simulation', () =>
         ['diameter', 'longest distance between two nodes', 100],
       ],
     );
-    const telling = Object.keys(MAIN_MEASURES);
+    const distinguishing = Object.keys(MAIN_MEASURES);
     assert.is(
-      (await client.measureGraph({ ...request, measures: telling })).measures.length,
-      telling.length,
+      (await client.measureGraph({ ...request, measures: distinguishing })).measures.length,
+      distinguishing.length,
     );
     const call = client.measureGraph({ ...request, measures: ['toString'] });
     assert.match(await refused(call, Code.InvalidArgument), /"toString" is unknown.* density/);
@@ -144,7 +144,7 @@ function sourceOf(name: string, graph: GraphSource['graph']): GraphSource {
 test('explains why a measure is undefined', () =>
   inResults(async (storage) => {
     const graphs = [sourceOf('ring', ring(8))];
-    const { plan } = await playInto(storage, 'default', { graphs, spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'default', { graphs, spec: { repetitions: 1 } });
     const call = reader(storage).getMeasure({
       folder: plan.folder,
       graph: 'ring',
@@ -158,14 +158,14 @@ test('reads names from nodes.csv and start values from round 0', () =>
     const labels = ['Bo', 'Al', '<b>"C,y"</b>', 'ß'];
     const source = { ...sourceOf('friends', { ...ring(4), labels }), valueList: '5,4,3,9' };
     const asked = { graphs: [source], spec: { repetitions: 1, randomInitialization: false } };
-    const { plan } = await playInto(storage, 'default', asked);
+    const { plan } = await runInto(storage, 'default', asked);
     const { graph } = await reader(storage).getGraph({ folder: plan.folder, graph: 'friends' });
     assert.equal(graph!.names, labels);
   }));
 
 test('returns the original graph for new simulations', () =>
   inResults(async (storage) => {
-    const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'default', { spec: { repetitions: 1 } });
     const reading = openStoredReader({
       storage,
       strategies: openStrategies(),
@@ -184,7 +184,7 @@ test('shows a graph that is in memory but not in the results', () =>
   inResults(async (storage) => {
     const source = sourceOf('random', ring(60));
     const asked = { graphs: [source], spec: { repetitions: 1 } };
-    const { plan } = await playInto(storage, 'default', asked);
+    const { plan } = await runInto(storage, 'default', asked);
     const request = { folder: plan.folder, graph: 'random' };
     // Like a graph whose text is too long for the results.
     const bare: Storage = {

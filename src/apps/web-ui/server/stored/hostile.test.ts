@@ -11,7 +11,7 @@ import {
 import { GossipError } from '../../../../base/errors/errors.ts';
 import { needs } from '../../../../base/needs.fixture.ts';
 import { manifestKey, type Storage } from '../../../../simulation/storage/index.ts';
-import { inResults, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const SECRET = 'a secret that is elsewhere';
 
@@ -89,7 +89,7 @@ async function allRefused(
 
 test('rejects invalid folders', () =>
   inResults(async (storage, path) => {
-    await playInto(storage, 'default', { spec: { repetitions: 1 } });
+    await runInto(storage, 'default', { spec: { repetitions: 1 } });
     mkdirSync(join(path, 'secret'));
     writeFileSync(join(path, 'secret', 'manifest.json'), SECRET);
     for (const folder of HOSTILE) {
@@ -99,7 +99,7 @@ test('rejects invalid folders', () =>
 
 test('rejects invalid graphs', () =>
   inResults(async (storage, path) => {
-    const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'default', { spec: { repetitions: 1 } });
     const { folder } = plan;
     // An empty graph is valid for listRuns, and getSimulation has no graph.
     for (const graph of HOSTILE.filter((name) => name !== '')) {
@@ -112,7 +112,7 @@ test('rejects invalid graphs', () =>
 
 needs(test, 'POSIX')('does not follow symbolic links', () =>
   inResults(async (storage, path) => {
-    const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
+    const { plan } = await runInto(storage, 'default', { spec: { repetitions: 1 } });
     mkdirSync(join(path, 'elsewhere'));
     symlinkSync(join(path, 'results', plan.folder), join(path, 'results', 'link'));
     symlinkSync(join(path, 'elsewhere'), join(path, 'results', 'away'));

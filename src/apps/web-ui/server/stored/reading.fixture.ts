@@ -54,8 +54,8 @@ export interface StoredSetup {
   readonly seed?: number;
 }
 
-/** For tests: plays a simulation like `gossip run`: 6 runs per execution on the karate club, with seed 7. */
-export async function playInto(
+/** For tests: runs a simulation like `gossip run`: 6 runs per execution on the karate club, with seed 7. */
+export async function runInto(
   storage: Storage,
   algorithm: string,
   { spec, graphs, history, strategies = openStrategies(), seed = 7 }: StoredSetup = {},

@@ -15,7 +15,7 @@ import {
   type Storage,
 } from '../../../../simulation/storage/index.ts';
 import { createHistoryDecoder } from '../../replay/history-decoder.ts';
-import { inResults, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 const OWN_STRATEGIES = fileURLToPath(
@@ -50,9 +50,9 @@ const placeOf = (folder: string, executions: number, execution: number, run: num
   repetitions: 6,
 });
 
-test('plays a run again with the same rounds as stored', () =>
+test('executes a run again with the same rounds as stored', () =>
   inResults(async (storage) => {
-    const { plan, rows } = await playInto(storage, 'weighted_factor_memory', {
+    const { plan, rows } = await runInto(storage, 'weighted_factor_memory', {
       spec: { factor: [1.5, 3] },
     });
     const client = reader(storage);
@@ -80,12 +80,12 @@ test('plays a run again with the same rounds as stored', () =>
     assert.is(name, '33');
   }));
 
-test('plays a run on one of several graphs with a strategy that needs measures', () =>
+test('executes a run on one of several graphs with a strategy that needs measures', () =>
   inResults(async (storage) => {
     const { karate } = await import('./reading.fixture.ts');
     const club = await karate();
     const graphs = [club, { ...club, name: 'other', graphType: 'copy' }];
-    const { plan } = await playInto(storage, 'betweenness_community_probabilities', { graphs });
+    const { plan } = await runInto(storage, 'betweenness_community_probabilities', { graphs });
     const place = { folder: plan.folder, graph: 'other', execution: 1, run: 2 };
     const key = historyKey({
       simulation: plan.name,
@@ -101,10 +101,10 @@ for (const history of ['rounds', 'changes', 'none'] as HistoryKind[]) {
   test(`handles a missing strategy, with --history ${history}`, () =>
     inResults(async (storage) => {
       const strategies = openStrategies([OWN_STRATEGIES]);
-      const { plan, rows } = await playInto(storage, 'low_degree', { strategies, history });
+      const { plan, rows } = await runInto(storage, 'low_degree', { strategies, history });
       const place = { folder: plan.folder, graph: 'karate', execution: 1, run: 3 };
       const own = reader(storage, { strategies });
-      const played = await valuesByRound(own, place, rows[2].num_rounds);
+      const simulated = await valuesByRound(own, place, rows[2].num_rounds);
 
       const client = reader(storage);
       const call = client.getValues({ place, round: 0 });
@@ -113,7 +113,7 @@ for (const history of ['rounds', 'changes', 'none'] as HistoryKind[]) {
         assert.match(said, /no stored history.*low_degree is a custom strategy/);
         return;
       }
-      assert.equal(await valuesByRound(client, place, rows[2].num_rounds), played);
+      assert.equal(await valuesByRound(client, place, rows[2].num_rounds), simulated);
       const exchanges = client.getExchanges({ place, round: 1 });
       const said = await refused(exchanges, Code.FailedPrecondition);
       assert.match(said, /low_degree is a custom strategy/);
@@ -123,7 +123,7 @@ for (const history of ['rounds', 'changes', 'none'] as HistoryKind[]) {
 test('rejects another strategy of the same name without revealing its path', () =>
   inResults(async (storage, path) => {
     const strategies = openStrategies([OWN_STRATEGIES]);
-    const { plan } = await playInto(storage, 'low_degree', { strategies });
+    const { plan } = await runInto(storage, 'low_degree', { strategies });
     writeFileSync(join(path, 'low_degree.ts'), "throw new Error('it was run');");
     const client = reader(storage, { strategies: openStrategies([path]) });
     const place = { folder: plan.folder, graph: 'karate' };
@@ -133,9 +133,9 @@ test('rejects another strategy of the same name without revealing its path', () 
     assert.is((await client.getValues({ place, round: 0 })).values.length, 34);
   }));
 
-test('does not play a modified manifest', () =>
+test('does not run a modified manifest', () =>
   inResults(async (storage) => {
-    const { plan } = await playInto(storage, 'default', { history: 'none' });
+    const { plan } = await runInto(storage, 'default', { history: 'none' });
     const key = manifestKey(plan.folder);
     const text = new TextDecoder().decode((await storage.get(key))!);
     await storage.put(
@@ -230,7 +230,7 @@ test('rejects small files that contain huge histories', async () => {
 
 test('rejects missing and unfinished runs', () =>
   inResults(async (storage) => {
-    const { plan } = await playInto(storage, 'default', { history: 'changes' });
+    const { plan } = await runInto(storage, 'default', { history: 'changes' });
     const { folder } = plan;
     const client = reader(storage);
     for (const [execution, run] of [

@@ -11,12 +11,12 @@ import { Aggregate, Memory, Schedule } from '../../../../base/gen/gossip/v1/host
 import { simulationSpec } from '../../../../model/settings.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { manifestKey, runsCsvKey } from '../../../../simulation/storage/index.ts';
-import { inResults, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 
 /** Converts a report's statistics of one graph to the message of the service. */
-function told(row: SummaryRow, graph: string, execution: number) {
+function reported(row: SummaryRow, graph: string, execution: number) {
   const { interval } = row;
   return {
     graph,
@@ -42,7 +42,7 @@ function plain(message: object): object {
 
 test('returns the same simulation, runs and statistics as gossip run', () =>
   inResults(async (storage) => {
-    const finished = await playInto(storage, 'weighted_factor_memory', {
+    const finished = await runInto(storage, 'weighted_factor_memory', {
       spec: { factor: [1.5, 3], favor: 'outside', priorPartnerFactor: [0.5] },
     });
     const { plan, rows } = finished;
@@ -74,7 +74,9 @@ test('returns the same simulation, runs and statistics as gossip run', () =>
       got.executions.map(({ execution, parameters }) => `${execution} ${parameters}`),
       [1, 2].map((n) => `${n} factor=${n * 1.5} priorPartnerFactor=0.5 favor=outside`),
     );
-    const expected = summaryRows([finished]).map((row, index) => told(row, 'karate', index + 1));
+    const expected = summaryRows([finished]).map((row, index) =>
+      reported(row, 'karate', index + 1),
+    );
     const summaries = got.summaries.map(({ cells: _, tidyCells: __, ...summary }) =>
       plain(summary),
     );
@@ -272,8 +274,8 @@ test('reports a damaged runs.csv', async () => {
 test('lists timed simulations apart, and refuses only the requests for rounds', () =>
   inResults(async (storage) => {
     const spec = { protocol: 'flood', items: 1, randomInitialization: undefined };
-    const timed = (await playInto(storage, 'default', { spec })).plan.folder;
-    const { plan } = await playInto(storage, 'default');
+    const timed = (await runInto(storage, 'default', { spec })).plan.folder;
+    const { plan } = await runInto(storage, 'default');
     const client = reader(storage);
     const { simulations, problems, inTime, timed: listed } = await client.listSimulations({});
     assert.equal(
@@ -334,16 +336,16 @@ test('returns strategies with summaries and parameters', async () => {
 
 test('skips invalid strategies, and reports them to the operator', async () => {
   const strategies = openStrategies();
-  const told: string[] = [];
+  const reported: string[] = [];
   const broken = { ...strategies, names: () => ['default', 'no_such', 'default_memory'] };
   const { storage } = memoryStorage();
-  const client = reader(storage, { strategies: broken, notice: (text) => told.push(text) });
+  const client = reader(storage, { strategies: broken, notice: (text) => reported.push(text) });
   const answer = await client.listStrategies({});
   assert.equal(
     answer.strategies.map(({ name }) => name),
     ['default', 'default_memory'],
   );
-  assert.match(told.join(), /no_such/);
+  assert.match(reported.join(), /no_such/);
 });
 
 test.run();

@@ -8,7 +8,7 @@ import { createFactList } from '../../../../engine/live/trace.ts';
 import { createLiveFeed } from '../../../../simulation/record/live-feed.ts';
 import { readTraceFile } from '../../../../simulation/record/trace-file.ts';
 import { createDirectoryStorage } from '../../../../simulation/storage/index.ts';
-import { inResults, playInto, reader, refused } from './reading.fixture.ts';
+import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const STORED = fileURLToPath(new URL('../../../../../testing/results/format-2', import.meta.url));
 const SPEC = {
@@ -21,7 +21,7 @@ const SPEC = {
 
 test('summarizes a simulation in time, and records its runs with the names of the graph', () =>
   inResults(async (storage) => {
-    const { plan, rows } = await playInto(storage, 'default', { spec: SPEC });
+    const { plan, rows } = await runInto(storage, 'default', { spec: SPEC });
     const client = reader(storage);
     const { summaries, repetitions, isLive } = await client.getTimedSimulation({
       folder: plan.folder,
@@ -51,7 +51,7 @@ test('summarizes a simulation in time, and records its runs with the names of th
       'place: this field is required',
     );
     assert.match(await refusal({ place: { ...place, run: 3 } }, Code.NotFound), 'no run 3');
-    const inRounds = { ...place, folder: (await playInto(storage, 'default')).plan.folder };
+    const inRounds = { ...place, folder: (await runInto(storage, 'default')).plan.folder };
     assert.match(
       await refusal({ place: inRounds }, Code.FailedPrecondition),
       'a round-based simulation',
@@ -60,7 +60,7 @@ test('summarizes a simulation in time, and records its runs with the names of th
 
 test('shows no replay that differs from the stored row', () =>
   inResults(async (storage, path) => {
-    const { plan, rows } = await playInto(storage, 'default', { spec: SPEC });
+    const { plan, rows } = await runInto(storage, 'default', { spec: SPEC });
     const file = join(path, 'results', plan.folder, 'runs.csv');
     writeFileSync(file, readFileSync(file, 'utf8').replace(`,${rows[0].mean_ms},`, ',1,'));
     const call = reader(storage).getRecording({ place: { folder: plan.folder, graph: 'karate' } });

@@ -23,9 +23,9 @@ export function resolveGraphTheme(scheme?: 'light' | 'dark'): GraphTheme {
     accent: resolveVariable('accent'),
     wrong: resolveVariable('wrong'),
     nodes: {
-      heard: resolveVariable('heard'),
+      informed: resolveVariable('informed'),
       news: resolveVariable('news'),
-      unheard: resolveVariable('unheard'),
+      uninformed: resolveVariable('uninformed'),
       edge: resolveVariable('edge'),
       shades: valueShades(ground[1] < 128),
     },
@@ -54,13 +54,13 @@ function parseColor(color: string): Color {
 /** The colors of nodes in a theme. */
 export interface NodeColors {
   /**
-   * `heard` is the color of nodes that hold the final value, for example nodes that know the rumor. `news` is the color
+   * `informed` is the color of nodes that hold the final value, for example nodes that know the rumor. `news` is the color
    * of nodes that received that value in the latest round.
    */
-  readonly heard: Color;
+  readonly informed: Color;
   readonly news: Color;
-  /** `unheard` is the fill of nodes that have not heard the rumor, and `edge` is their outline. */
-  readonly unheard: Color;
+  /** `uninformed` is the fill of nodes that have not received the rumor, and `edge` is their outline. */
+  readonly uninformed: Color;
   readonly edge: Color;
   /**
    * The color scale for node values other than the final value, from low to high. It has 256 shades of three bytes each
@@ -88,8 +88,8 @@ export function nodeColor(
   { held, isRumor, shades }: Paint,
   node: number,
 ): Color {
-  if (held[node] > 0) return held[node] === JUST_NOW ? colors.news : colors.heard;
-  if (isRumor) return colors.unheard;
+  if (held[node] > 0) return held[node] === JUST_NOW ? colors.news : colors.informed;
+  if (isRumor) return colors.uninformed;
   const shade = 3 * shades[node];
   return [colors.shades[shade], colors.shades[shade + 1], colors.shades[shade + 2]];
 }

@@ -7,7 +7,7 @@ import type { NodeColors } from './colors.ts';
 import { JUST_NOW, type Paint } from './paint.ts';
 
 /** The appearance of a graph's nodes. Changes to these fields take effect the next time the nodes are drawn. */
-export interface DiscLook {
+export interface DiscStyle {
   paint: Paint;
   colors: NodeColors;
   /** The background color around nodes. Its components range from 0 to 255. */
@@ -33,7 +33,7 @@ const UNIFORMS = ['u_matrix', 'u_pixels', 'u_news', 'u_edge', 'u_ground'] as con
  */
 const FILL = 12;
 /** The node styles, as encoded in the last (alpha) byte of the fill. */
-const LOOK = { outlined: 0, hollow: 84, solid: 168, haloed: 252 };
+const STYLE = { outlined: 0, hollow: 84, solid: 168, haloed: 252 };
 /** The node shapes. They are encoded in the two lowest bits of the fill's alpha byte, which also holds the style. */
 const SHAPE = { square: 1, cross: 2 };
 
@@ -98,7 +98,7 @@ void main(void) {
  * Creates a node program for sigma. Each node's data must contain its node index as `node`, and the nodes must be in
  * ascending order.
  */
-export function createDiscProgram(look: DiscLook): DiscProgram {
+export function createDiscProgram(style: DiscStyle): DiscProgram {
   const drawn = new Set<Discs>();
 
   class Discs extends NodeProgram<(typeof UNIFORMS)[number]> {
@@ -148,11 +148,12 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
      * would form a NaN, and JavaScript does not guarantee to preserve the bits of a NaN.
      */
     #fill(node: number, start: number) {
-      const { paint, colors } = look;
+      const { paint, colors } = style;
       const bytes = this.#bytes;
       const held = paint.held[node];
       if (held > 0 || paint.isRumor) {
-        const color = held === JUST_NOW ? colors.news : held > 0 ? colors.heard : colors.unheard;
+        const color =
+          held === JUST_NOW ? colors.news : held > 0 ? colors.informed : colors.uninformed;
         bytes[start + FILL] = color[0];
         bytes[start + FILL + 1] = color[1];
         bytes[start + FILL + 2] = color[2];
@@ -164,12 +165,12 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
       }
       bytes[start + FILL + 3] =
         held === JUST_NOW
-          ? LOOK.haloed
+          ? STYLE.haloed
           : held > 0
-            ? LOOK.solid
+            ? STYLE.solid
             : paint.isRumor
-              ? LOOK.hollow
-              : LOOK.outlined;
+              ? STYLE.hollow
+              : STYLE.outlined;
       if (hasNode(paint.affected?.down, node)) bytes[start + FILL + 3] += SHAPE.cross;
       else if (hasNode(paint.affected?.cutOff, node)) bytes[start + FILL + 3] += SHAPE.square;
     }
@@ -177,9 +178,9 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
     setUniforms(params: RenderParams, { gl, uniformLocations: at }: ProgramInfo) {
       gl.uniform1f(at.u_pixels, params.pixelRatio / params.sizeRatio);
       gl.uniformMatrix3fv(at.u_matrix, false, params.matrix);
-      gl.uniform3fv(at.u_news, normalizeColor(look.colors.news));
-      gl.uniform3fv(at.u_edge, normalizeColor(look.colors.edge));
-      gl.uniform3fv(at.u_ground, normalizeColor(look.ground));
+      gl.uniform3fv(at.u_news, normalizeColor(style.colors.news));
+      gl.uniform3fv(at.u_edge, normalizeColor(style.colors.edge));
+      gl.uniform3fv(at.u_ground, normalizeColor(style.ground));
     }
 
     repaint() {

@@ -3,7 +3,7 @@ import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { hasNode } from '../../replay/affected.ts';
 import { type GraphTheme, nodeColor } from './colors.ts';
 import { drawCuts, listCuts } from './cuts.ts';
-import type { DiscLook } from './disc-program.ts';
+import type { DiscStyle } from './disc-program.ts';
 import { computeDegrees, type NodePositions } from './geometry.ts';
 import { drawHulls, type Hulls } from './hulls.ts';
 import { drawNames, type NamedDisc, shortName } from './names.ts';
@@ -27,7 +27,7 @@ interface Drawings {
 
 /** The shared state that the layers read each time they are drawn. */
 interface DrawingState {
-  readonly look: DiscLook;
+  readonly style: DiscStyle;
   readonly marks: Marks;
   readonly theme: () => GraphTheme;
   readonly textOf: (node: number) => string;
@@ -40,7 +40,7 @@ const MAX_NAMED = 400;
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
-  { look, marks, theme, textOf }: DrawingState,
+  { style, marks, theme, textOf }: DrawingState,
 ): Drawings {
   const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
@@ -67,8 +67,8 @@ export function createDrawings(
       if (x < 0 || y < 0 || x > width || y > height) continue;
       if (visible.length === MAX_NAMED) return [];
       const name = shortName(picture.names[node] ?? `${node}`);
-      const isDown = hasNode(look.paint.affected?.down, node);
-      const color = isDown ? null : nodeColor(look.colors, look.paint, node);
+      const isDown = hasNode(style.paint.affected?.down, node);
+      const color = isDown ? null : nodeColor(style.colors, style.paint, node);
       visible.push({ x, y, radius: renderer.scaleSize(data.size), name, color });
     }
     return visible;
@@ -98,8 +98,8 @@ export function createDrawings(
   }
 
   function drawPartition(): void {
-    if (cutOff !== look.paint.affected?.cutOff) {
-      cutOff = look.paint.affected?.cutOff;
+    if (cutOff !== style.paint.affected?.cutOff) {
+      cutOff = style.paint.affected?.cutOff;
       cuts = listCuts(picture, cutOff);
     }
     const place = (node: number) => locateNode(renderer, node);
@@ -111,7 +111,7 @@ export function createDrawings(
     above.draw(
       isEmpty
         ? null
-        : (context) => drawMarks(context, renderer, marks, theme(), look.colors, textOf),
+        : (context) => drawMarks(context, renderer, marks, theme(), style.colors, textOf),
     );
   }
 

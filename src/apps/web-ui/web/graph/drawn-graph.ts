@@ -5,7 +5,7 @@ import type { Settings } from 'sigma/settings';
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { edgeOpacity, type GraphTheme, MANY_EDGES, resolveGraphTheme } from './colors.ts';
-import { createDiscProgram, type DiscData, type DiscLook, NoDiscs } from './disc-program.ts';
+import { createDiscProgram, type DiscData, type DiscStyle, NoDiscs } from './disc-program.ts';
 import { createDrawings } from './drawings.ts';
 import { computeRadii, computeViewBox, type NodePositions, nodeAt, PADDING } from './geometry.ts';
 import { shortName } from './names.ts';
@@ -33,7 +33,7 @@ export interface DrawnGraph {
   resize(): void;
   readonly camera: ReturnType<Sigma['getCamera']>;
   /** Moves the camera to a node. */
-  lookAt(node: number): void;
+  centerOn(node: number): void;
   /** Releases all resources. */
   end(): void;
 }
@@ -63,8 +63,8 @@ export function drawGraph(
   { picked, textOf, headroom }: DrawnGraphOptions,
 ): DrawnGraph {
   let theme = resolveGraphTheme();
-  const look: DiscLook = { paint, colors: theme.nodes, ground: theme.ground };
-  const discs = createDiscProgram(look);
+  const style: DiscStyle = { paint, colors: theme.nodes, ground: theme.ground };
+  const discs = createDiscProgram(style);
   const marks: Marks = {
     selected: null,
     edgeLabels: null,
@@ -86,7 +86,7 @@ export function drawGraph(
   const fit = () => renderer.setCustomBBox(computeViewBox(places, element.clientHeight, headroom));
   if (headroom > 0) fit();
   renderer.setGraph(graph);
-  const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
+  const drawings = createDrawings(renderer, picture, { style, marks, theme: () => theme, textOf });
   // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be
   // attached.
   drawings.draw();
@@ -129,7 +129,7 @@ export function drawGraph(
 
   return {
     paint(next) {
-      look.paint = next;
+      style.paint = next;
       drawSoon('nodes');
     },
     mark(changes) {
@@ -155,8 +155,8 @@ export function drawGraph(
       const now = resolveGraphTheme();
       if (JSON.stringify(now) === JSON.stringify(theme)) return;
       theme = now;
-      look.ground = theme.ground;
-      look.colors = theme.nodes;
+      style.ground = theme.ground;
+      style.colors = theme.nodes;
       renderer.setSettings(themeSettings(picture.sources.length, theme));
     },
     resize() {
@@ -166,7 +166,7 @@ export function drawGraph(
       resizeNodes();
     },
     camera: renderer.getCamera(),
-    lookAt(node) {
+    centerOn(node) {
       const { x, y } = renderer.getNodeDisplayData(String(node))!;
       const camera = renderer.getCamera();
       const maxRatio = picture.x.length <= FEW_NODES ? 1 : 0.4;

@@ -25,9 +25,9 @@ const MOMENT: GraphMoment = {
   caption: 'round 1 of 4: 2 of 3 nodes hold 2',
   palette: { ground: 'rgb(255, 255, 255)', text: '#000', quiet: '#555', line: '#ccc' },
   colors: {
-    heard: [140, 29, 91],
+    informed: [140, 29, 91],
     news: [217, 116, 0],
-    unheard: [183, 174, 188],
+    uninformed: [183, 174, 188],
     edge: [143, 133, 149],
     shades: valueShades(false),
   },

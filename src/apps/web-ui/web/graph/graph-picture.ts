@@ -122,7 +122,7 @@ function drawLegend({ paint, scale, final, isMean, palette, colors, communities 
   const text = (content: string, x: number) => label(content, [x, y], palette.quiet, { size: 15 });
   const dot = (x: number, fill: string) => disc(x, y - 5, 7, fill);
   const shapes: SvgShape[] = [
-    dot(420, hex(colors.heard)),
+    dot(420, hex(colors.informed)),
     text(paint.isRumor ? RUMOR_STATES.knows : holdsText(final, isMean), 434),
   ];
   if (!isMean)
@@ -131,7 +131,7 @@ function drawLegend({ paint, scale, final, isMean, palette, colors, communities 
       text(paint.isRumor ? RUMOR_STATES.news : 'just now', 674),
     );
   if (paint.isRumor) {
-    shapes.push(dot(BOX.left + 7, hex(colors.unheard)), text(RUMOR_STATES.not, BOX.left + 21));
+    shapes.push(dot(BOX.left + 7, hex(colors.uninformed)), text(RUMOR_STATES.not, BOX.left + 21));
   } else {
     const { shades } = colors;
     const bar = Array.from({ length: 32 }, (_, step): SvgShape => {

@@ -42,7 +42,7 @@ export interface GraphViewProps {
   /** Returns the label of a hovered or highlighted node. Defaults to the node's name. */
   readonly textOf?: (node: number) => string;
   /** The node to move the camera to. The camera moves each time a new object is passed. */
-  readonly lookAt?: { readonly node: number } | null;
+  readonly centerOn?: { readonly node: number } | null;
   /** Graphs that are given the same link object pan and zoom together. */
   readonly link?: CameraLink;
 }
@@ -117,10 +117,10 @@ export function GraphView(props: GraphViewProps) {
   useLayoutEffect(() => {
     if (places !== null) drawn?.place(places);
   }, [drawn, places]);
-  const { lookAt = null } = props;
+  const { centerOn = null } = props;
   useEffect(() => {
-    if (lookAt !== null) drawn?.lookAt(lookAt.node);
-  }, [drawn, lookAt]);
+    if (centerOn !== null) drawn?.centerOn(centerOn.node);
+  }, [drawn, centerOn]);
   useEffect(() => drawn?.retheme(), [drawn, theme]);
   useEffect(() => {
     if (drawn === null) return;

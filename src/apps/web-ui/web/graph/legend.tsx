@@ -24,7 +24,7 @@ export function ValueLegend(props: ValueLegendProps) {
     <p class="value-legend">
       {isRumor ? (
         <span>
-          <span class="dot unheard" /> {RUMOR_STATES.not}
+          <span class="dot uninformed" /> {RUMOR_STATES.not}
         </span>
       ) : (
         <span>
@@ -34,7 +34,7 @@ export function ValueLegend(props: ValueLegendProps) {
       )}
       {final !== null && (
         <span>
-          <span class="dot heard" /> {isRumor ? RUMOR_STATES.knows : holdsText(final, isMean)}
+          <span class="dot informed" /> {isRumor ? RUMOR_STATES.knows : holdsText(final, isMean)}
         </span>
       )}
       {final !== null && !isMean && (

@@ -24,11 +24,11 @@ export function LessonView({ lesson }: { lesson: Lesson | TimedLesson }) {
 
 function RoundLessonView({ lesson }: { lesson: Lesson }) {
   const [chosen, choose] = useState(0);
-  const { game, problem, isPlaying } = useExperiment(lesson.variants[chosen].choices);
+  const { game, problem, isRunning } = useExperiment(lesson.variants[chosen].choices);
   return (
     <div class="lesson">
       <Article lesson={lesson} chosen={chosen} choose={choose} text={lesson.text}>
-        <p class="result" role="status" aria-busy={isPlaying}>
+        <p class="result" role="status" aria-busy={isRunning}>
           {game === null ? 'Simulating…' : lesson.result(game)}
         </p>
         {problem !== '' && <p class="wrong">{problem}</p>}
@@ -45,7 +45,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const [chosen, choose] = useState(0);
   const { trial } = lesson.variants[chosen];
   const {
-    played,
+    results,
     headline,
     warnings = [],
     cells,
@@ -70,7 +70,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
           <Commands trial={trial} />
         </details>
       </Article>
-      <FirstRun start={startWorker} played={played} />
+      <FirstRun start={startWorker} results={results} />
     </div>
   );
 }

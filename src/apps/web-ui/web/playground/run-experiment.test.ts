@@ -37,7 +37,7 @@ test('50 random games have the rows of gossip run', async () => {
     const { graph, options, algorithm } = randomWish(draw);
     const sides = [{ label: '', options: { ...options, algorithm } }];
     // As the worker sends it to the page.
-    const { sides: played } = structuredClone(await runExperiment({ graph, sides }));
+    const { sides: simulated } = structuredClone(await runExperiment({ graph, sides }));
     const request = { ...graph, connect: 'edges' } as const;
     const name = 'playground';
     const source = toGraphSource(request, generate(request), {
@@ -57,7 +57,7 @@ test('50 random games have the rows of gossip run', async () => {
     const expected = await simulateRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
     const csv = formatStoredCsv(expected[0].manifest, expected[0].rows);
     const columns = csv.split('\n', 1)[0].split(',');
-    const rows = played[0].rows as Parameters<typeof runsCsv>[0];
+    const rows = simulated[0].rows as Parameters<typeof runsCsv>[0];
     assert.is(runsCsv(rows, columns), csv, JSON.stringify({ draw, graph, algorithm }));
   }
 });

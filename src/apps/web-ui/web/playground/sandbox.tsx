@@ -25,7 +25,7 @@ export function Sandbox() {
       options: { ...options, algorithm },
     })),
   };
-  const { game, problem, isPlaying } = useExperiment(choices);
+  const { game, problem, isRunning } = useExperiment(choices);
   return (
     <div class="lesson">
       <article>
@@ -68,7 +68,7 @@ export function Sandbox() {
             </button>
           </label>
         </div>
-        <p class="result" role="status" aria-busy={isPlaying}>
+        <p class="result" role="status" aria-busy={isRunning}>
           {game === null ? 'Simulating…' : describeResult(game.sides)}
         </p>
         {problem !== '' && <p class="wrong">{problem}</p>}

@@ -16,12 +16,12 @@ export const startWorker = (): Worker => new GameWorker();
 export function useExperiment(choices: ExperimentChoices): {
   game: Experiment | null;
   problem: string;
-  isPlaying: boolean;
+  isRunning: boolean;
 } {
   const [{ found, problem = '', isOver }] = useWork(startWorker, [choices], experiments);
   const latest = useRef<Experiment | null>(null);
   latest.current = found ?? latest.current;
-  return { game: latest.current, problem, isPlaying: !isOver };
+  return { game: latest.current, problem, isRunning: !isOver };
 }
 
 /**

@@ -10,7 +10,7 @@ export function Sketch({
   label,
 }: {
   picture: Sketched;
-  /** The state of each node: `UNHEARD`, `HEARD` or `NEWS`. If omitted, all nodes look the same. */
+  /** The state of each node: `UNINFORMED`, `INFORMED` or `NEWS`. If omitted, all nodes look the same. */
   states?: Uint8Array;
   /** A description for screen readers. */
   label: string;
@@ -41,12 +41,12 @@ export function Sketch({
 }
 
 function resolveSketchColors(isPlain: boolean): SketchColors {
-  const [line, heard, ground, unheard, news] = [
+  const [line, informed, ground, uninformed, news] = [
     'var(--edge)',
-    'var(--heard)',
+    'var(--informed)',
     'var(--ground)',
-    isPlain ? 'var(--quiet)' : 'var(--unheard)',
+    isPlain ? 'var(--quiet)' : 'var(--uninformed)',
     'var(--news)',
   ].map((color) => resolveColor(color));
-  return { line, heard, ground, states: [unheard, heard, news] };
+  return { line, informed, ground, states: [uninformed, informed, news] };
 }

@@ -1,18 +1,18 @@
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 
 /** The states of a node with respect to a rumor. They are indices into `SketchColors.states`. */
-export const UNHEARD = 0;
-export const HEARD = 1;
-/** The node has heard the rumor since the previous frame. */
+export const UNINFORMED = 0;
+export const INFORMED = 1;
+/** The node has received the rumor since the previous frame. */
 export const NEWS = 2;
 
 /** CSS colors of a sketch. */
 export interface SketchColors {
   readonly line: string;
-  /** The color of edges between nodes that have both heard the rumor. */
-  readonly heard: string;
+  /** The color of edges between nodes that have both received the rumor. */
+  readonly informed: string;
   readonly ground: string;
-  readonly states: readonly [unheard: string, heard: string, news: string];
+  readonly states: readonly [uninformed: string, informed: string, news: string];
 }
 
 /** The part of a GraphPicture that is drawn. */
@@ -35,16 +35,16 @@ export function drawSketch(
   const mean = Math.max(1, (2 * sources.length) / Math.max(1, nodes));
 
   context.clearRect(0, 0, width, height);
-  const isHeard = (edge: number) =>
-    states[sources[edge]] !== UNHEARD && states[targets[edge]] !== UNHEARD;
-  for (const heard of [false, true]) {
+  const isInformed = (edge: number) =>
+    states[sources[edge]] !== UNINFORMED && states[targets[edge]] !== UNINFORMED;
+  for (const informed of [false, true]) {
     context.beginPath();
     for (let edge = 0; edge < sources.length; edge++) {
-      if (isHeard(edge) !== heard) continue;
+      if (isInformed(edge) !== informed) continue;
       context.moveTo(...place(sources[edge]));
       context.lineTo(...place(targets[edge]));
     }
-    context.strokeStyle = heard ? colors.heard : colors.line;
+    context.strokeStyle = informed ? colors.informed : colors.line;
     // Fade the edges if there are many, because they would otherwise hide the nodes.
     context.globalAlpha = sources.length < 500 ? 0.5 : 0.25;
     context.lineWidth = Math.min(1, Math.max(0.35, size / 4));
@@ -52,7 +52,7 @@ export function drawSketch(
   }
   context.globalAlpha = 1;
   context.strokeStyle = colors.ground;
-  for (const state of [UNHEARD, HEARD, NEWS]) {
+  for (const state of [UNINFORMED, INFORMED, NEWS]) {
     context.fillStyle = colors.states[state];
     for (let node = 0; node < nodes; node++) {
       if (states[node] !== state) continue;

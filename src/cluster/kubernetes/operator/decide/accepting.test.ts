@@ -16,9 +16,9 @@ test('a refused Simulation reports why, and is checked again at growing interval
   const pauses = [];
   for (const seconds of [0, 2, 8, 50, 1000, -2000]) {
     all.wait(seconds);
-    const { again, event: told } = all.reconcile({ acceptance: NO_GRAPH });
+    const { again, event } = all.reconcile({ acceptance: NO_GRAPH });
     pauses.push(again);
-    assert.is(told, undefined);
+    assert.is(event, undefined);
   }
   assert.equal(pauses, [2000, 2000, 5000, 30_000, 60_000, 2000]);
   all.reconcile({ acceptance: acceptance(3) });
@@ -63,7 +63,7 @@ test("refuses an invalid spec with the parser's message", () => {
 });
 
 const installed = (seconds: number) => new Date(BEGIN + seconds * 1000).toISOString();
-for (const [what, installedAt, more, isPlayed] of [
+for (const [what, installedAt, more, isRun] of [
   ['refuses a Simulation that was created before the installation', installed(1), {}, false],
   ['accepts a Simulation that is newer than the installation', installed(-1), {}, true],
   ['accepts a Simulation created in the second of the installation', installed(0), {}, true],
@@ -78,8 +78,8 @@ for (const [what, installedAt, more, isPlayed] of [
   test(what, () => {
     const all = world(simulation('a', {}, more), { installedAt });
     const { event } = all.reconcile({ acceptance: acceptance(3) });
-    assert.is(all.get().status.state, isPlayed ? 'Queued' : 'Refused');
-    if (isPlayed) return;
+    assert.is(all.get().status.state, isRun ? 'Queued' : 'Refused');
+    if (isRun) return;
     assert.is(condition(all)?.reason, 'FoundBeforeInstallation');
     assert.is(event?.type, 'Normal');
     all.edit({ mayRun: true });

@@ -88,7 +88,7 @@ test('the transition time of a condition changes with its status, not with its m
 
 test('writes one Event per change of state', () => {
   const all = world(simulation('a'));
-  const told = [];
+  const reported = [];
   const lookups = { acceptance: acceptance(3, 3) };
   for (const change of [
     () => {},
@@ -99,15 +99,15 @@ test('writes one Event per change of state', () => {
     () => all.setJob('runner', over('Complete'), { graph: 1 }),
   ]) {
     change();
-    for (let i = 0; i < 2; i++) told.push(all.reconcile(lookups).event?.reason);
+    for (let i = 0; i < 2; i++) reported.push(all.reconcile(lookups).event?.reason);
   }
   assert.equal(
-    told.filter((reason) => reason !== undefined),
+    reported.filter((reason) => reason !== undefined),
     ['Queued', 'StartingAlone', 'Playing', 'StartingAlone', 'Complete'],
   );
 });
 
-test('plays the graphs of a series one after the other', () => {
+test('runs the graphs of a series one after the other', () => {
   const all = started([3, 5, 2]);
   const observed = [];
   for (const graph of [0, 1, 2]) {
@@ -140,7 +140,7 @@ test('derives the number of hosts from nodesPerHost', () => {
   assert.equal(started([10], { nodesPerHost: 4 }).get().status.hosts, { ready: 0, total: 3 });
 });
 
-test('with deployment: memory, workers play all graphs at once and start when one is ready', () => {
+test('with deployment: memory, workers run all graphs at once and start when one is ready', () => {
   const all = started([3, 5], { deployment: 'memory', parallelism: 4 });
   assert.equal(all.get().status.hosts, { ready: 0, total: 4 });
   assert.is(all.jobs().length, 1);

@@ -70,8 +70,8 @@ export function decide(observed: Observation): Decision {
   const ended = ending(context);
   if (ended !== null) return ended;
   if (requested.deployment.suspend === true) return decideSuspended(context);
-  const { hosts, player } = context;
-  if ([hosts, player].some((job) => job !== undefined && isDeleting(job)))
+  const { hosts, executor } = context;
+  if ([hosts, executor].some((job) => job !== undefined && isDeleting(job)))
     return noChange(REQUEUE_REMOVING_MS);
   const waits = decideUnadmitted(context);
   if (waits !== null) return waits;
@@ -79,9 +79,9 @@ export function decide(observed: Observation): Decision {
 }
 
 function decideQueued(context: DecisionContext): Decision {
-  const { observed, hosts, player, graph, pods } = context;
+  const { observed, hosts, executor, graph, pods } = context;
   // A queued Simulation has Jobs only if somebody has edited its `status.state` by hand.
-  const removals = hosts === undefined && player === undefined ? [] : [removalOfPods(graph)];
+  const removals = hosts === undefined && executor === undefined ? [] : [removalOfPods(graph)];
   const permit = startPermit(observed);
   if ('reason' in permit) {
     const status = buildStatus(observed, 'Queued', permit, { hosts: undefined });
@@ -98,8 +98,8 @@ function decideQueued(context: DecisionContext): Decision {
 
 /** Decides what to do for a Simulation with `spec.suspend` set. */
 function decideSuspended(context: DecisionContext): Decision {
-  const { observed, hosts, player, graph, status } = context;
-  const hasJobs = [hosts, player].some((job) => job !== undefined && !isDeleting(job));
+  const { observed, hosts, executor, graph, status } = context;
+  const hasJobs = [hosts, executor].some((job) => job !== undefined && !isDeleting(job));
   const why = { reason: 'Suspended', message: 'suspended; finished runs are kept' };
   return createDecision(observed, buildStatus(observed, 'Suspended', why, { hosts: undefined }), {
     removals: hasJobs || holdsPods(status) ? [removalOfPods(graph)] : [],
@@ -108,7 +108,7 @@ function decideSuspended(context: DecisionContext): Decision {
 
 /** Decides what to do for a Simulation whose pods are starting or running. */
 function decideActive(context: DecisionContext): Decision {
-  const { observed, status, deployment, hosts, player, graph, pods } = context;
+  const { observed, status, deployment, hosts, executor, graph, pods } = context;
   const { lookups, now } = observed;
   if (lookups.refusal !== undefined) {
     const why = { reason: 'NotMade', message: lookups.refusal };
@@ -126,7 +126,7 @@ function decideActive(context: DecisionContext): Decision {
   // Try to recreate the Kubernetes objects if a Job is missing or has lost all its pods. This matters when the
   // namespace is being deleted, because a Job without pods would block the deletion forever. During the deletion, the
   // API server rejects the new objects, so the Simulation fails and its Job is removed.
-  const needsRecreation = [hosts, player].some((job) => job === undefined || hasLostAllPods(job));
+  const needsRecreation = [hosts, executor].some((job) => job === undefined || hasLostAllPods(job));
   const make = { ...nextWave(context), ...(needsRecreation && { make: graph }) };
   if (status.state === 'Running' || hasStarted(context)) {
     const why = { reason: 'Playing', message: describeRunning(context) };
@@ -163,14 +163,14 @@ function decideActive(context: DecisionContext): Decision {
  * Whether the Simulation has started, meaning that runs are already executing or that its pods are ready. If the
  * Simulation runs on hosts, all hosts and the runner must be ready. If it runs on workers, one ready worker is enough.
  */
-function hasStarted({ observed, hosts, player, onHosts, pods }: DecisionContext): boolean {
+function hasStarted({ observed, hosts, executor, onHosts, pods }: DecisionContext): boolean {
   if (observed.progress?.phase === 'playing') return true;
-  return readyPodCount(hosts) >= (onHosts ? pods : 1) && readyPodCount(player) > 0;
+  return readyPodCount(hosts) >= (onHosts ? pods : 1) && readyPodCount(executor) > 0;
 }
 
 /** Returns the status message of a running Simulation, which mentions any pods that failed and were replaced. */
-function describeRunning({ player, onHosts }: DecisionContext): string {
-  const failed = player?.status?.failed ?? 0;
+function describeRunning({ executor, onHosts }: DecisionContext): string {
+  const failed = executor?.status?.failed ?? 0;
   if (failed === 0) return 'running';
   const times = failed === 1 ? 'once' : `${failed} times`;
   return onHosts

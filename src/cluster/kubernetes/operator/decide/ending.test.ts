@@ -35,12 +35,12 @@ test('reports an unreachable storage at once, and fails after a minute if nothin
 test('waits for an unreachable storage that already has runs', () => {
   const all = started([3, 3]);
   all.setReady();
-  const playing = { phase: 'playing', runsDone: 1, runs: 1, folder: null } as const;
-  all.reconcile({}, { progress: playing });
+  const running = { phase: 'playing', runsDone: 1, runs: 1, folder: null } as const;
+  all.reconcile({}, { progress: running });
   all.wait(100);
   all.reconcile({}, { progress });
   assert.is(all.get().status.state, 'Running');
-  all.reconcile({}, { progress: playing });
+  all.reconcile({}, { progress: running });
   assert.is(all.get().status.progress, 'graph 1/2, hosts 3/3, runs 1/2');
 });
 

@@ -29,9 +29,9 @@ import { buildStatus, NO_STORAGE, readStateReason, type StateReason } from './ne
 
 /** Decides what to do when the Jobs of a graph have completed or failed. Returns null if they are still running. */
 export function ending(context: DecisionContext): Decision | null {
-  const { observed, hosts, player, noun } = context;
+  const { observed, hosts, executor, noun } = context;
   const { ending, missing, crash } = observed.lookups;
-  if (player !== undefined && isComplete(player)) {
+  if (executor !== undefined && isComplete(executor)) {
     // Only the pod's termination message has the numbers of cut-off runs and late runs. Look up that message if the
     // Simulation can have such runs.
     const isNeeded =
@@ -39,7 +39,7 @@ export function ending(context: DecisionContext): Decision | null {
     if (ending === undefined && isNeeded) return needsLookup('ending');
     return decideGraphDone(context);
   }
-  if (player !== undefined && isFailed(player)) {
+  if (executor !== undefined && isFailed(executor)) {
     if (ending === undefined) return needsLookup('ending');
     if (ending === null || !('error' in ending)) {
       if (crash === undefined) return needsLookup('crash');
@@ -83,7 +83,7 @@ function decideGraphDone(context: DecisionContext): Decision {
     runs: runCounts,
     hosts: undefined,
     results: resolveResultsLocation(observed) ?? status.results,
-    runner: readRunnerSettings(context.player),
+    runner: readRunnerSettings(context.executor),
   };
   const removals = [removalExceptLogs(graph, context.onHosts, true)];
   if (done < graphs.total) {
@@ -130,8 +130,10 @@ function describeLateRuns(runs: number): string {
  * be read.
  */
 export function markFailed(context: DecisionContext, why: StateReason): Decision {
-  const { observed, player, graph, onHosts } = context;
-  const removals = [removalExceptLogs(graph, onHosts, player !== undefined && hasEnded(player))];
+  const { observed, executor, graph, onHosts } = context;
+  const removals = [
+    removalExceptLogs(graph, onHosts, executor !== undefined && hasEnded(executor)),
+  ];
   const completionTime = observed.now.toISOString();
   const over = buildStatus(observed, 'Failed', why, { completionTime, hosts: undefined });
   return createDecision(observed, over, { removals, again: 0 });

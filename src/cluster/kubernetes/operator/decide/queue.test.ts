@@ -40,7 +40,7 @@ test('starts one Simulation at a time', () => {
   assert.equal([state(all, 'a'), state(all, 'b')], ['Running', 'Starting']);
 });
 
-test('limits how many Simulations play at once', () => {
+test('limits how many Simulations run at once', () => {
   const all = accepted('a', 'b', 'c');
   for (const name of ['a', 'b']) {
     all.reconcile({}, {}, name);
@@ -162,7 +162,7 @@ test('a clock that is set back does not end a start early', () => {
   assert.is(state(all, 'a'), 'Starting');
 });
 
-test('plays two Simulations that each need all the room', () => {
+test('runs two Simulations that each need all the room', () => {
   const all = accepted('a', 'b');
   all.reconcile({}, {}, 'a');
   ready(all, 'a');

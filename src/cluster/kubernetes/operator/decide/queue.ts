@@ -125,7 +125,7 @@ const REQUEUE_QUEUED_MS = 60_000;
  * has been admitted.
  */
 export function decideUnadmitted(context: DecisionContext): Decision | null {
-  const { observed, hosts, player, graph, onHosts } = context;
+  const { observed, hosts, executor, graph, onHosts } = context;
   const queue = findQueueName(hosts?.metadata?.labels) ?? findQueueName(observed.simulation.kueue);
   if (hosts === undefined ? queue === null : hosts.spec?.suspend !== true) return null;
   const { refusal } = observed.lookups;
@@ -135,7 +135,7 @@ export function decideUnadmitted(context: DecisionContext): Decision | null {
     message: `waiting for Kueue to admit this Simulation${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads -n ${observed.simulation.namespace}`,
   };
   // Remove any remaining runner, because it cannot work without its hosts.
-  const hasLeftoverRunner = onHosts && player !== undefined;
+  const hasLeftoverRunner = onHosts && executor !== undefined;
   return createDecision(observed, buildStatus(observed, 'Queued', why, { hosts: undefined }), {
     removals: hasLeftoverRunner ? [{ graph, hosts: false, runner: true, policy: false }] : [],
     ...(hosts === undefined && !hasLeftoverRunner && { make: graph }),

@@ -16,7 +16,7 @@ test('creates the objects if an operator stopped after it had written the status
   assert.is(all.decide().make, 0);
 });
 
-test('creates hosts or a runner again that were deleted during play', () => {
+test('creates hosts or a runner again that were deleted during a run', () => {
   const all = started([3]);
   all.setReady();
   all.reconcile();
@@ -96,7 +96,7 @@ test('a state that was edited back to Queued starts again without a second set o
   assert.is(all.get().status.state, 'Starting');
 });
 
-test('plays the last graph if the count of graphs was edited to a number beyond it', () => {
+test('runs the last graph if the count of graphs was edited to a number beyond it', () => {
   const all = started([3]);
   all.edit({ status: { ...all.get().status, graphs: { done: 9, total: 1 } } });
   all.reconcile();

@@ -34,13 +34,13 @@ function starting(hosts: number, deployment: DeploymentSpec = {}) {
 
 test('creates hosts in waves, each when the previous one is ready', () => {
   const cluster = starting(1000);
-  let looks = 0;
+  let polls = 0;
   while (cluster.ready < 1000) {
     cluster.ready = cluster.parallelism;
     cluster.reconcile();
     const onTheirWay = cluster.parallelism - cluster.ready;
     assert.ok(onTheirWay <= Math.max(16, cluster.ready / 8), `${onTheirWay} at ${cluster.ready}`);
-    assert.ok(++looks < 50, 'it goes on');
+    assert.ok(++polls < 50, 'it goes on');
   }
   assert.is(cluster.parallelism, 1000);
 });
@@ -164,7 +164,7 @@ test('reports at once why pods cannot start, and fails after a minute', () => {
   assert.equal(all.jobs(), []);
 });
 
-test('plays the Simulation if the cause is fixed in time', () => {
+test('runs the Simulation if the cause is fixed in time', () => {
   const all = started([3]);
   all.wait(30);
   all.reconcile({ obstacle });

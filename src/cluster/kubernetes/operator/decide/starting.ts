@@ -49,7 +49,7 @@ export function nextWave({
   observed,
   onHosts,
   hosts,
-  player,
+  executor,
   pods,
 }: DecisionContext): Pick<Decision, 'widen'> {
   if (onHosts && hosts !== undefined) {
@@ -59,7 +59,7 @@ export function nextWave({
     if (parallelism > (hosts.spec?.parallelism ?? pods))
       return { widen: { job: hosts, parallelism } };
   }
-  const job = [hosts, player].find(
+  const job = [hosts, executor].find(
     (candidate) => candidate !== undefined && shouldRequestPodsAgain(candidate, observed.now),
   );
   return job === undefined ? {} : { widen: { job, parallelism: job.spec?.parallelism ?? 1 } };
@@ -123,7 +123,7 @@ export function decideStartTimeout(
   const { missing, crash } = observed.lookups;
   const absent = pods - readyPodCount(hosts);
   // Node services wait for their variables until the runner has started.
-  const awaitsRunner = hasNodeServices(context.deployment) && readyPodCount(context.player) === 0;
+  const awaitsRunner = hasNodeServices(context.deployment) && readyPodCount(context.executor) === 0;
   if (absent === 0 || awaitsRunner) {
     if (crash === undefined) return needsLookup('crash');
     return decideNoCapacity(context, {
@@ -206,6 +206,6 @@ export function nextCheck(context: DecisionContext, defaultDelayMs: number): num
  * Whether the hosts' Job or the runner's Job has no ready pod yet. All pods of a Job are identical, so once one pod is
  * ready, only insufficient capacity can block the rest.
  */
-function mayHaveObstacle({ hosts, player }: DecisionContext): boolean {
-  return [hosts, player].some((job) => job !== undefined && readyPodCount(job) === 0);
+function mayHaveObstacle({ hosts, executor }: DecisionContext): boolean {
+  return [hosts, executor].some((job) => job !== undefined && readyPodCount(job) === 0);
 }

@@ -113,8 +113,8 @@ test('counts only the newer one of a pod and its replacement', () => {
 test('for a failed Job, reports the pods that failed, not those that were removed with it', () => {
   const failed = { ...JOB, status: { conditions: [{ type: 'Failed', status: 'True' }] } };
   const oom = container({ terminated: { reason: 'OOMKilled', exitCode: 137 } });
-  const told = container({ terminated: { reason: 'Error', exitCode: 143 } });
-  const pods = [pod({ ...oom, phase: 'Failed' }), pod(told)];
+  const reported = container({ terminated: { reason: 'Error', exitCode: 143 } });
+  const pods = [pod({ ...oom, phase: 'Failed' }), pod(reported)];
   assert.is(explain(failed, pods, []), '1: OOMKilled: the pod needed more memory than its limit');
 });
 

@@ -17,7 +17,7 @@ interface Changed {
 }
 
 /** Creates a Job with three workers, and returns the message for each new status. */
-function playing() {
+function running() {
   const cluster = clusterFixture();
   const losses = createPodLosses(cluster);
   const labels = { [LABELS.component]: 'worker' };
@@ -56,7 +56,7 @@ function playing() {
 }
 
 test('reports a lost pod once, with the cause', async () => {
-  const { pod, says } = playing();
+  const { pod, says } = running();
   const [, , third] = [0, 1, 2].map((index) => pod(index, READY));
   assert.is(await says({ ready: 2 }), null);
   assert.is(await says({ ready: 3 }), null);
@@ -70,7 +70,7 @@ test('reports a lost pod once, with the cause', async () => {
 });
 
 test('reports a deleted pod as lost', async () => {
-  const { pod, says } = playing();
+  const { pod, says } = running();
   const deleted = 'a worker was lost: its pod was deleted';
   for (const index of [0, 1]) pod(index, READY);
   await says({ ready: 3 });
@@ -88,7 +88,7 @@ const ending = (reason: string, exitCode: number) => ({
 });
 
 test('uses the exit code of a pod that has just ended', async () => {
-  const { pod, says } = playing();
+  const { pod, says } = running();
   const names = [0, 1, 2].map((index) => pod(index, ending('Completed', 0)));
   await says({ ready: 3 });
   assert.is(await says({ ready: 0 }), null);
@@ -101,7 +101,7 @@ test('uses the exit code of a pod that has just ended', async () => {
 });
 
 test('does not report a pod that succeeded', async () => {
-  const { pod, says } = playing();
+  const { pod, says } = running();
   for (const index of [0, 1, 2]) pod(index, index === 0 ? { phase: 'Succeeded' } : READY);
   await says({ ready: 3 });
   assert.is(await says({ ready: 2, uncountedTerminatedPods: { succeeded: ['p1'] } }), null);
@@ -116,7 +116,7 @@ for (const [what, status, changed] of [
   ['the Job is deleted', {}, { metadata: { deletionTimestamp: new Date().toISOString() } }],
 ] as const) {
   test(`ignores pods that had to be killed although they were no longer needed: ${what}`, async () => {
-    const { pod, says, failures } = playing();
+    const { pod, says, failures } = running();
     const names = [0, 1, 2].map((index) => pod(index, READY));
     await says({ ready: 3 });
     for (const [index, name] of names.entries()) pod(index, KILLED, name);
@@ -129,7 +129,7 @@ for (const [what, status, changed] of [
 }
 
 test('counts the last failure of a Job, and leaves the Event to its Simulation', async () => {
-  const { says, failures } = playing();
+  const { says, failures } = running();
   await says({ ready: 3 });
   assert.is(await says({ ...holding('FailureTarget'), ready: 0, failed: 1 }), null);
   assert.is(failures.worker, 1);

@@ -45,10 +45,10 @@ async function until(what: string, holds: () => boolean): Promise<void> {
 /** Runs a leader until the test has ended. */
 async function leading(
   cluster: ClusterFixture,
-  use: (told: string[]) => Promise<void>,
+  use: (reported: string[]) => Promise<void>,
 ): Promise<void> {
   const controller = new AbortController();
-  const told: string[] = [];
+  const reported: string[] = [];
   const led = lead(
     {
       cluster,
@@ -63,7 +63,7 @@ async function leading(
         storageSecret: 'gossip-storage',
       },
       recorder: {
-        record: ({ metadata }, { reason }) => void told.push(`${metadata?.name} ${reason}`),
+        record: ({ metadata }, { reason }) => void reported.push(`${metadata?.name} ${reason}`),
         flush: async () => {},
       },
       reconciled: () => {},
@@ -72,7 +72,7 @@ async function leading(
     controller.signal,
   );
   try {
-    await use(told);
+    await use(reported);
   } finally {
     controller.abort();
     await led.ended;
@@ -87,11 +87,11 @@ function ready(cluster: ClusterFixture, name: string, index = 0): void {
   cluster.setStatus(JOB, names(name, index).runner, { ready: 1 });
 }
 
-test('plays a Simulation: creates its objects in order, and removes them at the end', async () => {
+test('runs a Simulation: creates its objects in order, and removes them at the end', async () => {
   const cluster = clusterFixture();
   graph(cluster, 'g');
   simulation(cluster, 'a', { seed: 3 });
-  await leading(cluster, async (told) => {
+  await leading(cluster, async (reported) => {
     const { hosts, runner, secret } = names('a');
     await until('the runner is made', () => cluster.names(JOB).includes(runner));
     assert.equal(cluster.changes, [
@@ -111,7 +111,7 @@ test('plays a Simulation: creates its objects in order, and removes them at the 
     assert.match(statusOf(cluster, 'a').results ?? '', /^s3:\/\/simulations\/a-[0-9a-f]{8}$/);
     assert.equal(cluster.names(JOB), [runner]);
     for (const kind of [SERVICE, NETWORK_POLICY, SECRET]) assert.equal(cluster.names(kind), []);
-    assert.equal(told, ['a Queued', 'a StartingAlone', 'a Playing', 'a Complete']);
+    assert.equal(reported, ['a Queued', 'a StartingAlone', 'a Playing', 'a Complete']);
   });
 });
 
@@ -137,20 +137,20 @@ test('another operator changes nothing when it takes over, in every state', asyn
   }
 });
 
-test('writes an Event for playing Simulations when an operator becomes the leader', async () => {
+test('writes an Event for running Simulations when an operator becomes the leader', async () => {
   const cluster = clusterFixture();
   for (const [name, word] of Object.entries({ a: 'Running', b: 'Complete' })) {
     simulation(cluster, name);
     cluster.setStatus(SIMULATION, name, { state: word });
   }
-  await leading(cluster, async (told) => {
-    await until('it is told', () => told.length > 0);
-    assert.is(told[0], 'a LeaderChanged');
-    assert.not.ok(told.includes('b LeaderChanged'));
+  await leading(cluster, async (reported) => {
+    await until('it is told', () => reported.length > 0);
+    assert.is(reported[0], 'a LeaderChanged');
+    assert.not.ok(reported.includes('b LeaderChanged'));
   });
 });
 
-test('refuses a Simulation without a Graph, and plays it when the Graph exists', async () => {
+test('refuses a Simulation without a Graph, and runs it when the Graph exists', async () => {
   const cluster = clusterFixture();
   simulation(cluster, 'a');
   simulation(cluster, 'b', { algorithm: 'nothing' });
@@ -233,7 +233,7 @@ test('creates a deleted runner again, and changes nothing else', async () => {
   });
 });
 
-test('plays a series graph by graph beside another Simulation, and leaves nothing after deletion', async () => {
+test('runs a series graph by graph beside another Simulation, and leaves nothing after deletion', async () => {
   const cluster = clusterFixture();
   graph(cluster, 'g1');
   graph(cluster, 'g2', ['0 1', '1']);

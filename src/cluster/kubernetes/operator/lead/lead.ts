@@ -139,9 +139,9 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     );
     if (written !== null) known.written(key, written);
     const after = known.parsed(key) ?? simulation;
-    const { player } = currentJobs(after, jobs);
+    const { executor } = currentJobs(after, jobs);
     if (!holdsPods(after.status)) polls.forget(key);
-    else if (player !== undefined) polls.follow(key, player);
+    else if (executor !== undefined) polls.follow(key, executor);
     if (after.status.state !== simulation.status.state) {
       trace?.changed(simulation, after);
       wakeNext();

@@ -16,18 +16,18 @@ function simulation(cluster: ClusterFixture, namespace: string, name: string, st
   cluster.put(SIMULATION, { metadata: { namespace, name }, status: { state } } as object);
 }
 
-/** Plays the namespace `own` and labeled ones until the test has ended. */
-async function playing(
+/** Serves the namespace `own` and labeled ones until the test has ended. */
+async function running(
   cluster: ClusterFixture,
-  use: (played: ManagedNamespaces, known: (...keys: string[]) => Promise<void>) => Promise<void>,
+  use: (simulated: ManagedNamespaces, known: (...keys: string[]) => Promise<void>) => Promise<void>,
 ): Promise<string[]> {
   const controller = new AbortController();
   const said: string[] = [];
-  const told = new Set<string>();
-  const played = watchManagedNamespaces(cluster, {
+  const reported = new Set<string>();
+  const simulated = watchManagedNamespaces(cluster, {
     namespaces: ['own'],
     selector: 'simulations=true',
-    onSimulation: (key, simulation) => void (simulation ? told.add(key) : told.delete(key)),
+    onSimulation: (key, simulation) => void (simulation ? reported.add(key) : reported.delete(key)),
     onJob() {},
     notice: (text) => said.push(render(text, spellOption)),
     signal: controller.signal,
@@ -35,29 +35,29 @@ async function playing(
   });
   const known = async (...keys: string[]) => {
     for (let waited = 0; ; waited += 5) {
-      const now = [...played.simulations.keys()].sort();
-      if (`${now}` === `${keys}` && told.size === now.length) return;
+      const now = [...simulated.simulations.keys()].sort();
+      if (`${now}` === `${keys}` && reported.size === now.length) return;
       if (waited > 60_000) throw new Error(`it never came: ${keys}; there are ${now}`);
       await sleep(5);
     }
   };
   try {
-    await played.synced;
-    await use(played, known);
+    await simulated.synced;
+    await use(simulated, known);
   } finally {
     controller.abort();
-    await played.ended;
+    await simulated.ended;
   }
   return said;
 }
 
-test('labeled namespaces are played while they have the label, given ones always', async () => {
+test('labeled namespaces are served while they have the label, given ones always', async () => {
   const cluster = clusterFixture();
   for (const name of ['own', 'a', 'b']) simulation(cluster, name, 's');
   label(cluster, 'own', 'true');
   label(cluster, 'a', 'true');
   label(cluster, 'b', 'false');
-  await playing(cluster, async (_, known) => {
+  await running(cluster, async (_, known) => {
     await known('a/s', 'own/s');
     label(cluster, 'b', 'true');
     await known('a/s', 'b/s', 'own/s');
@@ -70,12 +70,12 @@ test('labeled namespaces are played while they have the label, given ones always
   });
 });
 
-test('in a namespace that lost its label, playing Simulations end and no others start', async () => {
+test('in a namespace that lost its label, running Simulations end and no others start', async () => {
   const cluster = clusterFixture();
   label(cluster, 'a', 'true');
   simulation(cluster, 'a', 'queued');
   simulation(cluster, 'a', 'running', 'Running');
-  const said = await playing(cluster, async (played, known) => {
+  const said = await running(cluster, async (simulated, known) => {
     await known('a/queued', 'a/running');
     label(cluster, 'a');
     await known('a/running');
@@ -85,27 +85,27 @@ test('in a namespace that lost its label, playing Simulations end and no others 
     simulation(cluster, 'a', 'running', 'Complete');
     await known();
     // The namespace is left after a moment, unless it gets the label again before.
-    while (played.counts().played > 1) await sleep(5);
+    while (simulated.counts().played > 1) await sleep(5);
     label(cluster, 'a', 'true');
     await known('a/later', 'a/queued', 'a/running');
   });
   assert.ok(said.includes('stopped watching the namespace a'), said.join('\n'));
 });
 
-test('reports a namespace without Roles once, plays the others, and plays it when it has them', async () => {
+test('reports a namespace without Roles once, runs the others, and runs it when it has them', async () => {
   const cluster = clusterFixture();
   for (const name of ['own', 'a', 'b']) {
     label(cluster, name, 'true');
     simulation(cluster, name, 's');
   }
   cluster.allow('a', false);
-  const said = await playing(cluster, async (played, known) => {
+  const said = await running(cluster, async (simulated, known) => {
     await known('b/s', 'own/s');
-    assert.equal(played.counts(), { played: 2, refused: 1 });
+    assert.equal(simulated.counts(), { played: 2, refused: 1 });
     await sleep(20);
     cluster.allow('a', true);
     await known('a/s', 'b/s', 'own/s');
-    assert.equal(played.counts(), { played: 3, refused: 0 });
+    assert.equal(simulated.counts(), { played: 3, refused: 0 });
   });
   const refused = said.filter((text) =>
     /cannot run Simulations in the namespace a:.*deploy\/namespace/.test(text),
@@ -113,12 +113,12 @@ test('reports a namespace without Roles once, plays the others, and plays it whe
   assert.is(refused.length, 1, said.join('\n'));
 });
 
-test('without the right to read namespaces, plays the given ones and names deploy/cluster-reader', async () => {
+test('without the right to read namespaces, runs the given ones and names deploy/cluster-reader', async () => {
   const cluster = clusterFixture();
   label(cluster, 'a', 'true');
   for (const name of ['own', 'a']) simulation(cluster, name, 's');
   cluster.allow('', false);
-  const said = await playing(cluster, async (_, known) => {
+  const said = await running(cluster, async (_, known) => {
     await known('own/s');
     cluster.allow('', true);
     await known('a/s', 'own/s');

@@ -125,18 +125,18 @@ test('addAfter uses the earliest time, and earlier processing cancels it', async
 });
 
 test('the pause of a failing key grows, and a success resets it', async () => {
-  const told: (string | number)[] = [];
+  const reported: (string | number)[] = [];
   const { queue, begun, end, fail, run, controller, pass, waits } = handWorked({
     initialBackoffMs: 10,
     maxBackoffMs: 35,
-    onFailure: (key, error, pause) => told.push(key, (error as Error).message, pause),
+    onFailure: (key, error, pause) => reported.push(key, (error as Error).message, pause),
   });
   const ran = run();
   queue.add('a');
   for (const pause of [10, 20, 35, 35]) {
     await fail('a');
     assert.equal(waits(), [pause]);
-    assert.equal(told.splice(0), ['a', 'a failed', pause]);
+    assert.equal(reported.splice(0), ['a', 'a failed', pause]);
     await pass(pause);
   }
   await end('a', 5);

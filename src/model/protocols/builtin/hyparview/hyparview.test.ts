@@ -30,8 +30,8 @@ interface Changes extends BroadcastChanges {
   readonly quiet?: number;
 }
 
-/** Plays a run, and returns what was measured, the messages and the views at the end. */
-function play(nodes: number, { upper = 'flood', quiet = Infinity, ...changes }: Changes = {}) {
+/** Executes a run, and returns what was measured, the messages and the views at the end. */
+function simulate(nodes: number, { upper = 'flood', quiet = Infinity, ...changes }: Changes = {}) {
   const timeout = (node, timer) => {
     if (timer !== 'shuffle' || node.now < node.warmUp + 1000 * quiet)
       hyparview.timeout(node, timer);
@@ -66,7 +66,7 @@ function assertSound(views: readonly (number[] | null)[], size = 5): void {
 
 test('the warm-up leaves a connected overlay with nearly full views, at any size', () => {
   for (const nodes of [2, 3, 5, 6, 7, 12, 50, 500]) {
-    const { views, links, largestPart } = play(nodes, { items: 0 });
+    const { views, links, largestPart } = simulate(nodes, { items: 0 });
     assertSound(views);
     assert.is(largestPart, nodes);
     assert.ok(links >= 0.99 * nodes * Math.min(5, nodes - 1) - 3, `${links} of ${nodes}`);
@@ -74,7 +74,7 @@ test('the warm-up leaves a connected overlay with nearly full views, at any size
 });
 
 test('the first nodes join in the first half of the warm-up, each through an earlier one', () => {
-  const { trace } = play(40, { warmUp: 20 * SECOND, parameters: { shuffleInterval: 1e9 } });
+  const { trace } = simulate(40, { warmUp: 20 * SECOND, parameters: { shuffleInterval: 1e9 } });
   const joins = trace.filter(({ kind }) => kind === 'membership_join');
   assert.equal(
     joins.map(({ from }) => from),
@@ -84,7 +84,7 @@ test('the first nodes join in the first half of the warm-up, each through an ear
 });
 
 test("messages have the sizes of iroh's", () => {
-  const { trace } = play(100, { items: 0 });
+  const { trace } = simulate(100, { items: 0 });
   const largest = Object.entries(Object.groupBy(trace, ({ kind }) => kind.slice(11))).map(
     ([kind, all]) => [kind, Math.max(...all.map(({ bytes }) => bytes))],
   );
@@ -100,11 +100,11 @@ test("messages have the sizes of iroh's", () => {
 
 for (const upper of ['flood', 'plumtree', 'gossipsub']) {
   test(`${upper} reaches every node, and needs no neighbor that has crashed`, () => {
-    const { spread } = play(60, { upper, items: 5 });
+    const { spread } = simulate(60, { upper, items: 5 });
     assert.is(spread.delivered, 5 * 59);
     const faults = crashOf(some(15));
     const [before, after] = [20, 21].map((items) =>
-      play(60, { upper, faults, items, interval: 5 * SECOND }),
+      simulate(60, { upper, faults, items, interval: 5 * SECOND }),
     );
     assert.is(after.spread.delivered - before.spread.delivered, 44);
     assertSound(after.views);
@@ -113,7 +113,7 @@ for (const upper of ['flood', 'plumtree', 'gossipsub']) {
 
 test('without items, shuffles find all crashed and restarted neighbors in the default time', () => {
   for (const faults of [crashOf(some(80)), crashOf(some(50), 0.001, true)]) {
-    const run = play(100, { faults, items: 0, duration: afterFaults * 1000 });
+    const run = simulate(100, { faults, items: 0, duration: afterFaults * 1000 });
     assertSound(run.views);
     assert.is(run.largestPart, run.nodes);
   }
@@ -121,7 +121,7 @@ test('without items, shuffles find all crashed and restarted neighbors in the de
 
 test('a node that has lost everybody joins again', () => {
   const faults = cutOf({ kind: 'nodes', nodes: [7] }, 400);
-  const { trace, views } = play(50, { faults, items: 0, duration: 420 * SECOND });
+  const { trace, views } = simulate(50, { faults, items: 0, duration: 420 * SECOND });
   assert.ok(
     trace.some(({ kind, from, sent }) => kind === 'membership_join' && from === 7 && sent > 0),
   );
@@ -129,7 +129,7 @@ test('a node that has lost everybody joins again', () => {
 });
 
 test('the sides of a long partition fill their views, and stay apart', () => {
-  const run = play(100, { faults: cutOf(some(50), 3000), items: 0, duration: 4000 * SECOND });
+  const run = simulate(100, { faults: cutOf(some(50), 3000), items: 0, duration: 4000 * SECOND });
   assertSound(run.views);
   assert.is(run.largestPart, 50);
 });
@@ -144,7 +144,7 @@ test('two nodes that drop each other and join again come to rest', () => {
       const latency = { kind: 'constant', delay };
       const changes = { seed, faults, latency, warmUp: SECOND, items: 0, quiet: 40 };
       const parameters = { shuffleInterval: 1000 };
-      const run = play(2, {
+      const run = simulate(2, {
         ...changes,
         parameters,
         streamTimeout: 2 * SECOND,
@@ -162,7 +162,7 @@ test('nodes that ask each other in a circle come to rest, also without latency',
   // With these first nodes and this seed, three of them do so in the warm-up.
   const join = { nodes: some(13), at: 7.4e6, over: 0.8e6, contact: null };
   const changes = { seed: 1388674373, warmUp: 20 * SECOND, faults: { ...NO_FAULTS, join: [join] } };
-  assertSound(play(39, { ...changes, latency, parameters }).views);
+  assertSound(simulate(39, { ...changes, latency, parameters }).views);
 });
 
 // Faults end within 20 s.
@@ -212,7 +212,7 @@ const networks = {
 /** Asserts that each of these runs has sound views, and is quiet for its last minute. */
 function assertSettles(runs: fc.Arbitrary<Changes & { size: number }>): void {
   const property = fc.property(runs, ({ size, ...changes }) => {
-    const { views, trace } = play(size, { duration: 300 * SECOND, items: 5, ...changes });
+    const { views, trace } = simulate(size, { duration: 300 * SECOND, items: 5, ...changes });
     assertSound(views, changes.parameters.activeView);
     assert.ok((trace.at(-1)?.sent ?? 0) < 240_000, 'it is not quiet');
   });

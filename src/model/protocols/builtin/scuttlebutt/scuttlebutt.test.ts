@@ -7,12 +7,12 @@ import {
   outage,
   randomFaults,
 } from '../../../../engine/events/membership.fixture.ts';
-import { playTraced } from '../../../../engine/events/run.fixture.ts';
+import { runTraced } from '../../../../engine/events/run.fixture.ts';
 import { createTimedRun } from '../../../../engine/events/run.ts';
 import scuttlebutt from './scuttlebutt.ts';
 
 const { cassandra } = scuttlebutt.presets;
-const run = (nodes, changes = {}) => playTraced(clusterOf(scuttlebutt, nodes, changes));
+const run = (nodes, changes = {}) => runTraced(clusterOf(scuttlebutt, nodes, changes));
 const runCassandra = (nodes, changes = {}) =>
   run(nodes, { ...changes, parameters: { ...cassandra, ...changes.parameters } });
 const sentBy = (node, { trace }, kind) =>

@@ -2,7 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterOf, outage } from '../../../../engine/events/membership.fixture.ts';
-import { playTraced } from '../../../../engine/events/run.fixture.ts';
+import { runTraced } from '../../../../engine/events/run.fixture.ts';
 import { range, startNode } from '../single-node.fixture.ts';
 import { ALIVE, DEAD, LEFT, SUSPECT } from './members.ts';
 import swim from './swim.ts';
@@ -16,7 +16,7 @@ const start = (parameters = {}, addresses = {}) =>
     reply: ({ kind, message }) =>
       kind === 'ping' ? { kind: 'ack', sequence: message.sequence, news: null } : undefined,
   });
-const hear = (node, status, incarnation, address = 0) =>
+const receive = (node, status, incarnation, address = 0) =>
   node.receive(2, {
     kind: 'gossip',
     news: [{ status, member: 1, incarnation, detail: -1, address }],
@@ -40,9 +40,9 @@ for (const [name, status, wait, parameters, expected] of [
   test(`${name}: a new address is ${expected ? 'accepted' : 'a conflict'}, whatever its incarnation`, () => {
     for (const incarnation of [1, 9]) {
       const node = start(parameters);
-      hear(node, status, 5);
+      receive(node, status, 5);
       node.advance(wait);
-      hear(node, ALIVE, incarnation, 1);
+      receive(node, ALIVE, incarnation, 1);
       assert.is(probedAddress(node), expected);
     }
   });
@@ -50,9 +50,9 @@ for (const [name, status, wait, parameters, expected] of [
 
 test('updates about a former name do not affect the new one', () => {
   const node = start({ randomNames: true });
-  hear(node, ALIVE, 1, 1);
-  hear(node, ALIVE, 9);
-  hear(node, DEAD, 9);
+  receive(node, ALIVE, 1, 1);
+  receive(node, ALIVE, 9);
+  receive(node, DEAD, 9);
   assert.is(probedAddress(node), 1);
 });
 
@@ -70,7 +70,7 @@ test('a node receives only at its address, replies to the real one, and pings wh
 test('views that list a former address do not agree, although nobody is suspected yet', () => {
   const run = (hasNewAddress, duration) => {
     const faults = { outages: [outage([1], 1, 0.001, { forgets: true, hasNewAddress })] };
-    return playTraced(clusterOf(swim, 5, { faults, duration })).membership;
+    return runTraced(clusterOf(swim, 5, { faults, duration })).membership;
   };
   assert.equal([run(false, 1.1e6).isWhole, run(true, 1.1e6).isWhole], [true, false]);
   const { agreed, falseDeaths, isWhole } = run(true, 200e6);

@@ -2,7 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterOf, outage } from '../../../../engine/events/membership.fixture.ts';
-import { playTraced } from '../../../../engine/events/run.fixture.ts';
+import { runTraced } from '../../../../engine/events/run.fixture.ts';
 import { ofKind, range, recipients, startNode } from '../single-node.fixture.ts';
 import { ALIVE, DEAD } from './members.ts';
 import swim from './swim.ts';
@@ -16,7 +16,7 @@ const start = (parameters = {}, itemBytes = 200) =>
     phase: 0,
   });
 const itemsIn = (sent) => ofKind('gossip', sent).map(({ message }) => message.items);
-const hear = (node, news, items = []) => node.receive(1, { kind: 'gossip', news, items });
+const receive = (node, news, items = []) => node.receive(1, { kind: 'gossip', news, items });
 const stateOf = (count) => ({
   kind: 'push_pull',
   entries: [],
@@ -24,7 +24,7 @@ const stateOf = (count) => ({
   application: { held: new Uint8Array(count).fill(1), count },
 });
 const run = (parameters, changes) =>
-  playTraced(
+  runTraced(
     clusterOf(swim, 10, { itemBytes: 200, parameters: { ...QUIET, ...parameters }, ...changes }),
   );
 
@@ -41,7 +41,7 @@ test('a packet takes the items that were sent least often, newest first', () => 
 
 test('items get the space that membership leaves, also in the packets of probes', () => {
   const node = start();
-  hear(
+  receive(
     node,
     range(1, 9).map((member) => ({ status: ALIVE, member, incarnation: 2, detail: -1 })),
     range(0, 9),
@@ -54,8 +54,8 @@ test('items get the space that membership leaves, also in the packets of probes'
 test('a node passes an item on once, as often as the multiplier and the living members allow', () => {
   const sends = (parameters, news = []) => {
     const node = start(parameters);
-    hear(node, news, [0]);
-    hear(node, [], [0]);
+    receive(node, news, [0]);
+    receive(node, [], [0]);
     return itemsIn(node.advance(5000)).flat().length;
   };
   const death = { status: DEAD, member: 9, incarnation: 1, detail: 1 };
@@ -88,7 +88,7 @@ test('an oversized item goes from its source to each member over TCP, and no fur
   const node = start({ oversizeBytes: 700 }, 701);
   const sent = node.publish(0).filter(({ via }) => via === 'dial');
   assert.equal(recipients('gossip', sent), range(1, 9));
-  hear(node, null, [1]);
+  receive(node, null, [1]);
   assert.equal([node.has(1), node.advance(1000)], [true, []]);
   assert.equal(start({ oversizeBytes: 700 }, 700).publish(0), []);
 });

@@ -2,7 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterOf, cutOff } from '../../../../engine/events/membership.fixture.ts';
-import { playTraced } from '../../../../engine/events/run.fixture.ts';
+import { runTraced } from '../../../../engine/events/run.fixture.ts';
 import { ofKind, startNode } from '../single-node.fixture.ts';
 import swim from './swim.ts';
 
@@ -50,7 +50,7 @@ test('a node that has left does not rejoin', () => {
 
 test('rejoining heals a split that is otherwise permanent', () => {
   const heals = (rejoinInterval) =>
-    playTraced(
+    runTraced(
       clusterOf(swim, 6, {
         parameters: { reconnectInterval: 0, rejoinInterval },
         faults: { partitions: [cutOff([3, 4, 5], 1, 100)] },

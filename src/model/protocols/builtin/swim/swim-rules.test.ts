@@ -59,7 +59,8 @@ function start({ n = 10, reply = replyTo('ping', 'ack'), parameters = {} } = {})
 
 type Node = ReturnType<typeof start>;
 
-const hear = (node: Node, ...news: MembershipUpdate[]) => node.receive(1, { kind: 'gossip', news });
+const receive = (node: Node, ...news: MembershipUpdate[]) =>
+  node.receive(1, { kind: 'gossip', news });
 
 /** Returns the broadcast queue, as the updates that an ack carries. */
 const probeQueue = (node: Node) => node.receive(1, packet('ping', 1))[0].message.news ?? [];
@@ -67,7 +68,7 @@ const probeQueue = (node: Node) => node.receive(1, packet('ping', 1))[0].message
 /** Returns what a node broadcasts after it has heard these updates. */
 function queueAfter(...news: MembershipUpdate[]) {
   const node = start();
-  hear(node, ...news);
+  receive(node, ...news);
   return probeQueue(node);
 }
 
@@ -110,27 +111,27 @@ test('clocks: one tick that passes during a probe is made up for, and the grid s
 
 test('probing: each pass pings every member except the node itself and the dead', () => {
   const node = start();
-  hear(node, dead(1, 1));
+  receive(node, dead(1, 1));
   assert.equal(recipients('ping', node.advance(8000)), range(2, 9));
   assert.equal(recipients('ping', node.advance(8000)), range(2, 9));
 });
 
 test('probing: the end of a pass purges members that have been dead for over 30 s', () => {
   const node = start({ n: 3 });
-  hear(node, dead(2, 1));
+  receive(node, dead(2, 1));
   node.advance(30_000);
-  hear(node, alive(2, 1));
+  receive(node, alive(2, 1));
   assert.is(node.beliefOf(2), 'dead');
   node.advance(1000);
   // Only an unknown member is accepted without a higher incarnation.
-  hear(node, alive(2, 1));
+  receive(node, alive(2, 1));
   assert.is(node.beliefOf(2), 'alive');
 });
 
 test('probing: a ping to a suspect carries the suspicion instead of the queue', () => {
   const node = start({ n: 2, parameters: { gossipNodes: 0 } });
   node.publish(0);
-  hear(node, suspect(1, 1));
+  receive(node, suspect(1, 1));
   const [ping] = node.advance(1000);
   assert.equal(ping.message.news, [suspect(1, 1, SELF)]);
 });
@@ -150,7 +151,7 @@ test('probing: helpers are alive members other than the target', () => {
   const node = start({ n: 5, reply: SILENT });
   const [ping] = node.advance(1000);
   const [first, second, third] = range(1, 4).filter((member) => member !== ping.to);
-  hear(node, suspect(first, 1), dead(second, 1));
+  receive(node, suspect(first, 1), dead(second, 1));
   assert.equal(recipients('ping_req', node.advance(500)), [third]);
 });
 
@@ -187,7 +188,7 @@ test('probing: at the deadline, the node accuses the target', () => {
 test('probing: the accusation is dropped if the target has refuted since the probe began', () => {
   const node = start({ reply: SILENT });
   const [ping] = node.advance(1000);
-  hear(node, alive(ping.to, 2));
+  receive(node, alive(ping.to, 2));
   node.advance(1001);
   assert.is(node.beliefOf(ping.to), 'alive');
 });
@@ -212,7 +213,7 @@ test('health: a failure without helpers raises h by 1', () => {
 test('health: a refutation raises h by 1, and a success lowers it by 1', () => {
   // A probe that only succeeds over TCP lasts until its deadline, which reveals h.
   const node = start({ reply: replyTo('tcp_ping', 'tcp_ack') });
-  hear(node, suspect(SELF, 1), suspect(SELF, 2));
+  receive(node, suspect(SELF, 1), suspect(SELF, 2));
   assert.equal(times('ping', node.advance(8500)), [1000, 4000, 6000, 7000, 8000]);
 });
 
@@ -228,7 +229,7 @@ test('alive: needs a higher incarnation or an unknown member', () => {
 
 test('alive: overrides suspect and dead, and cancels the timer', () => {
   const node = start();
-  hear(node, suspect(1, 1), dead(2, 1), alive(1, 2), alive(2, 2));
+  receive(node, suspect(1, 1), dead(2, 1), alive(1, 2), alive(2, 2));
   node.advance(25_000);
   assert.equal([1, 2].map(node.beliefOf), ['alive', 'alive']);
 });
@@ -264,16 +265,16 @@ for (const { rule, n, accusers, timeout } of [
 ]) {
   test(`suspicion: the timeout ${rule}`, () => {
     const node = start({ n });
-    for (const accuser of accusers) hear(node, suspect(1, 1, accuser));
+    for (const accuser of accusers) receive(node, suspect(1, 1, accuser));
     assertDeadAfter(node, timeout);
   });
 }
 
 test('suspicion: counts from its original start, and its expiry is broadcast', () => {
   const node = start();
-  hear(node, suspect(1, 1, 2));
+  receive(node, suspect(1, 1, 2));
   node.advance(3000);
-  hear(node, suspect(1, 1, 3), suspect(1, 1, 4));
+  receive(node, suspect(1, 1, 3), suspect(1, 1, 4));
   assertDeadAfter(node, 1000);
   assert.equal(probeQueue(node), [dead(1, 1, SELF)]);
 });
@@ -295,7 +296,7 @@ test('queue: an entry is discarded after 4 * ceil(log10(n + 1)) sends', () => {
 test('queue: a refutation has a separate slot', () => {
   const node = start();
   node.publish(100);
-  hear(node, suspect(SELF, 2));
+  receive(node, suspect(SELF, 2));
   assert.equal(probeQueue(node), [alive(SELF, 3, 100), alive(SELF, 2, 100)]);
 });
 
@@ -308,7 +309,7 @@ test('gossip: each tick sends to 3 members, from the same allowance as piggyback
 
 test('gossip: also goes to members that have been dead for at most 30 s', () => {
   const node = start({ n: 3 });
-  hear(node, dead(2, 1));
+  receive(node, dead(2, 1));
   node.advance(29_900);
   node.publish(0);
   assert.equal(recipients('gossip', node.advance(200)), [1, 2]);
@@ -328,7 +329,7 @@ test('push-pull: the period of 30 s grows by 30 s with each doubling of n above 
 
 test('push-pull: entries are news, but dead and suspect ones become local suspicions', () => {
   const remote = start({ parameters: { pushPullInterval: 30_000 } });
-  hear(remote, dead(2, 1), suspect(3, 1), alive(4, 2));
+  receive(remote, dead(2, 1), suspect(3, 1), alive(4, 2));
   const [request] = remote.advance(0);
   const node = start();
   assert.equal(recipients('push_pull', node.receive(1, request.message)), [1]);
@@ -338,7 +339,7 @@ test('push-pull: entries are news, but dead and suspect ones become local suspic
 test('leave: a node gossips that it has left, and then refutes nothing', () => {
   const node = start();
   node.leave();
-  hear(node, suspect(SELF, 1), dead(SELF, 1), alive(SELF, 5));
+  receive(node, suspect(SELF, 1), dead(SELF, 1), alive(SELF, 5));
   const sent = node.advance(900);
   assert.equal(
     sent.map(({ message }) => message.news),
@@ -348,18 +349,18 @@ test('leave: a node gossips that it has left, and then refutes nothing', () => {
 
 test('leave: a member that has left gets no probes, gossip or reconnects, until it is back', () => {
   const node = start({ n: 3, parameters: { reconnectInterval: 1000 } });
-  hear(node, suspect(2, 1), left(2, 1), dead(2, 1));
+  receive(node, suspect(2, 1), left(2, 1), dead(2, 1));
   assert.equal([node.beliefOf(2), probeQueue(node)], ['left', [left(2, 1)]]);
   assert.equal([...new Set(node.advance(20_000).map(({ to }) => to))], [1]);
-  hear(node, alive(2, 1));
+  receive(node, alive(2, 1));
   assert.is(node.beliefOf(2), 'left');
-  hear(node, alive(2, 2));
+  receive(node, alive(2, 2));
   assert.is(node.beliefOf(2), 'alive');
 });
 
 test('leave: push-pull passes it on as it is, and a node that is back refutes it', () => {
   const remote = start({ parameters: { pushPullInterval: 30_000 } });
-  hear(remote, left(2, 1));
+  receive(remote, left(2, 1));
   const node = start();
   node.receive(1, remote.advance(0)[0].message);
   assert.equal(probeQueue(node), [left(2, 1)]);
@@ -379,10 +380,10 @@ test('sizes: probe messages have the sizes measured in memberlist', () => {
 
 test('sizes: bundling adds 2 bytes plus 2 per part, and gossip adds a checksum of 5', () => {
   const node = start();
-  hear(node, alive(1, 2));
+  receive(node, alive(1, 2));
   assert.is(node.advance(200)[0].bytes, 73 + 5);
   assert.is(node.receive(1, packet('ping', 300))[0].bytes, 2 + (2 + 20) + (2 + 73));
-  hear(node, dead(2, 1));
+  receive(node, dead(2, 1));
   assert.is(node.advance(200)[0].bytes, 2 + (2 + 73) + (2 + 45) + 5);
 });
 

@@ -7,14 +7,14 @@ import {
   outage,
   randomFaults,
 } from '../../../../engine/events/membership.fixture.ts';
-import { playTraced } from '../../../../engine/events/run.fixture.ts';
+import { runTraced } from '../../../../engine/events/run.fixture.ts';
 import { createTimedRun } from '../../../../engine/events/run.ts';
 import { runsOf } from '../../../../engine/theory.fixture.ts';
 import swim from './swim.ts';
 
-const play = (nodes, changes = {}) => playTraced(clusterOf(swim, nodes, changes));
-const playRun = (configuration) => createTimedRun(configuration, 1).advance(Infinity);
-const measure = (nodes, changes = {}) => playRun(clusterOf(swim, nodes, changes));
+const simulate = (nodes, changes = {}) => runTraced(clusterOf(swim, nodes, changes));
+const simulateRun = (configuration) => createTimedRun(configuration, 1).advance(Infinity);
+const measure = (nodes, changes = {}) => simulateRun(clusterOf(swim, nodes, changes));
 const crash = { outages: [outage([1], 1)] };
 const sizes = (trace) => [...new Set(trace.map(({ kind, bytes }) => `${kind} ${bytes}`))].sort();
 const suspectedFor = ({ membership: { times } }) =>
@@ -22,14 +22,14 @@ const suspectedFor = ({ membership: { times } }) =>
 const range = (from, until) => Array.from({ length: until - from }, (_, index) => from + index);
 
 test('a quiet node sends a ping and an ack each second, and swaps lists', () => {
-  const { trace, traffic, membership } = play(16);
+  const { trace, traffic, membership } = simulate(16);
   assert.equal(sizes(trace), ['ack 20', 'ping 77', 'push_pull 1280']);
   assert.is(traffic.datagrams, 2 * 16 * 60);
   assert.equal([membership.falseSuspicions, membership.wrongShare], [0, 0]);
 });
 
 test('a pass probes each member once', () => {
-  const targets = play(8, { duration: 700e6 })
+  const targets = simulate(8, { duration: 700e6 })
     .trace.filter(({ kind, from }) => kind === 'ping' && from === 0)
     .map(({ to }) => to);
   for (const member of range(1, 8)) {
@@ -39,7 +39,7 @@ test('a pass probes each member once', () => {
 
 test('lists are swapped less often with each doubling of the members above 32', () => {
   const periods = [32, 33, 64, 65].map((nodes) => {
-    const { trace } = play(nodes, { duration: 200e6, parameters: { probeInterval: 1e6 } });
+    const { trace } = simulate(nodes, { duration: 200e6, parameters: { probeInterval: 1e6 } });
     const [first, second] = trace.filter(
       ({ from, transport }) => from === 0 && transport === 'dialed',
     );
@@ -52,7 +52,9 @@ test('lists are swapped less often with each doubling of the members above 32', 
 test('a newcomer first swaps lists after up to one interval and a whole period', () => {
   const join = { nodes: { kind: 'nodes', nodes: [1] }, at: 1e6, over: 0, contact: 0 };
   const changes = { faults: { join: [join] }, duration: 130e6, parameters: { probeInterval: 1e6 } };
-  const own = play(65, changes).trace.filter((one) => one.from === 1 && one.transport === 'dialed');
+  const own = simulate(65, changes).trace.filter(
+    (one) => one.from === 1 && one.transport === 'dialed',
+  );
   assert.equal(
     own.map(({ message }) => message.purpose),
     ['join', 'periodic'],
@@ -61,7 +63,9 @@ test('a newcomer first swaps lists after up to one interval and a whole period',
 });
 
 test('the tickers of a node that restarts begin with its process', () => {
-  const { trace } = play(12, { faults: { outages: [outage([3], 1, 20.123, { forgets: true })] } });
+  const { trace } = simulate(12, {
+    faults: { outages: [outage([3], 1, 20.123, { forgets: true })] },
+  });
   const firstAfterStart = (wanted) =>
     trace.find(({ from, kind, sent }) => from === 3 && kind === wanted && sent > 2000).sent;
   assert.equal(['gossip', 'ping'].map(firstAfterStart), [21_323, 22_123]);
@@ -81,7 +85,7 @@ test('without confirmations, it lasts six times as long, but only with Lifeguard
 });
 
 test('a failed probe asks three helpers and TCP, and their late nacks slow the prober down', () => {
-  const { trace } = play(16, { faults: crash });
+  const { trace } = simulate(16, { faults: crash });
   const { from: prober, sent } = trace.find(({ kind }) => kind === 'ping_req');
   const own = trace.filter((one) => one.from === prober && one.sent >= sent && one.kind !== 'ack');
   assert.equal(
@@ -94,7 +98,7 @@ test('a failed probe asks three helpers and TCP, and their late nacks slow the p
     [502, 502, 502],
   );
   // With health 3, the deadline of the next failed probe is four intervals away.
-  const alone = play(5, { faults: { outages: [outage(range(1, 5), 0)] } }).trace;
+  const alone = simulate(5, { faults: { outages: [outage(range(1, 5), 0)] } }).trace;
   const pings = alone.filter(({ kind }) => kind === 'ping').map((one) => one.sent);
   assert.equal(
     [1, 2].map((index) => Math.round(pings[index] - pings[index - 1])),
@@ -109,7 +113,7 @@ test('each node passes an update on retransmitMult times for each digit of the m
     [99, 8],
     [100, 12],
   ]) {
-    const { trace, spread } = play(nodes, {
+    const { trace, spread } = simulate(nodes, {
       items: 1,
       duration: 10e6,
       parameters: { pushPullInterval: 0 },
@@ -142,7 +146,7 @@ test('only the swap of lists repairs an update that gossip has missed', () => {
 });
 
 test('a datagram has at most 1,400 bytes of news, the least sent first', () => {
-  const { trace } = play(100, { items: 60, interval: 0, itemBytes: 200, duration: 5e6 });
+  const { trace } = simulate(100, { items: 60, interval: 0, itemBytes: 200, duration: 5e6 });
   const gossip = trace.filter(({ kind }) => kind === 'gossip');
   assert.is(Math.max(...gossip.map(({ bytes }) => bytes)), 5 + 2 + 5 * (2 + 267));
   const late = gossip.filter(({ from, sent }) => from === 0 && sent > 3000).slice(0, 3);
@@ -171,7 +175,7 @@ test('a paused node refutes a suspicion if it goes on in time', () => {
 test('a node that restarts joins through a contact, and outbids its earlier life', () => {
   const faults = { outages: [outage([1], 5, 20, { forgets: true })] };
   const start = { kind: 'source', source: { node: 1 } };
-  const { membership, trace } = play(16, { faults, start, items: 3, interval: 1e6 });
+  const { membership, trace } = simulate(16, { faults, start, items: 3, interval: 1e6 });
   const [first] = trace.filter(({ from, sent }) => from === 1 && sent >= 25_000);
   assert.equal([first.kind, first.sent, first.bytes], ['push_pull', 25_000, 80]);
   assert.equal([membership.detected, membership.isWhole], [1, true]);
@@ -211,7 +215,7 @@ test('once faults end, all nodes that are up agree on who is alive', () => {
         node.id,
         range(0, nodes).map((peer) => (peer === node.id ? 'alive' : node.beliefOf(peer))),
       );
-    const { membership } = playRun(
+    const { membership } = simulateRun(
       clusterOf({ ...swim, end }, nodes, { ...changes, duration: 900e6 }),
     );
     const aliveFor = (node) => range(0, nodes).filter((peer) => held.get(node)[peer] === 'alive');

@@ -9,22 +9,22 @@ import { slow } from '../../../../../base/slow.fixture.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { gossip } from '../../../../cli/command.fixture.ts';
-import { inResults, karate, playInto, reader, refused } from '../reading.fixture.ts';
+import { inResults, karate, reader, refused, runInto } from '../reading.fixture.ts';
 
-/** Plays 18 simulations, which are more than a ranking can have. */
-async function playSweep(storage: Storage) {
-  const played = [];
+/** Runs 18 simulations, which are more than a ranking can have. */
+async function runSweep(storage: Storage) {
+  const simulated = [];
   for (const protocol of ['push', 'pull']) {
     for (const fanOut of [1, 2, 3]) {
       for (const loss of [0.1, 0.2, 0.4])
-        played.push(
-          await playInto(storage, 'default', { spec: { protocol, fanOut, faults: { loss } } }),
+        simulated.push(
+          await runInto(storage, 'default', { spec: { protocol, fanOut, faults: { loss } } }),
         );
     }
   }
   return {
-    samples: played.flatMap(buildCompletedSamples),
-    contestants: played.map(({ plan: { folder } }) => ({ folder })),
+    samples: simulated.flatMap(buildCompletedSamples),
+    contestants: simulated.map(({ plan: { folder } }) => ({ folder })),
   };
 }
 
@@ -32,28 +32,28 @@ slow(test)(
   'a trend has the defaults, answer and table of gossip compare, and its report follows it',
   () =>
     inResults(async (storage) => {
-      const { samples, contestants } = await playSweep(storage);
+      const { samples, contestants } = await runSweep(storage);
       const client = reader(storage);
-      const told = await client.getTrend({ contestants: [...contestants, contestants[0]] });
+      const reported = await client.getTrend({ contestants: [...contestants, contestants[0]] });
       const expected = compare(samples, { outcome: 'rounds' });
-      assert.equal([told.question!.outcome, told.question!.by], ['rounds', 'loss']);
-      assert.equal(told.answer, conclusionsOf(expected));
-      assert.match(told.answer.at(-1), 'has the best ratio');
+      assert.equal([reported.question!.outcome, reported.question!.by], ['rounds', 'loss']);
+      assert.equal(reported.answer, conclusionsOf(expected));
+      assert.match(reported.answer.at(-1), 'has the best ratio');
       assert.equal(
-        told.table!.rows.map(({ cells }) => cells),
+        reported.table!.rows.map(({ cells }) => cells),
         tablesOf(expected)[0].rows,
       );
-      assert.is(told.figure!.title, 'Mean rounds by loss');
+      assert.is(reported.figure!.title, 'Mean rounds by loss');
       assert.equal(
-        told.variables.map(({ name }) => name),
+        reported.variables.map(({ name }) => name),
         ['protocol', 'fan_out', 'loss'],
       );
-      const outcomes = new Map(told.outcomes.map(({ name, isShare }) => [name, isShare]));
+      const outcomes = new Map(reported.outcomes.map(({ name, isShare }) => [name, isShare]));
       assert.equal(
         ['messages', 'reached_all', 'time50'].map((name) => outcomes.get(name)),
         [false, true, undefined],
       );
-      assert.not.ok(told.hasSeveralGraphs);
+      assert.not.ok(reported.hasSeveralGraphs);
 
       const question = { outcome: 'messages:p90', by: 'fanOut', panels: ['protocol'] };
       const other = await client.getTrend({ contestants, question, withoutFigure: true });
@@ -128,13 +128,13 @@ test('draws against a measure of the graphs', () =>
       nodes.map((node) => (node + 1) % 34),
     );
     const graphs = [club, { ...club, name: 'ring', graph: ring, adjacencyText: null }];
-    const { plan } = await playInto(storage, 'default', { graphs });
-    const told = await reader(storage).getTrend({
+    const { plan } = await runInto(storage, 'default', { graphs });
+    const reported = await reader(storage).getTrend({
       contestants: [{ folder: plan.folder }],
       question: { by: 'diameter' },
     });
-    assert.ok(told.hasSeveralGraphs);
-    assert.equal(told.table!.head, ['diameter 5', 'diameter 17']);
+    assert.ok(reported.hasSeveralGraphs);
+    assert.equal(reported.table!.head, ['diameter 5', 'diameter 17']);
   }));
 
 test('refuses what the runs cannot answer, and names the field', async () => {

@@ -6,7 +6,7 @@ import {
   memoryStorage,
   publishedObjects,
 } from '../../../../../analysis/results/storage.fixture.ts';
-import { inResults, karate, playInto, reader, refused } from '../reading.fixture.ts';
+import { inResults, karate, reader, refused, runInto } from '../reading.fixture.ts';
 
 test('a report contains the answer, charts, and a link to the comparison', () =>
   inResults(async (storage) => {
@@ -14,7 +14,7 @@ test('a report contains the answer, charts, and a link to the comparison', () =>
     const graphs = [club, { ...club, name: 'club', graphType: 'another' }];
     const contestants: { folder: string; graph: string }[] = [];
     for (const algorithm of ['default', 'default_complex_memory']) {
-      const { plan } = await playInto(storage, algorithm, { graphs });
+      const { plan } = await runInto(storage, algorithm, { graphs });
       for (const { name } of graphs) contestants.push({ folder: plan.folder, graph: name });
     }
     const client = reader(storage);
@@ -37,7 +37,7 @@ test('a report contains the answer, charts, and a link to the comparison', () =>
 test('the delivery curves of a report pool the runs', () =>
   inResults(async (storage) => {
     const spec = { protocol: 'flood', items: 2, randomInitialization: undefined };
-    const { folder } = (await playInto(storage, 'default', { spec })).plan;
+    const { folder } = (await runInto(storage, 'default', { spec })).plan;
     const { figures } = await reader(storage).getReport({
       answerTo: { contestants: [{ folder }] },
     });
@@ -48,7 +48,7 @@ test('a report shows membership over time', () =>
   inResults(async (storage) => {
     const faults = { crash: { count: 1, at: '1s' } };
     const spec = { protocol: 'swim', duration: '20s', faults, randomInitialization: undefined };
-    const { folder } = (await playInto(storage, 'default', { spec })).plan;
+    const { folder } = (await runInto(storage, 'default', { spec })).plan;
     const { html } = await reader(storage).getReport({ answerTo: { contestants: [{ folder }] } });
     assert.match(html, 'The picture leaves out 33 nodes without events.');
   }));

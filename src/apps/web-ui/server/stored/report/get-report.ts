@@ -178,7 +178,7 @@ function formatReproduceCommand(
   const toParam = ({ folder, graph, execution }: Contestant) =>
     (graph === '' ? [folder] : [folder, graph, execution || 1]).map(encodeURIComponent).join('/');
   const params = [
-    ...contestants.map((contestant) => `with=${toParam(contestant)}`),
+    ...contestants.map((candidate) => `with=${toParam(candidate)}`),
     ...choices.map(([name, value]) => `${name}=${encodeURIComponent(value)}`),
     ...(baseline ? [`baseline=${toParam(baseline)}`] : []),
     ...(request.answerTo ? [`details=${Number(details)}`] : []),

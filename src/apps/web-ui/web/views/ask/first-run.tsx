@@ -18,13 +18,13 @@ const AFTER_CRASH_MS = 3000;
  */
 export function FirstRun({
   start,
-  played,
+  results,
 }: {
   start: () => Worker;
-  played: readonly SideResults[];
+  results: readonly SideResults[];
 }) {
-  const requests = played.every(({ runs }) => runs.length > 0)
-    ? createRecordingRequests(played)
+  const requests = results.every(({ runs }) => runs.length > 0)
+    ? createRecordingRequests(results)
     : [];
   const all = useWork<RecordingFields>(start, requests);
   const problem = all.find((work) => work.problem !== undefined)?.problem;
@@ -33,7 +33,7 @@ export function FirstRun({
     [all[0]?.found, all[1]?.found],
   );
   const sides = recordings.flatMap((recording, at) =>
-    recording ? { label: capitalized(played[at].label), recording } : [],
+    recording ? { label: capitalized(results[at].label), recording } : [],
   );
   // Restart the animation when it first scrolls into view. A long answer can push the animation off the screen, where
   // it could end before the user sees it.
@@ -51,7 +51,7 @@ export function FirstRun({
     <div class="first-run" ref={box}>
       {problem !== undefined ? (
         <p class="wrong">The run cannot be shown: {problem}</p>
-      ) : sides.length < played.length ? (
+      ) : sides.length < results.length ? (
         <p class="quiet">Recording…</p>
       ) : (
         <TimedFigure key={JSON.stringify(requests)} sides={sides} subject={isSeen} />

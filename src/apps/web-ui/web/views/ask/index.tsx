@@ -59,7 +59,7 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
     ...toUrlParams(settings, nextInput),
   }));
   const trial = createTrial(question, input);
-  const { played, headline, details, warnings, cells, basis, isOver, problem } = useAnswer(
+  const { results, headline, details, warnings, cells, basis, isOver, problem } = useAnswer(
     startWorker,
     trial,
   );
@@ -110,7 +110,7 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
         </div>
         <Commands trial={trial} />
       </section>
-      <Watch played={played} params={params} />
+      <Watch results={results} params={params} />
     </>
   );
 }
@@ -119,10 +119,10 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
  * Animates the first run of each compared simulation (side). If there are more than two sides, the user selects which
  * two are shown.
  */
-function Watch({ played, params }: { played: readonly SideResults[]; params: URLSearchParams }) {
-  const hasChoice = played.length > 2;
-  const shown = played.slice(0, 2).map((defaultSide, at) => {
-    const named = played.find(
+function Watch({ results, params }: { results: readonly SideResults[]; params: URLSearchParams }) {
+  const hasChoice = results.length > 2;
+  const shown = results.slice(0, 2).map((defaultSide, at) => {
+    const named = results.find(
       ({ options }) => options.protocol === params.get(PROTOCOL_PARAMS[at]),
     );
     return (hasChoice && named) || defaultSide;
@@ -140,12 +140,12 @@ function Watch({ played, params }: { played: readonly SideResults[]; params: URL
               label={`Protocol of the ${place} picture`}
               isLabelHidden
               value={shown[at].options.protocol!}
-              options={played.map(({ label, options }) => [options.protocol!, capitalized(label)])}
+              options={results.map(({ label, options }) => [options.protocol!, capitalized(label)])}
               onChange={(protocol) => select(place, protocol)}
             />
           ))}
       </div>
-      <FirstRun start={startWorker} played={shown} />
+      <FirstRun start={startWorker} results={shown} />
     </section>
   );
 }

@@ -118,10 +118,10 @@ test('a shorter run, as the picture shows it, is the beginning of the whole one'
 });
 
 test('the runs so far are told after each run', async () => {
-  const told: number[] = [];
+  const reported: number[] = [];
   const options = { protocol: 'flood', nodes: 8, repetitions: 3, seed: 1 };
-  await runTimedRequest({ options }, ({ runs }) => told.push(runs.length));
-  assert.equal(told, [1, 2, 3]);
+  await runTimedRequest({ options }, ({ runs }) => reported.push(runs.length));
+  assert.equal(reported, [1, 2, 3]);
 });
 
 test.run();

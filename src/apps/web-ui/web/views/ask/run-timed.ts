@@ -39,8 +39,8 @@ export async function runTimedRequest(
   await simulateNodes(
     options,
     () => {},
-    (played) => {
-      [sample] = buildCompletedSamples(played);
+    (results) => {
+      [sample] = buildCompletedSamples(results);
       onProgress(sample);
     },
   );

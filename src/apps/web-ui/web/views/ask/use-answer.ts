@@ -20,7 +20,7 @@ export interface SideResults extends Side {
 /** The answer to a question, based on the runs that have finished so far. */
 export interface AnswerSoFar extends Partial<Findings> {
   /** Every side has the same number of runs. There are no findings until that number is 1. */
-  readonly played: readonly SideResults[];
+  readonly results: readonly SideResults[];
   /** Says which runs the answer is based on. */
   readonly basis: string;
   readonly isOver: boolean;
@@ -36,12 +36,12 @@ export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
   const requests = sides.map(({ options }) => ({ options }));
   const all = useWork(start, requests, completed);
   const runs = Math.min(...all.map(({ found }) => found?.runs.length ?? 0));
-  const played = sides.map((side, at) => ({
+  const results = sides.map((side, at) => ({
     ...side,
     runs: all[at].found?.runs.slice(0, runs) ?? [],
   }));
   const request = useMemo(() => {
-    const samples = all.map(({ found }, at) => ({ ...found!, runs: played[at].runs }));
+    const samples = all.map(({ found }, at) => ({ ...found!, runs: results[at].runs }));
     return runs === 0 ? null : { trial, samples };
   }, [JSON.stringify(trial), runs]);
   const latest = useLatest<TrialRuns, Findings>(start, request);
@@ -50,7 +50,7 @@ export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
   const problem = [...all, latest].find((work) => work.problem !== undefined)?.problem;
   return {
     ...findings,
-    played,
+    results,
     headline: findings && withNonBreakingUnits(findings.headline),
     details: findings?.details.map(withNonBreakingUnits),
     basis: findings ? describeBasis(latest.request!) : 'Simulating the first run…',

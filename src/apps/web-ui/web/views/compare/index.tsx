@@ -41,7 +41,7 @@ const Compare: PageView = ({ params }) => {
       </div>
       {response !== undefined && (
         <>
-          <QuestionChoices asked={request} told={response} onChange={change} />
+          <QuestionChoices asked={request} response={response} onChange={change} />
           <Requirements asked={request} outcomes={response.outcomes} onChange={change} />
         </>
       )}

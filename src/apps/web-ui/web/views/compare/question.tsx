@@ -22,17 +22,17 @@ const SUMMARIES: readonly Option[] = [
  */
 export function QuestionChoices({
   asked: { question: asked, details, detailsUpTo },
-  told,
+  response,
   onChange,
 }: {
   asked: AnswerRequest;
-  told: GetAnswerResponse;
+  response: GetAnswerResponse;
   /** Called with the URL parameters that changed. */
   onChange: (changes: Readonly<Record<string, string>>) => void;
 }) {
-  const { outcomes, variables, hasSeveralGraphs } = told;
-  const [outcome, named] = (asked.outcome || told.question!.outcome).split(':');
-  const by = asked.by || told.question!.by;
+  const { outcomes, variables, hasSeveralGraphs } = response;
+  const [outcome, named] = (asked.outcome || response.question!.outcome).split(':');
+  const by = asked.by || response.question!.by;
   const isShare = (name: string) =>
     outcomes.some((option) => option.name === name && option.isShare);
   const choose = (name: string, kind: string) =>
@@ -73,7 +73,7 @@ export function QuestionChoices({
           onChange={(name) => onChange({ by: name, panels: '', measure: '' })}
         />
       )}
-      {told.figures.length > 0 && by !== '' && others.length > 0 && (
+      {response.figures.length > 0 && by !== '' && others.length > 0 && (
         <Select
           label={labelOf('panels')}
           value={asked.panels.join()}
@@ -84,7 +84,7 @@ export function QuestionChoices({
       <label class="row tight">
         <input
           type="checkbox"
-          checked={details || told.executions.length <= detailsUpTo}
+          checked={details || response.executions.length <= detailsUpTo}
           onChange={({ currentTarget }) => onChange({ details: currentTarget.checked ? '1' : '0' })}
         />
         {labelOf('details')}

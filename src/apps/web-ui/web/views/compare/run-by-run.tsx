@@ -39,10 +39,10 @@ interface RunByRunProps {
 
 /** Ranks executions in rounds, shows the rounds of each run, and plays one run of each execution side by side. */
 export function RunByRun(props: RunByRunProps) {
-  const contestants = props.executions.map(({ contestant }) => contestant!);
+  const candidates = props.executions.map(({ contestant }) => contestant!);
   // Executions count from 1. With 0, the server chooses the baseline.
-  const baseline = contestants.map(selectedParam).indexOf(props.params.get('baseline') ?? '') + 1;
-  const { value, error } = useCall('compareSimulations', { contestants, baseline });
+  const baseline = candidates.map(selectedParam).indexOf(props.params.get('baseline') ?? '') + 1;
+  const { value, error } = useCall('compareSimulations', { contestants: candidates, baseline });
   if (value === undefined) return <p class="quiet">{error ?? 'Loading the runs…'}</p>;
   return <Runs {...props} executions={value.contestants} />;
 }

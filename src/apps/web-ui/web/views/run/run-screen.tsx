@@ -110,7 +110,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
         {statusText}
       </p>
       <div class={pair.beside === null ? 'stages' : 'stages two'}>
-        <Stage {...view} track={track} onSelect={select} lookAt={found}>
+        <Stage {...view} track={track} onSelect={select} centerOn={found}>
           <h1>
             <TitleLine title={titles.own} graph={run.graph} />
           </h1>

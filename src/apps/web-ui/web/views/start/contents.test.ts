@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { readContents } from './contents.ts';
 import { graphOptions, graphOrFirst, missingGraphs } from './graph/graph-options.ts';
 
-function look(name: string, text: string, size = text.length) {
+function inspect(name: string, text: string, size = text.length) {
   return readContents({ name, size, text: async () => text });
 }
 
@@ -20,7 +20,7 @@ test('lists the Graphs and Simulations of a YAML file', async () => {
     simulation('b', '{ series: x }'),
     'kind: Pod\n',
   ].join('---\n');
-  assert.equal(await look('all.YAML', text), {
+  assert.equal(await inspect('all.YAML', text), {
     graphs: ['ring'],
     simulations: [
       { name: 'a', graph: 'karate' },
@@ -37,18 +37,18 @@ test('names graphs of other formats after their file', async () => {
     'p2p 08.ADJLIST',
     'p2p 08.net',
   ]) {
-    const { graphs } = await look(name, 'whatever');
+    const { graphs } = await inspect(name, 'whatever');
     assert.match(graphs[0], /^p2p[-.]08$/);
   }
-  assert.equal((await look('p2p.json', '{"nodes": [], "links": []}')).graphs, ['p2p']);
-  assert.ok((await look('___.txt', '')).problem);
+  assert.equal((await inspect('p2p.json', '{"nodes": [], "links": []}')).graphs, ['p2p']);
+  assert.ok((await inspect('___.txt', '')).problem);
 });
 
 test('takes files of any name for graphs, and reports invalid and large resources', async () => {
-  assert.equal((await look('contacts.dat', '')).graphs, ['contacts']);
-  assert.equal((await look('lnd.json', '{"channels": []}')).graphs, ['lnd']);
-  assert.match((await look('bad.yaml', 'a: 1\nb: [\n')).problem!, /^line \d+: invalid YAML/);
-  assert.match((await look('big.yaml', '', 5e6)).problem!, 'is too large');
+  assert.equal((await inspect('contacts.dat', '')).graphs, ['contacts']);
+  assert.equal((await inspect('lnd.json', '{"channels": []}')).graphs, ['lnd']);
+  assert.match((await inspect('bad.yaml', 'a: 1\nb: [\n')).problem!, /^line \d+: invalid YAML/);
+  assert.match((await inspect('big.yaml', '', 5e6)).problem!, 'is too large');
 });
 
 test('finds no resources in arbitrary content, and leaves it to the server whether .json is a graph', () =>
@@ -57,7 +57,7 @@ test('finds no resources in arbitrary content, and leaves it to the server wheth
       fc.constantFrom('a.yaml', 'a.json'),
       fc.string({ unit: 'binary' }),
       async (name, text) => {
-        const { graphs, simulations } = await look(name, text);
+        const { graphs, simulations } = await inspect(name, text);
         assert.equal([graphs, simulations], [name === 'a.json' ? ['a'] : [], []]);
       },
     ),
@@ -66,23 +66,24 @@ test('finds no resources in arbitrary content, and leaves it to the server wheth
 
 test('ignores names that are not texts', async () => {
   const odd = 'apiVersion: gossip.io/v1\nkind: Graph\nmetadata: { name: [1] }\n';
-  assert.equal((await look('a.yaml', odd)).graphs, ['']);
-  assert.equal((await look('a.yaml', 'apiVersion: gossip.io/v1\nkind: Simulation\n')).simulations, [
-    { name: '', graph: '' },
-  ]);
+  assert.equal((await inspect('a.yaml', odd)).graphs, ['']);
+  assert.equal(
+    (await inspect('a.yaml', 'apiVersion: gossip.io/v1\nkind: Simulation\n')).simulations,
+    [{ name: '', graph: '' }],
+  );
 });
 
 test('finds graphs that no file contains among examples and stored graphs', async () => {
   const contents = [
-    await look(
+    await inspect(
       'a.yaml',
       `${simulation('a', '{ name: karate }')}---\n${simulation('b', '{ name: ring }')}`,
     ),
-    await look(
+    await inspect(
       'b.yaml',
       `${simulation('c', '{ name: star }')}---\n${simulation('d', '{ name: none }')}`,
     ),
-    await look('ring.txt', ''),
+    await inspect('ring.txt', ''),
   ];
   const stored = (folder: string, timestamp: string, ...graphs: string[]) => ({
     folder,

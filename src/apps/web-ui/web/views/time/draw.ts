@@ -153,7 +153,7 @@ export function drawAbove(
     const width = hops.length > MAX_DETAILED_MESSAGES / 4 ? 1 : 1.25;
     stroke(
       context,
-      palette.heard,
+      palette.informed,
       width,
       computeLineAlpha(hops.length) * (selected === null ? 1 : 0.5),
     );
@@ -220,7 +220,7 @@ function drawNodes(
   const { scene, time, states } = moment;
   const outages = scene.outagesAt(time);
   for (const [state, token] of STATES.entries()) {
-    const isHollow = token === 'unheard' && radius >= 3;
+    const isHollow = token === 'uninformed' && radius >= 3;
     context.fillStyle = isHollow ? palette.ground : palette[token];
     context.strokeStyle = isHollow ? palette.edge : palette.ground;
     context.lineWidth = isHollow ? 1.5 : 1;

@@ -9,8 +9,8 @@ import { ALIVE, computeReputation, DEAD, HAS_LEFT, SUSPECT } from './beliefs.ts'
 import { countUpTo, type Scene } from './scene.ts';
 
 /** The display states of nodes. Each is drawn in the color of the CSS variable with the same name. */
-export const STATES = ['unheard', 'news', 'heard', 'left'] as const;
-const [UNHEARD, NEWS, HEARD, KNOWS_OF_LEAVE] = STATES.keys();
+export const STATES = ['uninformed', 'news', 'informed', 'left'] as const;
+const [UNINFORMED, NEWS, INFORMED, KNOWS_OF_LEAVE] = STATES.keys();
 
 /**
  * Describes how a recording develops over time. Depending on the recording, it tracks the spread of an item, the
@@ -62,7 +62,7 @@ function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
       const fresh = time - HIGHLIGHT_SHARE * (times.at(-1) || recording.length);
       for (let node = 0; node < states.length; node++) {
         const since = hopOf[node]?.time ?? Infinity;
-        states[node] = since > time ? UNHEARD : since > fresh ? NEWS : HEARD;
+        states[node] = since > time ? UNINFORMED : since > fresh ? NEWS : INFORMED;
       }
       const reached = countUpTo(times, time);
       const duplicates = formatCount(
@@ -93,8 +93,8 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
       sum(beliefs.map((belief) => counts[belief])) / (hasFullViews ? sum(counts) || 1 : maxAlive),
     ]);
   const stateByBelief = hasFullViews
-    ? [UNHEARD, NEWS, HEARD, UNHEARD, KNOWS_OF_LEAVE]
-    : [HEARD, NEWS, UNHEARD, UNHEARD];
+    ? [UNINFORMED, NEWS, INFORMED, UNINFORMED, KNOWS_OF_LEAVE]
+    : [INFORMED, NEWS, UNINFORMED, UNINFORMED];
   return {
     ...(hasFullViews
       ? {
@@ -113,7 +113,7 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
       const end = countUpTo(times, time);
       for (let node = 0; node < states.length; node++) states[node] = stateByBelief[first[node]];
       for (let at = 1; at < end; at++) states[turns[at].node] = stateByBelief[turns[at].belief];
-      states[subject] = UNHEARD;
+      states[subject] = UNINFORMED;
       const { counts } = turns[end - 1];
       const [alive, suspect, dead, , left] = counts.map(count);
       const removing = hasLeft
@@ -146,7 +146,7 @@ function createTrafficProgress({ recording }: Scene): Progress {
     unit: 'messages sent',
     curve: sent.map((messageCount, at) => [at * step, messageCount / maxSent]),
     at(time, states) {
-      states.fill(UNHEARD);
+      states.fill(UNINFORMED);
       const all = countUpTo(left, time) - before;
       return { figure: count(all), text: `${formatCount(all, 'message')} so far` };
     },

@@ -16,7 +16,7 @@ import { roundPath } from './words.ts';
 const sum = (numbers) => numbers.reduce((total, one) => total + one, 0);
 
 /** Returns the scene and the row of a first run among 30 nodes. */
-async function played(options, item?) {
+async function simulated(options, item?) {
   const hosts = [];
   const all = { nodes: 30, repetitions: 1, seed: 3, ...options };
   const { rows } = await simulateWith(NO_GRAPH, all, (host) => hosts.push(host));
@@ -32,7 +32,7 @@ const LOSSY = {
 };
 
 test('finds the messages that are on their way at any time', async () => {
-  const { scene } = await played(LOSSY);
+  const { scene } = await simulated(LOSSY);
   const { left, arrived } = scene.recording.messages;
   const times = fc.oneof(
     fc.double({ min: 0, max: scene.recording.length, noNaN: true }),
@@ -51,7 +51,7 @@ test('finds the messages that are on their way at any time', async () => {
 });
 
 test('rounds the parts of a path so that they add up to the time of each hop', async () => {
-  const { scene } = await played(LOSSY, 2);
+  const { scene } = await simulated(LOSSY, 2);
   for (const node of scene.names.keys()) {
     const path = pathTo(scene, node);
     const { hops, totals, text } = roundPath(path);
@@ -65,7 +65,7 @@ test('rounds the parts of a path so that they add up to the time of each hop', a
 });
 
 test('says 100 % only when the last node has the item, and puts that node outermost', async () => {
-  const { scene, row } = await played({ protocol: 'flood', items: 1, latency: '10ms..90ms' });
+  const { scene, row } = await simulated({ protocol: 'flood', items: 1, latency: '10ms..90ms' });
   const { at } = createSceneProgress(scene, 0);
   const states = new Uint8Array(30);
   const { node, time } = scene.deliveries.at(-1);
@@ -80,7 +80,7 @@ test('says 100 % only when the last node has the item, and puts that node outerm
 });
 
 test('puts each node inside the circle of its region', async () => {
-  const { scene } = await played(LOSSY);
+  const { scene } = await simulated(LOSSY);
   const { x, y, guides } = arrange(listArrangements([scene])[0], scene, 1);
   const around = (node) =>
     guides.flatMap((guide, at) =>
@@ -94,7 +94,7 @@ test('puts each node inside the circle of its region', async () => {
 
 test('tells the story of a crash with the times of the row, and of the return', async () => {
   const faults = { restart: { count: 1, from: '5s', until: '35s' } };
-  const { scene, row } = await played({ protocol: 'swim', faults });
+  const { scene, row } = await simulated({ protocol: 'swim', faults });
   const subject = scene.recording.membership.lanes[0].node;
   const milestones = findMilestones(scene, subject, computeReputation(scene, subject));
   assert.equal(
@@ -115,19 +115,22 @@ test('tells the story of a crash with the times of the row, and of the return', 
 needs(test, 'Node 24')('shows neither duplicates nor paths if senders are unknown', async () => {
   const protocols = { mine: await loadWasmProtocol(await floodModule()) };
   const options = { items: 1, peers: 3, latency: '10ms' };
-  const { scene, row } = await played({ ...options, protocol: 'mine', protocols });
+  const { scene, row } = await simulated({ ...options, protocol: 'mine', protocols });
   const { hops, hasUnknownSenders, length, messages } = scene.recording;
   assert.equal([hasUnknownSenders, hops.length, hops.at(-1).time], [true, 30, row.max_ms]);
   assert.ok(hops.every(({ before, steps }) => before === undefined && steps.length === 0));
   assert.ok(messages.left.length >= 29);
   const textOf = (shown) => createSceneProgress(shown, 0).at(length, new Uint8Array(30)).text;
   assert.is(textOf(scene), '29 of 29 receivers');
-  assert.match(textOf((await played({ ...options, protocol: 'flood' })).scene), /\d duplicates$/);
+  assert.match(
+    textOf((await simulated({ ...options, protocol: 'flood' })).scene),
+    /\d duplicates$/,
+  );
 });
 
 test('shows paths but no duplicates if a protocol reports only first copies', async () => {
   const protocols = { mine: { ...TIMED_PROTOCOLS.flood, reportsDuplicates: false } };
-  const { scene } = await played({ items: 1, peers: 3, protocol: 'mine', protocols });
+  const { scene } = await simulated({ items: 1, peers: 3, protocol: 'mine', protocols });
   const { hasUnknownSenders, length } = scene.recording;
   assert.is(hasUnknownSenders, false);
   const { text } = createSceneProgress(scene, 0).at(length, new Uint8Array(30));
@@ -144,7 +147,7 @@ needs(test, 'Node 24')('counts suspicions only if the recording has some', async
     faults: { crash: { count: 1, at: '1s' } },
   };
   const textOf = async (more) => {
-    const { scene } = await played({ ...options, ...more });
+    const { scene } = await simulated({ ...options, ...more });
     return createSceneProgress(scene, 0).at(0, new Uint8Array(5)).text;
   };
   assert.not.match(await textOf({ protocol: 'mine', protocols }), 'suspect');

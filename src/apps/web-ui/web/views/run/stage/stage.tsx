@@ -9,7 +9,7 @@ import { valueText } from '../../../graph/paint.ts';
 import type { Track } from './use-track.ts';
 
 export interface StageProps
-  extends Pick<GraphViewProps, 'sizes' | 'onSelect' | 'lookAt' | 'places'> {
+  extends Pick<GraphViewProps, 'sizes' | 'onSelect' | 'centerOn' | 'places'> {
   readonly picture: GraphPicture;
   readonly track: Track;
   /** The heading and any content that accompanies it. */

@@ -219,16 +219,16 @@ function Film({ compared }: { compared: Compared | undefined }) {
         ? Array.from({ length: MAX_FRAMES }, (_, index) => (
             <li key={index} class="empty" aria-hidden="true" />
           ))
-        : frames.map(({ round, states, heard }) => (
+        : frames.map(({ round, states, informed }) => (
             <li key={round}>
               <a href={placeLink('run', { simulation: folder, graph, execution, run, round })}>
                 <Sketch
                   picture={picture!}
                   states={states}
-                  label={`${heard} of ${states.length} nodes ${isRumor ? 'know the rumor' : 'hold the final value'}`}
+                  label={`${informed} of ${states.length} nodes ${isRumor ? 'know the rumor' : 'hold the final value'}`}
                 />
                 <span class="quiet">
-                  round {round} · <b>{count(heard)}</b> of {count(states.length)}
+                  round {round} · <b>{count(informed)}</b> of {count(states.length)}
                 </span>
               </a>
             </li>

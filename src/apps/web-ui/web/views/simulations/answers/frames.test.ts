@@ -17,7 +17,7 @@ function history(holding: readonly number[]) {
 test('shows all rounds of a short run, and which nodes changed', () => {
   const frames = selectFrames(history([1, 2, 10]));
   assert.equal(
-    frames.map(({ round, heard }) => [round, heard]),
+    frames.map(({ round, informed }) => [round, informed]),
     [
       [0, 1],
       [1, 2],

@@ -1,5 +1,5 @@
 import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
-import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
+import { INFORMED, NEWS, UNINFORMED } from '../../../sketch/sketch.ts';
 
 /** The maximum number of thumbnails: two rows of four. */
 export const MAX_FRAMES = 8;
@@ -13,7 +13,7 @@ export interface FilmFrame {
    */
   readonly states: Uint8Array;
   /** Number of nodes that hold the final value. */
-  readonly heard: number;
+  readonly informed: number;
 }
 
 /**
@@ -42,10 +42,10 @@ export function selectFrames(
   return [...chosen].map((index) => {
     const { round } = rounds[index];
     const states = Uint8Array.from(decoder.codes(round), (code, node) => {
-      if (decoder.valueOf(code) !== final) return UNHEARD;
-      return before === null || before[node] !== UNHEARD ? HEARD : NEWS;
+      if (decoder.valueOf(code) !== final) return UNINFORMED;
+      return before === null || before[node] !== UNINFORMED ? INFORMED : NEWS;
     });
     before = states;
-    return { round, states, heard: states.filter((state) => state !== UNHEARD).length };
+    return { round, states, informed: states.filter((state) => state !== UNINFORMED).length };
   });
 }

@@ -153,8 +153,8 @@ export function groupTitle(
       !STRATEGY_FIELDS.includes(name) &&
       (!first.isTimed || (isShared(name) && !MINOR_FIELDS.test(name))),
   );
-  const isTelling = findDifferingFields(members, names);
-  const fields = names.filter((name) => isTelling.get(name) !== false);
+  const isDistinguishing = findDifferingFields(members, names);
+  const fields = names.filter((name) => isDistinguishing.get(name) !== false);
   const varied = [...(algorithms.size > 1 ? ['strategy'] : []), ...fields].map(fieldName);
   const strategy =
     first.algorithm === 'default' ? 'the default strategy' : nameText(first.algorithm);

@@ -13,16 +13,16 @@ const DEGREE = 8;
 const ROUNDS = 20;
 
 /** A simulation in one process, with two hosts that exchange over TCP. */
-export interface Playing {
-  /** Plays the next round. Throws if it differs from the round in memory. */
-  play(): Promise<void>;
+export interface Running {
+  /** Executes the next round. Throws if it differs from the round in memory. */
+  run(): Promise<void>;
 }
 
 /** Configures the process and starts the simulation. */
-export async function beginPlaying(
+export async function beginRunning(
   { client, peerAddress }: RemoteProcess,
   token: string,
-): Promise<Playing> {
+): Promise<Running> {
   const graph = randomRegular(NODES, DEGREE, sequence(deriveKey([1])));
   const configuration: HostConfiguration = {
     graph,
@@ -48,7 +48,7 @@ export async function beginPlaying(
   let repetition = 0;
   let round = ROUNDS;
   return {
-    async play() {
+    async run() {
       if (round === ROUNDS) {
         round = 0;
         await local.reset(++repetition);
@@ -61,7 +61,7 @@ export async function beginPlaying(
         rounds: 1,
         start: round === 1 ? Array.from(await local.values()) : [],
       });
-      await local.play(round);
+      await local.runRound(round);
       assert.deepEqual(rounds[0].values, Array.from(await local.values()));
     },
   };

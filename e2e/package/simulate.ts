@@ -28,7 +28,7 @@ const FILLED: Record<string, number | string> = {
 const FIRST_APPENDED = 'messages';
 
 /**
- * Plays the graph in a YAML text by the installed package, and compares with what `gossip run` printed as CSV.
+ * Runs the graph in a YAML text by the installed package, and compares with what `gossip run` printed as CSV.
  *
  * @throws Error with the first cell that differs
  */

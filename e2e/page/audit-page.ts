@@ -18,7 +18,7 @@ const REST = 400;
  * Takes screenshots of a state, wide and narrow, light and dark. Returns its problems: serious ones of axe, and a page
  * that is wider than the window. The tab is wide and light again afterwards.
  */
-export async function lookAt({ page }: Tab, name: string): Promise<string[]> {
+export async function auditPage({ page }: Tab, name: string): Promise<string[]> {
   const wrong: string[] = [];
   await mkdir(PICTURES, { recursive: true });
   for (const [width, viewport] of Object.entries({ '390': NARROW, '1440': WIDE })) {

@@ -1,4 +1,4 @@
-/** Plays runs in this process without storing them. */
+/** Executes runs in this process without storing them. */
 import { buildCompletedSamples, type Sample } from '../../src/analysis/compare/index.ts';
 import { createHost } from '../../src/engine/index.ts';
 import { simulationSpec } from '../../src/model/settings.ts';
@@ -24,19 +24,19 @@ function planOf({ seed = 1, ...fields }: Fields) {
   return planOn({ name: 'study', spec, place: 'here' }, graphs, strategies, seed);
 }
 
-async function play(plan: SimulationPlan): Promise<Sample> {
+async function simulate(plan: SimulationPlan): Promise<Sample> {
   const part = { first: 0, end: plan.spec.repetitions };
-  const [played] = await simulateRows([plan], part, { measurer, jobs: 1, notice: quiet });
-  return buildCompletedSamples(played)[0];
+  const [simulated] = await simulateRows([plan], part, { measurer, jobs: 1, notice: quiet });
+  return buildCompletedSamples(simulated)[0];
 }
 
 /** Returns the sample of a simulation with these fields on the karate club, as comparisons get it. */
-export async function playSample(repetitions: number, fields: Fields): Promise<Sample> {
-  return play(await planOf({ ...fields, repetitions }));
+export async function runSample(repetitions: number, fields: Fields): Promise<Sample> {
+  return simulate(await planOf({ ...fields, repetitions }));
 }
 
-/** Like `playSample`, for a simulation with the field `nodes`. */
-export async function playNetwork(repetitions: number, fields: Fields): Promise<Sample> {
+/** Like `runSample`, for a simulation with the field `nodes`. */
+export async function runNetwork(repetitions: number, fields: Fields): Promise<Sample> {
   const spec = simulationSpec.parse({ ...fields, repetitions, seed: 1 });
   const simulations = [{ name: 'study', spec, place: 'here' }];
   const { planned, problems } = await planResources({
@@ -44,7 +44,7 @@ export async function playNetwork(repetitions: number, fields: Fields): Promise<
     strategies,
   });
   if (problems.length > 0) throw problems[0].error;
-  return play(planned[0].plan);
+  return simulate(planned[0].plan);
 }
 
 /**
@@ -52,7 +52,7 @@ export async function playNetwork(repetitions: number, fields: Fields): Promise<
  *
  * @param fields fields of the Simulation's spec
  */
-export async function playRounds(
+export async function runRounds(
   algorithm: string,
   count: number,
   fields: Fields = {},

@@ -9,17 +9,17 @@ export interface Section {
   readonly misses: readonly string[];
 }
 
-/** Plays `gossip run` with these flags and the seed 1. Returns a function for the mean of a column over the runs. */
-export function play(
+/** Runs `gossip run` with these flags and the seed 1. Returns a function for the mean of a column over the runs. */
+export function simulate(
   flags: Record<string, unknown>,
   ...files: string[]
 ): (column: string) => number {
-  const runs = playRuns(flags, ...files);
+  const runs = simulateRuns(flags, ...files);
   return (column) => runs.reduce((sum, run) => sum + Number(run[column]), 0) / runs.length;
 }
 
-/** Like `play`, but returns the rows of runs.csv. */
-export function playRuns(
+/** Like `simulate`, but returns the rows of runs.csv. */
+export function simulateRuns(
   flags: Record<string, unknown>,
   ...files: string[]
 ): Record<string, string>[] {

@@ -13,8 +13,8 @@ export const NODE: readonly string[] = [process.execPath, 'bin/gossip.js'];
 /** The command of this program on Deno. */
 export const DENO: readonly string[] = ['deno', 'run', '-A', 'bin/gossip.js'];
 
-/** Plays simulations, and returns every file except for measured times. Without hosts, they are played in memory. */
-export async function playedFiles(
+/** Runs simulations, and returns every file except for measured times. Without hosts, they are simulated in memory. */
+export async function runAndReadFiles(
   plans: readonly SimulationPlan[],
   hosts: { count: number; commandOf: (index: number) => readonly string[] } | null,
 ): Promise<Record<string, string>> {
