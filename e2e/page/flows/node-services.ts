@@ -34,7 +34,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       await showsBob('30');
       await showsRow('ann 1 50.0 %');
       const canvas = await page.locator('.graph canvas').first().elementHandle();
-      await cid.host.gossip();
+      await cid.controller.gossip();
       await showsBob('10');
       await details.getByText('30, 10').waitFor();
       await showsRow('ann 1 66.7 %');
@@ -45,7 +45,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       await showsBob('down');
       if (!(await canvas!.evaluate((element) => element.isConnected)))
         wrong.push('a new value or a stop has reset the graph, and with it the zoom');
-      await ann.host.gossip();
+      await ann.controller.gossip();
       await page.getByText('ann got no answer from bob').waitFor();
       await page.getByRole('status').getByText(`127.0.0.1:${bob.port}`).waitFor();
 

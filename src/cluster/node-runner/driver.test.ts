@@ -99,7 +99,7 @@ for (const [what, disturb, notice, wrap = (node) => node] of [
     );
     assert.is(path.notices.length, 1);
     assert.match(path.notices[0], notice);
-    assert.equal([...path.served.b.host.node.weights()], [1000, 1]);
+    assert.equal([...path.served.b.controller.node.weights()], [1000, 1]);
   });
 }
 
@@ -211,7 +211,7 @@ onPath('runs are not stored under parameters that the nodes do not use', async (
 onPath('without a plan, older nodes do not repeat a run', async ({ nodes, served }) => {
   const older = nodes.map(asOlder);
   older[1].client.reset = () => {
-    served.b.host.node.reset();
+    served.b.controller.node.reset();
     return nodes[1].client.reset({});
   };
   const [error, stored] = await runByHand(older, SWEEP.FACTOR);

@@ -18,7 +18,7 @@ import {
 import type { RunResult } from '../../simulation/run/executors/tally.ts';
 import { locateRun, type RunPosition } from '../node-service/state.ts';
 import { permanentFailure, type RetrySettings, retryRun } from '../processes/retry.ts';
-import { createNodeHosts } from './hosts.ts';
+import { createNodeGroup } from './node-group.ts';
 import type { DrivenNode } from './simulation.ts';
 
 /** What consecutive runs share. The nodes are configured again when a run has another such object. */
@@ -114,10 +114,10 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
       if (next === null) nodes = await connect();
       next = null;
       await (isNext ? reset(nodes) : configure(setup, run));
-      const hosts = createNodeHosts(nodes, firstStates, () => check(setup, run));
-      const result = await executeRun(hosts, setup, repetition, signal, onRound);
+      const group = createNodeGroup(nodes, firstStates, () => check(setup, run));
+      const result = await executeRun(group, setup, repetition, signal, onRound);
       next = { setup, run: run + 1 };
-      return { ...result, counts: { ...result.counts, useful: hosts.useful } };
+      return { ...result, counts: { ...result.counts, useful: group.useful } };
     });
 }
 

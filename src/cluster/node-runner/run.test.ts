@@ -11,7 +11,7 @@ import { createDirectoryStorage, type RunRow } from '../../simulation/storage/in
 import { timedTest } from '../transport/within.fixture.ts';
 import { connectToListed } from './connect.ts';
 import { readRunnerEnvironment } from './environment.ts';
-import { stopNodes } from './hosts.ts';
+import { stopNodes } from './node-group.ts';
 import { type Ring, withRing } from './nodes.fixture.ts';
 import { runOnNodes } from './run.ts';
 

@@ -3,10 +3,13 @@
  * with its neighbors through a transport. gossip.Gossip and tcp/ are the wires of the original Python
  * implementation.
  *
- * options.ts and environment.ts say what configures a node, and settings.ts validates that. open-node.ts assembles a
- * node from node.ts (its state), weights.ts, storage.ts, host.ts and the transports. site.ts has its routes, and steps/
- * the handlers of a run. Two entries serve them: service.ts as a fetch handler, and serve-node.ts with native gRPC.
- * main.ts and deno-serve.ts are Deno's programs. Callers of nodes use find.ts and client.ts.
+ * variables.ts declares a node's environment variables, environment.ts reads them into the options of options.ts, and
+ * settings.ts validates those. For the nodes of a graph, ../node-runner/node-variables.ts computes the values.
+ *
+ * open-node.ts assembles a node from node.ts (its state), weights.ts, storage.ts, controller.ts and the transports.
+ * site.ts has its routes, and steps/ the handlers of a run. Two entries serve them: service.ts as a fetch handler, and
+ * serve-node.ts with native gRPC. main.ts and deno-serve.ts are Deno's programs. Callers of nodes use find.ts and
+ * client.ts.
  */
 export { readNodeOptions } from './environment.ts';
 export { type ServedNode, serveNode } from './serve-node.ts';

@@ -154,7 +154,7 @@ for (const name of STRATEGIES.names()) {
     });
     continue;
   }
-  test(`node: ${name} plays like a host in memory, over a sweep and all repetitions`, async () => {
+  test(`node: ${name} runs like a host in memory, over a sweep and all repetitions`, async () => {
     await compare(randomRegular(16, 5, sequence(deriveKey([5]))), name);
   });
 }

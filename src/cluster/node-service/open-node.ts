@@ -5,7 +5,7 @@ import { createSha256 } from '../../base/runtime/sha256.ts';
 import { createStrategies, STRATEGY } from '../../model/strategies/algorithms.ts';
 import type { Parameters, Strategies } from '../../model/strategies/index.ts';
 import type { metricsText } from '../telemetry/metrics.ts';
-import { createNodeHost, type NodeHost } from './host.ts';
+import { createNodeController, type NodeController } from './controller.ts';
 import { createHttpTransport, type HttpTransport, type PostExchange } from './http.ts';
 import { createNode } from './node.ts';
 import type { NodeSettings } from './settings.ts';
@@ -32,7 +32,7 @@ export interface OpenedNode {
   readonly executions: readonly Parameters[];
   /** Tells a runner whether the node has the same settings after a restart. See `NodeState`. */
   readonly settingsHash: string;
-  readonly host: NodeHost;
+  readonly controller: NodeController;
   readonly transport: HttpTransport;
   readonly listener: PeerListener;
 }
@@ -54,8 +54,8 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
   const transport = createHttpTransport(settings, platform.postExchange, others);
   const storage = await openNodeStorage(settings, weights);
   const node = createNode(settings, weights, storage?.restored?.node);
-  const host = createNodeHost(node, transport, settings, storage);
-  const listener = await transport.listen(name, host.answer);
+  const controller = createNodeController(node, transport, settings, storage);
+  const listener = await transport.listen(name, controller.answer);
   const hash = createSha256();
   hash.update(
     JSON.stringify([weights.codeHash, settings.measures, settings.graphHash, settings.index]),
@@ -66,7 +66,7 @@ export async function openNode(settings: NodeSettings, platform: Platform): Prom
     platform,
     executions: weights.executions,
     settingsHash,
-    host,
+    controller,
     transport,
     listener,
   };

@@ -12,7 +12,7 @@ import {
 import { removePathPrefix } from '../http/pages.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { isLoopback } from '../transport/address.ts';
-import type { NodeHost } from './host.ts';
+import type { NodeController } from './controller.ts';
 import { EXCHANGE_PATH } from './http.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
@@ -30,7 +30,7 @@ const MIN_DRAIN_MS = 200;
 
 /** A node on its two ports. */
 export interface ServedNode {
-  readonly host: NodeHost;
+  readonly controller: NodeController;
   readonly port: number;
   /** 0 if it has none. */
   readonly peerPort: number;
@@ -76,7 +76,7 @@ export async function serveNode(
 
   async function shutDown(end: number): Promise<void> {
     await Promise.race([
-      opened.host.stop(),
+      opened.controller.stop(),
       sleep(end - performance.now(), undefined, { ref: false }),
     ]);
     await opened.listener.close();
@@ -119,7 +119,7 @@ export async function serveNode(
     ...ports,
     algorithm: settings.algorithm,
     neighbors: settings.neighbors.length,
-    seed: opened.host.node.seed,
+    seed: opened.controller.node.seed,
   });
-  return { host: opened.host, ...ports, stop, stopped: stopped.promise };
+  return { controller: opened.controller, ...ports, stop, stopped: stopped.promise };
 }

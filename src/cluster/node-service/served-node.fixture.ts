@@ -156,5 +156,5 @@ export async function createTestNode(
   variables: Readonly<Record<string, string | undefined>>,
 ): Promise<GossipNode> {
   const options = { ...readNodeOptions(variables), transport: createMemoryTransport(), log() {} };
-  return (await openNode(resolveOptions(options), createNodePlatform())).host.node;
+  return (await openNode(resolveOptions(options), createNodePlatform())).controller.node;
 }

@@ -13,7 +13,7 @@ export async function createService(
   platform: Platform,
 ): Promise<RunningNode> {
   const opened = await openNode(resolveOptions(options), platform);
-  const { host, listener, settings } = opened;
+  const { controller, listener, settings } = opened;
   let closing: Promise<void> | undefined;
 
   function close(): Promise<void> {
@@ -22,9 +22,9 @@ export async function createService(
   }
 
   async function shutDown(): Promise<void> {
-    await host.stop();
+    await controller.stop();
     await listener.close();
-    if (!(await host.save()))
+    if (!(await controller.save()))
       throw new GossipError('failed', 'the node could not save its state: see its log');
   }
 

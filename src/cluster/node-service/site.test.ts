@@ -414,7 +414,7 @@ for (const [what, headers, status, variables = {}] of [
   ['a program with a foreign Host', { host: FOREIGN.host }, 200],
 ]) {
   testInTime(`on loopback, a Reset from ${what} gets ${status}`, () =>
-    withNode(variables, {}, async ({ host }, url) => {
+    withNode(variables, {}, async ({ controller }, url) => {
       const options = {
         method: 'POST',
         headers: { ...headers, 'content-type': 'application/json' },
@@ -423,7 +423,7 @@ for (const [what, headers, status, variables = {}] of [
         request(`${url}/gossip.Gossip/Reset`, options, resolve).end('{}'),
       );
       assert.is(response.resume().statusCode, status);
-      assert.is(host.node.position().repetition, status === 200 ? 2 : 1);
+      assert.is(controller.node.position().repetition, status === 200 ? 2 : 1);
     }),
   );
 }

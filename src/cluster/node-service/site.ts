@@ -25,7 +25,7 @@ import type { FetchSite } from '../http/connect/fetch.ts';
 import { healthService, reflectionService } from '../http/connect/standard-services.ts';
 import type { Metric } from '../telemetry/metrics.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
-import type { NodeHost } from './host.ts';
+import type { NodeController } from './controller.ts';
 import type { OpenedNode } from './open-node.ts';
 import { findProblems, type NodeSettings } from './settings.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
@@ -41,7 +41,7 @@ const MAX_SKIPPED_RUNS = 2 ** 31;
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
 export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite {
-  const { host, platform, settings } = opened;
+  const { controller, platform, settings } = opened;
   const { name, token, pathPrefix, allowOrigins = [] } = settings;
 
   function requestGate({ requestHeader }: HandlerContext): void {
@@ -60,7 +60,7 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
   // A caller must not see a state that the end of the isolate could undo.
   const saveBeforeResponse: Interceptor = (next) => (request) =>
     next(request).finally(async () => {
-      if (await host.save()) return;
+      if (await controller.save()) return;
       throw new ConnectError('the node could not save its state: see its log', Code.Unavailable);
     });
   const interceptors = settings.storage ? [saveBeforeResponse] : [];
@@ -76,7 +76,7 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
         );
       // The interceptor would not save the state between the steps of a stream.
       if (!settings.storage) router.service(StepService, implementStepService(opened), options);
-      router.rpc(Gossip.method.history, () => readHistory(host), options);
+      router.rpc(Gossip.method.history, () => readHistory(controller), options);
       router.rpc(Gossip.method.stopApplication, stopApplication, options);
       router.rpc(NodeService.method.configureNode, implementConfigureNode(opened), options);
       router.service(NeighborService, implementNeighborService(opened), {
@@ -86,7 +86,7 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
       healthService(
         router,
         [Gossip.typeName, NodeService.typeName, NeighborService.typeName, Health.typeName],
-        host.stopping,
+        controller.stopping,
       );
       reflectionService(router, [
         file_gossip_gossip,
@@ -96,8 +96,8 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
       ]);
     },
     pages: {
-      isServing: () => !host.stopping.aborted,
-      metrics: platform.formatMetrics?.(nodeMetrics(host), { node: name }),
+      isServing: () => !controller.stopping.aborted,
+      metrics: platform.formatMetrics?.(nodeMetrics(controller), { node: name }),
     },
     allowOrigins,
     pathPrefix,
@@ -136,14 +136,14 @@ function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof
   };
 }
 
-function readHistory({ node }: NodeHost): MessageInitShape<typeof HistoryResponseSchema> {
+function readHistory({ node }: NodeController): MessageInitShape<typeof HistoryResponseSchema> {
   return {
     valueEntries: node.history().map((value, participations) => ({ participations, value })),
   };
 }
 
 function implementConfigureNode({
-  host,
+  controller,
   settings,
 }: OpenedNode): MethodImpl<typeof NodeService.method.configureNode> {
   const { name, neighbors } = settings;
@@ -164,13 +164,16 @@ function implementConfigureNode({
     if (skippedRuns > MAX_SKIPPED_RUNS)
       problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
     if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
-    await host.configure({ ...simulation, runnerId, skippedRuns, isUniform }, () => signal.aborted);
+    await controller.configure(
+      { ...simulation, runnerId, skippedRuns, isUniform },
+      () => signal.aborted,
+    );
     return {};
   };
 }
 
 /** Returns the metrics of a node. */
-export function nodeMetrics({ node, counters }: NodeHost): Metric[] {
+export function nodeMetrics({ node, counters }: NodeController): Metric[] {
   return [
     {
       name: 'gossip_exchanges_total',

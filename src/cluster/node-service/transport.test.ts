@@ -35,30 +35,30 @@ for (const [name, implementation] of Object.entries(TRANSPORTS)) {
     );
   const send = (transport, value) => transport.exchange('b', { name: 'a', value });
 
-  testWithPartner('carries any int32 both ways, once', async (transport, { host }) => {
+  testWithPartner('carries any int32 both ways, once', async (transport, { controller }) => {
     const values = [MAX_VALUE, 1, 0, -1, MIN_VALUE];
     for (const value of values)
       assert.equal(await send(transport, value), { kind: 'reply', message: { name: 'b', value } });
     assert.is((await send(transport, 5)).message.value, MIN_VALUE);
-    assert.equal(host.node.history(), [MAX_VALUE, ...values, MIN_VALUE]);
+    assert.equal(controller.node.history(), [MAX_VALUE, ...values, MIN_VALUE]);
   });
 
-  testWithPartner('answers each of overlapping exchanges', async (transport, { host }) => {
+  testWithPartner('answers each of overlapping exchanges', async (transport, { controller }) => {
     const replies = await Promise.all(Array.from({ length: 20 }, (_, i) => send(transport, -i)));
     assert.ok(replies.every(({ message }, i) => message.value <= -i));
-    assert.is(host.counters.answered, 20);
+    assert.is(controller.counters.answered, 20);
   });
 
-  testWithPartner('an invalid message changes nothing', async (transport, { host }) => {
+  testWithPartner('an invalid message changes nothing', async (transport, { controller }) => {
     for (const value of [0.5, MIN_VALUE - 1, undefined])
       assert.is.not((await send(transport, value)).kind, 'reply');
-    assert.equal(host.node.history(), [MAX_VALUE]);
+    assert.equal(controller.node.history(), [MAX_VALUE]);
   });
 
   testWithPartner('a closed listener answers no more', async (transport, b) => {
     await b.stop();
     assert.is((await send(transport, 1)).kind, refused);
-    assert.equal(b.host.node.history(), [MAX_VALUE]);
+    assert.equal(b.controller.node.history(), [MAX_VALUE]);
   });
 
   if (portName === undefined) continue;
@@ -75,7 +75,7 @@ for (const [name, implementation] of Object.entries(TRANSPORTS)) {
     assert.is((await send(transport, 3)).kind, 'reply');
     isCutting = true;
     for (const value of [2, 1]) assert.is((await send(transport, value)).kind, 'lost');
-    assert.equal(b.host.node.history(), [MAX_VALUE, 3, 2, 1]);
+    assert.equal(b.controller.node.history(), [MAX_VALUE, 3, 2, 1]);
     proxy.close();
   });
 }

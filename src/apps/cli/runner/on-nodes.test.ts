@@ -334,11 +334,11 @@ timedTest(
 
 timedTest('inspect --watch prints each new state of a node, until it stops', () =>
   withNodes({ NODE_VALUE: '9' }, async ([a], [node]) => {
-    const inspectNode = node.host.problem;
+    const inspectNode = node.controller.problem;
     let calls = 0;
     // The node reads its problem once for each inspection.
-    node.host.problem = () => {
-      if (++calls === 1) node.host.answer({ name: 'b', value: 4 });
+    node.controller.problem = () => {
+      if (++calls === 1) node.controller.answer({ name: 'b', value: 4 });
       if (calls === 3) void node.stop();
       return inspectNode();
     };

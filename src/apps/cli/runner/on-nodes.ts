@@ -13,7 +13,7 @@ import {
 } from '../../../cluster/node-runner/environment.ts';
 import { createNodeExecutor, type NodeProvider } from '../../../cluster/node-runner/executor.ts';
 import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runner/from-graph.ts';
-import { stopNodes } from '../../../cluster/node-runner/hosts.ts';
+import { stopNodes } from '../../../cluster/node-runner/node-group.ts';
 import { runOnNodes } from '../../../cluster/node-runner/run.ts';
 import type { NodeSimulation, SimulationNode } from '../../../cluster/node-runner/simulation.ts';
 import { closeAll } from '../../../cluster/node-service/client.ts';

@@ -73,7 +73,7 @@ onNode(
       () => runnerOf(url).gossip({}, { headers }),
     ])
       assert.is(await call().catch(({ code }) => code), Code.Unauthenticated);
-    assert.is(node.host.node.participations(), 0);
+    assert.is(node.controller.node.participations(), 0);
     await openStream(client);
   },
   { REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 't' },
@@ -88,7 +88,7 @@ onNode('an old stream is replaced between steps, and loses none', async ({ node 
   while (!steps.isOpen()) await sleep(5);
   for (let pair = 0; pair < 40; pair++) await Promise.all([take(), take()]);
   caller.close();
-  assert.equal([streams, node.host.counters.initiated], [41, 80]);
+  assert.equal([streams, node.controller.counters.initiated], [41, 80]);
 });
 
 onNode('an unknown step is an invalid argument', async ({ url }) => {
@@ -134,10 +134,10 @@ for (const [protocol, create, httpVersion] of [
       const client = createClient(Gossip, create({ baseUrl: url, httpVersion }));
       const { promise, resolve } = Promise.withResolvers();
       partner.reply = (name) => promise.then(() => replyOf(name));
-      const blocking = node.host.gossip();
-      const { gossip } = node.host;
+      const blocking = node.controller.gossip();
+      const { gossip } = node.controller;
       const queued = [];
-      node.host.gossip = (isAbandoned) => {
+      node.controller.gossip = (isAbandoned) => {
         queued.push(isAbandoned);
         return gossip(isAbandoned);
       };
@@ -154,7 +154,7 @@ for (const [protocol, create, httpVersion] of [
       resolve();
       await blocking;
       await client.gossip({});
-      assert.is(node.host.counters.initiated, 2);
+      assert.is(node.controller.counters.initiated, 2);
     },
   );
 }

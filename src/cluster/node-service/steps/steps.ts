@@ -9,7 +9,7 @@ import {
   type StepService,
   type TakeStepsResponseSchema,
 } from '../../../base/gen/gossip/v1/node_pb.ts';
-import type { IsAbandoned } from '../host.ts';
+import type { IsAbandoned } from '../controller.ts';
 import type { OpenedNode } from '../open-node.ts';
 
 /** The unary method of each step. All have an empty request. */
@@ -23,28 +23,32 @@ export const STEP_METHODS: ReadonlyMap<DescMethodUnary, Step> = new Map<DescMeth
 /** The number of values of its history that a node shows when it is inspected. */
 const MAX_SHOWN_VALUES = 100;
 
-/** Takes a step, and returns its response, which has the fields of the unary one. Throws the errors of `NodeHost`. */
+/** Takes a step, and returns its response, which has the fields of the unary one. Throws the errors of `NodeController`. */
 export async function takeStep(
   opened: OpenedNode,
   step: Step,
   isAbandoned: IsAbandoned,
 ): Promise<MessageInitShape<typeof TakeStepsResponseSchema>> {
-  const { host } = opened;
+  const { controller } = opened;
   switch (step) {
     case Step.UNSPECIFIED:
       return {};
     case Step.RESET:
-      await host.reset(isAbandoned);
+      await controller.reset(isAbandoned);
       return {};
     case Step.GOSSIP: {
-      const reply = await host.gossip(isAbandoned);
+      const reply = await controller.gossip(isAbandoned);
       if (reply === null) return {};
       return {
-        exchange: { partner: reply.name, partnerValue: reply.value, value: host.node.value() },
+        exchange: {
+          partner: reply.name,
+          partnerValue: reply.value,
+          value: controller.node.value(),
+        },
       };
     }
     case Step.CURRENT_VALUE:
-      return { value: host.node.value() };
+      return { value: controller.node.value() };
     case Step.INSPECT_NODE:
       return { node: inspectNode(opened) };
     default:
@@ -56,7 +60,7 @@ export async function takeStep(
 export function implementStepService(opened: OpenedNode): ServiceImpl<typeof StepService> {
   return {
     async *takeSteps(requests, { signal }) {
-      const { stopping, node } = opened.host;
+      const { stopping, node } = opened.controller;
       // An idle stream would delay the node's exit.
       for await (const { step } of untilAborted(requests, stopping)) {
         const response = await takeStep(opened, step, () => signal.aborted);
@@ -87,12 +91,12 @@ async function* untilAborted<T>(items: AsyncIterable<T>, signal: AbortSignal): A
 }
 
 function inspectNode({
-  host,
+  controller,
   settings,
   executions,
   settingsHash,
 }: OpenedNode): MessageInitShape<typeof NodeStateSchema> {
-  const { node } = host;
+  const { node } = controller;
   const { name, algorithm, neighbors, seed } = settings;
   const weights = node.weights();
   return {
@@ -104,7 +108,7 @@ function inspectNode({
     participations: node.participations(),
     history: node.history(MAX_SHOWN_VALUES),
     neighbors: neighbors.map((neighbor, slot) => ({ name: neighbor.name, weight: weights[slot] })),
-    problem: host.problem(),
+    problem: controller.problem(),
     seed: seed === undefined ? undefined : BigInt(seed),
     runnerId: node.runnerId(),
     settingsHash,

@@ -75,12 +75,12 @@ test('published message: refuses invalid messages and random bytes', () => {
 });
 
 testInTime('partner: answers name:value with its new value and closes', () =>
-  withNode({}, {}, async ({ peerPort, host }) => {
+  withNode({}, {}, async ({ peerPort, controller }) => {
     assert.is(await sendRaw(peerPort, 'sim-g0-n2:60'), 'sim-g0-n5:50');
     assert.is(await sendRaw(peerPort, 'sim-g0-n2:7'), 'sim-g0-n5:7');
     assert.is(await sendRaw(peerPort, 'sim-g0-n7:-12'), 'sim-g0-n5:-12');
     assert.is(await sendRaw(peerPort, 'sim-g0-n7:0'), 'sim-g0-n5:-12');
-    assert.equal(host.node.history(), [50, 50, 7, -12, -12], 'a participation each');
+    assert.equal(controller.node.history(), [50, 50, 7, -12, -12], 'a participation each');
   }),
 );
 
@@ -105,7 +105,7 @@ testInTime(
 );
 
 testInTime('partner: messages that break the published node have no effect', () =>
-  withNode({}, {}, async ({ peerPort, host }) => {
+  withNode({}, {}, async ({ peerPort, controller }) => {
     for (const text of NO_MESSAGES) {
       if (text !== '') assert.is(await sendRaw(peerPort, text, null), '', text);
     }
@@ -115,7 +115,7 @@ testInTime('partner: messages that break the published node have no effect', () 
       empty.on('close', () => resolve());
     });
     const reset = connect(peerPort, '127.0.0.1', () => reset.resetAndDestroy());
-    assert.equal(host.node.history(), [50]);
+    assert.equal(controller.node.history(), [50]);
     assert.is(await sendRaw(peerPort, 'sim-g0-n2:40'), 'sim-g0-n5:40');
   }),
 );
@@ -144,12 +144,12 @@ testInTime('initiator: sends name:value in one write, and takes the smaller valu
         asked.push(name);
         return address;
       };
-      await withNode({}, { addressOf }, async ({ host }, url) => {
+      await withNode({}, { addressOf }, async ({ controller }, url) => {
         await runnerOf(url).gossip({});
-        assert.is(host.node.value(), 20);
+        assert.is(controller.node.value(), 20);
         await runnerOf(url).gossip({});
         assert.equal(received.map(String), ['sim-g0-n5:\t50\n', 'sim-g0-n5:\t20\n']);
-        assert.equal(host.node.history(), [50, 20, 20]);
+        assert.equal(controller.node.history(), [50, 20, 20]);
         assert.ok(asked.every((name) => ['sim-g0-n2', 'sim-g0-n7'].includes(name)));
       });
     },
@@ -160,9 +160,9 @@ testInTime('initiator: counts a reply with a larger value, or with blanks, as an
   withPeer(
     () => 'sim-g0-n2: 70 \n',
     (address) =>
-      withNode({}, { addressOf: () => address }, async ({ host }, url) => {
+      withNode({}, { addressOf: () => address }, async ({ controller }, url) => {
         await runnerOf(url).gossip({});
-        assert.equal(host.node.history(), [50, 50]);
+        assert.equal(controller.node.history(), [50, 50]);
       }),
   ),
 );
@@ -172,10 +172,10 @@ testInTime('initiator: answers the call only after the exchange', () => {
   return withPeer(
     () => reply.promise,
     (address, received) =>
-      withNode({}, { addressOf: () => address }, async ({ host }, url) => {
+      withNode({}, { addressOf: () => address }, async ({ controller }, url) => {
         const call = runnerOf(url)
           .gossip({})
-          .then(() => host.node.value());
+          .then(() => controller.node.value());
         while (received.length === 0) await sleep(5);
         assert.is((await runnerOf(url).currentValue({})).value, 50);
         reply.resolve('sim-g0-n2:20');
@@ -190,9 +190,9 @@ testInTime(
     const nobody = { host: '127.0.0.1', port: await freePort() };
     const unknown = { host: 'no-such-name.invalid', port: 90 };
     for (const address of [nobody, unknown]) {
-      await withNode({}, { addressOf: () => address }, async ({ host }, url, lines) => {
+      await withNode({}, { addressOf: () => address }, async ({ controller }, url, lines) => {
         await runnerOf(url).gossip({});
-        assert.equal(host.node.history(), [50]);
+        assert.equal(controller.node.history(), [50]);
         assert.is(lines.at(-1)?.message, 'a neighbor is unreachable');
         assert.match(String(lines.at(-1)?.fields.partner), /^sim-g0-n[27]$/);
       });
@@ -209,9 +209,9 @@ testInTime(
     });
     const port = await listenOn(server, { host: '127.0.0.1', port: 0 }, '');
     const addressOf = () => ({ host: '127.0.0.1', port });
-    await withNode({}, { addressOf }, async ({ host }, url, lines) => {
+    await withNode({}, { addressOf }, async ({ controller }, url, lines) => {
       await runnerOf(url).gossip({});
-      assert.equal(host.node.history(), [50]);
+      assert.equal(controller.node.history(), [50]);
       assert.is(lines.at(-1)?.message, 'a neighbor is unreachable');
     });
     server.close();
@@ -225,7 +225,7 @@ testInTime(
       await withPeer(
         () => answer,
         (address) =>
-          withNode({}, { addressOf: () => address }, async ({ host }, url) => {
+          withNode({}, { addressOf: () => address }, async ({ controller }, url) => {
             const error = await runnerOf(url).gossip({}).catch(ConnectError.from);
             assert.instance(error, ConnectError, String(answer));
             assert.is((error as ConnectError).code, Code.Aborted);
@@ -233,7 +233,7 @@ testInTime(
               (error as ConnectError).rawMessage,
               /sim-g0-n5 with sim-g0-n[27] was lost/,
             );
-            assert.equal(host.node.history(), [50]);
+            assert.equal(controller.node.history(), [50]);
           }),
       );
     }
@@ -262,11 +262,11 @@ testInTime('initiator: plays the exchanges of a node one after the other', async
       return 'sim-g0-n2:20';
     },
     (address) =>
-      withNode({}, { addressOf: () => address }, async ({ host }, url) => {
+      withNode({}, { addressOf: () => address }, async ({ controller }, url) => {
         const runner = runnerOf(url);
         await Promise.all([runner.gossip({}), runner.gossip({}), runner.gossip({})]);
         assert.is(most, 1);
-        assert.is(host.node.history().length, 4);
+        assert.is(controller.node.history().length, 4);
       }),
   );
 });
@@ -281,10 +281,10 @@ testInTime('two nodes that initiate exchanges with each other at once both answe
       ports.set('a-n0', first.peerPort).set('b-n1', second.peerPort);
       for (let turn = 1; turn <= 20; turn++) {
         await Promise.all([runnerOf(firstUrl).gossip({}), runnerOf(secondUrl).gossip({})]);
-        assert.is(first.host.node.history().length, 1 + 2 * turn);
-        assert.is(second.host.node.history().length, 1 + 2 * turn);
+        assert.is(first.controller.node.history().length, 1 + 2 * turn);
+        assert.is(second.controller.node.history().length, 1 + 2 * turn);
       }
-      assert.is(second.host.node.value(), 1);
+      assert.is(second.controller.node.value(), 1);
     }),
   );
 });
@@ -307,11 +307,11 @@ test('framed message: is incomplete until its last byte', () => {
 });
 
 testInTime('partner: a framed 42 is never taken for 4', () =>
-  withNode({}, {}, async ({ peerPort, host }) => {
+  withNode({}, {}, async ({ peerPort, controller }) => {
     assert.is(await sendRaw(peerPort, 'b:\t4', null), '');
     assert.is(await sendRaw(peerPort, 'b:\t4', '2\n', null), 'sim-g0-n5:\t42\n');
-    assert.equal(host.node.history(), [50, 42]);
-    assert.is(host.counters.refused, 1);
+    assert.equal(controller.node.history(), [50, 42]);
+    assert.is(controller.counters.refused, 1);
   }),
 );
 

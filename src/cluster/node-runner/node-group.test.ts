@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createNodeHosts } from './hosts.ts';
+import { createNodeGroup } from './node-group.ts';
 
 test('nodes that report their exchanges overlap their turns, and get no other call', async () => {
   const values = { a: 4, b: 3, c: 2, d: 1 };
@@ -19,11 +19,11 @@ test('nodes that report their exchanges overlap their turns, and get no other ca
       },
     },
   }));
-  const hosts = createNodeHosts(nodes, start, assert.unreachable);
-  await hosts.reset(1);
-  await hosts.runRound(1);
+  const group = createNodeGroup(nodes, start, assert.unreachable);
+  await group.reset(1);
+  await group.runRound(1);
   assert.equal(begun, ['a', 'c', 'b', 'd']);
-  assert.equal([...(await hosts.values())], [3, 1, 1, 1]);
+  assert.equal([...(await group.values())], [3, 1, 1, 1]);
 });
 
 test.run();

@@ -15,8 +15,8 @@ import type { NodeClient } from '../node-service/client.ts';
 import type { DrivenNode } from './simulation.ts';
 import { takeTurns } from './turns.ts';
 
-/** Presents the node services of a graph, each a server of its own, as a single `Host`. */
-interface NodeHosts extends Pick<Host, 'reset' | 'runRound' | 'values' | 'participations'> {
+/** The node services of a graph, with the methods that the loop over rounds calls. */
+interface NodeGroup extends Pick<Host, 'reset' | 'runRound' | 'values' | 'participations'> {
   /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
   readonly useful: number;
 }
@@ -25,7 +25,7 @@ interface NodeHosts extends Pick<Host, 'reset' | 'runRound' | 'values' | 'partic
 const CHECKED_ROUNDS = 20;
 
 /**
- * Combines the nodes of a graph into one `Host` for one run. They must be in the order of their turns.
+ * Combines the nodes of a graph into a group for one run. They must be in the order of their turns.
  *
  * These nodes always keep the smaller of two values. They must be at the start of the run, so `reset` changes
  * nothing.
@@ -37,11 +37,11 @@ const CHECKED_ROUNDS = 20;
  * @param check returns their current states, and throws if they have a problem. It is called during long runs, and
  * as the last read of a run.
  */
-export function createNodeHosts(
+export function createNodeGroup(
   connected: readonly DrivenNode[],
   start: readonly NodeState[],
   check: () => Promise<readonly NodeState[]>,
-): NodeHosts {
+): NodeGroup {
   const nodes = connected.map(({ client }) => client);
   const areCheckable = start.length === nodes.length;
   const indexByName = new Map(start.map(({ name }, index) => [name, index]));

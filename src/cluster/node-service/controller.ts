@@ -11,7 +11,7 @@ import {
   type PeerTransport,
 } from './transport.ts';
 
-/** The number of exchanges since the host started, by outcome. */
+/** The number of exchanges since the node started, by outcome. */
 interface Counters {
   /** Exchanges that this node initiated and completed. */
   initiated: number;
@@ -32,10 +32,10 @@ export type IsAbandoned = () => boolean;
  * Connects a node to its transport, and executes its runner's calls one at a time. Methods throw `ConnectError`s, which
  * are sent to the runner. A call that is abandoned while it waits is dropped, and one that has begun is finished.
  */
-export interface NodeHost {
+export interface NodeController {
   readonly node: GossipNode;
   readonly counters: Counters;
-  /** Aborts as soon as the host begins to stop. */
+  /** Aborts as soon as the node begins to stop. */
   readonly stopping: AbortSignal;
   /** Describes the latest exchange of this run that failed or reached the wrong node. Empty if there was none. */
   problem(): string;
@@ -44,12 +44,12 @@ export interface NodeHost {
   /**
    * Performs one exchange with a neighbor that the node picks, and returns its reply. If the neighbor is unreachable,
    * this is logged, nothing changes, and the result is null. Throws `aborted` if the neighbor may have taken part but
-   * did not respond, and `unavailable` if the host is stopping.
+   * did not respond, and `unavailable` if the node is stopping.
    */
   gossip(isAbandoned?: IsAbandoned): Promise<PeerMessage | null>;
-  /** Starts the next run. Throws `unavailable` if the host is stopping. */
+  /** Starts the next run. Throws `unavailable` if the node is stopping. */
   reset(isAbandoned?: IsAbandoned): Promise<void>;
-  /** Begins a simulation. Throws `unavailable` if the host is stopping. */
+  /** Begins a simulation. Throws `unavailable` if the node is stopping. */
   configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
   /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
   save(): Promise<boolean>;
@@ -61,19 +61,19 @@ export interface NodeHost {
 const MAX_CALLS = 1000;
 
 /**
- * Creates a host for a node.
+ * Creates the controller of a node.
  *
  * The node finishes one exchange before it initiates the next. While it waits for a reply, it still responds to other
  * nodes; otherwise, two nodes that contact each other at the same time would deadlock. Exchanges can therefore overlap,
  * unless the runner drives one node at a time. Overlapping exchanges do not affect the final values, because the
  * minimum of several values does not depend on their order.
  */
-export function createNodeHost(
+export function createNodeController(
   node: GossipNode,
   transport: PeerTransport,
   { log, nameOption }: NodeSettings,
   storage: OpenedStorage | null,
-): NodeHost {
+): NodeController {
   const stopping = new AbortController();
   const counters: Counters = { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
   const logThrottled = throttleLog(log);
