@@ -5,6 +5,7 @@ import type { Design, Level, Levels, Variable } from '../distinguish/variables.t
 import type { Estimate } from '../estimate.ts';
 import type { Sample } from '../samples.ts';
 import type { Kinds } from '../statistic.ts';
+import type { Claim, Experiment, SupportCheck } from '../support/claim.ts';
 import type { MainOutcomes } from './main-outcomes.ts';
 
 /**
@@ -39,6 +40,11 @@ export interface Kind {
   testDifference(means: TwoMeans): number | null;
   /** Returns the results to report for every candidate of a choice, even if no requirement mentions them. */
   describeCandidate(samples: readonly Sample[]): CandidateFacts;
+
+  /** The checks of whether a measured value misleads. The first objection is reported. */
+  readonly supportChecks: readonly SupportCheck[];
+  /** Returns the mean share of their work that runs completed. Competing candidates must have similar shares. */
+  completeShare(experiments: readonly Experiment[], claim: Claim): number;
 
   /** Returns the settings and parameters of each sample. `requestedNames` are the variables that the user named. */
   readLevels(

@@ -2,6 +2,8 @@ import { ratioProbability } from '../../../base/statistics/index.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import { type Design, namedLevels } from '../distinguish/variables.ts';
 import { DEFAULT_END, endsText } from '../ends.ts';
+import { checkEach } from '../support/claim.ts';
+import { findEarlyEnd, findUninformed, meanInformedShare } from '../support/early-end.ts';
 import type { Kind } from './kind.ts';
 
 const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
@@ -20,6 +22,8 @@ export const ROUNDS: Kind = {
   typicalOutcomes: () => ['rounds', 'messages'],
   testDifference: ratioProbability,
   describeCandidate: () => ({}),
+  supportChecks: [checkEach(findEarlyEnd), findUninformed],
+  completeShare: meanInformedShare,
   readLevels: (samples) => ({
     settings: samples.map(({ algorithm, settings }) => ({ algorithm, ...settings })),
     parameters: samples.map(({ parameterValues }) => namedLevels(parameterValues)),

@@ -3,6 +3,11 @@ import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../../simulation/rec
 import { differenceProbability } from '../contrast.ts';
 import { deliveredIn, detectedIn, estimate } from '../estimate.ts';
 import { defaultStatistic, listProtocolOutcomes } from '../statistic.ts';
+import { findUncountedAlarms } from '../support/alarms.ts';
+import { checkEach } from '../support/claim.ts';
+import { findCutShort } from '../support/cut-short.ts';
+import { findDilutedFault, findIdleTail } from '../support/dilution.ts';
+import { completeShare, findIncomplete } from '../support/incomplete.ts';
 import type { Kind } from './kind.ts';
 import { mainOutcomes, typicalOutcomes } from './main-outcomes.ts';
 import {
@@ -47,6 +52,14 @@ export const TIMED: Kind = {
       }),
     };
   },
+  supportChecks: [
+    checkEach(findCutShort),
+    checkEach(findUncountedAlarms),
+    findIncomplete,
+    checkEach(findIdleTail),
+    checkEach(findDilutedFault),
+  ],
+  completeShare,
   readLevels,
   describeVariable,
   findFollowing,

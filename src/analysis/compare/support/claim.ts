@@ -5,6 +5,7 @@
 
 import type { CounterDescription } from '../../../model/protocols/description.ts';
 import type { Scenario } from '../../../simulation/evidence/timeline.ts';
+import type { Objection } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 
@@ -57,6 +58,17 @@ export interface Claim {
 export const ITEM_SUBJECTS: readonly Subject[] = ['delivery time', 'delivery share', 'item cost'];
 
 export type { Objection, Problem } from '../../../simulation/evidence/verdict.ts';
+
+/** Looks for one reason why the experiments of a candidate do not support a claim. */
+export type SupportCheck = (experiments: readonly Experiment[], claim: Claim) => Objection | null;
+
+/** Returns a check that applies `find` to each experiment, and reports the first objection. */
+export function checkEach(
+  find: (experiment: Experiment, claim: Claim) => Objection | null,
+): SupportCheck {
+  return (experiments, claim) =>
+    experiments.map((experiment) => find(experiment, claim)).find(Boolean) ?? null;
+}
 
 /**
  * Two delivered shares are comparable if they differ by at most this amount. The value is 1 %, because even the 99th

@@ -51,7 +51,6 @@ const MAX_SPREADING_SHARE = 0.1;
 
 /** Returns an objection if a claim might turn out to be false in a longer run. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
-  if (experiment.timedKind === undefined) return null;
   const { subject } = claim;
   const isAboutViews = subject === 'detection' || subject === 'agreement';
   const cut = isAboutViews

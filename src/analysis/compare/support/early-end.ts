@@ -1,22 +1,23 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { msg, setting } from '../../../base/errors/index.ts';
+import { mean } from '../../../base/statistics/index.ts';
 import { hasFault } from '../../../simulation/evidence/faults.ts';
 import { faultWindows } from '../../../simulation/evidence/timeline.ts';
+import { percentText } from '../../answer/format.ts';
 import type { ComparedRun } from '../samples.ts';
-import type { Claim, Experiment, Objection } from './claim.ts';
+import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 
 /** The fix for runs that do not have to reach all nodes. */
-export const LIMIT_REACH = msg`specify how many nodes are enough by using ${setting('require')} with the outcome "reached"`;
+const LIMIT_REACH = msg`specify how many nodes are enough by using ${setting('require')} with the outcome "reached"`;
 
 /**
  * If runs ended early, objects to a claim that rounds or messages stay below a limit. Runs end early if the rumor was
  * lost, or if they did not wait for nodes that would have come back.
  */
 export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
-  const { settings, runs, timedKind } = experiment;
+  const { settings, runs } = experiment;
   const isLimited = claim.below !== undefined && ['rounds', 'messages'].includes(claim.dimension);
   if (
-    timedKind ||
     !isLimited ||
     hasCustomEnd(experiment) ||
     claim.acceptsMisses ||
@@ -41,6 +42,30 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
   };
 }
 
+/** Objects if too few nodes were informed. Nodes that agree on a wrong value, or on having no rumor, finish early. */
+export function findUninformed(experiments: readonly Experiment[], claim: Claim): Objection | null {
+  const { dimension, below, standard, acceptsMisses } = claim;
+  if (acceptsMisses || !['rounds', 'messages'].includes(dimension)) return null;
+  const needed = standard?.completeShare ?? (below === undefined ? 0 : 1);
+  if (meanInformedShare(experiments) >= needed - MISS_TOLERANCE) return null;
+  const reached = mean(experiments.flatMap(({ runs }) => runs.map((run) => run.reached ?? 1)));
+  const value = experiments[0].settings.aggregate === 'mean' ? 'right mean' : 'final value';
+  return {
+    reason: 'incomplete',
+    problem: `only ${percentText(reached)} of all nodes end with the ${value} (reached)`,
+    fix: msg`compare by ${setting({ outcome: 'reached' })} instead, or ${LIMIT_REACH}`,
+  };
+}
+
+/** Implements Kind.completeShare. */
+export function meanInformedShare(experiments: readonly Experiment[]): number {
+  return mean(
+    experiments.flatMap((experiment) =>
+      experiment.runs.map((run) => informedShare(experiment, run)),
+    ),
+  );
+}
+
 /** Checks whether an end rule or a loss of interest already specifies how many nodes are enough. */
 function hasCustomEnd({ settings }: Experiment): boolean {
   return Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
@@ -55,7 +80,7 @@ function hasLostRumor({ settings }: Experiment, run: ComparedRun): boolean {
  * complete if the nodes that are up agree on the best value that is left, unless that means that a rumor was lost. A
  * run that was stopped at the round limit counts as complete too, because its rounds are only a lower bound anyway.
  */
-export function informedShare(experiment: Experiment, run: ComparedRun): number {
+function informedShare(experiment: Experiment, run: ComparedRun): number {
   const { settings, conditions } = experiment;
   const { reached = 1, converged, cut_off: cutOff } = run;
   if (hasCustomEnd(experiment) || !(converged || cutOff)) return 1;

@@ -5,25 +5,33 @@
  */
 
 import { msg, setting } from '../../../base/errors/index.ts';
-import { mean } from '../../../base/statistics/index.ts';
 import { findMissedFault, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
 import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
-import { percentText } from '../../answer/format.ts';
-import { lacksTimes, poolsRuns } from '../pooled.ts';
+import { kindOf } from '../kinds/index.ts';
+import { lacksTimes } from '../pooled.ts';
 import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
-import { findUncountedAlarms } from './alarms.ts';
 import {
   type Claim,
+  checkEach,
   type Experiment,
   findCounter,
-  MISS_TOLERANCE,
   type Objection,
+  type SupportCheck,
 } from './claim.ts';
-import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
-import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
-import { findEarlyEnd, informedShare, LIMIT_REACH } from './early-end.ts';
+import { activeShare } from './dilution.ts';
 import { observe } from './observe.ts';
 import { findMissingPayload } from './payload.ts';
+
+/** The checks of whether runs have measured the outcome at all. They precede those of the kind of simulation. */
+const COMMON_CHECKS: readonly SupportCheck[] = [
+  findLateness,
+  findInapplicable,
+  findUnusedCounter,
+  findUntimed,
+  findMissingPayload,
+  findNoHealthyNode,
+  findUntested,
+].map(checkEach);
 
 /**
  * Returns the first reason why the runs do not support a claim, or null if they support it.
@@ -31,25 +39,11 @@ import { findMissingPayload } from './payload.ts';
  * @param experiments the samples of one candidate, which differ at most in their graph
  */
 export function findObjection(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const inAny = (find: (experiment: Experiment, claim: Claim) => Objection | null) =>
-    experiments.map((experiment) => find(experiment, claim)).find(Boolean) ?? null;
-  return (
-    inAny(findLateness) ??
-    inAny(findInapplicable) ??
-    inAny(findUnusedCounter) ??
-    inAny(findUntimed) ??
-    inAny(findMissingPayload) ??
-    inAny(findNoHealthyNode) ??
-    inAny((experiment) =>
-      (claim.isPass ? findMissingEvidence : findMissedFault)(observe(experiment, claim)),
-    ) ??
-    inAny(findCutShort) ??
-    inAny(findUncountedAlarms) ??
-    inAny(findEarlyEnd) ??
-    findIncomplete(experiments, claim) ??
-    inAny(findIdleTail) ??
-    inAny(findDilutedFault)
-  );
+  for (const check of [...COMMON_CHECKS, ...kindOf(experiments[0]).supportChecks]) {
+    const objection = check(experiments, claim);
+    if (objection) return objection;
+  }
+  return null;
 }
 
 /**
@@ -67,6 +61,7 @@ export function findObjections(
   );
   const sound = candidates.filter((_, index) => individualObjections[index] === null);
   if (sound.length < 2) return individualObjections;
+  const { completeShare } = kindOf(sound[0][0]);
   const standard = {
     completeShare: Math.max(...sound.map((candidate) => completeShare(candidate, claim))),
     activeShare: Math.max(
@@ -135,65 +130,8 @@ function findNoHealthyNode(experiment: Experiment, { outcome, subject }: Claim):
   };
 }
 
-/**
- * Returns how complete the runs were, as a mean share. For a claim about detection, this is the share of crashes that
- * were detected. In rounds, it is `informedShare`. Otherwise, it is the share of (item, node) pairs that were delivered
- * or superseded.
- */
-function completeShare(experiments: readonly Experiment[], claim: Claim): number {
-  const isAboutCrashes = claim.subject === 'detection';
-  return mean(
-    experiments.flatMap((experiment) =>
-      experiment.runs.map((run) => {
-        if (experiment.timedKind === undefined) return informedShare(experiment, run);
-        return isAboutCrashes ? (run.detected ?? 1) : 1 - missingShare(experiment, run);
-      }),
-    ),
-  );
-}
-
-/**
- * Objects to incomplete delivery or detection. Items that never arrive add neither time nor bytes, so delivering less
- * looks faster and cheaper.
- */
-function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  if (experiments[0].timedKind === undefined) return findUninformed(experiments, claim);
-  const { subject, dimension, below, standard, acceptsMisses } = claim;
-  const isAboutCrashes = subject === 'detection' && dimension === 'time';
-  const benefitsFromMisses =
-    isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
-  if (!benefitsFromMisses || acceptsMisses || poolsRuns(claim)) return null;
-  const share = completeShare(experiments, claim);
-  const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
-  const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
-  const example = setting({ require: `${name}>=${share > 0.99 ? 0.99 : 0.95}` });
-  if (standard && share < standard.completeShare - MISS_TOLERANCE) {
-    return {
-      reason: 'incomplete',
-      problem: `${percentage} were ${verb}, compared with ${percentText(standard.completeShare)} in other runs of the comparison`,
-      fix: msg`compare by ${setting({ outcome: name })} instead, or specify what share is enough, as in ${example}`,
-    };
-  }
-  if (subject !== 'delivery time' || below === undefined || share >= 1 - MISS_TOLERANCE)
-    return null;
-  return {
-    reason: 'incomplete',
-    problem: `${percentage} were ${verb}, and this mean ignores whatever was not delivered`,
-    fix: msg`specify what share is enough, as in ${example}`,
-  };
-}
-
-/** Like `findIncomplete`, for rounds: nodes that agree on a wrong value, or on having no rumor, finish early. */
-function findUninformed(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { dimension, below, standard, acceptsMisses } = claim;
-  if (acceptsMisses || !['rounds', 'messages'].includes(dimension)) return null;
-  const needed = standard?.completeShare ?? (below === undefined ? 0 : 1);
-  if (completeShare(experiments, claim) >= needed - MISS_TOLERANCE) return null;
-  const reached = mean(experiments.flatMap(({ runs }) => runs.map((run) => run.reached ?? 1)));
-  const value = experiments[0].settings.aggregate === 'mean' ? 'right mean' : 'final value';
-  return {
-    reason: 'incomplete',
-    problem: `only ${percentText(reached)} of all nodes end with the ${value} (reached)`,
-    fix: msg`compare by ${setting({ outcome: 'reached' })} instead, or ${LIMIT_REACH}`,
-  };
+/** Objects if the runs missed a fault or, for a pass, lack any other evidence. */
+function findUntested(experiment: Experiment, claim: Claim): Objection | null {
+  const observation = observe(experiment, claim);
+  return claim.isPass ? findMissingEvidence(observation) : findMissedFault(observation);
 }

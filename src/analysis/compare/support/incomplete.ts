@@ -1,0 +1,51 @@
+/** Detects timed runs that look fast and cheap only because they missed items or crashes. */
+import { msg, setting } from '../../../base/errors/index.ts';
+import { mean } from '../../../base/statistics/index.ts';
+import { percentText } from '../../answer/format.ts';
+import { poolsRuns } from '../pooled.ts';
+import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
+import { deliveredWord, missingShare } from './cut-short.ts';
+
+/**
+ * Implements Kind.completeShare. For a claim about detection, this is the share of crashes that were detected.
+ * Otherwise, it is the share of (item, node) pairs that were delivered or superseded.
+ */
+export function completeShare(experiments: readonly Experiment[], { subject }: Claim): number {
+  return mean(
+    experiments.flatMap((experiment) =>
+      experiment.runs.map((run) =>
+        subject === 'detection' ? (run.detected ?? 1) : 1 - missingShare(experiment, run),
+      ),
+    ),
+  );
+}
+
+/**
+ * Objects to incomplete delivery or detection. Items that never arrive add neither time nor bytes, so delivering less
+ * looks faster and cheaper.
+ */
+export function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
+  const { subject, dimension, below, standard, acceptsMisses } = claim;
+  const isAboutCrashes = subject === 'detection' && dimension === 'time';
+  const benefitsFromMisses =
+    isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
+  if (!benefitsFromMisses || acceptsMisses || poolsRuns(claim)) return null;
+  const share = completeShare(experiments, claim);
+  const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
+  const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
+  const example = setting({ require: `${name}>=${share > 0.99 ? 0.99 : 0.95}` });
+  if (standard && share < standard.completeShare - MISS_TOLERANCE) {
+    return {
+      reason: 'incomplete',
+      problem: `${percentage} were ${verb}, compared with ${percentText(standard.completeShare)} in other runs of the comparison`,
+      fix: msg`compare by ${setting({ outcome: name })} instead, or specify what share is enough, as in ${example}`,
+    };
+  }
+  if (subject !== 'delivery time' || below === undefined || share >= 1 - MISS_TOLERANCE)
+    return null;
+  return {
+    reason: 'incomplete',
+    problem: `${percentage} were ${verb}, and this mean ignores whatever was not delivered`,
+    fix: msg`specify what share is enough, as in ${example}`,
+  };
+}
