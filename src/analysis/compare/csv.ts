@@ -10,6 +10,8 @@ import type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 import { type Comparison, splitByKind } from './comparison.ts';
 import type { Levels, Variable } from './distinguish/variables.ts';
 import type { Estimate } from './estimate.ts';
+import { kindOfRows } from './kinds/index.ts';
+import type { Kind } from './kinds/kind.ts';
 import type { Statistic } from './statistic.ts';
 import { computeResidue, type OutcomeMean } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
@@ -40,9 +42,9 @@ export function formatComparisonCsv(
 
 /** Returns the header row followed by the data rows. */
 function buildCsvTable(comparison: Comparison): Cell[][] {
-  const { choice, trend, isRanked, graphs } = comparison;
+  const { choice, trend, isRanked } = comparison;
   if (isRanked || !(choice || trend?.isAsked)) return rankingTable(comparison);
-  const rows = choice ? choiceRows(choice) : trendRows(trend!, graphs[0].conditions.isTimed);
+  const rows = choice ? choiceRows(choice) : trendRows(trend!, kindOfRows(comparison));
   return withObjections(
     [rows[0].map(([name]) => name), ...rows.map((row) => row.map(([, cell]) => cell))],
     choice ? choice.cases.flatMap(({ candidates }) => candidates) : pointsIn(trend!),
@@ -84,9 +86,9 @@ function estimateCells({ name }: Statistic, { value, interval }: Estimate): Name
 
 function trendRows(
   { statistic, by, ofPanels, ofLines, panels }: Trend,
-  isTimed = false,
+  { csv }: Kind,
 ): NamedCell[][] {
-  const hasDelivered = isTimed && statistic.name !== 'delivered';
+  const shares = csv.trendShares.filter((name) => name !== statistic.name);
   return panels.flatMap((panel) =>
     panel.lines.flatMap((line) =>
       line.points.map((point): NamedCell[] => [
@@ -94,9 +96,9 @@ function trendRows(
         ...(by === null ? [] : [[by.name, point.at] as const]),
         ['runs', point.runs],
         ['unfinished', point.unfinished],
-        ...(hasDelivered
-          ? [['delivered', point.value === null ? null : (point.delivered ?? 1)] as const]
-          : []),
+        ...shares.map(
+          (name): NamedCell => [name, point.value === null ? null : (point[name] ?? 1)],
+        ),
         ...estimateCells(statistic, point),
       ]),
     ),
@@ -145,10 +147,10 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   for (const [name, cell] of further.flatMap(Object.entries)) {
     types.set(name, typeof cell === 'number' ? (types.get(name) ?? 'number') : 'text');
   }
-  const { isTimed } = graphs[0].conditions;
+  const { omittedColumns } = kindOfRows({ graphs }).csv;
   const columns = [
     ...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()]),
-  ].filter((name) => !(isTimed && ROUNDS_ONLY_COLUMNS.test(name)));
+  ].filter((name) => !omittedColumns?.test(name));
   const lines = all.map(({ row }, index) => {
     // If nodes agree on a value other than the true mean, t99 is null, and the residue is unknown.
     const isUnknown =
@@ -172,9 +174,6 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
     all.map(({ row }) => row),
   );
 }
-
-const ROUNDS_ONLY_COLUMNS =
-  /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
 
 /**
  * Returns all settings of a row, keyed by column name. A text setting that the row does not have is null.

@@ -1,6 +1,6 @@
 import { parseHTML } from 'linkedom';
 import { render, type Spelling, visibleLine } from '../../base/errors/index.ts';
-import { percentText, rangeText } from '../answer/format.ts';
+import { capitalized, percentText, rangeText } from '../answer/format.ts';
 import { rankedStatistic, rankingObjections } from '../compare/answers/ranking.ts';
 import { isPlain } from '../compare/combination.ts';
 import { distinguish } from '../compare/distinguish/distinguish.ts';
@@ -302,10 +302,8 @@ function createSeriesFigures(
   const place = visibleLine(names.seriesName(graphSeries));
   const tables = graphs.map((graph) => comparison.graphs[graph]);
   const ranked = rankedStatistic(tables[0]);
-  const isTimed = ranked.dimension === 'time';
   if (!hasSpeedUps(tables[0])) return [];
   const named = { ...names, rowName: withShare(tables, names) };
-  const outcome = isTimed ? 'time' : 'rounds';
   return captioned(tables, spell, [
     {
       name,
@@ -315,18 +313,17 @@ function createSeriesFigures(
     },
     measured.length > 0 && {
       name: `${name}-measures`,
-      title: `${isTimed ? 'Time' : 'Rounds'} by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
+      title: `${capitalized(ranked.dimension)} by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
       caption: [
-        `Mean ${outcome} on each graph, with 95 % confidence intervals.`,
+        `Mean ${ranked.dimension} on each graph, with 95 % confidence intervals.`,
         graphs.length >= MIN_GRAPHS_FOR_FIT &&
           'Lines: least-squares fits with 95 % confidence bands.',
         rows.length > MAX_NON_BASELINE_ROWS + 1 &&
-          `Of the ${rows.length} ${isTimed ? 'combinations' : 'algorithms'}, the figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest.`,
+          `Of the ${rows.length} ${kindOfRows(comparison).rowNoun}s, the figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest.`,
       ]
         .filter(Boolean)
         .join(' '),
-      draw: (canvas) =>
-        drawMeasures(canvas, graphSeries, measured, named, isTimed ? ranked.label : null),
+      draw: (canvas) => drawMeasures(canvas, graphSeries, measured, named, ranked),
     },
   ]);
 }

@@ -2,7 +2,7 @@
 
 import { AMOUNTS } from '../../../model/faults/amounts.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
-import { appliesIn, settingsWhere } from '../../../model/settings.ts';
+import { appliesIn, type Mode, settingsWhere } from '../../../model/settings.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
@@ -69,7 +69,7 @@ export function distinguish(
     group,
     completeNestedSetting(settings, group),
   ]);
-  completeOptionalSettings(settings, samples);
+  completeOptionalSettings(settings, samples.map(kind.modeOf));
   add(settings, roleOfSetting);
   for (const [group, name] of markers)
     if (name !== null && FAULT_FIELDS.includes(group!))
@@ -183,15 +183,14 @@ function roleOfSetting(name: string): Variable['role'] {
  */
 function completeOptionalSettings(
   all: readonly Record<string, Level>[],
-  samples: readonly Sample[],
+  modes: readonly Mode[],
 ): void {
   const names = [...new Set(all.flatMap(Object.keys))];
   for (const [field, setting] of OPTIONAL) {
     const column = setting.column ?? columnName(field);
     const name = names.find((other) => other.replace(/_(ms|bytes|mbit)$/, '') === column);
     if (name === undefined) continue;
-    for (const [index, { timedKind }] of samples.entries()) {
-      const mode = timedKind ? (timedKind.isBroadcast ? 'broadcasts' : 'exchanges') : 'rounds';
+    for (const [index, mode] of modes.entries()) {
       if (appliesIn(setting, mode)) all[index][name] ??= 'none';
     }
   }

@@ -1,5 +1,6 @@
 /** The interface that each kind of simulation implements, so that analysis steps need not branch on the kind. */
 import type { TwoMeans } from '../../../base/statistics/index.ts';
+import type { Mode } from '../../../model/settings.ts';
 import type { RunOutcome } from '../../../simulation/record/outcomes.ts';
 import type { Design, Level, Levels, Variable } from '../distinguish/variables.ts';
 import type { Estimate } from '../estimate.ts';
@@ -40,6 +41,12 @@ export interface Kind {
   testDifference(means: TwoMeans): number | null;
   /** Returns the results to report for every candidate of a choice, even if no requirement mentions them. */
   describeCandidate(samples: readonly Sample[]): CandidateFacts;
+  readonly csv: {
+    /** The shares that are listed beside each value of a trend. */
+    readonly trendShares: readonly 'delivered'[];
+    /** Matches the columns of a ranking that mean nothing for this kind. */
+    readonly omittedColumns?: RegExp;
+  };
 
   /** The checks of whether a measured value misleads. The first objection is reported. */
   readonly supportChecks: readonly SupportCheck[];
@@ -51,6 +58,8 @@ export interface Kind {
     samples: readonly Sample[],
     requestedNames: readonly string[],
   ): { readonly settings: Record<string, Level>[]; readonly parameters: readonly Levels[] };
+  /** Returns a sample's mode, which determines the settings that apply to it. */
+  modeOf(sample: Sample): Mode;
   /** Returns the label and the unit of a variable, or null if the defaults derived from its name apply. */
   describeVariable(name: string): Partial<Variable> | null;
   /** Returns the variables whose levels are determined by other variables. */

@@ -52,6 +52,11 @@ export const TIMED: Kind = {
       }),
     };
   },
+  csv: {
+    trendShares: ['delivered'],
+    omittedColumns:
+      /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/,
+  },
   supportChecks: [
     checkEach(findCutShort),
     checkEach(findUncountedAlarms),
@@ -61,6 +66,7 @@ export const TIMED: Kind = {
   ],
   completeShare,
   readLevels,
+  modeOf: ({ timedKind }) => (timedKind!.isBroadcast ? 'broadcasts' : 'exchanges'),
   describeVariable,
   findFollowing,
   tableVariables,

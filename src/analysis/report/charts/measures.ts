@@ -1,7 +1,7 @@
 import { mean, studentQuantile } from '../../../base/statistics/index.ts';
 import type { Names } from '../../compare/distinguish/names.ts';
 import type { ComparedSeries } from '../../compare/index.ts';
-import { columnName } from '../../compare/statistic.ts';
+import { columnName, type Statistic } from '../../compare/statistic.ts';
 import type { ComparedMeasure } from '../measured.ts';
 import { levelAxis, MILLISECONDS, valueAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
@@ -42,14 +42,14 @@ export function selectVaryingMeasures(
  * Plots the mean rounds, or a mean time, against graph measures. Each measure has a panel, with one line for the
  * baseline and one line for each of the fastest rows.
  *
- * @param time the label of the time outcome, or null for round-based runs
+ * @param statistic the statistic that the rows are ranked by
  */
 export function drawMeasures(
   canvas: Canvas,
   { rows, graphs }: ComparedSeries,
   measures: readonly ComparedMeasure[],
   names: Names,
-  time: string | null,
+  statistic: Statistic,
 ): SVGSVGElement {
   const { isNarrow, palette } = canvas;
   const others = rows.filter(({ isBaseline }) => !isBaseline).slice(0, MAX_NON_BASELINE_ROWS);
@@ -86,7 +86,10 @@ export function drawMeasures(
     }),
   );
   const axis = valueAxis(numbersIn(drawn.flatMap(spotsIn)), false);
-  const y = time ? withUnit(axis, time, MILLISECONDS) : { axis, label: 'mean rounds' };
+  const y =
+    statistic.dimension === 'time'
+      ? withUnit(axis, statistic.label, MILLISECONDS)
+      : { axis, label: 'mean rounds' };
   return drawGrid(canvas, { panels, columns: columnsFor(panels.length, isNarrow ? 2 : 3), y, key });
 }
 
