@@ -4,12 +4,7 @@
  * packs and unpacks simulations.
  */
 export { type Difference, matchesStored, parseRounds } from './difference.ts';
-export {
-  collectFields,
-  differingFields,
-  type Fields,
-  formatFieldValues,
-} from './differing-fields.ts';
+export { collectFields, formatFields } from './fields.ts';
 export { loadManifestGraph, loadManifestGraphs } from './graphs.ts';
 export { openResults, type ResultsLocation } from './location.ts';
 export { rebuildGraph, summarizedGraph } from './rebuilt-graph.ts';

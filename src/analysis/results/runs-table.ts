@@ -25,7 +25,8 @@ import {
   runsCsvLine,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { collectFields, differingFields } from './differing-fields.ts';
+import { differingFields } from '../compare/distinguish/fields.ts';
+import { collectFields, formatFields } from './fields.ts';
 import { loadManifestGraph } from './graphs.ts';
 import { readRows } from './rows.ts';
 import type { StoredSimulation } from './simulations.ts';
@@ -110,7 +111,7 @@ function findDistinguishingColumns(
   simulations: readonly StoredSimulation[],
 ): Column[] {
   const fields = simulations.map(collectFields);
-  const differing = differingFields(fields);
+  const differing = differingFields(fields.map((values) => ({ fields: formatFields(values) })));
   const isSwept = (name: string) =>
     fields.some((simulationFields) => (simulationFields.get(name)?.length ?? 0) > 1);
   const hasLive = simulations.some(({ manifest }) => manifest?.spec.live);

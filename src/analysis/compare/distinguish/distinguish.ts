@@ -1,4 +1,7 @@
-/** The single place that determines how rows differ, based on their typed settings, parameters and graphs. */
+/**
+ * The single place that determines how rows differ, based on their typed settings, parameters and graphs. For lists of
+ * whole simulations, see fields.ts.
+ */
 
 import { AMOUNTS } from '../../../model/faults/amounts.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';

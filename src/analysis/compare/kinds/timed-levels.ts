@@ -8,6 +8,7 @@ import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS, hasFormerWindows } from '../../../simulation/plan/rules.ts';
 import { settingAmount } from '../../answer/format.ts';
+import { isDetermined } from '../distinguish/determined.ts';
 import {
   type Design,
   type Level,
@@ -216,15 +217,14 @@ export function findFollowing(
     requestedNames.some((name) => matchesName(variable, name));
   const named = (pattern: RegExp) => varying.filter(({ name }) => pattern.test(name));
   const following: Variable[] = [];
-  const isDetermined = ({ name }: Variable, leaders: readonly Variable[]) =>
-    [
-      ...Map.groupBy(
-        cells.filter((levels) => name in levels),
-        (levels) => JSON.stringify(pick(levels, leaders)),
-      ).values(),
-    ].every((same) => same.every((levels) => levels[name] === same[0][name]));
+  const followsFrom = ({ name }: Variable, leaders: readonly Variable[]) =>
+    isDetermined(
+      cells.filter((levels) => name in levels),
+      (levels) => levels[name],
+      (levels) => JSON.stringify(pick(levels, leaders)),
+    );
   function follow(variable: Variable, leaders: readonly Variable[]): void {
-    if (!isRequested(variable) && isDetermined(variable, leaders)) following.push(variable);
+    if (!isRequested(variable) && followsFrom(variable, leaders)) following.push(variable);
   }
 
   // A parameter follows the protocol or the preset only if it has their default. It can also follow another parameter
@@ -236,7 +236,7 @@ export function findFollowing(
   for (const parameter of parameters) {
     const { name } = parameter;
     const isDefault = cells.every((levels, at) => levels[name] === defaults[at][name]);
-    if (isDefault || !isDetermined(parameter, subjects)) follow(parameter, ofProtocol);
+    if (isDefault || !followsFrom(parameter, subjects)) follow(parameter, ofProtocol);
     if (!following.includes(parameter)) ofProtocol.push(parameter);
   }
   for (const variable of named(/^(warm_up|stream_timeout)_ms$/)) follow(variable, ofProtocol);

@@ -1,12 +1,17 @@
 import { availableParallelism } from 'node:os';
 import { describeSubjects } from '../../../analysis/answer/subjects.ts';
+import {
+  differingFields,
+  NONE,
+  readField,
+  timedProtocolOf,
+  type WithFields,
+} from '../../../analysis/compare/distinguish/fields.ts';
 import { readTableFiles } from '../../../analysis/compare/distinguish/inputs.ts';
 import {
   collectFields,
   csvLines,
-  differingFields,
-  type Fields,
-  formatFieldValues,
+  formatFields,
   jsonLines,
   type ResultsLocation,
   type RunsTable,
@@ -47,10 +52,10 @@ export async function printSimulations(
   const simulations: ListedSimulation[] = [];
   for await (const { manifest, ...simulation } of chosenSimulations(location, flags, failed)) {
     signal.throwIfAborted();
-    const fields = new Map(collectFields({ manifest }));
+    const fields = formatFields(collectFields({ manifest }));
     const measurement = manifest?.spec.live ? (manifest.spec.measurement ?? '') : null;
     // Remove the fields that describe live runs, because the table has a separate `live` column for them.
-    if (measurement !== null) for (const name of LIVE_COLUMNS) fields.delete(name);
+    if (measurement !== null) for (const name of LIVE_COLUMNS) delete fields[name];
     simulations.push({ ...simulation, fields, measurement, tableFiles: readTableFiles(manifest) });
   }
   if (simulations.length > 0) console.log(simulationsTable(simulations));
@@ -114,7 +119,7 @@ async function* until<T>(signal: AbortSignal, items: AsyncIterable<T>): AsyncGen
 
 /** A listed simulation with the fields of its manifest. */
 export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
-  readonly fields: Fields;
+  readonly fields: WithFields['fields'];
   /** The id that the live runs of one command share (the measurement id), or null if the simulation is not live. */
   readonly measurement: string | null;
   /** See `readTableFiles`. */
@@ -124,12 +129,7 @@ export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
 /** Formats simulations as a table. An extra column shows the fields in which simulations with the same name differ. */
 function simulationsTable(simulations: readonly ListedSimulation[]): string {
   const subjects = describeSubjects(
-    simulations.map(({ algorithm, fields }) => ({
-      algorithm,
-      protocol: fields.has('latency')
-        ? formatFieldValues(fields.get('protocol') ?? [SETTING_DEFAULTS.protocol])
-        : undefined,
-    })),
+    simulations.map((simulation) => ({ ...simulation, protocol: timedProtocolOf(simulation) })),
   );
   const head = ['simulation', 'id', subjects.head, 'graphs', 'runs', 'seed', 'when'];
   const hasLive = simulations.some(({ measurement }) => measurement !== null);
@@ -159,8 +159,8 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
  * Formats the name of a simulation's graph, or the number of its graphs, with a note on any nodes that were dropped or
  * edges that were added.
  */
-function graphsText(graphs: readonly string[], fields: Fields): string {
-  const note = connectionNote((column) => fields.get(column)?.[0]);
+function graphsText(graphs: readonly string[], fields: WithFields['fields']): string {
+  const note = connectionNote((column) => fields[column]);
   return `${graphs.length === 1 ? graphs[0] : `${graphs.length} graphs`}${note && ` (${note})`}`;
 }
 
@@ -171,13 +171,13 @@ function graphsText(graphs: readonly string[], fields: Fields): string {
 function differences(simulations: readonly ListedSimulation[]): string[] {
   // Compare timed simulations only with others that use the same protocol. Each protocol has its own settings and
   // parameters, which would otherwise all be listed as differences.
-  const groupKeyOf = ({ name, fields }: ListedSimulation) =>
-    fields.has('latency') ? `${name} ${formatFieldValues(fields.get('protocol'))}` : name;
+  const groupKeyOf = (simulation: ListedSimulation) =>
+    `${simulation.name} ${timedProtocolOf(simulation)}`;
   const fields = new Map<string, string[]>();
   for (const named of Map.groupBy(simulations, ({ name }) => name).values()) {
     const kinds = Map.groupBy(named, groupKeyOf);
     for (const [kind, group] of kinds) {
-      const differing = differingFields(group.map((simulation) => simulation.fields));
+      const differing = differingFields(group);
       fields.set(
         kind,
         kinds.size === 1 ? differing : [...new Set(['protocol', 'latency', ...differing])],
@@ -187,8 +187,8 @@ function differences(simulations: readonly ListedSimulation[]): string[] {
   const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
   return simulations.map((simulation) =>
     (fields.get(groupKeyOf(simulation)) ?? [])
-      .map((field) => [field, formatFieldValues(simulation.fields.get(field))])
-      .filter(([, text]) => text !== '-')
+      .map((field) => [field, readField(simulation, field) ?? NONE])
+      .filter(([, text]) => text !== NONE)
       .map(([field, text]) => `${field}=${tables.get(text) ?? text}`)
       .join(' '),
   );

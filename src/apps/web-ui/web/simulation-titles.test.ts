@@ -1,7 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
-  createContrastingTitles,
   createTitles,
   displayName,
   fieldTexts,
@@ -49,7 +48,7 @@ test('rows of a comparison omit what all share, and name usual values', () => {
     inRounds({ protocol: 'push', faults: 'loss 0.1' }, { faults: ['10 % loss'] }),
   ];
   assert.equal(
-    createContrastingTitles(rows).map(({ details }) => details),
+    createTitles(rows, 'together').map(({ details }) => details),
     [['no faults'], ['10 % loss']],
   );
 });

@@ -3,9 +3,17 @@
  * and detail views show the exact values.
  */
 
+import {
+  listFields,
+  MINOR_FIELDS,
+  NONE,
+  selectTitleFields,
+  type TitleContext,
+  timedProtocolOf,
+  valueIn,
+} from '../../../analysis/compare/distinguish/fields.ts';
 import { formatCount } from '../../../base/errors/index.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { count } from './format.ts';
 
@@ -21,107 +29,29 @@ export interface Title {
   readonly details: readonly string[];
 }
 
-/** The placeholder value for a field that a simulation does not have. */
-const NONE = '-';
-
-/**
- * Maps the name of each notable setting to its default value. A title mentions such a setting whenever its value
- * differs from the default. The settings appear in titles in this order.
- */
-const NOTABLE_SETTINGS = new Map(
-  [
-    'protocol',
-    'preset',
-    'faults',
-    'fan_out',
-    'interest',
-    'aggregate',
-    'schedule',
-    'clock_rate',
-    'sources',
-    'until',
-    'jitter_ms',
-    'upload_mbit',
-    'upload',
-    'node_table',
-    'uplink',
-    'mtu_bytes',
-    'deadline_ms',
-    'live',
-  ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
-);
-
-/**
- * Matches the names of minor fields, most of which are derived from other fields. A title mentions a minor field only
- * if the title would otherwise be identical to that of another simulation.
- */
-export const MINOR_FIELDS =
-  /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
-
-/**
- * Returns a distinct title for each simulation. Each title can be understood without seeing the other titles. A title
- * mentions faults, other non-default settings, and any field in which the simulations differ. Simulations that differ
- * only in their graph can get the same title here, because `titleText` adds the graph's name later.
- */
-export function createTitles(all: readonly Titled[]): Title[] {
-  return buildTitles(all, (name, value) =>
-    NOTABLE_SETTINGS.has(name) ? value !== NOTABLE_SETTINGS.get(name) && value !== NONE : undefined,
-  );
-}
-
-/**
- * Like `createTitles`, but for the rows of one comparison. These titles omit the settings that all rows share. If the
- * rows differ in a setting, every title mentions that setting, even where the setting has its default value, as in "no
- * faults".
- */
-export function createContrastingTitles(all: readonly Titled[]): Title[] {
-  return buildTitles(all, () => undefined);
-}
-
 /** Joins the parts of a title: "Default with memory on karate · 10 % loss". */
 export function titleText({ subject, details }: Title, graph = ''): string {
   return [graph === '' ? subject : `${subject} on ${graph}`, ...details].join(' · ');
 }
 
 /**
- * Builds a distinct title for each simulation.
- *
- * @param shouldMention decides whether a title mentions a field with the given value. If it returns undefined, the
- * field is mentioned only if the simulations differ in it.
+ * Returns a distinct title for each simulation. Simulations that differ only in their graph can get the same title
+ * here, because `titleText` adds the graph's name later.
  */
-function buildTitles(
-  all: readonly Titled[],
-  shouldMention: (name: string, value: string) => boolean | undefined,
-): Title[] {
-  const names = [
-    ...new Set([...NOTABLE_SETTINGS.keys(), ...all.flatMap(({ fields }) => Object.keys(fields))]),
-  ];
-  const main = names.filter((name) => !MINOR_FIELDS.test(name));
-  const differing = new Set(main.filter((name) => differs(all, name)));
-  const siblings = Map.groupBy(all, formatSubject);
-  const differencesBySubject = new Map(
-    [...siblings].map(([subject, some]) => [subject, findDifferingFields(some, main)]),
-  );
+export function createTitles(all: readonly Titled[], context: TitleContext = 'alone'): Title[] {
+  const mentioned = selectTitleFields(all, context);
   const tables = nameTables(all.map(({ tableFiles }) => tableFiles));
-  const drafts = all.map((simulation) => {
+  const drafts = all.map((simulation, index) => {
     const subject = formatSubject(simulation);
-    const mentioned = main.filter((name) => {
-      const value = valueIn(simulation, name);
-      if (name === 'protocol' && timedProtocolOf(simulation) !== '') return false;
-      if (name.startsWith('item') && simulation.fields.items === '0') return false;
-      if (value === NONE && !NOTABLE_SETTINGS.has(name)) return false;
-      const apart = differencesBySubject.get(subject)!;
-      return shouldMention(name, value) ?? apart.get(name) ?? differing.has(name);
-    });
     const describeField = (name: string) =>
       name === 'faults' && simulation.faults?.length
         ? simulation.faults
         : fieldTexts(name, tables.get(valueIn(simulation, name)) ?? valueIn(simulation, name));
-    return { one: simulation, subject, details: mentioned.flatMap(describeField) };
+    return { one: simulation, subject, details: mentioned[index].flatMap(describeField) };
   });
   const seeds = seedTexts(all.map(({ seed }) => seed));
   const tieBreakers: ((simulation: Titled) => string)[] = [
-    ...names
+    ...listFields(all)
       .filter((name) => MINOR_FIELDS.test(name))
       .map((name) => (simulation: Titled) => fieldTexts(name, valueIn(simulation, name)).join()),
     ({ seed }) => seeds.get(seed)!,
@@ -137,53 +67,6 @@ function buildTitles(
     }
   }
   return drafts.map(({ subject, details }) => ({ subject, details }));
-}
-
-/**
- * Checks whether the simulations have different values for a field that no other field, such as the preset, explains.
- * If the field is a parameter that only some strategies have, the simulations without that parameter are ignored.
- */
-function differs(all: readonly Titled[], name: string): boolean {
-  const having = all.filter(
-    (simulation) => NOTABLE_SETTINGS.has(name) || valueIn(simulation, name) !== NONE,
-  );
-  return findDifferingFields(having, [name]).get(name) ?? false;
-}
-
-/**
- * Finds the fields in which simulations with the same strategy or protocol (siblings) differ. Returns a map from each
- * such field to whether titles should mention it. Titles omit a field whose value is determined by another field. For
- * example, `dLow` follows from `d`, and all parameters follow from a preset.
- */
-export function findDifferingFields(
-  siblings: readonly Titled[],
-  names: readonly string[],
-): Map<string, boolean> {
-  const countDistinct = (...some: string[]) =>
-    new Set(siblings.map((simulation) => some.map((name) => valueIn(simulation, name)).join('\n')))
-      .size;
-  const apart = names.filter((name) => countDistinct(name) > 1);
-  return new Map(
-    apart.map((name) => {
-      const isParameter =
-        !NOTABLE_SETTINGS.has(name) && !FIELD_FORMATTERS.has(name) && !name.includes('_');
-      const causes = isParameter ? ['preset', name.replace(/[A-Z].*/, '')] : [];
-      if (name === 'source') causes.push('start');
-      const follows = causes.some(
-        (cause) => cause !== name && countDistinct(cause) === countDistinct(cause, name),
-      );
-      return [name, !follows];
-    }),
-  );
-}
-
-function valueIn({ fields }: Titled, name: string): string {
-  return Object.hasOwn(fields, name) ? fields[name] : (NOTABLE_SETTINGS.get(name) ?? NONE);
-}
-
-/** Returns the protocol of a timed simulation, or an empty string for a simulation in rounds. */
-export function timedProtocolOf(simulation: Titled): string {
-  return 'latency' in simulation.fields ? valueIn(simulation, 'protocol') : '';
 }
 
 /**

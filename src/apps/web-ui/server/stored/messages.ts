@@ -3,7 +3,7 @@ import { readTableFiles } from '../../../../analysis/compare/distinguish/inputs.
 import type { RunsSummary } from '../../../../analysis/compare/index.ts';
 import {
   collectFields,
-  formatFieldValues,
+  formatFields,
   type StoredSimulation,
 } from '../../../../analysis/results/index.ts';
 import type {
@@ -67,9 +67,9 @@ export function fieldsMessage(
     graphs: manifest.graphs.filter(({ name }) => name === only.graph),
     executions: manifest.executions.slice(only.execution - 1, only.execution),
   };
-  const fields = [...collectFields({ manifest: { ...manifest, ...part } as typeof manifest })];
+  const fields = collectFields({ manifest: { ...manifest, ...part } as typeof manifest });
   return Object.fromEntries(
-    fields.map(([name, values]) => [wellFormed(name), wellFormed(formatFieldValues(values))]),
+    Object.entries(formatFields(fields)).map((entry) => entry.map(wellFormed)),
   );
 }
 

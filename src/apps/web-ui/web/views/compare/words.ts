@@ -9,12 +9,7 @@ import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';
 import { count } from '../../format.ts';
 import { isRumor } from '../../graph/paint.ts';
-import {
-  createContrastingTitles,
-  type Titled,
-  titleText,
-  withParameters,
-} from '../../simulation-titles.ts';
+import { createTitles, type Titled, titleText, withParameters } from '../../simulation-titles.ts';
 
 type Named = Pick<
   Compared,
@@ -24,7 +19,7 @@ type Named = Pick<
 /** Returns a unique label for each execution: its strategy, plus the settings in which the executions differ. */
 export function createExecutionLabels(all: readonly Named[]): string[] {
   const hasGraphs = listDistinctGraphs(all).length > 1;
-  return createContrastingTitles(all.map(toTitled)).map((title, index) =>
+  return createTitles(all.map(toTitled), 'together').map((title, index) =>
     titleText(title, hasGraphs ? all[index].contestant?.graph : ''),
   );
 }

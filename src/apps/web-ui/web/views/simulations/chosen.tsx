@@ -4,7 +4,7 @@ import {
   type Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { goTo, linkWith, placeLink } from '../../place.ts';
-import { createContrastingTitles, titleText } from '../../simulation-titles.ts';
+import { createTitles, titleText } from '../../simulation-titles.ts';
 import { isOver } from './job-state.ts';
 import { MAX_SELECTED, parseSelected } from './selection.ts';
 
@@ -71,7 +71,7 @@ function choiceTitles(chosen: readonly string[], simulations: readonly Simulatio
     simulations.find((simulation) => simulation.folder === folder),
   );
   const stored = [...new Set(found.filter((simulation) => simulation !== undefined))];
-  const titles = createContrastingTitles(stored);
+  const titles = createTitles(stored, 'together');
   return found.map((simulation, index) => {
     if (simulation === undefined) return chosen[index];
     const { graph, execution } = choices[index];

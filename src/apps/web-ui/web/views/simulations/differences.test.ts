@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { differences, differingFields } from './differences.ts';
+import { differingFields } from '../../../../../analysis/compare/distinguish/fields.ts';
+import { differences } from './differences.ts';
 import { findFacets } from './rows.ts';
 
 const club = (fields: Record<string, string>, graph = 'club') => ({

@@ -1,8 +1,7 @@
+import type { WithFields } from '../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { PARAMETER_FIELDS, SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import { createTitles } from '../../simulation-titles.ts';
-
-type WithFields = Pick<Simulation, 'fields'>;
 
 /** The fields that hold strategy parameters. */
 export const STRATEGY_FIELDS = [...PARAMETER_FIELDS, 'parameters'];
@@ -40,18 +39,6 @@ export function differences<
         ).map(({ details }, index) => [group[index], details.join(' · ')] as const),
     ),
   );
-}
-
-/**
- * Returns the names of the fields whose values differ within a group of simulations. A field named `graph <name>` holds
- * the hash of that graph, and is compared only among the simulations that use the graph.
- */
-export function differingFields(group: readonly WithFields[]): string[] {
-  const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));
-  return [...names].filter((name) => {
-    const known = group.filter(({ fields }) => name in fields || !name.startsWith('graph '));
-    return new Set(known.map((entry) => getFieldValue(entry, name) ?? '-')).size > 1;
-  });
 }
 
 /** Returns the value of a field or, if it is absent, its default. Returns undefined if there is neither. */

@@ -1,5 +1,6 @@
 import pLimit from 'p-limit';
 import { useEffect, useRef } from 'preact/hooks';
+import { timedProtocolOf } from '../../../../../analysis/compare/distinguish/fields.ts';
 import type {
   GetSimulationResponse,
   Simulation,
@@ -10,7 +11,7 @@ import { useRequest } from '../../calls/use-request.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith } from '../../place.ts';
-import { displayName, formatSubject, timedProtocolOf } from '../../simulation-titles.ts';
+import { displayName, formatSubject } from '../../simulation-titles.ts';
 import { watchLink } from './selection.ts';
 import { resultTexts } from './words.ts';
 

@@ -1,3 +1,8 @@
+import {
+  listFields,
+  MINOR_FIELDS,
+  timedProtocolOf,
+} from '../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { nameTables } from '../../../../../model/table-names.ts';
 import {
@@ -5,9 +10,7 @@ import {
   fieldName,
   fieldTexts,
   formatSubject,
-  MINOR_FIELDS,
   nameText,
-  timedProtocolOf,
 } from '../../simulation-titles.ts';
 import { getFieldValue, STRATEGY_FIELDS } from './differences.ts';
 
@@ -125,7 +128,7 @@ const MAX_VALUES = 40;
  * simulations differ are included.
  */
 export function findFacets(simulations: readonly Faceted[]): Facet[] {
-  const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));
+  const names = listFields(simulations);
   const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
   return [...new Set(['kind', 'protocol', 'strategy', 'graph', 'faults', 'preset', ...names])]
     .filter((name) => !MINOR_FIELDS.test(name) && !STRATEGY_FIELDS.includes(name))

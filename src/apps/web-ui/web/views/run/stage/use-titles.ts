@@ -5,7 +5,6 @@ import type {
 } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useSimulations } from '../../../calls/simulations.ts';
 import {
-  createContrastingTitles,
   createTitles,
   type Title,
   type Titled,
@@ -56,7 +55,7 @@ export function useTitles(
     );
     const all = [...new Set([...listed, ...executions, second ?? current])];
     const titles = createTitles(all);
-    const pair = createContrastingTitles(second === undefined ? [current] : [current, second]);
+    const pair = createTitles(second === undefined ? [current] : [current, second], 'together');
     const isSameSubject = pair[0].subject === pair[1]?.subject;
     return {
       own: titles[all.indexOf(current)],

@@ -1,14 +1,12 @@
+import {
+  differingFields,
+  isFollowing,
+  MINOR_FIELDS,
+} from '../../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
-import {
-  createTitles,
-  fieldName,
-  findDifferingFields,
-  formatSubject,
-  MINOR_FIELDS,
-  nameText,
-} from '../../../simulation-titles.ts';
-import { differingFields, getFieldValue, STRATEGY_FIELDS } from '../differences.ts';
+import { createTitles, fieldName, formatSubject, nameText } from '../../../simulation-titles.ts';
+import { getFieldValue, STRATEGY_FIELDS } from '../differences.ts';
 import type { Row } from '../rows.ts';
 import { MAX_RANKED, MAX_SELECTED, selectedParam } from '../selection.ts';
 
@@ -153,8 +151,7 @@ export function groupTitle(
       !STRATEGY_FIELDS.includes(name) &&
       (!first.isTimed || (isShared(name) && !MINOR_FIELDS.test(name))),
   );
-  const isDistinguishing = findDifferingFields(members, names);
-  const fields = names.filter((name) => isDistinguishing.get(name) !== false);
+  const fields = names.filter((name) => !isFollowing(members, name));
   const varied = [...(algorithms.size > 1 ? ['strategy'] : []), ...fields].map(fieldName);
   const strategy =
     first.algorithm === 'default' ? 'the default strategy' : nameText(first.algorithm);

@@ -2,10 +2,11 @@ import { SWEEPS } from '../../model/settings.ts';
 import { describeRuns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { Cell } from '../../simulation/storage/index.ts';
+import { NONE } from '../compare/distinguish/fields.ts';
 import type { StoredSimulation } from './simulations.ts';
 
 /** Maps each field of a simulation to the distinct values that the field has across the simulation's runs. */
-export type Fields = ReadonlyMap<string, readonly Cell[]>;
+type Fields = ReadonlyMap<string, readonly Cell[]>;
 
 /**
  * Fields that are not collected. Each either differs only when another field differs too, or is already shown in the
@@ -45,18 +46,9 @@ export function collectFields({ manifest }: Pick<StoredSimulation, 'manifest'>):
   return fields;
 }
 
-/**
- * Returns the names of fields in which these simulations differ. Graphs are only compared with graphs of the same name.
- */
-export function differingFields(simulations: readonly Fields[]): string[] {
-  const names = new Set(simulations.flatMap((fields) => [...fields.keys()]));
-  return [...names].filter((name) => {
-    const known = simulations.filter((fields) => fields.has(name) || !name.startsWith('graph '));
-    return new Set(known.map((fields) => formatFieldValues(fields.get(name)))).size > 1;
-  });
-}
-
-/** Formats the values of a field, such as "1.5, 3". */
-export function formatFieldValues(values: readonly Cell[] | undefined): string {
-  return (values ?? []).map((value) => value ?? '-').join(', ') || '-';
+/** Formats the values of each field, such as "1.5, 3". */
+export function formatFields(fields: Fields): Record<string, string> {
+  const format = (values: readonly Cell[]) =>
+    values.map((value) => value ?? NONE).join(', ') || NONE;
+  return Object.fromEntries(Array.from(fields, ([name, values]) => [name, format(values)]));
 }
