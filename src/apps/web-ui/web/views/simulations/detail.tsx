@@ -1,6 +1,10 @@
 import { lazy, Suspense } from 'preact/compat';
-import { selectColumns } from '../../../../../analysis/answer/answer.ts';
-import type { Execution } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { type Cell, selectColumns } from '../../../../../analysis/answer/answer.ts';
+import type {
+  Execution,
+  GetSimulationResponse,
+  Summary,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
 import { AnswerCells, AnswerHeads } from '../../answer/answer.tsx';
 import { useCall } from '../../calls/use-request.ts';
@@ -20,110 +24,29 @@ const GraphMeasures = lazy(() =>
   import('../../measures/graph-measures.tsx').catch(() => ({ default: () => <></> })),
 );
 
+interface DetailProps {
+  readonly folder: string;
+  readonly params: URLSearchParams;
+  readonly chosen: readonly string[];
+  readonly onChoose: (choice: string, isChosen: boolean) => void;
+}
+
 /** The details of a simulation: statistics by graph and execution, and the runs of the selected execution. */
-export function Detail({
-  folder,
-  params,
-  chosen,
-  onChoose,
-}: {
-  folder: string;
-  params: URLSearchParams;
-  chosen: readonly string[];
-  onChoose: (choice: string, isChosen: boolean) => void;
-}) {
+export function Detail(props: DetailProps) {
+  const { folder, params } = props;
   const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
-  const { manifest, graphs, executions, summaries } = value;
+  const { manifest, graphs, summaries } = value;
   const { isTimed, isWithoutGraph, hasManifest } = value.simulation!;
-  const table = JSON.parse(value.outcomes || '{"columns": [], "rows": []}');
-  const outcomes = selectColumns(table, ({ priority }) => priority <= 2);
-  const graph = params.get('graph') ?? '';
-  const execution = Number(params.get('execution')) || 0;
-  const parametersByExecution = formatParameters(executions, isTimed);
+  const { graph, execution } = readOpenRuns(params);
   // Show the measures of only one graph at a time, because a simulation can have hundreds of graphs.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
   const total = (field: 'runs' | 'cutOff') =>
     summaries.reduce((sum, summary) => sum + summary[field], 0);
   return (
     <div class="detail">
-      <Scroll label="Statistics">
-        <table>
-          <caption class="unseen">Statistics by graph and execution</caption>
-          <thead>
-            <tr>
-              <th scope="col">
-                <span class="unseen">Compare</span>
-              </th>
-              <Heads names={['Graph']} />
-              <Heads names={['Nodes', 'Edges']} isNumber />
-              <Heads names={['Parameters']} />
-              <Heads names={['Runs']} isNumber />
-              <AnswerHeads table={outcomes} />
-              <th scope="col">
-                <span class="unseen">List of runs</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {summaries.map((summary, row) => {
-              const at = { folder, graph: summary.graph, execution: summary.execution };
-              const choice = selectedParam(at);
-              const size = graphs.find(({ name }) => name === summary.graph);
-              const isOpen = graph === summary.graph && execution === summary.execution;
-              const parameters = parametersByExecution.get(summary.execution);
-              return (
-                <tr key={choice}>
-                  <td>
-                    <input
-                      type="checkbox"
-                      checked={chosen.includes(choice)}
-                      aria-label={`Compare ${parameters || 'the runs'} on ${summary.graph}`}
-                      onChange={({ currentTarget }) => onChoose(choice, currentTarget.checked)}
-                    />
-                  </td>
-                  <td>
-                    <a href={watchLink(at, isTimed)}>
-                      <Name text={summary.graph} />
-                    </a>
-                  </td>
-                  <td class="number">
-                    {size === undefined ? '–' : count(size.nodes)}
-                    <CountNote number={size?.leftOutNodes} what="left out" />
-                  </td>
-                  <td class="number">
-                    {size === undefined ? '–' : count(size.edges)}
-                    <CountNote number={size?.addedEdges} what="added" />
-                  </td>
-                  <td>
-                    <Name text={parameters || '–'} />
-                  </td>
-                  <td class="number">{count(summary.runs)}</td>
-                  <AnswerCells cells={outcomes.rows[row]} />
-                  <td>
-                    <button
-                      type="button"
-                      aria-expanded={isOpen}
-                      onClick={() =>
-                        goTo(
-                          linkWith('simulations', params, {
-                            graph: isOpen ? null : summary.graph,
-                            execution: isOpen ? null : `${summary.execution}`,
-                          }),
-                          { replace: true },
-                        )
-                      }
-                    >
-                      Runs
-                    </button>
-                  </td>
-                </tr>
-              );
-            })}
-          </tbody>
-        </table>
-      </Scroll>
+      <StatisticsTable {...props} about={value} />
       {total('cutOff') > 0 && (
         <p class="quiet">
           {cutOffText(total('cutOff'), total('runs'))}. These runs are included in the statistics
@@ -156,6 +79,110 @@ export function Detail({
         )}
       </p>
     </div>
+  );
+}
+
+/** Returns the graph and the execution whose runs are listed. The graph is empty if none are. */
+function readOpenRuns(params: URLSearchParams): { graph: string; execution: number } {
+  return { graph: params.get('graph') ?? '', execution: Number(params.get('execution')) || 0 };
+}
+
+interface TableProps extends DetailProps {
+  readonly about: GetSimulationResponse;
+}
+
+/** The main outcomes of each execution on each graph. */
+function StatisticsTable(props: TableProps) {
+  const { simulation, executions, summaries } = props.about;
+  const table = JSON.parse(props.about.outcomes || '{"columns": [], "rows": []}');
+  const outcomes = selectColumns(table, ({ priority }) => priority <= 2);
+  const parametersByExecution = formatParameters(executions, simulation!.isTimed);
+  return (
+    <Scroll label="Statistics">
+      <table>
+        <caption class="unseen">Statistics by graph and execution</caption>
+        <thead>
+          <tr>
+            <th scope="col">
+              <span class="unseen">Compare</span>
+            </th>
+            <Heads names={['Graph']} />
+            <Heads names={['Nodes', 'Edges']} isNumber />
+            <Heads names={['Parameters']} />
+            <Heads names={['Runs']} isNumber />
+            <AnswerHeads table={outcomes} />
+            <th scope="col">
+              <span class="unseen">List of runs</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {summaries.map((summary, row) => (
+            <StatisticsRow
+              key={`${summary.execution} ${summary.graph}`}
+              {...props}
+              summary={summary}
+              parameters={parametersByExecution.get(summary.execution)}
+              cells={outcomes.rows[row]}
+            />
+          ))}
+        </tbody>
+      </table>
+    </Scroll>
+  );
+}
+
+interface RowProps extends TableProps {
+  readonly summary: Summary;
+  readonly parameters: string | undefined;
+  readonly cells: readonly Cell[];
+}
+
+/** One execution on one graph, with the controls that select it for a comparison and list its runs. */
+function StatisticsRow(props: RowProps) {
+  const { folder, params, chosen, onChoose, about, summary, parameters, cells } = props;
+  const { graph, execution } = summary;
+  const at = { folder, graph, execution };
+  const choice = selectedParam(at);
+  const size = about.graphs.find(({ name }) => name === graph);
+  const open = readOpenRuns(params);
+  const isOpen = open.graph === graph && open.execution === execution;
+  const toggled = isOpen ? { graph: null, execution: null } : { graph, execution: `${execution}` };
+  const toggleRuns = () => goTo(linkWith('simulations', params, toggled), { replace: true });
+  return (
+    <tr>
+      <td>
+        <input
+          type="checkbox"
+          checked={chosen.includes(choice)}
+          aria-label={`Compare ${parameters || 'the runs'} on ${graph}`}
+          onChange={({ currentTarget }) => onChoose(choice, currentTarget.checked)}
+        />
+      </td>
+      <td>
+        <a href={watchLink(at, about.simulation!.isTimed)}>
+          <Name text={graph} />
+        </a>
+      </td>
+      <td class="number">
+        {size === undefined ? '–' : count(size.nodes)}
+        <CountNote number={size?.leftOutNodes} what="left out" />
+      </td>
+      <td class="number">
+        {size === undefined ? '–' : count(size.edges)}
+        <CountNote number={size?.addedEdges} what="added" />
+      </td>
+      <td>
+        <Name text={parameters || '–'} />
+      </td>
+      <td class="number">{count(summary.runs)}</td>
+      <AnswerCells cells={cells} />
+      <td>
+        <button type="button" aria-expanded={isOpen} onClick={toggleRuns}>
+          Runs
+        </button>
+      </td>
+    </tr>
   );
 }
 
