@@ -261,7 +261,7 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
     const form = 'graph=none&nodes=40&protocol=swim&duration=60s&repetitions=1&seed=1';
     await page.goto(`${page.url().split('#')[0]}#/start?${form}`);
     await page.locator('summary', { hasText: 'Schedule of faults' }).click();
-    await press(page, page.getByRole('button', { name: 'graceful leave' }));
+    await press(page, page.getByRole('button', { name: 'leave' }));
     const schedule = page.getByRole('textbox', { name: 'Schedule of faults' });
     const lines = [
       await schedule.inputValue(),
@@ -286,7 +286,8 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
       .getByRole('img', { name: /^rolling restart. From 30.0 s, node \d+ is away/ })
       .waitFor();
     const lanes = await page.locator('.lane > span').allInnerTexts();
-    if (`${lanes}` !== 'partition,loss,rolling restart,leave') wrong.push(`the lanes are ${lanes}`);
+    if (`${lanes}` !== 'partition,burst of loss,rolling restart,leave')
+      wrong.push(`the lanes are ${lanes}`);
     const entry = (words: string) => page.locator('.entries li', { hasText: words }).first();
     await page
       .locator('.members')

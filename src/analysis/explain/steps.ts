@@ -41,7 +41,7 @@ export function listSteps({
   isEstimated,
 }: Explanation): Step[] {
   const changes = faults.flatMap((subject) => {
-    const [begins, ends] = describeFault(subject, nameOf);
+    const [begins, ends] = describeFaultSteps(subject, nameOf);
     return [
       ...(begins === null ? [] : [{ time: subject.from, text: begins, subject }]),
       ...(subject.until <= end ? [{ time: subject.until, text: ends, subject }] : []),
@@ -142,7 +142,10 @@ function describeEvent(event: NodeEvent, nameOf: Explanation['nameOf']): string 
 }
 
 /** Returns what happens when a fault begins and when it ends. A join has no beginning. */
-function describeFault(fault: FaultEvent, nameOf: Explanation['nameOf']): [string | null, string] {
+function describeFaultSteps(
+  fault: FaultEvent,
+  nameOf: Explanation['nameOf'],
+): [string | null, string] {
   const list = (nodes: readonly number[]) =>
     nodes.length > 4
       ? formatCount(nodes.length, 'node')

@@ -6,7 +6,6 @@ import type { Observation } from './observation.ts';
 import {
   type FaultWindow,
   fallsBetweenItems,
-  faultName,
   faultWindows,
   findLastChange,
   isStaggered,
@@ -16,6 +15,7 @@ import {
   startEarlyText,
   timeText,
   unfinishedText,
+  windowName,
 } from './timeline.ts';
 import type { Problem } from './verdict.ts';
 
@@ -66,7 +66,7 @@ export function describeMiss(
   const isStaged = from > window.from;
   const stage = window.isRolling ? 'last batch of the ' : 'last ';
   const latest = isStaggered(window) ? 'latest start of the ' : '';
-  const fault = `the ${latest}${isStaged ? stage : ''}${faultName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
+  const fault = `the ${latest}${isStaged ? stage : ''}${windowName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
   if (runs[0].spreadsUntil === undefined) {
     const which = missed === runs.length ? 'the runs' : `${missed} of ${runs.length} runs`;
     const problem = `${which} ended before ${fault}`;
@@ -90,7 +90,7 @@ export function describeMiss(
       fix: msg`add a node that stays up to ${setting('source')}`,
     };
   return {
-    problem: `the ${faultName(window)} from ${timeText(from)} to ${timeText(until)} began and ended between two consecutive items`,
+    problem: `the ${windowName(window)} from ${timeText(from)} to ${timeText(until)} began and ended between two consecutive items`,
     fix: outlastFaults(observation),
   };
 }
@@ -106,7 +106,7 @@ export function describeRarity(
   expected?: Readonly<Record<'strikes' | 'factor', number>>,
 ): Problem {
   const isAboutItems = runs[0]?.spreadsUntil !== undefined;
-  const never = `the ${faultName(window)} never stopped a running node${isAboutItems ? ' while an item could feel it' : ''}`;
+  const never = `the ${windowName(window)} never stopped a running node${isAboutItems ? ' while an item could feel it' : ''}`;
   if (window.meanWait === undefined)
     return {
       problem: never,
@@ -131,7 +131,7 @@ export function describeRarity(
 /** Describes a fault whose nodes are gone before it begins. */
 export function describeIdleFault(window: FaultWindow): Problem {
   return {
-    problem: `the ${faultName(window)} at ${timeText(window.from)} selects only nodes that have stopped permanently by then`,
+    problem: `the ${windowName(window)} at ${timeText(window.from)} selects only nodes that have stopped permanently by then`,
     fix: 'select other nodes, or remove that fault',
   };
 }

@@ -5,6 +5,7 @@
 
 import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { durationText } from '../../base/schema/units.ts';
+import { faultName } from '../../model/faults/fault-names.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import {
@@ -158,10 +159,9 @@ export function minutesText(ms: number): string {
   return `${Math.ceil(ms / 60_000)}min`;
 }
 
-/** Returns the noun that sentences use for a fault. */
-export function faultName({ kind, isRolling }: FaultWindow): string {
-  if (isRolling) return 'rolling restart';
-  return kind === 'slow' ? 'slowdown' : kind === 'loss' ? 'burst of loss' : kind;
+/** Returns the name of a window's fault. */
+export function windowName({ kind, isRolling }: FaultWindow): string {
+  return faultName(isRolling ? 'rollingRestart' : kind);
 }
 
 /** Returns advice on how to move a fault to the start of the runs. */
@@ -177,5 +177,5 @@ export function startEarlyText(
 
 /** Says that a fault outlasts the runs. */
 export function unfinishedText(scenario: Scenario, window: FaultWindow): string {
-  return `runs ended at ${timeText(readWorkload(scenario).duration)}, but the ${faultName(window)} ${isStaggered(window) ? 'may last' : 'lasts'} until ${timeText(window.until)}`;
+  return `runs ended at ${timeText(readWorkload(scenario).duration)}, but the ${windowName(window)} ${isStaggered(window) ? 'may last' : 'lasts'} until ${timeText(window.until)}`;
 }

@@ -1,5 +1,7 @@
 /** The result of a limit, a check or a search, and what it rests on. The library publishes these types. */
+
 import { formatCount, type Message } from '../../base/errors/index.ts';
+import { occurrenceNouns } from '../../model/faults/fault-names.ts';
 
 /** A pass, neither, or a failure. */
 export type Verdict = 'meets' | 'undecided' | 'fails';
@@ -80,13 +82,6 @@ export function sumEvidence(parts: readonly Partial<Evidence>[]): Evidence {
   };
 }
 
-const NOUNS: Readonly<Record<string, [singular: string, plural?: string]>> = {
-  crash: ['crash', 'crashes'],
-  churn: ['outage from churn', 'outages from churn'],
-  slow: ['slowdown'],
-  loss: ['burst of loss', 'bursts of loss'],
-};
-
 /** Returns a phrase such as "1,170 deliveries checked, through 12 of 12 restarts". */
 export function describeEvidence({
   runs,
@@ -103,10 +98,10 @@ export function describeEvidence({
   const through = [
     ...faults.map(
       ({ kind, applied, scheduled }) =>
-        `${applied.toLocaleString('en-US')} of ${formatCount(scheduled, ...(NOUNS[kind] ?? [kind]))}`,
+        `${applied.toLocaleString('en-US')} of ${formatCount(scheduled, ...occurrenceNouns(kind))}`,
     ),
     ...uncounted.map((kind) =>
-      kind === 'loss' ? 'random loss' : `an unknown number of ${NOUNS[kind]?.[1] ?? `${kind}s`}`,
+      kind === 'loss' ? 'random loss' : `an unknown number of ${occurrenceNouns(kind)[1]}`,
     ),
   ];
   const conditions =

@@ -6,12 +6,12 @@ import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
 import { isMembership } from '../../../model/protocols/timed-protocol.ts';
 import {
   type FaultWindow,
-  faultName,
   faultWindows,
   minutesText,
   readWorkload,
   type Scenario,
   timeText,
+  windowName,
 } from '../../../simulation/evidence/timeline.ts';
 import { percentText } from '../../answer/format.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
@@ -78,7 +78,7 @@ function findLateFault(experiment: Experiment): Objection | null {
   if (late === undefined) return null;
   return {
     reason: 'cut-short',
-    problem: `runs ended at ${timeText(duration)}, which may be before the detector reacts to the ${faultName(late)}`,
+    problem: `runs ended at ${timeText(duration)}, which may be before the detector reacts to the ${windowName(late)}`,
     fix: msg`use ${setting({ duration: minutesText(late.from + afterFaults) })}`,
   };
 }

@@ -6,11 +6,11 @@ import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { isRecovering } from '../../../simulation/evidence/faults.ts';
 import {
   type FaultWindow,
-  faultName,
   faultWindows,
   readWorkload,
   startEarlyText,
   timeText,
+  windowName,
 } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { isDeliveredShare, poolsRuns } from '../pooled.ts';
@@ -142,7 +142,7 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;
   const { items, duration } = readWorkload(experiment);
   const isSingle = windows.length === 1;
-  const name = isSingle ? faultName(windows[0]) : 'faults of the schedule';
+  const name = isSingle ? windowName(windows[0]) : 'faults of the schedule';
   const fixes = [
     from > 0 &&
       (isSingle

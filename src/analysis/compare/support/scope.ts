@@ -1,7 +1,7 @@
 /** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
-import { faultName, faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
+import { faultWindows, readWorkload, windowName } from '../../../simulation/evidence/timeline.ts';
 import { type Claim, type Experiment, findCounter } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
 
@@ -28,12 +28,12 @@ export function findProvisos(experiment: Experiment, claim: Claim, isMean: boole
     const { from, until, meanWait } = window;
     const lead = `the limit applies to the mean over ${items} items`;
     if (meanWait !== undefined)
-      return `${lead}, so the items affected by the ${faultName(window)} may still miss the limit`;
+      return `${lead}, so the items affected by the ${windowName(window)} may still miss the limit`;
     const during = Math.min(items, Math.ceil(until / interval)) - Math.ceil(from / interval);
     if (until === Infinity || during === items) return [];
     return during > 0
-      ? `${lead}, so the ${during} item${during === 1 ? '' : 's'} published during the ${faultName(window)} may still miss the limit`
-      : `no item was published during the ${faultName(window)}`;
+      ? `${lead}, so the ${during} item${during === 1 ? '' : 's'} published during the ${windowName(window)} may still miss the limit`
+      : `no item was published during the ${windowName(window)}`;
   });
   return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;
 }

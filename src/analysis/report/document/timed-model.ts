@@ -59,7 +59,7 @@ function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
   );
 }
 
-function describeFaults(faults: readonly Fault[]): (string | false)[] {
+function describeFaultModel(faults: readonly Fault[]): (string | false)[] {
   const has = (...kinds: Fault['kind'][]) => faults.some(({ kind }) => kinds.includes(kind));
   const hasField = (name: string) =>
     faults.some(({ values }) => (values[name] ?? 'false') !== 'false');
@@ -149,7 +149,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         broadcasts.some((row) => hasFault(row, 'partition', ...STOPS))) &&
         `Streams deliver messages in order. If a whole message is lost, it is retransmitted after ${windowed.some(isQuic) ? '200 ms (26 ms with "quic")' : '200 ms'} plus one round-trip time${windowed.length > 0 ? ', or earlier if the acknowledgment of a later segment reveals the loss' : ''}. This wait doubles with each attempt, until the stream timeout is reached.`,
       reliable.some(hasLoss) && 'Loss does not affect streams of the type "reliable".',
-      ...describeFaults(rows.flatMap(readFaults)),
+      ...describeFaultModel(rows.flatMap(readFaults)),
       has(/^warm_up_ms$/) &&
         'During the warm-up, nothing is published, nothing fails and nothing is counted.',
       has(

@@ -1,11 +1,8 @@
 /** Describes the faults of a simulation in words, for titles in the web UI. */
+
 import { formatCount } from '../../../../base/errors/index.ts';
-import {
-  type FaultKind,
-  type ListedFault,
-  listFaults,
-  sortEntries,
-} from '../../../../model/faults/fault-list.ts';
+import { type ListedFault, listFaults, sortEntries } from '../../../../model/faults/fault-list.ts';
+import { faultName } from '../../../../model/faults/fault-names.ts';
 import type { FaultSpec, LengthsSpec } from '../../../../model/faults/fault-spec.ts';
 
 const percent = (share: number) => `${Number((100 * share).toPrecision(10))} %`;
@@ -61,12 +58,6 @@ const FIELDS: Readonly<Record<string, (value: never) => string>> = {
 /** A longer schedule is described by its kinds of faults. */
 const MAX_DESCRIBED_ENTRIES = 3;
 
-const NAMES: Partial<Record<FaultKind, string>> = {
-  slow: 'delay',
-  rollingRestart: 'rolling restart',
-};
-const nameOf = (kind: FaultKind) => NAMES[kind] ?? kind;
-
 /** Returns one description for each fault, such as "10 % loss" or "crash of 10 % in round 2". */
 export function describeFaults({ loss, schedule = [], ...singles }: FaultSpec = {}): string[] {
   const entries = sortEntries({ schedule });
@@ -81,12 +72,12 @@ function describeFault({ kind, fault }: ListedFault): string {
   const words = Object.entries(fault)
     .filter(([, value]) => value !== undefined && value !== false)
     .map(([name, value]) => FIELDS[name]?.(value as never) ?? `${name} ${value}`);
-  return (kind === 'loss' ? words : [nameOf(kind), ...words]).join(' ');
+  return (kind === 'loss' ? words : [faultName(kind), ...words]).join(' ');
 }
 
 /** Returns a text such as "schedule of 12 faults (restart, loss)". */
 function summarize(entries: readonly ListedFault[]): string {
-  const kinds = [...new Set(entries.map(({ kind }) => nameOf(kind)))];
+  const kinds = [...new Set(entries.map(({ kind }) => faultName(kind)))];
   const named = kinds.slice(0, MAX_DESCRIBED_ENTRIES).join(', ');
   const more = kinds.length > MAX_DESCRIBED_ENTRIES ? ', …' : '';
   return `schedule of ${formatCount(entries.length, 'fault')} (${named}${more})`;

@@ -21,7 +21,7 @@ import { parseSizeMeasure, useCommunities, useSizes } from './stage/measures.ts'
 import { Stage } from './stage/stage.tsx';
 import { isAtOnce, useBeside, usePair } from './stage/use-pair.ts';
 import { useTitles } from './stage/use-titles.ts';
-import { describeFaults } from './words.ts';
+import { describeNodeStatus } from './words.ts';
 
 export interface RunScreenProps {
   readonly about: GetSimulationResponse;
@@ -160,7 +160,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
               node={selected}
               name={names[selected]}
               value={track.shown.values[selected]}
-              faults={describeFaults(track.shown.paint.affected, selected)}
+              faults={describeNodeStatus(track.shown.paint.affected, selected)}
               round={track.position.round - (track.position.exchange === null ? 0 : 1)}
               known={known}
               onRound={(round) => moments.go({ round, exchange: null })}

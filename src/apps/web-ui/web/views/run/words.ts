@@ -40,7 +40,7 @@ export function momentText(moment: Moment): string {
 }
 
 /** Describes the faults that affect a node, such as "down". Returns an empty string if there are none. */
-export function describeFaults(affected: Affected | undefined, node: number): string {
+export function describeNodeStatus(affected: Affected | undefined, node: number): string {
   return FAULTS.flatMap(([set, word]) => (hasNode(affected?.[set], node) ? [word] : [])).join(
     ' and ',
   );

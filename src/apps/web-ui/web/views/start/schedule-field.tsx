@@ -1,4 +1,5 @@
 import type { FaultKind } from '../../../../../model/faults/fault-list.ts';
+import { faultName } from '../../../../../model/faults/fault-names.ts';
 import { hintOf, labelOf } from '../../labels.ts';
 import { Field } from './field.tsx';
 import { appendExample, EXAMPLE_ENTRIES, SCHEDULE } from './schedule.ts';
@@ -29,13 +30,13 @@ export function ScheduleField({ value, problem, onInput }: ScheduleFieldProps) {
       </Field>
       <p class="row">
         Add:
-        {Object.entries(EXAMPLE_ENTRIES).map(([kind, [name]]) => (
+        {Object.keys(EXAMPLE_ENTRIES).map((kind) => (
           <button
             key={kind}
             type="button"
             onClick={() => onInput(appendExample(value, kind as FaultKind))}
           >
-            {name}
+            {faultName(kind)}
           </button>
         ))}
       </p>

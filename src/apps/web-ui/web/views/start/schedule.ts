@@ -6,24 +6,23 @@ import type { FaultKind } from '../../../../../model/faults/fault-list.ts';
 /** The name of the form's field. */
 export const SCHEDULE = 'faults.schedule';
 
-/** For each kind of fault, its name and the fields of an example. */
-export const EXAMPLE_ENTRIES: Readonly<Record<FaultKind, readonly [name: string, fields: string]>> =
-  {
-    restart: ['restart', 'count: 1, from: 10s, until: 15s'],
-    crash: ['crash', 'count: 1, at: 10s'],
-    leave: ['graceful leave', 'count: 1, at: 10s, until: 20s'],
-    rollingRestart: ['rolling restart', 'count: 3, at: 10s, batch: 1, down: 2s, wait: 3s'],
-    partition: ['partition', 'share: 0.5, from: 10s, until: 20s'],
-    loss: ['burst of loss', 'probability: 0.3, from: 10s, until: 20s'],
-    pause: ['pause', 'count: 1, from: 10s, until: 15s'],
-    slow: ['slow nodes', 'count: 1, delay: 2s, from: 10s, until: 20s'],
-    join: ['late join', 'count: 1, at: 10s'],
-    churn: ['churn', 'share: 0.1, session: {mean: 1min}, pause: {mean: 5s}'],
-  };
+/** For each kind of fault, the fields of an example. */
+export const EXAMPLE_ENTRIES: Readonly<Record<FaultKind, string>> = {
+  restart: 'count: 1, from: 10s, until: 15s',
+  crash: 'count: 1, at: 10s',
+  leave: 'count: 1, at: 10s, until: 20s',
+  rollingRestart: 'count: 3, at: 10s, batch: 1, down: 2s, wait: 3s',
+  partition: 'share: 0.5, from: 10s, until: 20s',
+  loss: 'probability: 0.3, from: 10s, until: 20s',
+  pause: 'count: 1, from: 10s, until: 15s',
+  slow: 'count: 1, delay: 2s, from: 10s, until: 20s',
+  join: 'count: 1, at: 10s',
+  churn: 'share: 0.1, session: {mean: 1min}, pause: {mean: 5s}',
+};
 
 /** Returns the text of a schedule with an example of a fault appended. */
 export function appendExample(text: string, kind: FaultKind): string {
-  const entry = `- ${kind}: {${EXAMPLE_ENTRIES[kind][1]}}`;
+  const entry = `- ${kind}: {${EXAMPLE_ENTRIES[kind]}}`;
   return [text.trimEnd(), entry].filter(Boolean).join('\n');
 }
 

@@ -1,6 +1,7 @@
 import { memo } from 'preact/compat';
 import { formatCount } from '../../../../../base/errors/index.ts';
-import { type Band, countText, faultText, kindName, layOutLanes, targetText } from './faults.ts';
+import { faultName } from '../../../../../model/faults/fault-names.ts';
+import { type Band, countText, faultText, layOutLanes, targetText } from './faults.ts';
 import type { Scene } from './scene.ts';
 import { timeText } from './words.ts';
 
@@ -30,7 +31,7 @@ export const FaultLanes = memo(({ scenes, length }: FaultLanesProps) => {
           const texts = bands.map((band) => bandText(band, names));
           const more = bands.length - MAX_SPOKEN;
           const label = [
-            `${kindName(kind)}${isShared ? '' : ` in the ${['first', 'second'][side]} run`}`,
+            `${faultName(kind)}${isShared ? '' : ` in the ${['first', 'second'][side]} run`}`,
             ...texts.slice(0, MAX_SPOKEN),
             ...(more > 0 ? [formatCount(more, 'more band')] : []),
           ];
@@ -41,7 +42,7 @@ export const FaultLanes = memo(({ scenes, length }: FaultLanesProps) => {
               role="img"
               aria-label={label.join('. ')}
             >
-              <span>{kindName(kind)}</span>
+              <span>{faultName(kind)}</span>
               <div>
                 {bands.map(({ from, until, faults }, at) => (
                   <span

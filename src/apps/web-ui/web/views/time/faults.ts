@@ -1,33 +1,31 @@
 /** Describes the faults of a recording, and lays them out as bands. Times are in milliseconds since its start. */
+
 import { formatCount } from '../../../../../base/errors/index.ts';
 import type { RecordedFault } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { occurrenceNouns } from '../../../../../model/faults/fault-names.ts';
 import { countNodes } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import { shortName } from '../../graph/names.ts';
 import { timeText } from './words.ts';
 
-/** For each kind of fault, in the order of the lanes: its name, the plural of its intervals, and the state of its nodes. */
-const KINDS = new Map<string, readonly [name: string, plural: string, state?: string]>([
-  ['partition', ['partition', 'partitions']],
-  ['loss', ['loss', 'bursts of loss']],
-  ['crash', ['crash', 'crashes', 'down after a crash']],
-  ['restart', ['restart', 'restarts', 'down for a restart']],
-  ['rollingRestart', ['rolling restart', 'batches', 'away for a rolling restart']],
-  ['leave', ['leave', 'leaves', 'leaving or gone']],
-  ['churn', ['churn', 'outages', 'down under churn']],
-  ['pause', ['pause', 'pauses', 'paused']],
-  ['slow', ['slow', 'slowdowns', 'slow']],
-  ['join', ['late join', 'pending joins', 'yet to join']],
-]);
+/** The state of the nodes that a kind of fault affects. */
+const STATES: Readonly<Record<string, string>> = {
+  crash: 'down after a crash',
+  restart: 'down for a restart',
+  rollingRestart: 'away for a rolling restart',
+  leave: 'leaving or gone',
+  churn: 'down under churn',
+  pause: 'paused',
+  slow: 'slow',
+  join: 'yet to join',
+};
 
-/** Returns the name of a kind of fault: "rolling restart". */
-export function kindName(kind: string): string {
-  return KINDS.get(kind)![0];
-}
+/** The kinds of faults, in the order of their lanes. */
+const KINDS = ['partition', 'loss', ...Object.keys(STATES)];
 
 /** Counts several faults of one kind: "12 restarts". */
 export function countText(faults: readonly RecordedFault[]): string {
-  return `${count(faults.length)} ${KINDS.get(faults[0].kind)![1]}`;
+  return `${count(faults.length)} ${occurrenceNouns(faults[0].kind)[1]}`;
 }
 
 /** Returns the faults that are active at a time. */
@@ -50,7 +48,7 @@ export function effectText(fault: RecordedFault, names: readonly string[]): stri
   const target = targetText(fault, names);
   if (kind === 'loss') return `${target} of messages are lost`;
   if (kind === 'partition') return describePartition(fault, names).join(' ');
-  const state = `${target} ${nodeCount === 1 ? 'is' : 'are'} ${KINDS.get(kind)![2]}`;
+  const state = `${target} ${nodeCount === 1 ? 'is' : 'are'} ${STATES[kind]}`;
   return kind === 'slow' ? `${state} by ${timeText(delay)}` : state;
 }
 
@@ -111,18 +109,16 @@ const MIN_GAP = 1 / 200;
  */
 export function layOutLanes(faults: readonly RecordedFault[], length: number): Lane[] {
   const byKind = Map.groupBy(faults, ({ kind }) => kind);
-  return [...KINDS.keys()]
-    .filter((kind) => byKind.has(kind))
-    .map((kind) => {
-      const bands: Band[] = [];
-      for (const fault of byKind.get(kind)!) {
-        const from = Math.max(0, fault.from);
-        if (bands.length === 0 || from >= bands.at(-1)!.until + MIN_GAP * length)
-          bands.push({ from, until: from, faults: [] });
-        const band = bands.at(-1)!;
-        band.faults.push(fault);
-        band.until = Math.max(band.until, Math.min(length, fault.until ?? Infinity));
-      }
-      return { kind, bands };
-    });
+  return KINDS.filter((kind) => byKind.has(kind)).map((kind) => {
+    const bands: Band[] = [];
+    for (const fault of byKind.get(kind)!) {
+      const from = Math.max(0, fault.from);
+      if (bands.length === 0 || from >= bands.at(-1)!.until + MIN_GAP * length)
+        bands.push({ from, until: from, faults: [] });
+      const band = bands.at(-1)!;
+      band.faults.push(fault);
+      band.until = Math.max(band.until, Math.min(length, fault.until ?? Infinity));
+    }
+    return { kind, bands };
+  });
 }

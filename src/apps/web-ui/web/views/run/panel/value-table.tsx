@@ -7,7 +7,7 @@ import { Name } from '../../../name.tsx';
 import { Heads, Scroll, VirtualRows } from '../../../table.tsx';
 import { useSettled } from '../../../use-settled.ts';
 import type { Position } from '../run-params.ts';
-import { describeFaults } from '../words.ts';
+import { describeNodeStatus } from '../words.ts';
 
 export interface ValueTableProps {
   readonly names: readonly string[];
@@ -77,7 +77,7 @@ function Rows({ names, values, rumor, held, affected, onSelect }: ValueTableProp
                     <Name text={name} />
                   </button>
                 )}
-                {affected && <span class="quiet"> {describeFaults(affected, node)}</span>}
+                {affected && <span class="quiet"> {describeNodeStatus(affected, node)}</span>}
               </th>
               <td class="number">{valueText(values[node], rumor)}</td>
               {rumor === null && <td>{held[node] > 0 ? 'yes' : ''}</td>}
