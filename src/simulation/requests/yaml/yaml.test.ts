@@ -5,7 +5,7 @@ import { LineCounter } from 'yaml';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { parseResources } from '../resources.ts';
-import { parseDocuments } from './documents.ts';
+import { parseDocuments } from '../../../graph/formats/trees/yaml-documents.ts';
 import { hostileYaml, LONG_YAML } from './hostile-yaml.fixture.ts';
 
 const parse = (text: string) =>

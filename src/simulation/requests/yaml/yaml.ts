@@ -1,8 +1,8 @@
 import { type Document, isNode, LineCounter } from 'yaml';
 import { inputError } from '../../../base/errors/index.ts';
 import { type Locate, readText } from '../../../graph/formats/index.ts';
-import { parseDocuments } from './documents.ts';
-import { checkNodes } from './nodes.ts';
+import { parseDocuments } from '../../../graph/formats/trees/yaml-documents.ts';
+import { checkNodes } from '../../../graph/formats/trees/yaml-nodes.ts';
 import { restoreStringFields } from './string-fields.ts';
 
 /** Maximum size of a file, in bytes. */
