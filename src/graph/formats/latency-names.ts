@@ -77,10 +77,30 @@ const MEDIAN = /\b(median|p ?50|50th)\b/;
 const EXTREME = /\b(min|max|best|worst|p ?\d+\b|\d+th\b)/;
 const OTHER =
   /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|id|seq|size|timestamp|date|interval|timeout)\b|bandwidth|throughput/;
+/** Matches the name of a count, unless it also has a unit or a statistic, as in `avg_of_5_probes`. */
+const COUNT = /\b(cnt|counts|num|nb|sent|received|rcvd|lost|probes|packets|hops|ttl)\b|^n\b|\bn$/;
+/** Matches names that may be latencies if the file has nothing else, but that are too doubtful to suggest. */
+const DOUBTFUL =
+  /\b(samples|pings|number|sum|total|dist|distance|len|length|km|miles|bw|capacity|speed)\b/;
 
 /** Checks whether a name indicates values that are not latencies, such as `jitter_ms`. */
 export function isOtherMeasure(name: string): boolean {
-  return OTHER.test(separateWords(name));
+  const words = separateWords(name);
+  const isTime = unitInName(name) !== undefined || (LATENCY.test(words) && isTypical(name));
+  return OTHER.test(words) || (COUNT.test(words) && !isTime);
+}
+
+function isTypical(name: string): boolean {
+  return [MEAN, MEDIAN].some((pattern) => pattern.test(separateWords(name)));
+}
+
+/** Returns the name that a message can suggest as the latency, if there is one. Users copy it without checking. */
+export function suggestLatencyName(names: readonly string[]): string | undefined {
+  const plausible = names.filter(
+    (name) => !isOtherMeasure(name) && !DOUBTFUL.test(separateWords(name)),
+  );
+  const likely = findLatencyNames(plausible);
+  return likely[0] ?? (plausible.length === 1 ? plausible[0] : undefined);
 }
 
 /**

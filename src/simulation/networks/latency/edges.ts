@@ -6,8 +6,8 @@
 import { inputError, type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
 import {
   findLatencyNames,
-  isOtherMeasure,
   roundTripMentions,
+  suggestLatencyName,
   unitInName,
   unitsInText,
 } from '../../../graph/formats/latency-names.ts';
@@ -55,10 +55,12 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
   const names = listNumericAttributes(source);
   const named = parseForm(spec).argument ?? WEIGHTS.find((name) => names.includes(name));
   const found = named === undefined ? findLatencyNames(names) : [named];
-  if (found.length < 2) return found[0] ?? WEIGHTS[0];
+  // A stored graph marks the attribute that was chosen, which today's rules may no longer choose.
+  const stored = names.find((name) => source.listedEdges!.attributes.has(LATENCY_PREFIX + name));
+  if (found.length < 2) return found[0] ?? stored ?? WEIGHTS[0];
   throw graphError(
     source.file,
-    msg`the edge latencies could be in any of the attributes ${found.map(quoted).join(', ')}: specify which one, as in ${settingFor(found[0])}`,
+    msg`the edge latencies could be in any of the attributes ${found.map(quoted).join(', ')}: specify which one, as in ${settingFor(suggestLatencyName(found) ?? 'NAME')}`,
     FIELD,
   );
 }
@@ -205,7 +207,7 @@ export function edgeLatency(
   };
   const range = delayRange(delays);
   // Weights are not necessarily times, so their size suggests neither round trips nor seconds.
-  if (original !== 'weight') warnings.push(...listDoubts(file, meaning, range));
+  if (original !== 'weight') warnings.push(...listDoubts(file, meaning, delays));
   const summary = msg`latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning)}`;
   return { latency: { kind: 'edges', delays }, summary, range: describeRange(range) };
 }
@@ -216,13 +218,13 @@ export function edgeLatency(
  */
 function suggestOtherAttributes(source: GraphSource): Message {
   const names = listNumericAttributes(source);
-  const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
+  const likely = suggestLatencyName(names);
   const has =
     names.length === 0
       ? 'no numeric attributes'
       : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
   return likely === undefined
-    ? msg`${has}: add latencies to the graph file, or use another latency, such as ${setting({ latency: '10ms..150ms' })}`
+    ? msg`${has}: ${names.length > 1 ? msg`if one of them is the latency, name it as in ${settingFor('NAME')}; otherwise, ` : ''}add latencies to the graph file, or use another latency, such as ${setting({ latency: '10ms..150ms' })}`
     : msg`${has}: if ${quoted(likely)} is the latency, use ${settingFor(likely)}`;
 }
 
@@ -233,8 +235,10 @@ function warnAboutUnusedAttributes(
   used: string,
 ): Message[] {
   const isChosen = parseForm(spec).argument !== undefined;
-  const [alternative] =
-    used === 'weight' && !isChosen ? findLatencyNames(listNumericAttributes(source)) : [];
+  const alternative =
+    used === 'weight' && !isChosen
+      ? suggestLatencyName(findLatencyNames(listNumericAttributes(source)))
+      : undefined;
   const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
   return [
     alternative !== undefined &&

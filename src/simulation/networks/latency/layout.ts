@@ -4,6 +4,7 @@ import {
   findLatencyNames,
   isOtherMeasure,
   parseLatency,
+  suggestLatencyName,
 } from '../../../graph/formats/latency-names.ts';
 import { quotedList, resolveColumn } from '../../../graph/formats/lists/columns.ts';
 import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
@@ -77,6 +78,10 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
     !(
       filled.some((column) => /^[-+.\d]/.test(top[column])) ||
       [from, to].some((end) => sites.has(regionKey(top[end] ?? '')))
+    );
+  if (ends === null && hasHeader && siteColumns.length > 2 && siteColumns.length < filled.length)
+    throw table.error(
+      `the sites may be in any of the columns ${quotedList(siteColumns.map((column) => top[column]))}: call two of them "from" and "to"`,
     );
   if (ends === null && filled.length !== 3 && (siteColumns.length !== 2 || filled.length < 3))
     throw table.error(`this is not a latency table: ${LATENCY_TABLE.form}`);
@@ -299,7 +304,10 @@ function chooseLatency(
     found.length === 0
       ? `none of the columns ${quotedList(names)} looks like a latency`
       : `the latencies may be in any of the columns ${quotedList(found)}`;
+  const latencyColumn = suggestLatencyName(found);
   throw error(
-    msg`${problem}: specify the column, as in ${setting({ latencyColumn: found[0] ?? names[0] })}`,
+    latencyColumn === undefined
+      ? msg`${problem}: if one of them holds the latencies, name it with ${setting('latencyColumn')}`
+      : msg`${problem}: specify the column, as in ${setting({ latencyColumn })}`,
   );
 }

@@ -7,6 +7,7 @@ import {
   quoted,
   setting,
 } from '../../../base/errors/index.ts';
+import { median } from '../../../base/statistics/summary.ts';
 import {
   LATENCY_UNITS,
   roundTripMentions,
@@ -96,20 +97,23 @@ export function describeRange(range: readonly [low: number, high: number]): stri
  */
 const MAX_PLAUSIBLE_DELAY = 250_000;
 
-/** Numbers that are all below this many microseconds suit either one data center, or a wide network in seconds. */
+/** A median below this many microseconds suits either one data center, or a wide network in seconds. */
 const MIN_PLAUSIBLE_DELAY = 1000;
 
-/** Returns warnings if the defaults, one-way times in milliseconds, may not be what a file means. */
+/** Returns warnings if the defaults, one-way times in milliseconds, may not be what a file means. `delays` are in microseconds. */
 export function listDoubts(
   file: string,
   { roundTrip, latencyUnit }: LatencyMeaning,
-  [low, high]: readonly number[],
+  delays: Float64Array,
 ): Message[] {
+  const [low, high] = delayRange(delays);
   const doubts = warnIfLikelyRoundTrip(file, roundTrip, high);
-  if (latencyUnit !== undefined || high === 0 || high >= MIN_PLAUSIBLE_DELAY) return doubts;
+  if (latencyUnit !== undefined || high === 0 || low >= MIN_PLAUSIBLE_DELAY) return doubts;
+  // Measurements in seconds have a few outliers above 1, and zeros say nothing about the unit.
+  if (median(delays.filter((delay) => delay > 0)) >= MIN_PLAUSIBLE_DELAY) return doubts;
   return [
     ...doubts,
-    msg`${file}: all latencies are below 1 ms, so the numbers may be seconds (${describeRange([1000 * low, 1000 * high])}). If they are, use ${setting({ latencyUnit: 's' })}; otherwise, use ${setting({ latencyUnit: 'ms' })}.`,
+    msg`${file}: the median latency is below 1 ms, so the numbers may be seconds (${describeRange([1000 * low, 1000 * high])}). If they are, use ${setting({ latencyUnit: 's' })}; otherwise, use ${setting({ latencyUnit: 'ms' })}.`,
   ];
 }
 
@@ -130,14 +134,10 @@ function warnIfLikelyRoundTrip(
     : [];
 }
 
-/** Returns the minimum and maximum of the delays whose index passes `isCounted`, or zeros if there are none. */
-export function delayRange(
-  delays: Float64Array,
-  isCounted: (index: number) => boolean = () => true,
-): [low: number, high: number] {
+/** Returns the minimum and maximum of the delays, or zeros if there are none. */
+export function delayRange(delays: Float64Array): [low: number, high: number] {
   let [low, high] = [Infinity, 0];
   for (let index = 0; index < delays.length; index++) {
-    if (!isCounted(index)) continue;
     low = Math.min(low, delays[index]);
     high = Math.max(high, delays[index]);
   }

@@ -149,8 +149,8 @@ test('an ambiguous table names a flag that works', async () => {
       4,
     ],
     ['from,to,ms,avg_queue_delay\na,b,4,1\n', '--latency-column ms', { latencyColumn: 'ms' }, 4],
-    ['from,to,jitter_ms\na,b,4\n', '--latency-column jitter_ms', { latencyColumn: 'jitter_ms' }, 4],
-    ['a,b,4,6\nb,a,4,6\n', '--latency-column 3', { latencyColumn: '3' }, 4],
+    ['from,to,jitter_ms\na,b,4\n', 'with --latency-column', { latencyColumn: 'jitter_ms' }, 4],
+    ['a,b,4,6\nb,a,4,6\n', 'with --latency-column', { latencyColumn: '3' }, 4],
     ['# Round trips, not one-way\na,b,4\n', '--round-trip to halve', { roundTrip: true }, 2],
     [
       '# In seconds (the old file was in ms)\na,b,4\n',

@@ -15,6 +15,7 @@ import {
 import { parseDecimal } from '../../../graph/formats/decimal.ts';
 import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
+import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
 import {
   ambiguousPointWarning,
@@ -104,13 +105,20 @@ async function readRegions(
   const { sites, samples } = reader;
   const { names: all, siteOf } = sites.resolve();
   const { columnless = [], rowless = [] } = sides ? findUnmatched(table, sites, siteOf, sides) : {};
-  const refuse = (problem: string) => inputError(problem, { place: file });
+  const refuse = (problem: Message) => inputError(problem, { place: file });
   if (samples.size() === 0) throw refuse(`the table has no latencies: ${LATENCY_TABLE.form}`);
   const { ms, hasRepeats, failures } = samples.medians(siteOf, all.length);
-  const { names, delays, leftOut, missingZeros, warnings } = completeTable(all, ms, refuse);
+  const isEdgeList = layout.kind === 'pairs' && !reader.hasEmptyCells();
+  const otherFix = isEdgeList ? suggestGraph(table, layout, meaning) : '';
+  const { names, delays, leftOut, missingZeros, warnings } = completeTable(
+    all,
+    ms,
+    refuse,
+    otherFix,
+  );
   const zeros = missingZeros + failures;
   const regions = createRegions(names, delays);
-  const range = delayRange(delays, (cell) => names.length === 1 || cell % (names.length + 1) !== 0);
+  const between = delays.filter((_, cell) => names.length === 1 || cell % (names.length + 1) !== 0);
   const stated: LatencyMeaning = reader.hasOnlyUnits()
     ? { ...meaning, latencyUnit: 'ms' }
     : meaning;
@@ -118,7 +126,7 @@ async function readRegions(
     `latencies between ${formatCount(names.length, 'site')}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
     describeMeaning(stated),
-    describeRange(range),
+    describeRange(delayRange(between)),
     zeros > 0 && `${formatCount(zeros, 'zero')} read as missing`,
     leftOut.length > 0 && `skipped for lack of data: ${quotedList(leftOut)}`,
     `called ${regionTableName(regions)} in results`,
@@ -138,8 +146,24 @@ async function readRegions(
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn(msg`${setting('latencyColumn')} has no effect: this table is a matrix.`);
-  for (const doubt of listDoubts(file, stated, range)) warn(doubt);
+  for (const doubt of listDoubts(file, stated, between)) warn(doubt);
   return regions;
+}
+
+/** Returns the advice to read a list of pairs as a graph, with the settings that give the same columns and latencies. */
+function suggestGraph(
+  { rows }: Table,
+  { header, from, to, latency }: PairLayout,
+  { roundTrip }: LatencyMeaning,
+): Message {
+  const detected = header === null ? [0, 1] : findNamedEndpoints(rows);
+  const needsColumns = !(detected?.includes(from) && detected.includes(to));
+  const settings = {
+    latency: `edges:${header?.[latency] || `column${latency + 1}`}`,
+    ...(roundTrip && { roundTrip }),
+    ...(needsColumns && { columns: [from, to].map((end) => header?.[end] || end + 1) }),
+  };
+  return msg`. If the rows are the links of a network, give this file as the graph, without ${setting('nodes')}, and use ${setting(settings)}`;
 }
 
 function findTableMeaning(
@@ -177,6 +201,7 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
   const sites = createSites(table);
   const samples = createSamples();
   let [withUnit, withPoint, withComma] = [0, '', ''];
+  let hasEmptyCells = false;
 
   /**
    * Parses a latency such as "4e-2", "42,5" or "42.5ms", and returns NaN if the text is invalid. "1,234" also gives
@@ -199,7 +224,10 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
     let value = parseDecimal(row.codes, start, end);
     if (!(value >= 0) || start === end) {
       const text = textAt(row, cell);
-      if (NO_LATENCY.test(text)) return;
+      if (NO_LATENCY.test(text)) {
+        hasEmptyCells = true;
+        return;
+      }
       value = parseText(text);
     } else if (
       withPoint === '' &&
@@ -227,7 +255,13 @@ function createCellReader(table: Table, meaning: LatencyMeaning) {
     sites.connect(from, to);
   }
 
-  return { sites, samples, add, hasOnlyUnits: () => withUnit === samples.size() };
+  return {
+    sites,
+    samples,
+    add,
+    hasEmptyCells: () => hasEmptyCells,
+    hasOnlyUnits: () => withUnit === samples.size(),
+  };
 }
 
 /** Calls `onRow` for each row below the header. */

@@ -1,5 +1,5 @@
 /** Turns the samples of latencies between sites into one delay for each pair. */
-import { type Message, quoted } from '../../../base/errors/index.ts';
+import { type Message, msg, quoted } from '../../../base/errors/index.ts';
 import { growArray } from '../../../graph/edge-list.ts';
 import { INTRA_REGION_LATENCY_MS } from '../../../model/time/regions.ts';
 
@@ -95,11 +95,13 @@ const MAX_ESTIMATED_SHARE = 0.25;
  *
  * @param ms the latencies in milliseconds, with NaN for missing values; modified in place
  * @param refuse creates the error to throw from a description of the problem
+ * @param otherFix ends the error for a table with too many gaps
  */
 export function completeTable(
   all: readonly string[],
   ms: Float64Array,
-  refuse: (problem: string) => Error,
+  refuse: (problem: Message) => Error,
+  otherFix: Message = '',
 ): CompleteTable {
   let missingZeros = removeMissingZeros(ms, all.length);
   const between = (from: number, to: number) => {
@@ -127,7 +129,7 @@ export function completeTable(
     `between ${quoted(names[Math.floor(cell / count)])} and ${quoted(names[cell % count])}`;
   const warnings = [
     ...warnOfZeros(delays, count, pairText),
-    ...estimateMissing(delays, count, pairText, refuse),
+    ...estimateMissing(delays, count, pairText, (problem) => refuse(msg`${problem}${otherFix}`)),
   ];
   return {
     names,
