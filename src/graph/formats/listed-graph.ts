@@ -3,8 +3,9 @@ import { type Label, parseIntegerLabel } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
 import { isNumeric } from './numeric-attributes.ts';
+import { formatPosition } from './position-names.ts';
 
-/** The attributes of a node or an edge. Only strings, numbers and booleans count as values; lists do not. */
+/** The attributes of a node or an edge. Only strings, numbers, booleans and a node's pair of coordinates count as values. */
 export type Values = Iterable<readonly [name: string, value: unknown]>;
 
 /** A node of a format that lists nodes and edges separately. */
@@ -54,8 +55,7 @@ export function collectListed(
     names.set(id, integer < 0 ? name : integer);
     into.node(name);
     if (isByLabel) into.nodeAttribute(name, 'id', id);
-    for (const [key, value] of values)
-      into.nodeAttribute(name, key, typeof (value ?? null) === 'object' ? '' : String(value));
+    for (const [key, value] of values) into.nodeAttribute(name, key, formatValue(key, value));
   }
 
   const resolveEndpoint = (edge: ListedEdge, end: 'source' | 'target'): Label => {
@@ -75,6 +75,11 @@ export function collectListed(
   }
   if (isByLabel || nodes.every(({ label }) => label === undefined)) return format;
   return `${format}, nodes named by id because ${labels.has(undefined) ? 'some have no label' : 'labels repeat'}`;
+}
+
+function formatValue(name: string, value: unknown): string {
+  if (Array.isArray(value)) return formatPosition(name, value) ?? '';
+  return typeof (value ?? null) === 'object' ? '' : String(value);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { formatCount, type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
+import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
 import type { Start } from '../../model/index.ts';
@@ -8,7 +9,6 @@ import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import { JOINED, LATITUDE } from '../networks/latency/coordinates.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
 import { findUploadAttribute } from '../networks/uploads.ts';
@@ -112,7 +112,7 @@ function unusedAttributes({ graphs, spec }: Planned): Message[] {
   const withUploads = graphs.filter(({ source }) => findUploadAttribute(source) !== undefined);
   const places = [
     inTable(REGION) && 'regions',
-    (inTable(LATITUDE) || inTable(JOINED)) && 'distance',
+    [LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST].some(inTable) && 'distance',
   ].filter(Boolean);
   return [
     spec.upload !== 'nodes' &&

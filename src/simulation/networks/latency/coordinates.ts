@@ -2,6 +2,13 @@
 
 import { type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import {
+  EITHER_FIRST,
+  LATITUDE,
+  LATITUDE_FIRST,
+  LONGITUDE,
+  LONGITUDE_FIRST,
+} from '../../../graph/formats/position-names.ts';
 import { MISSING } from '../../../graph/formats/tables/cells.ts';
 import { type Graph, type GraphSource, labelOf } from '../../../graph/index.ts';
 import {
@@ -13,20 +20,11 @@ import type { Latency } from '../../../model/time/settings.ts';
 import { graphError } from '../../networks/graph-error.ts';
 import { FIELD } from './form.ts';
 
-/** The names of an attribute that holds the latitude. */
-export const LATITUDE = /^lat(itude)?$/i;
-
-/**
- * The attribute names that real-world files use for coordinates, and each coordinate's limit in degrees. Plain x and y
- * are not accepted, because they are usually layout positions.
- */
+/** The attribute names of each coordinate, and its limit in degrees. */
 const COORDINATES = [
   { what: 'latitude', names: LATITUDE, max: 90 },
-  { what: 'longitude', names: /^(lon|long|lng|longitude)$/i, max: 180 },
+  { what: 'longitude', names: LONGITUDE, max: 180 },
 ] as const;
-
-/** The names of an attribute that holds both coordinates, as in "48.85,2.35". The latitude is first, as in ISO 6709. */
-export const JOINED = /^(coords?|coordinates|loc|lat(itude)?[\W_]*(lon|long|lng|longitude))$/i;
 
 const RADIANS = Math.PI / 180;
 
@@ -38,7 +36,54 @@ export function listCoordinateAttributes(source: GraphSource): (string | undefin
 
 function findJoined(source: GraphSource): string | undefined {
   const isSeparate = COORDINATES.some(({ names }) => findAttribute(source, names));
-  return isSeparate ? undefined : findAttribute(source, JOINED);
+  if (isSeparate) return undefined;
+  // A "location" may also be the name of a city.
+  const hasPairs = (name: string) => listPairs(source, name).length > 0;
+  return (
+    findAttribute(source, LATITUDE_FIRST) ??
+    findAttribute(source, LONGITUDE_FIRST) ??
+    findAttribute(source, { test: (name) => EITHER_FIRST.test(name) && hasPairs(name) })
+  );
+}
+
+/** Returns the values of an attribute that are pairs of numbers. */
+function listPairs(source: GraphSource, name: string): number[][] {
+  const pairs = attributeTexts(source, name)?.map(splitPair) ?? [];
+  return pairs.flatMap((pair) => (pair?.every(isNumeric) ? [pair.map(Number)] : []));
+}
+
+/**
+ * Returns the order of the coordinates in an attribute that holds both. It follows from the name, or from a number that
+ * is too large for a latitude.
+ *
+ * @throws GossipError `input` if neither shows the order, and the name has no customary one
+ */
+function findOrder(source: GraphSource, name: string, warnings: Message[]): readonly Coordinate[] {
+  const reversed = COORDINATES.toReversed();
+  if (LONGITUDE_FIRST.test(name)) return reversed;
+  if (/^lat/i.test(name)) return COORDINATES;
+  const pairs = listPairs(source, name);
+  const possible = [COORDINATES, reversed].filter((order) =>
+    pairs.every((pair) => pair.every((degrees, at) => Math.abs(degrees) <= order[at].max)),
+  );
+  const fix =
+    'rename it to "lon_lat" if the longitude is first, or to "lat_lon" if the latitude is';
+  if (possible.length !== 1 && EITHER_FIRST.test(name)) {
+    const problem =
+      possible.length === 0
+        ? 'are too large for degrees: give the nodes the attributes "latitude" and "longitude"'
+        : `could be in either order: ${fix}`;
+    throw graphError(
+      source.file,
+      msg`${setting({ latency: 'distance' })} needs coordinates, but the pairs in the node attribute ${quoted(name)} ${problem}`,
+      FIELD,
+    );
+  }
+  const [order = COORDINATES] = possible;
+  warnings.push(
+    `${source.name}: ${quoted(name)} is read as the ${order[0].what} and then the ${order[1].what}; ${possible.length === 1 ? 'the other order would give a latitude beyond 90 degrees' : `to state the order, ${fix}`}`,
+  );
+  return order;
 }
 
 /**
@@ -54,13 +99,11 @@ export function distanceLatency(
   warnings: Message[],
 ): Latency {
   const { graph, name } = source;
-  const [latitudes, longitudes] = COORDINATES.map((coordinate) => readDegrees(source, coordinate));
   const joined = findJoined(source);
-  if (joined !== undefined && !/^lat/i.test(joined)) {
-    warnings.push(
-      `${name}: ${quoted(joined)} is read as the latitude and then the longitude; if the order is the opposite, split it into the attributes "longitude" and "latitude"`,
-    );
-  }
+  const order = joined === undefined ? COORDINATES : findOrder(source, joined, warnings);
+  const [latitudes, longitudes] = COORDINATES.map((coordinate) =>
+    readDegrees(source, coordinate, order),
+  );
   const unlocated = [...latitudes.keys()].filter((node) =>
     Number.isNaN(latitudes[node] + longitudes[node]),
   );
@@ -97,8 +140,11 @@ function createCoordinateError(
   has: string,
 ): Error {
   const joined = findJoined(source);
+  const pair = LATITUDE_FIRST.test(joined ?? '')
+    ? 'latitude and longitude in degrees, as in "48.85,2.35"'
+    : 'two coordinates in degrees';
   const fix = joined
-    ? `${joined} to its latitude and longitude in degrees, as in "48.85,2.35"`
+    ? `${joined} to its ${pair}`
     : `${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`;
   return graphError(
     source.file,
@@ -108,7 +154,11 @@ function createCoordinateError(
 }
 
 /** Returns the given coordinate of each node, or NaN where it is missing. */
-function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array {
+function readDegrees(
+  source: GraphSource,
+  coordinate: Coordinate,
+  order: readonly Coordinate[],
+): Float64Array {
   const joined = findJoined(source);
   const name = joined ?? findAttribute(source, coordinate.names);
   if (name === undefined) {
@@ -121,7 +171,7 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
   const texts = attributeTexts(source, name) ?? new Array<string>(source.graph.nodeCount).fill('');
   return Float64Array.from(texts, (whole, node) => {
     if (whole === '' || MISSING.includes(whole)) return Number.NaN;
-    const text = joined ? splitPair(whole)?.[COORDINATES.indexOf(coordinate)] : whole;
+    const text = joined ? splitPair(whole)?.[order.indexOf(coordinate)] : whole;
     if (text === undefined) throw createCoordinateError(source, coordinate, node, quoted(whole));
     if (isNumeric(text) && Math.abs(Number(text)) <= coordinate.max) return Number(text);
     throw createCoordinateError(source, coordinate, node, isNumeric(text) ? text : quoted(text));
