@@ -16,6 +16,7 @@ import { extractTitle, separatorName, type Table } from '../tables/table.ts';
 import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './ambiguities.ts';
 import { findLayout, type Layout, resolveColumn } from './columns.ts';
 import { createComments } from './comments.ts';
+import { findNamedEndpoints } from './names.ts';
 
 /** Matches one key of networkx edge data such as {'weight': 3}, and captures its value if that is a number. */
 const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
@@ -132,9 +133,16 @@ function hasTab({ text, cells, count }: Row): boolean {
 }
 
 function unevenError(
-  { hasHeader, ends, width, firstLine, separator, reading, error }: Layout,
+  { rows, hasHeader, ends, width, firstLine, separator, reading, error }: Layout,
   row: Row,
 ): Error {
+  // The usual advice would read a table of nodes above the edges as further edges.
+  const header = rows.find((other) => findNamedEndpoints([other]) !== null);
+  if (header !== undefined && header.line >= row.line)
+    return error(
+      msg`the file seems to have several tables. If the edges begin with this header, use ${setting({ skipLines: header.line - 1 })}`,
+      header.line,
+    );
   const asList = msg`If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}. `;
   return error(
     msg`this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${setting({ columns: ends.map((end) => end + 1) })}`,

@@ -11,6 +11,7 @@ import { readAdjacencyList, readSif } from './adjacency-list.ts';
 import { readEdgeList } from './edge-list.ts';
 import { isMatrix, readEdgeIndex, readMatrix } from './matrix.ts';
 import { findNamedEndpoints } from './names.ts';
+import { isRepetita, readRepetita } from './repetita.ts';
 
 /**
  * Reads a graph from a text file with rows of cells. The format is inferred from the first lines, unless the user
@@ -26,6 +27,8 @@ export async function readList(
   named?: InputFormat,
 ): Promise<FileMetadata> {
   const sample = await openSample(chunks, into);
+  if (into.reading.inputFormat === undefined && isRepetita(sample))
+    return readRepetita(sample, into);
   const format = into.reading.inputFormat ?? detectFormatFromLines(sample, named);
   if (format === 'metis') return readMetis(sample, into);
   if (format === 'dimacs') return readDimacs(sample, into);
