@@ -97,7 +97,10 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   const format = reading.inputFormat ?? detectFormat(start, named);
   const reader = format && FORMATS[format]?.[0];
   if (reader !== undefined) {
-    const [control] = LIST_OPTIONS.filter((field) => reading[field] !== undefined);
+    // The fields of records in JSON count as columns.
+    const control = LIST_OPTIONS.find(
+      (field) => reading[field] !== undefined && !(format === 'json' && field === 'columns'),
+    );
     if (control !== undefined)
       into.warn(
         msg`${setting({ [control]: reading[control] })} has no effect: this file is not a table.`,

@@ -1,4 +1,4 @@
-import { inputError, type Place, quoted } from '../../base/errors/index.ts';
+import { inputError, msg, type Place, quoted, setting } from '../../base/errors/index.ts';
 import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
@@ -6,6 +6,9 @@ import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.
 import { isNumeric } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 import { wholeText } from './text.ts';
+import { parseJsonTree } from './trees/json.ts';
+import { collectTree } from './trees/to-graph.ts';
+import type { TreeFile } from './trees/tree.ts';
 
 const MAX_BYTES = 256 << 20;
 
@@ -56,6 +59,7 @@ export async function readJson(
  * - node-link JSON, such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"}, …]}
  * - the formats of Cytoscape, graphology, lnd and Core Lightning
  * - a list of edges
+ * - nodes that list their peers
  *
  * Returns null if the JSON has an `apiVersion`, which means that it is a Kubernetes resource.
  *
@@ -67,11 +71,53 @@ export function parseNodeLink(file: string, text: string, reading?: Reading): Gr
   return about && into.finish(about);
 }
 
+/**
+ * Reads a YAML document that has one of the forms of `parseNodeLink`. Returns null if it has none.
+ *
+ * @param toTree returns the same document as a tree
+ */
+export function readYamlGraph(
+  file: string,
+  value: unknown,
+  toTree: () => TreeFile,
+  reading: Reading,
+): GraphSource | null {
+  const into = createCollector(file, reading);
+  const about = collectLists(toRecord(value), into) ?? collectTree(toTree(), into);
+  return about && into.finish(about);
+}
+
 function collectJson(text: string, into: Collector): FileMetadata | null {
-  const { file, reading } = into;
+  const { file } = into;
   const json = parseJson(file, text);
   if (json === null || json.apiVersion !== undefined) return null;
-  const lists = findLists(json, file);
+  const about = collectLists(json, into) ?? collectTree(parseJsonTree(file, text), into);
+  if (about !== null) return about;
+  throw inputError(
+    'this JSON is neither a graph nor a resource: a graph must have "nodes" and "links", as written by node_link_data in networkx, or edges with a "source" and a "target", or nodes whose "peers" are the ids of other nodes; a resource must have an apiVersion',
+    { place: file },
+  );
+}
+
+function hasBothLists({ nodes, links, edges }: UnknownRecord): boolean {
+  return Array.isArray(nodes) && Array.isArray(links ?? edges);
+}
+
+/** Returns null if the value is in no program's format, even below a wrapping key. */
+function collectLists(root: UnknownRecord, into: Collector): FileMetadata | null {
+  const { file, reading } = into;
+  let json = root;
+  let lists = findLists(json, file);
+  const wrapped = lists === null ? Object.values(root).map(toRecord).filter(hasBothLists) : [];
+  if (wrapped.length === 1) {
+    [json] = wrapped;
+    lists = findLists(json, file);
+  }
+  if (lists === null) return null;
+  if (reading.columns !== undefined)
+    into.warn(
+      msg`${setting({ columns: reading.columns })} has no effect: this file is not a table.`,
+    );
   const { isArc, weight } = lists;
   const skipped = Object.keys(Array.isArray(json) ? {} : json).find(
     (key) =>
@@ -126,7 +172,7 @@ function keepNumber(_key: string, value: unknown, { source }: { source: string }
 }
 
 /** Detects which program wrote the JSON, and returns its node and edge lists. */
-function findLists(json: UnknownRecord, file: string): Lists {
+function findLists(json: UnknownRecord, file: string): Lists | null {
   const { nodes, directed, channels = toRecord(json.result).channels } = json;
   if (directed !== undefined && typeof directed !== 'boolean')
     throw inputError('it must be true or false', { place: { file, field: 'directed' } });
@@ -212,7 +258,7 @@ function findLists(json: UnknownRecord, file: string): Lists {
   }
   const list = Array.isArray(json) ? json : nodes === undefined && edges;
   const plain = { format: 'JSON list of edges', field: list === edges ? field : '', isArc };
-  if (has(list, 'source') || has(list, 'from'))
+  if ((has(list, 'source') && has(list, 'target')) || (has(list, 'from') && has(list, 'to')))
     return { ...plain, edges: list as unknown[], ...inferEndpointFields(list) };
   if (Array.isArray(list) && arePairs(list)) {
     const objects = list.map(([source, target, more]) => ({
@@ -222,10 +268,7 @@ function findLists(json: UnknownRecord, file: string): Lists {
     }));
     return { ...plain, edges: objects };
   }
-  throw inputError(
-    'this JSON is neither a graph nor a resource: a graph must have "nodes" and "links", as written by node_link_data in networkx, and a resource must have an apiVersion',
-    { place: file },
-  );
+  return null;
 }
 
 /** Checks whether the first item of a list has a field. */

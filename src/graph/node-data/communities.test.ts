@@ -81,9 +81,9 @@ test('requires exactly one community for each node', async () => {
     /may hold the communities: club, block\. Rename/,
   );
   assert.match(await refused('node,x,y\nd,1,2\n'), /no column has the name "community"/);
-  assert.match(await refused('{"d": 1,\n"b": [1]}'), /line 2: expected JSON such as/);
-  assert.match(await refused('{}'), /expected JSON such as/);
-  assert.match(await refused('{"d": 1,\n"\\x": 1}'), /line 2: expected JSON such as/);
+  assert.match(await refused('{"d": 1,\n"b": [1]}'), /line 2: the entry "b" is a list/);
+  assert.match(await refused('{}'), /the table is empty/);
+  assert.match(await refused('{"d": 1,\n"\\x": 1}'), /line 2: invalid JSON/);
   assert.match(await refused('0,'.repeat(200_000)), /line 1: this line has more than 1000 cells/);
   assert.match(await refused('# nothing\n\n'), /c\.csv: the file is empty/);
 });

@@ -5,6 +5,8 @@
 
 import { statSync } from 'node:fs';
 import { inputError, type Message } from '../../base/errors/index.ts';
+import type { Columns } from '../formats/tables/cells.ts';
+import { readTableColumns, type TableKind } from '../formats/tables/table-file.ts';
 import type { GraphSource } from '../source.ts';
 import {
   type CompletedGraph,
@@ -14,8 +16,7 @@ import {
   numberCommunities,
   withCommunityAttribute,
 } from './attributes.ts';
-import { cellsFor, type Quantity } from './cells.ts';
-import { readNodeColumns } from './read-columns.ts';
+import { cellsFor, isQuantityHeader, type Quantity } from './cells.ts';
 import { VALUES, withValueAttribute, withValueTable } from './values.ts';
 
 /** Adds per-node data to a graph. Throws GossipError `input` if the data does not match the graph's nodes. */
@@ -35,7 +36,7 @@ const COMMUNITIES: Quantity = {
  *
  * - a table with a node and its community in each row, separated by commas, tabs or spaces, with or without a header
  * - a list with one community per line, in node order
- * - a JSON object that maps nodes to communities
+ * - JSON or YAML, such as an object that maps nodes to communities
  *
  * @throws GossipError `input` with the file and the line
  */
@@ -52,6 +53,17 @@ export async function readCommunities(file: string, warn: Warn = () => {}): Prom
 async function readValues(file: string, warn: Warn): Promise<AddNodeData> {
   const table = await readNodeColumns(file, VALUES, warn);
   return (source) => withValueTable(source, table);
+}
+
+function readNodeColumns(file: string, quantity: Quantity, warn: Warn): Promise<Columns> {
+  const { noun, plural } = quantity;
+  const kind: TableKind = {
+    form: `write a node and its ${noun} in each line`,
+    rows: 'values',
+    wrapper: new RegExp(`^(nodes|${noun}|${plural})$`, 'i'),
+    isHeader: ([{ cells }]) => isQuantityHeader(quantity, cells),
+  };
+  return readTableColumns(file, kind, warn);
 }
 
 const KINDS = {

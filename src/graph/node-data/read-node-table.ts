@@ -7,24 +7,17 @@ import {
   mixedDecimalMarksMessage,
   THOUSANDS,
 } from '../formats/tables/cells.ts';
-import type { Table } from '../formats/tables/table.ts';
 import {
   type FileContext,
-  readColumns,
+  readTableColumns,
   type TableKind,
-  withTableFile,
 } from '../formats/tables/table-file.ts';
-import {
-  createNodeTable,
-  formatNodeTable,
-  isNodeTableColumn,
-  MAX_NODE_TABLE_LENGTH,
-  TOO_LONG,
-} from './node-table.ts';
+import { NODE_RECORDS } from './node-records.ts';
+import { createNodeTable, formatNodeTable, MAX_NODE_TABLE_LENGTH, TOO_LONG } from './node-table.ts';
 
 const NODE_TABLE: TableKind = {
   form: 'write a header such as "node,region,upload" and a row for each node',
-  isHeader: ([{ cells }]) => cells.some(isNodeTableColumn),
+  ...NODE_RECORDS,
 };
 
 /**
@@ -42,8 +35,7 @@ export async function readNodeTables(
   for (const value of [values].flat()) {
     if (typeof value !== 'string' || value.includes('\n')) continue;
     const file = pathOf(value);
-    const read = (table: Table) => readColumns(table, NODE_TABLE);
-    const cells = await withTableFile(file, NODE_TABLE, warn, read, open);
+    const cells = await readTableColumns(file, NODE_TABLE, warn, open);
     rejectTotalsRow(cells);
     const { columns, lines, countColumn, nodeCount } = createNodeTable(
       withDecimalPoints(cells, warn),

@@ -9,6 +9,7 @@ import {
   placeText,
   setting,
 } from '../../base/errors/index.ts';
+import { isObject } from '../../base/schema/record.ts';
 import {
   fieldError,
   type Locate,
@@ -80,8 +81,17 @@ export async function readInputFile(
     documents = encodeAsChunks(text);
   }
   const { readYaml } = await import('./yaml/yaml.ts');
+  const parsed = await readYaml(file, documents);
+  if (parsed.length === 1 && isPlainData(parsed[0].value)) {
+    const { readYamlGraph } = await import('../../graph/formats/node-link.ts');
+    const graph = readYamlGraph(file, parsed[0].value, parsed[0].toTree, reading);
+    if (graph !== null) {
+      graphs.push(graph);
+      return;
+    }
+  }
   const errors: GossipError[] = [];
-  for (const { value, locate, warnings: documentWarnings } of await readYaml(file, documents)) {
+  for (const { value, locate, warnings: documentWarnings } of parsed) {
     warnings.push(...documentWarnings);
     await collectErrors(errors, () => {
       const kind = parseResourceKind(value, file, locate);
@@ -116,6 +126,11 @@ async function* encodeAsChunks(text: string): AsyncGenerator<Uint8Array> {
 
 function isJson(file: string): boolean {
   return /\.json(\.gz)?$/i.test(file);
+}
+
+/** Checks that a document is not meant as a resource or a study. */
+function isPlainData(value: unknown): boolean {
+  return isObject(value) && !['apiVersion', 'kind', 'spec', 'graphs'].some((key) => key in value);
 }
 
 function parseResourceKind(

@@ -11,6 +11,9 @@ export interface Columns {
   readonly separator: string;
 }
 
+/** Maximum number of columns of a table that is read into memory. */
+export const MAX_COLUMNS = 1000;
+
 /** Checks for an integer without a sign. */
 export const isInteger = (cell: string): boolean => /^\d+$/.test(cell);
 /** Checks for a number, with either a decimal point or a decimal comma. */

@@ -49,6 +49,8 @@ const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell
  */
 export const LATENCY_TABLE: TableKind = {
   form: 'write rows in the form "from,to,ms", or a matrix with the names of the sites in its first row and its first column',
+  rows: 'pairs',
+  wrapper: /latenc|delay|rtt|^ping|^(ms|matrix|edges|links)$/i,
   isHeader: (rows) => findEndpointColumns(rows) !== null || namesRowsBelow(rows),
 };
 

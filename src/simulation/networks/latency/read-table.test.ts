@@ -32,6 +32,20 @@ test('reads a pair of sites in each form', async () => {
     'from,to,ms\na,b,42.5\n',
     'a,b,42.5\nB,A,42.5\n',
     'a b 42.5ms\n',
+    'from,to,num_pings,n_rtt,rtt_cnt,rtt\na,b,9,9,9,85\n',
+    'from,to,avg_rtt_of_5_probes\na,b,85\n',
+    '{"a": {"b": 42.5}}',
+    '```json\n{"a": {"b": 42.5}}\n```\n',
+    '{"unit": "s", "a": {"a": null, "b": "0.0425"}, "b": null}',
+    '{"metadata": {"unit": "microseconds", "rtt": false}, "data": {"a": {"b": 42500}, "b": {}}}',
+    '{"sites": [{"id": "a"}], "pingData": {"a": {"b": {"min": "80", "avg": "85"}}, "b": {}}}',
+    '{"rtt_ms": {"a": {"b": [80, 85, 900]}, "b": {"a": []}}}',
+    '[{"region": "a", "averages": [{"regionTo": "b", "average": 42.5}]}, {"region": "b"}]',
+    '[{"src": "a", "dst": "b", "rtt": {"avg": 85, "cnt": 7}}]',
+    '{"first": {"from": "a", "to": "b", "ms": 42.5}}',
+    '{"from": "a", "to": "b", "ms": 40}\n{"from": "a", "to": "b", "ms": 45}\n',
+    '{"from": {"0": "a"}, "to": {"0": "b"}, "ms": {"0": 42.5}}',
+    '{"names": ["a", "b"], "ms": [[1, 42.5], [42.5, 1]]}',
     'Latencies,,,\n,,,\nfrom,,to,ms\na,,b,42.5\n',
     '\uFEFFlatency (ms);source;target\r\n42,5;a;b\r\n',
     ',from,to,ms\n0,a,b,42.5\n',
@@ -170,7 +184,14 @@ test('says what is wrong with a table, and where', async () => {
     ['', /empty: write rows in the form "from,to,ms"/],
     ['from,to,ms\n', /has no latencies/],
     ['a,b\nc,d\n', /not a latency table/],
-    ['{"a": {"b": 1}}', /this is JSON/],
+    ['a,b,note,ms\nx,y,ok,4', /any of the columns "a", "b", "note": call two/],
+    ['{"a": 1}', /this is not a table: write a record for each pair/],
+    ['{"a": {"b": 1},\n\n\n"b": {"a": "slow"}}', /line 4: the latency from "b" to "a" is "slow"/],
+    [
+      '{"p50": {"a": {"b": 1}, "b": {}}, "p99": {"a": {"b": 2}, "b": {}}}',
+      /any of the keys "p50", "p99"/,
+    ],
+    ['from,to,rtt_cnt\na,b,400', /none of the columns .* name it with --latency-column$/],
     ['0 1 2 3\n1 0 4 5.5\n', /has 2 rows of 4 numbers/],
     ['a,b,5\nb,c,6\n', /no latency between "a" and "c"/],
     ['a,b,5\na,c,-6\n', /t.csv, line 2.*from "a" to "c" is "-6"/],
@@ -259,6 +280,14 @@ test('small numbers are doubted only if their unit is assumed', async () => {
   assert.match((await read('a,b,0.2\n')).said, 'may be seconds (200 ms one way)');
   for (const text of ['from,to,ms\na,b,0.2\n', 'a,b,0.2ms\n', 'a,b,2\n'])
     assert.not.match((await read(text)).said, 'seconds');
+});
+
+test('reads YAML, whose comments are its title', async () => {
+  for (const end of ['\n', '\r\n', '\r']) {
+    const text = ['# Round trips', '2:', '  1: 85', '1: {}'].join(end);
+    const { names, ms } = await read(text, {}, 't.yaml');
+    assert.equal([names, ms[0][1]], [['2', '1'], 42.5]);
+  }
 });
 
 test.run();

@@ -4,8 +4,8 @@ import * as assert from 'uvu/assert';
 import { LineCounter } from 'yaml';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { slow } from '../../../base/slow.fixture.ts';
-import { parseResources } from '../resources.ts';
 import { parseDocuments } from '../../../graph/formats/trees/yaml-documents.ts';
+import { parseResources } from '../resources.ts';
 import { hostileYaml, LONG_YAML } from './hostile-yaml.fixture.ts';
 
 const parse = (text: string) =>

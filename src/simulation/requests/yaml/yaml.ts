@@ -1,6 +1,8 @@
 import { type Document, isNode, LineCounter } from 'yaml';
 import { inputError } from '../../../base/errors/index.ts';
 import { type Locate, readText } from '../../../graph/formats/index.ts';
+import type { TreeFile } from '../../../graph/formats/trees/tree.ts';
+import { convertDocument } from '../../../graph/formats/trees/yaml.ts';
 import { parseDocuments } from '../../../graph/formats/trees/yaml-documents.ts';
 import { checkNodes } from '../../../graph/formats/trees/yaml-nodes.ts';
 import { restoreStringFields } from './string-fields.ts';
@@ -11,6 +13,8 @@ const MAX_FILE_BYTES = 2 ** 28;
 /** A non-empty document of a YAML file. */
 export interface YamlDocument {
   readonly value: unknown;
+  /** Returns the document with the order and the spelling that it has in the file. */
+  readonly toTree: () => TreeFile;
   /** Returns the line of a field. */
   readonly locate: Locate;
   /** Warnings, one sentence each. */
@@ -34,7 +38,8 @@ export async function readYaml(
     restoreStringFields(document);
     const value = document.toJS();
     if (value === null) continue;
-    documents.push({ value, locate: (path) => findLine(document, path, lines), warnings });
+    const toTree = () => convertDocument(file, text, document, lines);
+    documents.push({ value, toTree, locate: (path) => findLine(document, path, lines), warnings });
   }
   if (documents.length > 0) return documents;
   throw inputError('the file is empty: it has no Graph and no Simulation', {

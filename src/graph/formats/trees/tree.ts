@@ -1,0 +1,45 @@
+/**
+ * The content of a JSON or YAML file. Plain objects cannot hold it: they move integer keys to the front, drop repeated
+ * keys, round long ids, and have no line numbers.
+ */
+
+/** A value, with all the values inside it. */
+export interface Tree {
+  readonly kind: 'scalar' | 'list' | 'object';
+  /** The value's key in an object, or its 0-based position in a list. */
+  readonly key: string;
+  readonly line: number;
+  /** A scalar as the file spells it. Empty for null, and for a list or an object. */
+  readonly text: string;
+  readonly children: readonly Tree[];
+}
+
+/** A parsed file. */
+export interface TreeFile {
+  readonly file: string;
+  readonly root: Tree;
+  /** The comments at the top of a YAML file. */
+  readonly comments?: string;
+}
+
+const NO_CHILDREN: readonly Tree[] = [];
+
+/** Creates a value that is neither a list nor an object. */
+export function createScalar(key: string, line: number, text: string): Tree {
+  return { kind: 'scalar', key, line, text, children: NO_CHILDREN };
+}
+
+/** Checks for a list or an object. */
+export function isBranch({ kind }: Tree): boolean {
+  return kind !== 'scalar';
+}
+
+/** Checks for null or an empty string. */
+export function isNull({ kind, text }: Tree): boolean {
+  return kind === 'scalar' && text === '';
+}
+
+/** Returns the keys of an object, in the order of the file. */
+export function keysOf({ children }: Tree): string[] {
+  return children.map(({ key }) => key);
+}

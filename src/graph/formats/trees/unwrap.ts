@@ -1,0 +1,117 @@
+/** Finds the table in a JSON or YAML file, which may wrap it in a key and put metadata beside it. */
+import { inputError } from '../../../base/errors/index.ts';
+import { quotedList } from '../lists/columns.ts';
+import { isBranch, isNull, keysOf, type Tree, type TreeFile } from './tree.ts';
+
+/** The part of a file that holds a table. */
+export interface Unwrapped {
+  readonly table: Tree;
+  /** The fields around the table. */
+  readonly metadata: readonly Tree[];
+  /** What the file says about the table, such as its unit. */
+  readonly title: string;
+}
+
+const DATA = /^(data|results?|items|rows|records|response)$/i;
+const METADATA = /^_?(meta|metadata|info|defaults)$/i;
+const DESCRIPTION = /^(title|description|_?comment|notes?|metric|measurement|type)$/i;
+const UNIT = /^(latency|rtt|delay)?[ _-]?units?$/i;
+
+/**
+ * Returns the table of a file.
+ *
+ * @param wrapper matches the keys under which such a table is expected
+ * @throws GossipError `input` if several fields could be the table
+ */
+export function unwrapTable({ file, root, comments = '' }: TreeFile, wrapper: RegExp): Unwrapped {
+  let table = root;
+  let metadata: Tree[] = [];
+  const titles = [comments];
+  let found = findTables(root, wrapper, true);
+  while (found.length > 0) {
+    if (found.length > 1) {
+      throw inputError(
+        `the table could be under any of the keys ${quotedList(found.map(({ key }) => key))}: keep only one of them in the file`,
+        { place: { file, line: found[0].line } },
+      );
+    }
+    metadata = metadata.concat(table.children.filter((field) => field !== found[0]));
+    [table] = found;
+    titles.push(table.key);
+    found = findTables(table, wrapper, DATA.test(table.key));
+  }
+  if (table.kind === 'object' && table.children.some(isBranch)) {
+    metadata = metadata.concat(table.children.filter(isMetadata));
+    table = { ...table, children: table.children.filter((field) => !isMetadata(field)) };
+  }
+  return { table, metadata, title: titles.concat(metadata.flatMap(describe)).join('\n') };
+}
+
+/** Checks whether a field among the records of an object is not itself a record. */
+function isMetadata(field: Tree): boolean {
+  if (isBranch(field)) return /^(_meta|_?metadata)$/i.test(field.key);
+  return UNIT.test(field.key) || DESCRIPTION.test(field.key);
+}
+
+/** Leaves out other fields, because a URL or "rtt": false would read as a mention of round trips. */
+function describe({ key, text, children }: Tree): string[] {
+  if (METADATA.test(key)) return children.flatMap(describe);
+  if (UNIT.test(key)) return [`unit: ${text}`];
+  if (DESCRIPTION.test(key)) return [text];
+  return text === 'true' ? [key] : [];
+}
+
+/**
+ * Returns the fields that may hold the table, or none if the value is the table itself.
+ *
+ * @param takesAnyKey false below a key that already names the table, where an unknown key is the name of a row
+ */
+function findTables(tree: Tree, wrapper: RegExp, takesAnyKey: boolean): Tree[] {
+  if (tree.kind !== 'object' || refersToItself(tree)) return [];
+  const branches = tree.children.filter(
+    ({ key, children }) => children.length > 0 && !METADATA.test(key),
+  );
+  const pickNamed = (fields: readonly Tree[]) =>
+    [wrapper, DATA]
+      .map((names) => fields.filter(({ key }) => names.test(key)))
+      .find(({ length }) => length > 0);
+  const tables = branches.filter(hasRows);
+  const named = pickNamed(tables);
+  if (named !== undefined) return named;
+  if (branches.length > 0 && branches.every(refersToItself)) return branches;
+  if (!takesAnyKey || areAlike(branches)) return [];
+  return tables.length > 0 ? tables : (pickNamed(branches) ?? []);
+}
+
+function hasRows({ children }: Tree): boolean {
+  return children.some(isBranch) && children.every((row) => isBranch(row) || isNull(row));
+}
+
+/** Checks for the records or the columns of one table: lists of scalars, or objects that mostly share a key. */
+function areAlike(branches: readonly Tree[]): boolean {
+  const [first, ...others] = branches;
+  if (others.length === 0 || others.some(({ kind }) => kind !== first.kind)) return false;
+  if (first.kind === 'list') return !branches.some(hasRows);
+  const keys = new Set(keysOf(first));
+  const sharing = others.filter(({ children }) => children.some(({ key }) => keys.has(key)));
+  return 2 * sharing.length > others.length;
+}
+
+/** Checks whether the entries of an object name each other, as those of a matrix or an adjacency list do. */
+export function refersToItself({ kind, children }: Tree): boolean {
+  if (kind !== 'object') return false;
+  const entries = children.filter((entry) => entry.text === '' && !METADATA.test(entry.key));
+  // A table and a summary such as {"nodes": 3} beside it differ in form.
+  const forms = entries
+    .filter((entry) => !entry.children.every(isNull))
+    .map((entry) => `${entry.kind} ${entry.children.some(isBranch)}`);
+  if (new Set(forms).size > 1) return false;
+  const keys = new Set(entries.map(({ key }) => key));
+  return entries.some((entry) => {
+    const isOther = (name: string) => name !== entry.key && keys.has(name);
+    if (entry.kind === 'object') return entry.children.some(({ key }) => isOther(key));
+    return entry.children.some((item) =>
+      [item, ...item.children].some(({ text }) => isOther(text)),
+    );
+  });
+}
