@@ -435,7 +435,7 @@ export const SETTINGS = {
   },
   nodeTable: {
     schema: z.string().min(1).max(MAX_NODE_TABLE_LENGTH, TOO_LONG),
-    help: 'a table of node attributes, such as "region", "latitude", "longitude", "upload" or "class". Without a graph, each row defines one node, or several nodes if the row has a value in the column "count". On the command line and in study files, give a file name; everywhere else, give the CSV text itself',
+    help: 'a table of node attributes, such as "region", "latitude", "longitude", "upload" or "class". Without a graph, each row defines one node, or several nodes if the row has a value in the column "count". On the command line and in study files, give a file name; everywhere else, give the text itself, as CSV or JSON',
     role: 'condition',
     flag: 'file',
     text: (table?: string) => (table === undefined ? 'none' : tableName(table)),

@@ -1661,7 +1661,7 @@ spec:
                   minimum: 2
                   maximum: 10000000
                 nodeTable:
-                  description: a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
+                  description: a table with attributes of the nodes, as CSV with a header, or as JSON. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
                   type: string
                   minLength: 1
                   maxLength: 32000

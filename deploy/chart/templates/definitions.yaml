@@ -1864,7 +1864,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 nodeTable:
-                  description: a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
+                  description: a table with attributes of the nodes, as CSV with a header, or as JSON. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count
                   maxLength: 32000
                   minLength: 1
                   type: string

@@ -472,7 +472,7 @@ export interface SettingOptions {
   readonly measureDecimals?: number;
   /** simulate this many nodes, without a graph file (default: the nodes of the graph) */
   readonly nodes?: number;
-  /** a table of node attributes, such as "region", "latitude", "longitude", "upload" or "class". Without a graph, each row defines one node, or several nodes if the row has a value in the column "count". On the command line and in study files, give a file name; everywhere else, give the CSV text itself (default: none) */
+  /** a table of node attributes, such as "region", "latitude", "longitude", "upload" or "class". Without a graph, each row defines one node, or several nodes if the row has a value in the column "count". On the command line and in study files, give a file name; everywhere else, give the text itself, as CSV or JSON (default: none) */
   readonly nodeTable?: string;
   /** number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network) */
   readonly peers?: number;

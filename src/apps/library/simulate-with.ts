@@ -57,7 +57,7 @@ export async function simulateWith(
 
 /**
  * Like `simulateWith`, but for a number of `nodes` instead of a graph. A bundle that imports only this function
- * contains no graph file parsers.
+ * contains no file parsers, so a `nodeTable` must be CSV.
  */
 export async function simulateNodes(
   options: SweepOptions & { readonly nodes: number },
@@ -80,9 +80,10 @@ export async function planCall(
   further?: z.ZodRawShape,
 ): Promise<PlannedCall> {
   const known = checkOptions(options, further);
-  if (graph === NO_GRAPH) return planOptions(options, known);
+  const nodeTable = nodeTableText(options.nodeTable);
+  if (graph === NO_GRAPH) return planOptions({ ...options, nodeTable }, known);
   const { source, notices, implied } = withNodeData(await readGraph(graph), options);
-  return planOptions({ ...options, ...implied }, known, source, notices);
+  return planOptions({ ...options, ...implied, nodeTable }, known, source, notices);
 }
 
 async function planOptions(
@@ -116,13 +117,12 @@ async function planOptions(
 }
 
 function toSettings(options: SweepOptions, graph?: GraphSource): Settings {
-  const { name = graph?.name, nodeTable, source } = options;
+  const { name = graph?.name, source } = options;
   // Here, a list of nodes is one value. Only a list of such lists is several.
   const isNodeList = Array.isArray(source) && !source.some(Array.isArray);
   return {
     ...options,
     name,
-    nodeTable: nodeTableText(nodeTable),
     source: isNodeList ? [source] : source,
   };
 }

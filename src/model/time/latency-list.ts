@@ -1,7 +1,7 @@
 /** Reads lists of latencies, for flags and for the web UI's form. It must not import the table of settings. */
 
 /** Matches file names whose extension indicates a table, such as .csv or .xlsx. */
-export const TABLE_FILE = /\.(csv|tsv|txt|dat|md|xlsx|gz)$/i;
+export const TABLE_FILE = /\.(csv|tsv|txt|dat|md|jsonl?|ya?ml|xlsx|gz)$/i;
 
 /**
  * Matches the start of a latency value. It is used to find where regions:A,B,C ends in a comma-separated list: items

@@ -1,6 +1,8 @@
 /** The schema of a Simulation resource. It has its own module, so that simulating in a browser does not load it. */
 import * as z from 'zod';
+import { fieldError } from '../../base/errors/index.ts';
 import { withRules } from '../../base/schema/index.ts';
+import { convertNodeTable } from '../../graph/node-data/node-records.ts';
 import {
   formatSettingHelp,
   LIVE_REPETITIONS,
@@ -43,7 +45,7 @@ const nodeTable = z
   )
   .optional()
   .describe(
-    'a table with attributes of the nodes, as CSV with a header. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count',
+    'a table with attributes of the nodes, as CSV with a header, or as JSON. If the field nodes is set, each row describes one node, or a group of nodes if the row has a value in the column count',
   );
 const regions = resourceRegionsSpec.optional().describe(formatSettingHelp(SETTINGS.regions));
 
@@ -84,6 +86,8 @@ export const simulationResource = z.strictObject({
 /**
  * Splits the spec of a Simulation resource into the simulation's own settings and the settings for deploying it on a
  * cluster.
+ *
+ * @throws GossipError `input` if a node table in JSON cannot be converted to CSV
  */
 export function splitResourceSpec(spec: z.infer<typeof simulationResource>['spec']): {
   spec: SimulationSpec;
@@ -91,7 +95,14 @@ export function splitResourceSpec(spec: z.infer<typeof simulationResource>['spec
 } {
   const isDeployment = ([field]: [string, unknown]) => Object.hasOwn(deploymentSpec.shape, field);
   const { repetitions = spec.live ? LIVE_REPETITIONS : 1 } = spec;
-  const entries = Object.entries({ ...spec, repetitions });
+  // Records with different fields can be longer as CSV than as JSON.
+  const table = nodeTable.safeParse(spec.nodeTable && convertNodeTable(spec.nodeTable));
+  if (!table.success) throw fieldError('nodeTable', table.error.issues[0].message);
+  const entries = Object.entries({
+    ...spec,
+    repetitions,
+    ...(table.data && { nodeTable: table.data }),
+  });
   return {
     spec: Object.fromEntries(entries.filter((entry) => !isDeployment(entry))) as SimulationSpec,
     deployment: Object.fromEntries(entries.filter(isDeployment)),

@@ -85,9 +85,12 @@ function parseStatus(status: unknown): SimulationStatus {
 function parseSpec(resource: RawSimulation): ParsedSimulation['requested'] {
   const value = asInFile(SIMULATION, resource);
   const parsed = simulationResource.safeParse(value);
-  if (parsed.success) return splitResourceSpec(parsed.data.spec);
-  const error = fieldError(simulationResource, parsed.error, value, '', () => undefined);
-  return error instanceof GossipError ? error.message : String(error);
+  try {
+    if (parsed.success) return splitResourceSpec(parsed.data.spec);
+    throw fieldError(simulationResource, parsed.error, value, '', () => undefined);
+  } catch (error) {
+    return error instanceof GossipError ? error.message : String(error);
+  }
 }
 
 /** Reduces a Graph or Simulation from the API server to the fields that it has in a YAML file. */

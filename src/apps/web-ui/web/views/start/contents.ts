@@ -1,4 +1,4 @@
-import { isMap, LineCounter, parseAllDocuments } from 'yaml';
+import { isCollection, LineCounter, parseAllDocuments } from 'yaml';
 import { nameFromGraphFile } from '../../../../../graph/formats/name.ts';
 
 /**
@@ -9,6 +9,8 @@ export interface Contents {
   /** The names of the graphs in the file. */
   readonly graphs: readonly string[];
   readonly simulations: readonly FoundSimulation[];
+  /** Whether the file is YAML that holds a plain graph instead of resources. */
+  readonly isPlainYaml?: boolean;
   /** The reason why the file could not be read. */
   readonly problem?: string;
 }
@@ -52,12 +54,9 @@ function mayHaveResources(file: string): boolean {
   return /\.(yaml|yml|json)(\.gz)?$/i.test(file);
 }
 
-/**
- * Returns whether parsing options apply to a file. They apply to plain graph files, but not to YAML files, which hold
- * resources.
- */
-export function takesReading(file: string): boolean {
-  return !/\.ya?ml$/i.test(file);
+/** Returns whether parsing options apply to a file. They apply to plain graph files, but not to resources. */
+export function takesReading(file: string, { isPlainYaml = false }: Contents): boolean {
+  return isPlainYaml || !/\.ya?ml$/i.test(file);
 }
 
 /** Returns the contents of a plain graph file: a single graph, named after the file. */
@@ -84,9 +83,10 @@ function contentsOfYaml(file: string, text: string): Contents {
       const { line } = lineCounter.linePos(error.pos[0]);
       return { graphs, simulations, problem: `line ${line}: invalid YAML: ${error.message}` };
     }
-    if (!isMap(document.contents)) continue;
-    // This is a graph in the node-link JSON format that networkx and d3 use.
-    if (!document.has('apiVersion') && document.has('nodes')) return namedAfter(file);
+    if (!isCollection(document.contents)) continue;
+    // This can only be a plain graph, such as nodes that list their peers.
+    if (documents.length === 1 && !document.has('apiVersion') && !document.has('kind'))
+      return { ...namedAfter(file), isPlainYaml: true };
     if (document.get('apiVersion') !== 'gossip.io/v1') continue;
     const name = asString(document.getIn(['metadata', 'name']));
     if (document.get('kind') === 'Graph') graphs.push(name);

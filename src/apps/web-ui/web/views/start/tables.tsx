@@ -19,7 +19,7 @@ export function TableButton({
     const { name, size } = file;
     if (name.includes(',') || !TABLE_FILE.test(name))
       throw new Error(
-        'Its name must have no comma, and end in .csv, .tsv, .txt, .md, .xlsx or .gz.',
+        'Its name must have no comma, and end in .csv, .tsv, .txt, .md, .json, .yaml, .xlsx or .gz.',
       );
     if (size > MAX_UPLOAD_BYTES)
       throw new Error(`It is larger than ${MAX_UPLOAD_BYTES / 2 ** 20} MiB.`);

@@ -40,7 +40,7 @@ export function useReading(graph: GraphChoice | null, opened: readonly OpenedFil
       BOOLEAN_FIELDS.includes(field) ? text === 'true' : text,
     ]);
     return {
-      file: given && takesReading(given.name) ? given.name : undefined,
+      file: given && takesReading(given.name, given.contents) ? given.name : undefined,
       texts,
       flags: spellFlag(Object.fromEntries(typed)),
       files: given ? [{ name: given.name, content: given.content, reading }] : [],
