@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { createInterface } from 'node:readline';
 import { buildExample, gossip } from '../e2e/programs/examples.ts';
-import { formatCount } from '../src/base/errors/index.ts';
+import { formatCount } from '../src/base/text/index.ts';
 import type { Launch } from '../src/simulation/programs/program.ts';
 import { compileProgram } from '../src/simulation/programs/wasm-program.ts';
 import { readCpuTime } from '../testing/process-figures.ts';

@@ -1,7 +1,7 @@
 /** Runs commands in this process, and reads only their exit codes and output. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { shellWord } from '../../src/base/errors/index.ts';
+import { shellWord } from '../../src/base/text/index.ts';
 import type { Candidate, Check, Row, Verdict } from './answer.ts';
 import { type Request, toArguments } from './request.ts';
 

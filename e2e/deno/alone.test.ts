@@ -115,7 +115,7 @@ test('deno task serve answers gRPC and /metrics with a custom strategy, and ends
 });
 
 test('deno task test passes, and names what it skips', () => {
-  const said = deno(['task', 'test', 'library/simulate.', 'base/errors/quote']);
+  const said = deno(['task', 'test', 'library/simulate.', 'base/text/quote']);
   assert.match(said, /^skip {2}bash reads .*: needs bash$/m);
 });
 

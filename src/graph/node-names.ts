@@ -1,4 +1,4 @@
-import { excerpt, nearest } from '../base/errors/index.ts';
+import { excerpt, nearest } from '../base/text/index.ts';
 import { isNumeric } from './formats/numeric-attributes.ts';
 import { labelOf, numberOf } from './graph.ts';
 import { firstFrom } from './search.ts';

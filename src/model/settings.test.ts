@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { settingOptions } from '../apps/cli/flags/setting-flags.ts';
 import { simulate } from '../apps/library/index.ts';
-import { splitCamelCase } from '../base/errors/index.ts';
+import { splitCamelCase } from '../base/text/index.ts';
 import { namesWhere, SETTINGS, settingsWhere, simulationSpec } from './settings.ts';
 
 const RING = '0 1\n1 2\n2 3\n3 0';

@@ -6,12 +6,12 @@
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as z from 'zod';
-import { splitCamelCase } from '../base/errors/index.ts';
 import { createSha256 } from '../base/runtime/sha256.ts';
 import { amountIn, amountProblem, withUnit } from '../base/schema/amount.ts';
 import { createMapSchema, isList, orOne } from '../base/schema/index.ts';
 import { isRecord } from '../base/schema/record.ts';
 import { amountText, type Dimension, parseAmount } from '../base/schema/units.ts';
+import { splitCamelCase } from '../base/text/index.ts';
 import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
 import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.ts';

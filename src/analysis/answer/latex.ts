@@ -1,5 +1,5 @@
 /** Renders answers as LaTeX that a paper can include unchanged. */
-import { visible } from '../../base/errors/index.ts';
+import { visible } from '../../base/text/index.ts';
 import {
   type Answer,
   buildCaption,

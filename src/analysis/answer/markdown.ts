@@ -1,5 +1,5 @@
 /** Renders answers as GitHub-flavored Markdown. */
-import { visible } from '../../base/errors/index.ts';
+import { visible } from '../../base/text/index.ts';
 import {
   type Answer,
   buildCaption,

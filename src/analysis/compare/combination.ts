@@ -1,5 +1,5 @@
 /** Defines `Combination`, which identifies a row of a comparison regardless of its graph, conditions and seed. */
-import { splitCamelCase } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/text/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
   appliesIn,

@@ -1,6 +1,6 @@
 /** Formats a comparison as a single CSV table with unrounded numbers. */
 
-import { splitCamelCase } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/text/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until.ts';
 import { absentCell, originCells, valueCells } from '../../simulation/record/tidy-runs.ts';
 import { type Cell, guardedField } from '../../simulation/storage/index.ts';

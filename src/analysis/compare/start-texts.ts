@@ -1,4 +1,4 @@
-import { excerpt } from '../../base/errors/index.ts';
+import { excerpt } from '../../base/text/index.ts';
 import type { Start } from '../../model/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 

@@ -4,16 +4,13 @@
  */
 
 import {
-  excerpt,
   type GossipError,
   inputError,
   type Message,
   msg,
-  nearest,
   setting,
-  splitCamelCase,
-  visibleLine,
 } from '../../base/errors/index.ts';
+import { excerpt, nearest, splitCamelCase, visibleLine } from '../../base/text/index.ts';
 import {
   EXAMPLE_FAULTS,
   hasEndingFault,

@@ -1,5 +1,5 @@
-import { visibleLine } from '../../base/errors/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
+import { visibleLine } from '../../base/text/index.ts';
 
 const MAX_CONTENT_LENGTH = 100;
 /** How many characters stay on each side of the item in a long message. */

@@ -2,7 +2,7 @@
  * Draws an explanation as a sequence diagram in SVG: a line for each node, arrows for messages, and bands for faults. Time
  * runs downward by one row per step, and so is not to scale. The text of each step stands at the right of its row.
  */
-import { visibleLine } from '../../base/errors/index.ts';
+import { visibleLine } from '../../base/text/index.ts';
 import type { FaultEvent } from '../../engine/events/tracing/trace.ts';
 import { xmlText } from '../../simulation/pictures/xml.ts';
 import type { Repeated } from './collector.ts';

@@ -1,12 +1,6 @@
 /** Runs a search for faults from start to end: it finds a failing case, shrinks it, and explains it. */
-import {
-  formatCount,
-  inputError,
-  msg,
-  render,
-  type Spelling,
-  setting,
-} from '../../base/errors/index.ts';
+import { inputError, msg, render, type Spelling, setting } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { judge, type Objection } from '../../simulation/evidence/verdict.ts';
 import type { FuzzResult } from '../../simulation/fuzz/public.ts';
 import { type SearchOptions, type SeriesWorker, search } from '../../simulation/fuzz/search.ts';

@@ -1,5 +1,5 @@
 /** Puts the events of an explanation into words, in the order of time. */
-import { formatCount, visibleLine } from '../../base/errors/index.ts';
+import { formatCount, visibleLine } from '../../base/text/index.ts';
 import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/tracing/trace.ts';
 import type { Violation } from '../../simulation/checks/properties.ts';
 import { isBreakdown, type Repeated } from './collector.ts';

@@ -1,6 +1,7 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
 
-import { formatCount, type Spelling } from '../../base/errors/index.ts';
+import type { Spelling } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { Cell as CsvCell } from '../../simulation/storage/index.ts';

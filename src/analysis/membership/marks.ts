@@ -1,5 +1,5 @@
 /** The shapes and words of the picture of membership over time, which the web UI and reports share. */
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 
 /** An interval in which a node has a `State`. Times are milliseconds since the warm-up ended. */
 export interface Span {

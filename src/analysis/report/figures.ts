@@ -1,5 +1,6 @@
 import { parseHTML } from 'linkedom';
-import { render, type Spelling, visibleLine } from '../../base/errors/index.ts';
+import { render, type Spelling } from '../../base/errors/index.ts';
+import { visibleLine } from '../../base/text/index.ts';
 import { capitalized, percentText, rangeText } from '../answer/format.ts';
 import { rankedStatistic, rankingObjections } from '../compare/answers/ranking.ts';
 import { isPlain } from '../compare/combination.ts';

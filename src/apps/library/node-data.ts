@@ -1,5 +1,6 @@
-import { excerpt, inputError, type Message } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
 import { isObject, isRecord } from '../../base/schema/record.ts';
+import { excerpt } from '../../base/text/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import {
   type CompletedGraph,

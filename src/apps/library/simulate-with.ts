@@ -6,10 +6,9 @@ import {
   joinMessages,
   type Message,
   render,
-  type Settings,
   spellOption,
 } from '../../base/errors/index.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { type Settings, toRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { nodesName } from '../../simulation/networks/nodes-graph.ts';
 import { fileOrderNotices } from '../../simulation/plan/notices.ts';

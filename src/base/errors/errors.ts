@@ -1,3 +1,4 @@
+import { visible } from '../text/quote.ts';
 import {
   type Message,
   msg,
@@ -7,7 +8,6 @@ import {
   setting,
   withEntry,
 } from './message.ts';
-import { visible } from './quote.ts';
 import { spellOption } from './spelling.ts';
 
 /**

@@ -1,4 +1,3 @@
-export { formatCount } from './count.ts';
 export { withErrorPlace } from './error-place.ts';
 export {
   checkEntry,
@@ -25,22 +24,9 @@ export {
   msg,
   partsOf,
   render,
-  type Settings,
   type Spelling,
   setting,
   withEntry,
   withoutRepeats,
 } from './message.ts';
-export { nearest } from './nearest.ts';
-export {
-  excerpt,
-  quoted,
-  redactUrl,
-  shellPath,
-  shellWord,
-  splitCamelCase,
-  usesWindowsShell,
-  visible,
-  visibleLine,
-} from './quote.ts';
 export { spellOption, spellResource, spellYaml } from './spelling.ts';

@@ -8,10 +8,7 @@
  * render(fix, spellOption); // add { start: 'source' }, or remove "source"
  */
 
-import { toRecord } from '../schema/record.ts';
-
-/** Values of settings by name, nested as in a Simulation: `{ faults: { loss: 0.1 } }`. */
-export type Settings = Readonly<Record<string, unknown>>;
+import { type Settings, toRecord } from '../schema/record.ts';
 
 /**
  * Writes a setting as one interface's users do. It receives either the path of a setting, such as `maxRounds` or

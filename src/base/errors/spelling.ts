@@ -1,5 +1,7 @@
 /** The spellings of settings in code and in YAML. The spellings for flags and for the web UI are with their syntax. */
-import type { Settings, Spelling } from './message.ts';
+
+import type { Settings } from '../schema/record.ts';
+import type { Spelling } from './message.ts';
 
 /** Spells settings as options of the library: `"maxRounds"`, `{ start: 'source' }`. */
 export const spellOption: Spelling = (setting, entry) =>

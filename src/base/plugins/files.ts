@@ -3,9 +3,10 @@ import { registerHooks } from 'node:module';
 import { join, parse, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
-import { inputError, nearest } from '../errors/index.ts';
+import { inputError } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
 import { toRecord } from '../schema/record.ts';
+import { nearest } from '../text/index.ts';
 import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
 import { checkSameFile, findProgramFiles } from './named-programs.ts';
 import {

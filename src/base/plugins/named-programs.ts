@@ -10,7 +10,8 @@ import {
   statSync,
 } from 'node:fs';
 import { parse, resolve } from 'node:path';
-import { inputError, msg, quoted, setting, shellWord } from '../errors/index.ts';
+import { inputError, msg, setting } from '../errors/index.ts';
+import { quoted, shellWord } from '../text/index.ts';
 import type { PluginKind } from './registry.ts';
 import { isModuleFile } from './registry.ts';
 

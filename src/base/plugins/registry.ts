@@ -3,7 +3,8 @@
  * runs in browsers; files.ts finds and loads custom code on disk.
  */
 import type { z } from 'zod';
-import { inputError, nearest } from '../errors/index.ts';
+import { inputError } from '../errors/index.ts';
+import { nearest } from '../text/index.ts';
 import type { CodeHashes, ExpectedCode } from './hashes.ts';
 
 /**

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { quoted } from '../errors/index.ts';
+import { quoted } from '../text/index.ts';
 
 /*
  * Schemas for environment variables. Each error message is a sentence fragment, such as "is missing: …", and the caller

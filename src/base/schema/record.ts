@@ -3,6 +3,9 @@
 /** An object whose properties have not been validated. */
 export type UnknownRecord = Readonly<Record<string, unknown>>;
 
+/** Values of settings by name, nested as in a Simulation: `{ faults: { loss: 0.1 } }`. */
+export type Settings = UnknownRecord;
+
 const EMPTY: UnknownRecord = Object.freeze({});
 
 /** Checks whether a value is an object or an array. */

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errorText, GossipError, msg, quoted } from '../../base/errors/index.ts';
+import { errorText, GossipError, msg } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { type Identity, resolveAll } from '../host/client/index.ts';
 import {
   allOrClose,

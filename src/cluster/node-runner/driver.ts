@@ -8,8 +8,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { GossipError, quoted } from '../../base/errors/index.ts';
+import { GossipError } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { quoted } from '../../base/text/index.ts';
 import {
   executeRun,
   type OnRound,

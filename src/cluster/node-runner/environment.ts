@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { quoted, redactUrl } from '../../base/errors/index.ts';
 import { integerText, numberList, rejectText, required } from '../../base/schema/index.ts';
+import { quoted, redactUrl } from '../../base/text/index.ts';
 import { nameProblem, parseGraphResource } from '../../graph/formats/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../graph/index.ts';
 import { executions, type Parameters } from '../../model/strategies/index.ts';

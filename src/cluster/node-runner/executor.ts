@@ -1,7 +1,8 @@
 /** Node services as a deployment of the ordinary plan. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { excerpt, quoted } from '../../base/text/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { computeRunStart } from '../../model/node/progress.ts';
 import type {

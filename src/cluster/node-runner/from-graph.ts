@@ -1,13 +1,7 @@
 /** Describes a simulation from a graph, and from what its running nodes say about themselves. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import {
-  formatCount,
-  inputError,
-  joinErrors,
-  msg,
-  quoted,
-  setting,
-} from '../../base/errors/index.ts';
+import { inputError, joinErrors, msg, setting } from '../../base/errors/index.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { type Graph, type GraphSource, labelOf, numberOf } from '../../graph/index.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';

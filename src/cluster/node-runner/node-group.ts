@@ -1,13 +1,6 @@
-import {
-  errorText,
-  formatCount,
-  GossipError,
-  type Message,
-  msg,
-  quoted,
-  withPlace,
-} from '../../base/errors/index.ts';
+import { errorText, GossipError, type Message, msg, withPlace } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
 import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';

@@ -1,7 +1,8 @@
 /** From a plan to the environment variables of its node services. Processes, Compose files and pods all use this. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { isName } from '../../base/schema/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { type Graph, labelOf } from '../../graph/index.ts';
 import { createView } from '../../model/strategies/view.ts';

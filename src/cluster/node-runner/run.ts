@@ -1,5 +1,6 @@
-import { inputError, msg, quoted, setting } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { quoted } from '../../base/text/index.ts';
 import { adjacencyText, components, type Graph, numberOf } from '../../graph/index.ts';
 import {
   createDrawer,

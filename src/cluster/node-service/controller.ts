@@ -1,5 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { quoted } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { throttleLog } from '../http/log.ts';
 import type { GossipNode, SimulationSettings } from './node.ts';
 import type { NodeSettings } from './settings.ts';

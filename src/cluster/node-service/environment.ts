@@ -1,5 +1,5 @@
-import { quoted } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
+import { quoted } from '../../base/text/index.ts';
 import { jsonLog } from '../http/log.ts';
 import { parseNamedAddress } from './names.ts';
 import type { NodeServiceOptions } from './options.ts';

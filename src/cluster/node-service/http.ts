@@ -1,6 +1,7 @@
 /** Exchanges over HTTP, as calls of NeighborService in Connect's JSON. This file uses only web APIs. */
-import { visibleLine } from '../../base/errors/index.ts';
+
 import { toRecord } from '../../base/schema/record.ts';
+import { visibleLine } from '../../base/text/index.ts';
 import type { Endpoint } from '../transport/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../transport/token.ts';
 import type { NodeSettings } from './settings.ts';

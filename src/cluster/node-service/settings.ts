@@ -1,15 +1,10 @@
 /** Validates the options of a node service, and adds their defaults. */
-import {
-  formatCount,
-  type GossipError,
-  inputError,
-  quoted,
-  redactUrl,
-} from '../../base/errors/index.ts';
+import { type GossipError, inputError } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { isName } from '../../base/schema/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { readSecret } from '../../base/schema/secret.ts';
+import { formatCount, quoted, redactUrl } from '../../base/text/index.ts';
 import { DEFAULT_REPETITIONS } from '../../model/settings.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import { jsonLog } from '../http/log.ts';

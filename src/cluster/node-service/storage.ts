@@ -1,8 +1,9 @@
 /** Saves and restores the state of a node, so that it can outlive its process or isolate. */
 import pLimit from 'p-limit';
 import * as z from 'zod';
-import { GossipError, inputError, quoted } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
+import { quoted } from '../../base/text/index.ts';
 import type { NodeSnapshot } from './node.ts';
 import type { NodeSettings } from './settings.ts';
 import type { NodeWeights } from './weights.ts';

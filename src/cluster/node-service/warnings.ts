@@ -1,6 +1,6 @@
 /** Warnings about environment variables that are allowed, but probably do not do what their author meant. */
 import { distance } from 'fastest-levenshtein';
-import { nearest, quoted } from '../../base/errors/index.ts';
+import { nearest, quoted } from '../../base/text/index.ts';
 import { isServiceLink } from '../transport/address.ts';
 
 type Environment = Readonly<Record<string, unknown>>;

@@ -20,8 +20,8 @@ import {
   TraceIdRatioBasedSampler,
   TracerProvider,
 } from '@opentelemetry/sdk-trace';
-import { visibleLine } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
+import { visibleLine } from '../../base/text/index.ts';
 import { createExporter, redactSecrets } from './exporter.ts';
 import { integerFrom, oneOf, readVariable, type Syntax, type Variable } from './variables.ts';
 

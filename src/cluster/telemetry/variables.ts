@@ -3,8 +3,9 @@
  * unset, enum values are case-insensitive, and an invalid value is reported and ignored. This file does not import any
  * OpenTelemetry library.
  */
-import { quoted } from '../../base/errors/index.ts';
+
 import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
+import { quoted } from '../../base/text/index.ts';
 
 /** A variable that is set. */
 export interface Variable {

@@ -1,4 +1,5 @@
-import { inputError, redactUrl } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { redactUrl } from '../../base/text/index.ts';
 
 /** The address of a host. */
 export interface Address {

@@ -1,4 +1,5 @@
-import { inputError, quoted, redactUrl } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { quoted, redactUrl } from '../../base/text/index.ts';
 import { type Address, formatAddress, parseAddress } from './address.ts';
 
 /** Where a server answers calls: an address, or a URL. */

@@ -1,11 +1,5 @@
-import {
-  excerpt,
-  inputError,
-  type Message,
-  msg,
-  quoted,
-  setting,
-} from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { excerpt, quoted } from '../../base/text/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
 import { growArray } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';

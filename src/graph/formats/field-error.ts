@@ -1,11 +1,6 @@
 import type { z } from 'zod';
-import {
-  type GossipError,
-  inputError,
-  MAX_ERRORS,
-  nearest,
-  type Place,
-} from '../../base/errors/index.ts';
+import { type GossipError, inputError, MAX_ERRORS, type Place } from '../../base/errors/index.ts';
+import { nearest } from '../../base/text/index.ts';
 
 /** Returns the line of a field in its file, if known. */
 export type Locate = (path: (string | number)[]) => number | undefined;

@@ -1,4 +1,5 @@
-import { inputError, quoted } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import type { Collector, FileMetadata } from './collector.ts';
 import { addValue, collectListed } from './listed-graph.ts';
 import { wholeText } from './text.ts';

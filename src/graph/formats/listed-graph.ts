@@ -1,4 +1,5 @@
-import { inputError, type Place, quoted } from '../../base/errors/index.ts';
+import { inputError, type Place } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { type Label, parseIntegerLabel } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';

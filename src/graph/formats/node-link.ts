@@ -1,5 +1,6 @@
-import { inputError, msg, type Place, quoted, setting } from '../../base/errors/index.ts';
+import { inputError, msg, type Place, setting } from '../../base/errors/index.ts';
 import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
+import { quoted } from '../../base/text/index.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';

@@ -1,4 +1,5 @@
-import { excerpt, formatCount, inputError } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { excerpt, formatCount } from '../../base/text/index.ts';
 import { type Graph, labelOf } from '../graph.ts';
 import { ascendingEdges } from '../listed-edges.ts';
 import type { GraphSource, NodeAttributes, NumericAttributes } from '../source.ts';

@@ -1,4 +1,5 @@
-import { inputError, type Place, quoted } from '../../base/errors/index.ts';
+import { inputError, type Place } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import type { Collector, FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';

@@ -1,6 +1,7 @@
-import { inputError, nearest } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords } from '../../base/random/index.ts';
 import { byName } from '../../base/schema/index.ts';
+import { nearest } from '../../base/text/index.ts';
 import { fieldError } from '../formats/field-error.ts';
 import type { Graph } from '../graph.ts';
 import type { GraphSource, Origin } from '../source.ts';

@@ -1,4 +1,5 @@
-import { excerpt, inputError, type Message } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
+import { excerpt } from '../../base/text/index.ts';
 import { labelOf } from '../graph.ts';
 import { createNodeNames } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';

@@ -1,6 +1,7 @@
 /** Matches the rows of a table, such as a table of communities or start values, to the nodes of a graph. */
 
-import { excerpt, formatCount, inputError, type Message, quoted } from '../../base/errors/index.ts';
+import { inputError, type Message } from '../../base/errors/index.ts';
+import { excerpt, formatCount, quoted } from '../../base/text/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import { labelOf } from '../graph.ts';

@@ -3,7 +3,8 @@
  * affects the simulation's id and results, but not the graph's hash, which seeds the random draws. Simulations on the
  * same graph with different tables therefore use the same random draws.
  */
-import { excerpt, fieldError, formatCount, inputError, quoted } from '../../base/errors/index.ts';
+import { fieldError, inputError } from '../../base/errors/index.ts';
+import { excerpt, formatCount, quoted } from '../../base/text/index.ts';
 import { checkLabel } from '../formats/label.ts';
 import { findNumericAttributes, isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';

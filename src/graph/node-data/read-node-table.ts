@@ -1,5 +1,6 @@
 /** Reads node tables from the files specified on the command line or in studies. */
-import { formatCount, inputError, quoted } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
 import { quotedList } from '../formats/lists/columns.ts';
 import {
   ambiguousPointWarning,

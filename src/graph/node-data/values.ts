@@ -1,6 +1,7 @@
 /** Reads start values from a node attribute or a table, and stores them as the graph's `valueList`. */
 
-import { inputError, type Place, quoted } from '../../base/errors/index.ts';
+import { inputError, type Place } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import {
   ambiguousPointWarning,

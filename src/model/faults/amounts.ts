@@ -1,4 +1,4 @@
-import type { Settings } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import { toRecord } from '../../base/schema/record.ts';
 
 /** The fields that give the size of a fault. */

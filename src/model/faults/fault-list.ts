@@ -1,6 +1,7 @@
 /** Treats the single faults of a spec and the entries of its schedule alike. The web UI uses this file: no zod. */
-import { checkEntry, splitCamelCase } from '../../base/errors/index.ts';
+import { checkEntry } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
+import { splitCamelCase } from '../../base/text/index.ts';
 import type { FaultSpec, ScheduleEntry } from './fault-spec.ts';
 
 /** The kinds of faults that affect some of the nodes. Do not reorder them: a single fault's draws depend on its place. */

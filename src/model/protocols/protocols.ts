@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError, msg, quoted, setting } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import {
   createRegistry,
   type Plugin,
@@ -7,6 +7,7 @@ import {
   type Registry,
 } from '../../base/plugins/registry.ts';
 import { isObject } from '../../base/schema/record.ts';
+import { quoted } from '../../base/text/index.ts';
 import flood from './builtin/flood.ts';
 import { BUILTIN_PROTOCOLS } from './builtin-protocols.ts';
 import type { ProtocolDescription } from './description.ts';

@@ -4,11 +4,12 @@
  * and `false`.
  */
 
-import { inputError, msg, quoted, setting } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { amountProblem } from '../../base/schema/amount.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { durationText, parseAmount } from '../../base/schema/units.ts';
+import { quoted } from '../../base/text/index.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import type { TimedParameter, TimedProtocol, TimedValues } from './timed-protocol.ts';
 

@@ -1,4 +1,5 @@
-import { formatCount, type Message, msg } from '../../base/errors/index.ts';
+import { type Message, msg } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { clusterNeeds, findLargestSizes } from './cluster.ts';

@@ -1,5 +1,6 @@
-import { formatCount, type Message, msg, setting } from '../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import { hasNodeServices, podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';

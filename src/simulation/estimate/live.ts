@@ -1,7 +1,8 @@
 /** Estimates the needs of live runs: wall-clock time, and space in the trace. */
 
-import { formatCount, inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { MAX_FACTS } from '../../engine/live/trace.ts';
 import { listFaults } from '../../model/faults/fault-list.ts';
 import { inferMode } from '../../model/settings.ts';

@@ -1,5 +1,6 @@
-import { formatCount, type Message, msg } from '../../base/errors/index.ts';
+import { type Message, msg } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { concurrentRunsFor, type Sharing } from '../plan/index.ts';
 import { hasNodeServices } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';

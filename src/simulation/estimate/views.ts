@@ -2,9 +2,10 @@
  * Estimates the needs of runs of a membership protocol, and checks whether they fit. The cost of full views is
  * quadratic in the number of nodes.
  */
-import { formatCount, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
+import { joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import type { MemoryLimits } from '../../base/runtime/memory.ts';
 import { parseAmount } from '../../base/schema/units.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { isAmnesia, type ListedFault, listFaults } from '../../model/faults/fault-list.ts';
 import { countAffected, timeRollout } from '../../model/faults/rollout.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';

@@ -2,8 +2,9 @@
  * Decides whether runs have tested enough for a pass. Limits, checks and the search for faults all ask here, and differ
  * only in how they observe a run: from its stored row, or from its trace. Times are as in timeline.ts.
  */
-import { formatCount, msg, setting } from '../../base/errors/index.ts';
+import { msg, setting } from '../../base/errors/index.ts';
 import { gamma } from '../../base/random/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { isRecovering, losesState, OUTAGES, SCHEDULE } from './faults.ts';
 import type { Observation, ObservedRun } from './observation.ts';
 import {

@@ -1,6 +1,7 @@
 /** The result of a limit, a check or a search, and what it rests on. The library publishes these types. */
 
-import { formatCount, type Message } from '../../base/errors/index.ts';
+import type { Message } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { occurrenceNouns } from '../../model/faults/fault-names.ts';
 
 /** A pass, neither, or a failure. */

@@ -1,5 +1,5 @@
 /** A case of the search: a small network, a workload and a schedule of faults on named nodes. Times are whole milliseconds. */
-import type { Settings } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import { durationText } from '../../base/schema/units.ts';
 
 /** The kinds of faults that the search can draw, from the simplest to the most complex. */

@@ -1,5 +1,5 @@
 /** What the library exposes of a search. Its types are published, so they must not depend on the planner's. */
-import type { Settings } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import type { SettingName } from '../../model/settings.ts';
 import type { Property, Violation } from '../checks/properties.ts';
 import type { Evidence, Objection, Verdict } from '../evidence/verdict.ts';

@@ -1,5 +1,6 @@
 /** Validates what a search is asked to test, and fills in its defaults. */
-import { inputError, joinErrors, msg, type Settings, setting } from '../../base/errors/index.ts';
+import { inputError, joinErrors, msg, setting } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import { labelOf } from '../../graph/index.ts';
 import { listFaults } from '../../model/faults/fault-list.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';

@@ -1,5 +1,6 @@
 /** Turns a case into the settings of an ordinary simulation, and checks its one run. */
-import { GossipError, type Settings } from '../../base/errors/index.ts';
+import { GossipError } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import {

@@ -1,14 +1,8 @@
 /** Decides what to simulate for a disconnected graph, in which no value can reach all nodes. */
 
-import {
-  copyError,
-  excerpt,
-  GossipError,
-  type Message,
-  msg,
-  setting,
-} from '../../base/errors/index.ts';
+import { copyError, GossipError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, Purpose } from '../../base/random/index.ts';
+import { excerpt } from '../../base/text/index.ts';
 import type { Components } from '../../graph/components.ts';
 import { contentHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { connect } from '../../graph/generators/connect.ts';

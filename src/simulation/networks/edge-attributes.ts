@@ -1,6 +1,7 @@
 /** Loads the numeric edge attributes that a strategy reads, and validates the weights for `edge_weighted`. */
 
-import { type Message, msg, quoted, setting } from '../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { components, type GraphSource, graphFromEdges, labelOf } from '../../graph/index.ts';
 import { ascendingEdges, valuesByEntry } from '../../graph/listed-edges.ts';
 import { firstAbove } from '../../graph/search.ts';

@@ -1,7 +1,6 @@
 /** Resolves the nodes that a Simulation refers to by name: its sources, and the nodes affected by its faults. */
 
 import {
-  excerpt,
   fieldError,
   inputError,
   type Message,
@@ -9,6 +8,7 @@ import {
   type Place,
   setting,
 } from '../../base/errors/index.ts';
+import { excerpt } from '../../base/text/index.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import { changeFaults, type FaultOf, type ListedFault } from '../../model/faults/fault-list.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from '../../model/faults/selection.ts';

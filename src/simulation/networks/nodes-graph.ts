@@ -3,14 +3,8 @@
  * seed.
  */
 
-import {
-  formatCount,
-  inputError,
-  type Message,
-  msg,
-  setting,
-  withErrorPlace,
-} from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting, withErrorPlace } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { nameFromGraphFile } from '../../graph/formats/name.ts';
 import {
   complete,

@@ -2,7 +2,8 @@
  * Evaluates node selections for sources and faults, such as `class=home`, `region=east-us+west-europe` and
  * `name=ann+bob`. With `!=` in place of `=`, a selection contains the nodes that do not match.
  */
-import { fieldError, type Message, msg, quoted, setting } from '../../base/errors/index.ts';
+import { fieldError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { isNumeric } from '../../graph/formats/numeric-attributes.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import { attributeTexts, findAttribute, listAttributes } from '../../graph/node-data/attributes.ts';

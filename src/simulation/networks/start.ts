@@ -1,4 +1,5 @@
-import { excerpt, inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { excerpt } from '../../base/text/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { type CompletedGraph, listAttributes } from '../../graph/node-data/attributes.ts';
 import { MAX_START_VALUE, withValueAttribute } from '../../graph/node-data/values.ts';

@@ -2,8 +2,9 @@
  * Reads each node's uplink rate from the node attribute `upload`, or from `host_bandwidth_up` as in the Shadow
  * simulator.
  */
-import { msg, quoted, setting } from '../../base/errors/index.ts';
+import { msg, setting } from '../../base/errors/index.ts';
 import { parseAmount } from '../../base/schema/units.ts';
+import { quoted } from '../../base/text/index.ts';
 import { isNumeric } from '../../graph/formats/numeric-attributes.ts';
 import { type GraphSource, labelOf } from '../../graph/index.ts';
 import { attributeTexts, findAttribute, listAttributes } from '../../graph/node-data/attributes.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { hex, RING, valueColor } from './colors.ts';
 import { holdingText, shortNumber } from './film.ts';
 import { FONT } from './render.ts';

@@ -1,12 +1,6 @@
 /** What node services can run. */
-import {
-  formatCount,
-  inputError,
-  type Message,
-  msg,
-  quoted,
-  setting,
-} from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
 import { components, labelOf } from '../../graph/index.ts';
 import { computeRunStart } from '../../model/node/progress.ts';
 import { resolveDefault, type SettingName, settingsWhere } from '../../model/settings.ts';

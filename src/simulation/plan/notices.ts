@@ -1,5 +1,6 @@
-import { formatCount, type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
+import { type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
 import { microseconds, parseAmount } from '../../base/schema/units.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { isLeave, listFaults } from '../../model/faults/fault-list.ts';

@@ -1,6 +1,5 @@
 /** Plans a simulation on one graph: the connected component to run on, the start values, the network and the faults. */
 import {
-  formatCount,
   inputError,
   type Message,
   msg,
@@ -8,6 +7,7 @@ import {
   setting,
   withErrorPlace,
 } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';

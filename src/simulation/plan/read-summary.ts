@@ -8,8 +8,8 @@ import {
   msg,
   partsOf,
   setting,
-  visibleLine,
 } from '../../base/errors/index.ts';
+import { visibleLine } from '../../base/text/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { getComponents } from '../networks/connected-graph.ts';
 import type { Connection } from '../networks/connection.ts';

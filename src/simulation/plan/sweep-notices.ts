@@ -5,10 +5,9 @@ import {
   type Message,
   messageKey,
   msg,
-  type Settings,
   setting,
 } from '../../base/errors/index.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { countCombinations } from '../requests/lists.ts';
 import type { Request } from '../requests/parse-request.ts';
 import type { SharedWork } from '../requests/shared-work.ts';

@@ -1,6 +1,7 @@
 /** Checks a timed protocol by running it on small graphs, with and without faults, and monitoring its handlers. */
-import { GossipError, nearest } from '../../base/errors/index.ts';
+import { GossipError } from '../../base/errors/index.ts';
 import { isModuleFile } from '../../base/plugins/index.ts';
+import { nearest } from '../../base/text/index.ts';
 import type { Membership } from '../../engine/events/measurements.ts';
 import { createTimedRun } from '../../engine/events/run.ts';
 import { type Graph, graphFromEdges } from '../../graph/index.ts';

@@ -1,4 +1,5 @@
-import { errorText, msg, visibleLine } from '../../base/errors/index.ts';
+import { errorText, msg } from '../../base/errors/index.ts';
+import { visibleLine } from '../../base/text/index.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { Environment } from './program.ts';
 

@@ -4,8 +4,8 @@
  * `gossip` of a message's body, and in messages to the address `gossip`.
  */
 import * as z from 'zod';
-import { quoted } from '../../base/errors/index.ts';
 import { isObject } from '../../base/schema/record.ts';
+import { quoted } from '../../base/text/index.ts';
 
 /** A message that a program has written. */
 export interface Message {

@@ -1,5 +1,6 @@
-import { formatCount, msg, quoted, setting } from '../../base/errors/index.ts';
+import { msg, setting } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
 import { NodeFailure, StuckHandler } from '../../model/protocols/node-failure.ts';
 import { REPLY_TIMEOUT_MS } from '../../model/protocols/polled-protocol.ts';
 import { createAlarm } from './alarm.ts';

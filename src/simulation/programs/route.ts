@@ -1,6 +1,6 @@
 /** Acts on the messages that a program writes: sends them to other nodes, or records what they report. */
 import { Buffer } from 'node:buffer';
-import { quoted, visibleLine } from '../../base/errors/index.ts';
+import { quoted, visibleLine } from '../../base/text/index.ts';
 import type { WithProgramContext } from '../../model/protocols/program-context.ts';
 import type { MembershipNode, TimedValues } from '../../model/protocols/timed-protocol.ts';
 import {

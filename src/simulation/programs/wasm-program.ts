@@ -1,7 +1,7 @@
 /** Runs a WASI preview 1 module as a program, in virtual time and within `PROGRAM_LIMITS`. */
 import { Buffer } from 'node:buffer';
-import { formatCount, quoted } from '../../base/errors/index.ts';
 import { getMemoryLimits } from '../../base/runtime/memory.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
 import { StuckHandler } from '../../model/protocols/node-failure.ts';
 import { canSuspend, createCoroutine, SUSPEND } from './coroutine.ts';
 import { FUEL_EXPORT, limitModule, START_EXPORT } from './limit-module.ts';

@@ -1,4 +1,4 @@
-import { splitCamelCase } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/text/index.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   describeEntries,

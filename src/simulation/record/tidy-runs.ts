@@ -3,7 +3,7 @@
  * uses. Merging such tables would leave empty cells, and pandas drops rows with an empty key when it groups them.
  * Exports therefore fill in a value for every setting, and append the columns that stored tables lack.
  */
-import { splitCamelCase } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/text/index.ts';
 import type { Origin } from '../../graph/index.ts';
 import { FAULT_COLUMNS } from '../../model/faults/fault-list.ts';
 import { type SettingValues, settingValues } from '../../model/setting-values.ts';

@@ -8,12 +8,11 @@ import {
   joinMessages,
   type Message,
   msg,
-  type Settings,
   setting,
   withErrorPlace,
 } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
-import { isObject } from '../../base/schema/record.ts';
+import { isObject, type Settings } from '../../base/schema/record.ts';
 import { withDefaultStagger } from '../../model/faults/rollout.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import { appliesIn, describeFields, SETTINGS, type SettingName } from '../../model/settings.ts';

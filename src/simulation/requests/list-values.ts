@@ -7,13 +7,12 @@ import {
   MAX_ERRORS,
   type Message,
   msg,
-  nearest,
   type Place,
-  quoted,
   setting,
 } from '../../base/errors/index.ts';
 import { isList, UNCOMPILED } from '../../base/schema/index.ts';
 import { isObject, isRecord } from '../../base/schema/record.ts';
+import { nearest, quoted } from '../../base/text/index.ts';
 import { AMOUNTS, isControl } from '../../model/faults/amounts.ts';
 import {
   EXAMPLE_ENTRY,

@@ -1,5 +1,5 @@
 /** Lists in a request. Any value may be a list of alternatives, and so may each field of a nested setting. */
-import type { Settings } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import { isRecord } from '../../base/schema/record.ts';
 
 /** The values of settings by name. */

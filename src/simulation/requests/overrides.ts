@@ -1,13 +1,6 @@
 /** Applies one combination of a request's values to a Simulation. */
-import {
-  inputError,
-  msg,
-  placeText,
-  type Settings,
-  setting,
-  withErrorPlace,
-} from '../../base/errors/index.ts';
-import { toRecord } from '../../base/schema/record.ts';
+import { inputError, msg, placeText, setting, withErrorPlace } from '../../base/errors/index.ts';
+import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { withoutControls } from '../../model/faults/amounts.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {

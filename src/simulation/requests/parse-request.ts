@@ -6,16 +6,9 @@
  * It has the fields of a Simulation's spec and a `name`. A list or a range requests each of its values.
  */
 import type * as z from 'zod';
-import {
-  GossipError,
-  inputError,
-  joinErrors,
-  msg,
-  quoted,
-  type Settings,
-  setting,
-} from '../../base/errors/index.ts';
-import { isRecord, toRecord } from '../../base/schema/record.ts';
+import { GossipError, inputError, joinErrors, msg, setting } from '../../base/errors/index.ts';
+import { isRecord, type Settings, toRecord } from '../../base/schema/record.ts';
+import { quoted } from '../../base/text/index.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {

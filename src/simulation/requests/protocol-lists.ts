@@ -3,7 +3,8 @@
  * simulations. Each protocol receives only the settings, presets, algorithms and parameters that it uses. An option
  * that no protocol uses is passed to every protocol, so that planning reports it as an error.
  */
-import { collectErrors, type GossipError, type Settings } from '../../base/errors/index.ts';
+import { collectErrors, type GossipError } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';

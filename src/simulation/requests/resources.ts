@@ -8,8 +8,8 @@ import {
   joinErrors,
   MAX_ERRORS,
   type Message,
-  quoted,
 } from '../../base/errors/index.ts';
+import { quoted } from '../../base/text/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';

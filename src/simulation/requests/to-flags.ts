@@ -1,11 +1,7 @@
 /** Writes settings as flags of `gossip run`. The web UI's questions use this file, and must not load zod. */
-import {
-  type Settings,
-  type Spelling,
-  shellWord,
-  splitCamelCase,
-} from '../../base/errors/index.ts';
-import { isRecord, toRecord } from '../../base/schema/record.ts';
+import type { Spelling } from '../../base/errors/index.ts';
+import { isRecord, type Settings, toRecord } from '../../base/schema/record.ts';
+import { shellWord, splitCamelCase } from '../../base/text/index.ts';
 import { isControl } from '../../model/faults/amounts.ts';
 import { HAS_FLAG } from '../../model/setting-defaults.gen.ts';
 import { listAlternatives, nestPaths } from './lists.ts';

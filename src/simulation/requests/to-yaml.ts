@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { Settings } from '../../base/errors/index.ts';
+import type { Settings } from '../../base/schema/record.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { withoutControls } from '../../model/faults/amounts.ts';
 

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
-import { GossipError, inputError, visible } from '../../base/errors/index.ts';
+import { GossipError, inputError } from '../../base/errors/index.ts';
+import { visible } from '../../base/text/index.ts';
 import type { MinioSettings } from './minio-settings.ts';
 import { codeOf } from './storage.ts';
 

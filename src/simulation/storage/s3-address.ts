@@ -1,4 +1,5 @@
-import { inputError, redactUrl } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
+import { redactUrl } from '../../base/text/index.ts';
 import { keySegments } from './storage.ts';
 
 /** A location in an S3 storage. */

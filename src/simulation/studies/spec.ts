@@ -1,8 +1,9 @@
 import { basename } from 'node:path';
 import * as z from 'zod';
-import { inputError, nearest, type Settings } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { orOne } from '../../base/schema/index.ts';
-import { isRecord } from '../../base/schema/record.ts';
+import { isRecord, type Settings } from '../../base/schema/record.ts';
+import { nearest } from '../../base/text/index.ts';
 import {
   fieldError,
   type Locate,

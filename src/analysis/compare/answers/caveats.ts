@@ -2,7 +2,8 @@
  * Caveats that a reader needs in order to interpret the outcomes of timed runs. Unlike an `Objection`, a caveat does
  * not prevent a conclusion from being drawn.
  */
-import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import { hasFault, STOPS } from '../../../simulation/evidence/faults.ts';

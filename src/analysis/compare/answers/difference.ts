@@ -1,7 +1,7 @@
 /** Says in one sentence how a statistic differs between the things that the user varied. */
 
-import { formatCount } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, separateMeans } from '../../../base/statistics/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { hasRollout, isSteady } from '../../../simulation/evidence/faults.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { capitalized, listText } from '../../answer/format.ts';

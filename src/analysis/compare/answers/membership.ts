@@ -1,12 +1,7 @@
 /** Describes the results of membership protocols in terms that are familiar to cluster operators. */
 
-import {
-  formatCount,
-  type Message,
-  msg,
-  setting,
-  splitCamelCase,
-} from '../../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
+import { formatCount, splitCamelCase } from '../../../base/text/index.ts';
 import {
   changesAddresses,
   endOf,

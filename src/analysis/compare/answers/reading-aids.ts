@@ -1,6 +1,7 @@
 /** Notes that say what the timed columns of a table count, where a heading alone could be misread. */
-import { formatCount, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/statistics/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { hasFault } from '../../../simulation/evidence/faults.ts';
 import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';

@@ -1,7 +1,7 @@
 /** Tests limits on the statistics that pool deliveries. Each such limit allows a certain share of them to be late. */
 
-import { formatCount } from '../../../base/errors/index.ts';
 import { type ShareTest, testLateShare } from '../../../base/statistics/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import {
   countLate,
   countMissedDeadline,

@@ -1,12 +1,6 @@
 /** Parses requirements, and tests whether a set of runs meets them. */
 
-import {
-  distinctMessages,
-  formatCount,
-  type Message,
-  msg,
-  setting,
-} from '../../../base/errors/index.ts';
+import { distinctMessages, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { parseAmount } from '../../../base/schema/units.ts';
 import {
   binomialTail,
@@ -15,6 +9,7 @@ import {
   rateInterval,
   surroundingEdges,
 } from '../../../base/statistics/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
 import { countEvidence } from '../../../simulation/evidence/evidence.ts';
 import { isSteady, readFaults } from '../../../simulation/evidence/faults.ts';

@@ -1,5 +1,5 @@
 /** Describes the settings that samples share, either in one line or in full sentences for self-contained captions. */
-import { splitCamelCase } from '../../../base/errors/index.ts';
+import { splitCamelCase } from '../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import { defaultValues } from '../../../model/setting-values.ts';
 import { joinWithOr, listText, rangeText } from '../../answer/format.ts';

@@ -3,7 +3,7 @@
  * variables.
  */
 
-import { splitCamelCase } from '../../../base/errors/index.ts';
+import { splitCamelCase } from '../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';

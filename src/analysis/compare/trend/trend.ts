@@ -3,7 +3,8 @@
  * study's question.
  */
 
-import { inputError, type Message, msg, nearest, setting } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { nearest } from '../../../base/text/index.ts';
 import { listText } from '../../answer/format.ts';
 import { leadSentences, type Objections } from '../answers/leaders.ts';
 import { combinationKey } from '../combination.ts';

@@ -1,5 +1,6 @@
 /** Figures that plot an outcome against its cost, for a choice and for a ranking. */
-import { render, type Spelling, visibleLine } from '../../../base/errors/index.ts';
+import { render, type Spelling } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { capitalized } from '../../answer/format.ts';
 import { choiceCaption } from '../../compare/answers/choice.ts';
 import type { Candidate, Choice } from '../../compare/choice/choice.ts';

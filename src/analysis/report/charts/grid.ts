@@ -3,7 +3,7 @@
  * figure.
  */
 import { link, type Markish, rect, type TextOptions, text } from '@observablehq/plot';
-import { visibleLine } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { type Levels, levelsText, type Variable } from '../../compare/distinguish/variables.ts';
 import { type Axis, fittingTicks, TICK_SIZE } from './axes.ts';
 import { type Canvas, canvasWidth, drawPlot, textWidth, wrapName } from './canvas.ts';

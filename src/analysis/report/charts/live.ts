@@ -1,6 +1,6 @@
 /** Figures that compare live runs with their predictions. */
 import { ruleX } from '@observablehq/plot';
-import { visibleLine } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { isPooled, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import {

@@ -1,6 +1,6 @@
 /** The figure of membership over time, with a panel for each replayed run. */
 import type { Markish } from '@observablehq/plot';
-import { formatCount, visibleLine } from '../../../base/errors/index.ts';
+import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import type { ComparedGraph } from '../../compare/index.ts';
 import {
   describeLanes,

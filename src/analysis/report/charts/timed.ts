@@ -2,7 +2,7 @@
  * Figures for timed runs: the share delivered over time, and the delivery time plotted against the bytes sent. Each
  * result table gets its own panel.
  */
-import { visibleLine } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';

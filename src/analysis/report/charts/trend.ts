@@ -1,5 +1,6 @@
 /** Draws the figure that answers a study's question, by plotting an outcome against a variable. */
-import { render, type Spelling, visibleLine } from '../../../base/errors/index.ts';
+import { render, type Spelling } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { rankLines, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
 import { levelText, levelValue, type Variable } from '../../compare/distinguish/variables.ts';
 import { estimateText } from '../../compare/estimate.ts';

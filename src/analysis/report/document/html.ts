@@ -1,4 +1,4 @@
-import { visible } from '../../../base/errors/index.ts';
+import { visible } from '../../../base/text/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
 import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
 import { arrangeTable } from '../../answer/arrange.ts';

@@ -1,5 +1,5 @@
-import { formatCount } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
 import { listText, rangeText } from '../../answer/format.ts';
 import { rankedStatistic } from '../../compare/answers/ranking.ts';

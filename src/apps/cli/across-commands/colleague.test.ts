@@ -3,7 +3,7 @@ import { join, normalize } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { shellPath } from '../../../base/errors/index.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import { filesBelow, gossip, inFolder, wordsOf } from '../command.fixture.ts';
 
 /** A ring that is too large to be stored with the results. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { shellPath } from '../../../base/errors/index.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import { filesBelow, gossip } from '../command.fixture.ts';
 import { runMarked } from './marked-strategy.fixture.ts';
 

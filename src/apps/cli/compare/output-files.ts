@@ -3,7 +3,8 @@ import { extname } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts';
 import type { LiveSummary } from '../../../analysis/live/index.ts';
-import { inputError, msg, type Spelling, setting, shellWord } from '../../../base/errors/index.ts';
+import { inputError, msg, type Spelling, setting } from '../../../base/errors/index.ts';
+import { shellWord } from '../../../base/text/index.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
 import {
   checkParentFolder,

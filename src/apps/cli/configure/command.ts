@@ -1,14 +1,9 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import {
-  formatCount,
-  inputError,
-  shellPath,
-  shellWord,
-  visibleLine,
-} from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { isName } from '../../../base/schema/index.ts';
+import { formatCount, shellPath, shellWord, visibleLine } from '../../../base/text/index.ts';
 import { HOST_PORT, PEER_PORT } from '../../../cluster/kubernetes/operator/names.ts';
 import {
   createNodeVariables,

@@ -3,8 +3,8 @@
  * after an @, as in 4:2s@10s-40s. Numbers and units are validated later, by the schema of the Simulation spec.
  */
 import { InvalidArgumentError } from 'commander';
-import { inputError, type Settings } from '../../../base/errors/index.ts';
-import { isRecord } from '../../../base/schema/record.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { isRecord, type Settings } from '../../../base/schema/record.ts';
 import { amountText, parseAmount } from '../../../base/schema/units.ts';
 import { DEFAULT_GRACE, DEFAULT_STAGGER } from '../../../model/faults/settings.ts';
 import { ROLLOUT_OPTIONS } from '../../../simulation/requests/to-flags.ts';

@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type GossipError, splitCamelCase } from '../../../base/errors/index.ts';
+import type { GossipError } from '../../../base/errors/index.ts';
+import { splitCamelCase } from '../../../base/text/index.ts';
 import {
   INPUT_FORMATS,
   isSwitch,

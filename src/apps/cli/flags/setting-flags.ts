@@ -2,8 +2,8 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import * as z from 'zod';
-import type { Settings } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
+import type { Settings } from '../../../base/schema/record.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import {
   formatSettingHelp,

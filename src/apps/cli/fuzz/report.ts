@@ -1,7 +1,8 @@
 /** Prints violations, and writes their diagram. `gossip fuzz` and `gossip run --check` share this. */
 import { closeSync, writeFileSync } from 'node:fs';
 import { DIAGRAM_BEGINNING } from '../../../analysis/explain/diagram.ts';
-import { formatCount, GossipError, withPlace } from '../../../base/errors/index.ts';
+import { GossipError, withPlace } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { MAX_VIOLATIONS } from '../../../simulation/checks/check-run.ts';
 import type { Violation } from '../../../simulation/checks/properties.ts';
 import { openOutput } from '../run/trace.ts';

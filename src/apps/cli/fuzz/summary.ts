@@ -1,5 +1,5 @@
 /** Puts the result of a search into lines of text. */
-import { formatCount, shellWord } from '../../../base/errors/index.ts';
+import { formatCount, shellWord } from '../../../base/text/index.ts';
 import { describeEvidence } from '../../../simulation/evidence/verdict.ts';
 import type { FuzzResult } from '../../../simulation/fuzz/public.ts';
 import { formatViolations } from './report.ts';

@@ -2,7 +2,8 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { Command } from 'commander';
-import { formatCount, GossipError, inputError, spellError } from '../../../base/errors/index.ts';
+import { GossipError, inputError, spellError } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { contentHash } from '../../../graph/content-hash.ts';
 import { isGraphFile } from '../../../graph/formats/index.ts';
 import {

@@ -3,7 +3,7 @@
  * adds hints.
  */
 import type { Command } from 'commander';
-import { nearest } from '../../../base/errors/index.ts';
+import { nearest } from '../../../base/text/index.ts';
 import { formatCommandPath } from './documented-command.ts';
 
 /** An invalid command line. */

@@ -1,6 +1,6 @@
 import { toJson } from '@bufbuild/protobuf';
 import { type Command, Option } from 'commander';
-import { GossipError, inputError, visibleLine } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import {
   type DescribeResponse,
   type ExplainResponse,
@@ -15,6 +15,7 @@ import {
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { type NodeState, NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector, type Inspector } from '../../../cluster/host/client/inspector.ts';
 import { type ConnectedNode, pollNode } from '../../../cluster/node-service/client.ts';

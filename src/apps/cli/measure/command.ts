@@ -1,7 +1,8 @@
 import { basename } from 'node:path';
 import { type Command, Option } from 'commander';
 import { type TypedColumn, writeParquetRows } from '../../../analysis/results/parquet.ts';
-import { inputError, visibleLine } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { pickReading, type Reading } from '../../../graph/formats/index.ts';
 import { CONNECT, type Connect } from '../../../graph/generators/connect.ts';
 import { type GraphSource, labelOf, useAttributes } from '../../../graph/index.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import {
   bytesText,
   coresText,

@@ -7,7 +7,8 @@ import {
   packSimulation,
   unpackSimulation,
 } from '../../../analysis/results/archive/index.ts';
-import { formatCount, inputError, shellWord } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { formatCount, shellWord } from '../../../base/text/index.ts';
 import { listCustomCode, type Manifest } from '../../../simulation/manifests/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';

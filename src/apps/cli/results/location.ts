@@ -6,7 +6,8 @@ import {
   type SimulationFilter,
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
-import { inputError, shellPath } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import { describeOutdated } from '../../../simulation/manifests/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';

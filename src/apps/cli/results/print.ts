@@ -20,7 +20,8 @@ import {
   withMeasures,
 } from '../../../analysis/results/index.ts';
 import { writeParquet } from '../../../analysis/results/parquet.ts';
-import { inputError, visibleLine } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { knownMeasures, loadMeasures, parseMeasureNames } from '../../../graph/measures/index.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { nameTables } from '../../../model/table-names.ts';

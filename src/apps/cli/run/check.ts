@@ -2,7 +2,8 @@
 import { drawDiagram } from '../../../analysis/explain/diagram.ts';
 import { explain } from '../../../analysis/explain/explanation.ts';
 import { formatSteps } from '../../../analysis/explain/steps.ts';
-import { formatCount, render } from '../../../base/errors/index.ts';
+import { render } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { labelOf } from '../../../graph/index.ts';
 import {
   type CheckedRun,

@@ -2,13 +2,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  formatCount,
-  GossipError,
-  shellWord,
-  usesWindowsShell,
-} from '../../../base/errors/index.ts';
+import { GossipError } from '../../../base/errors/index.ts';
 import { microseconds } from '../../../base/schema/units.ts';
+import { formatCount, shellWord, usesWindowsShell } from '../../../base/text/index.ts';
 import { listAccessCommands } from '../../../cluster/node-runner/access.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import { notice } from '../terminal/print.ts';

@@ -1,11 +1,6 @@
 import { findSimulations, readRows } from '../../../analysis/results/index.ts';
-import {
-  distinctMessages,
-  GossipError,
-  type Message,
-  render,
-  shellPath,
-} from '../../../base/errors/index.ts';
+import { distinctMessages, GossipError, type Message, render } from '../../../base/errors/index.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import {
   type Cluster,
   connectKubernetes,

@@ -5,7 +5,8 @@
 import { closeSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { stringify } from 'yaml';
-import { formatCount, inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/text/index.ts';
 import type { TimedRun } from '../../../engine/events/measurements.ts';
 import { toGraphResource } from '../../../graph/formats/resource/to-graph-resource.ts';
 import { degreeOf, type Graph, graphFromEdges, labelOf, numberOf } from '../../../graph/index.ts';

@@ -5,9 +5,9 @@ import {
   type Message,
   render,
   type Spelling,
-  shellWord,
   withoutRepeats,
 } from '../../../base/errors/index.ts';
+import { shellWord } from '../../../base/text/index.ts';
 import { requireCheckable } from '../../../simulation/checks/checkable.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
 import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';

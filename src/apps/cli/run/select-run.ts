@@ -1,8 +1,9 @@
 /** Selects one timed run for --trace, --log and --only, and writes the command that repeats a failed run. */
 import { dirname, join } from 'node:path';
 import { parametersText } from '../../../analysis/compare/samples.ts';
-import { formatCount, inputError, quoted, shellPath } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
+import { formatCount, quoted, shellPath } from '../../../base/text/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { manifestKey, type RunPlace } from '../../../simulation/storage/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';

@@ -5,7 +5,8 @@
  */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { formatCount, GossipError, inputError, visible } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { formatCount, visible } from '../../../base/text/index.ts';
 import type { LogEntry } from '../../../engine/events/measurements.ts';
 import type { TraceEvent } from '../../../engine/events/tracing/trace.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';

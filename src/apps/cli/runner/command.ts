@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { inputError, redactUrl } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
+import { redactUrl } from '../../../base/text/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../../cluster/index.ts';
 import { onProcesses } from '../../../cluster/processes/on-processes.ts';

@@ -3,8 +3,9 @@
 import { isZeroWidth } from '../../../analysis/answer/format.ts';
 import { parametersText } from '../../../analysis/compare/samples.ts';
 import { summarize } from '../../../analysis/compare/summarize.ts';
-import { formatCount, inputError, visibleLine } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
+import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { connectToListed, waitForConnected } from '../../../cluster/node-runner/connect.ts';
 import {

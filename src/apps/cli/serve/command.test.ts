@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { shellPath } from '../../../base/errors/index.ts';
 import { slow } from '../../../base/slow.fixture.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import { within } from '../../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, startGossip } from '../command.fixture.ts';
 

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { type Command, InvalidArgumentError } from 'commander';
 import { openResults } from '../../../analysis/results/index.ts';
-import { inputError, shellPath } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../../cluster/http/index.ts';
 import { readServerCredentials } from '../../../cluster/tls/read-credentials.ts';

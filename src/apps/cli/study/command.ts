@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
-import { GossipError, inputError, spellError, splitCamelCase } from '../../../base/errors/index.ts';
+import { GossipError, inputError, spellError } from '../../../base/errors/index.ts';
+import { splitCamelCase } from '../../../base/text/index.ts';
 import { isStudyManifest } from '../../../simulation/studies/manifest.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from '../compare/output-files.ts';
 import { COMPARISON_FORMATS } from '../compare/print.ts';

@@ -1,4 +1,5 @@
-import { formatCount, type Spelling } from '../../../base/errors/index.ts';
+import type { Spelling } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import {
   bytesText,
   countText,

@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { inputError, shellPath } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { shellPath } from '../../../base/text/index.ts';
 import type { PromptStreams } from '../generate/parameters.ts';
 
 /** The interactive prompts. An empty answer selects the default. */

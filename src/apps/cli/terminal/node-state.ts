@@ -1,7 +1,7 @@
 /** Formats the state of a node service for `gossip inspect`. */
 import { parametersText } from '../../../analysis/compare/samples.ts';
-import { formatCount, visibleLine } from '../../../base/errors/index.ts';
 import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
+import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import { describeHistory, pickProbabilities } from '../../../cluster/node-service/state.ts';
 import { plainTable } from './table.ts';
 

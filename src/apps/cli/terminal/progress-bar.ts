@@ -1,5 +1,5 @@
 import cliProgress, { MultiBar, Presets } from 'cli-progress';
-import { visible } from '../../../base/errors/index.ts';
+import { visible } from '../../../base/text/index.ts';
 import { indented } from './print.ts';
 import { openTerminal } from './visible-output.ts';
 

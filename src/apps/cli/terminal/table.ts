@@ -1,6 +1,6 @@
 import stringWidth from 'string-width';
 import { wrap as wrapLines } from '../../../analysis/answer/format.ts';
-import { visible } from '../../../base/errors/index.ts';
+import { visible } from '../../../base/text/index.ts';
 
 /** Formats a table whose only border is a line below the header. */
 export function plainTable(

@@ -1,5 +1,5 @@
 import { format } from 'node:util';
-import { visible } from '../../../base/errors/index.ts';
+import { visible } from '../../../base/text/index.ts';
 
 const CONSOLE = { log: 'stdout', info: 'stdout', warn: 'stderr', error: 'stderr' } as const;
 

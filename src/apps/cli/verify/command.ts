@@ -8,15 +8,9 @@ import {
   repeatRuns,
   type StoredRun,
 } from '../../../analysis/results/index.ts';
-import {
-  errorText,
-  formatCount,
-  inputError,
-  render,
-  visibleLine,
-  withoutRepeats,
-} from '../../../base/errors/index.ts';
+import { errorText, inputError, render, withoutRepeats } from '../../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../../base/random/index.ts';
+import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import { pickReading, type Reading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';

@@ -12,8 +12,8 @@ import {
   timedProtocolOf,
   valueIn,
 } from '../../../analysis/compare/distinguish/fields.ts';
-import { formatCount } from '../../../base/errors/index.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { count } from './format.ts';
 

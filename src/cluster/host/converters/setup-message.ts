@@ -3,9 +3,10 @@
  * validates the converted fields with the `Setup` schema.
  */
 
-import { inputError, splitCamelCase } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import { toRecord } from '../../../base/schema/record.ts';
+import { splitCamelCase } from '../../../base/text/index.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import type {
   BehaviorOrigin,

@@ -1,7 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import http, { type Agent, type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
-import { inputError, redactUrl } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { redactUrl } from '../../../base/text/index.ts';
 import { type ApiCredentials, createCredentialSource } from './credentials.ts';
 import { type Environment, loadKubeConfig } from './kube-config.ts';
 import { KubernetesError } from './kubernetes-error.ts';

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { KubeConfig } from '@kubernetes/client-node';
-import { GossipError, inputError, redactUrl, visibleLine } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { redactUrl, visibleLine } from '../../../base/text/index.ts';
 import { type IssuedCredential, runPlugin } from './exec-plugin.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 

@@ -7,7 +7,8 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import * as z from 'zod';
-import { inputError, redactUrl, visibleLine } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { redactUrl, visibleLine } from '../../../base/text/index.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 
 /** A credential issued by an exec plugin or an auth-provider. */

@@ -6,7 +6,8 @@ import { homedir } from 'node:os';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { LineCounter, parseAllDocuments } from 'yaml';
 import * as z from 'zod';
-import { GossipError, inputError, quoted, visibleLine } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { quoted, visibleLine } from '../../../base/text/index.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,4 +1,4 @@
-import { shellWord } from '../../../base/errors/index.ts';
+import { shellWord } from '../../../base/text/index.ts';
 import { listAccessCommands } from '../../node-runner/access.ts';
 import type { Cluster } from '../api/index.ts';
 import { createObjectNames, HOST_PORT, JOB_INDEX, JOB_NAME } from '../operator/names.ts';

@@ -1,5 +1,6 @@
 /** Detects lines of an edge list that may not be edges, such as a title, a header, or the node and edge counts. */
-import { msg, quoted, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import type { Graph } from '../../graph.ts';
 import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
 import { separatorName } from '../tables/table.ts';

@@ -1,4 +1,5 @@
-import { excerpt, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { excerpt, quoted } from '../../../base/text/index.ts';
 import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
 import type { SampleRow } from '../tables/sample.ts';
 import { hasRowNames, type Table } from '../tables/table.ts';

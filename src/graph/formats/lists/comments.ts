@@ -1,4 +1,5 @@
-import { formatCount, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/text/index.ts';
 import { isQuoted, type Row, SURE_COMMENT, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
 

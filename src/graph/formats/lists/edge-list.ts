@@ -1,4 +1,5 @@
-import { msg, quoted, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { parseLatency } from '../latency-names.ts';

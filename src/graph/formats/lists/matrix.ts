@@ -1,4 +1,5 @@
-import { formatCount, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { checkLabel } from '../label.ts';

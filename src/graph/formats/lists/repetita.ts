@@ -1,5 +1,6 @@
 /** Reads the topologies of REPETITA and DEFO: a table of nodes, then a table of arcs between their 0-based positions. */
-import { formatCount, msg, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from '../listed-graph.ts';
 import { throwCountMismatch } from '../numbered/nodes.ts';

@@ -1,4 +1,4 @@
-import { excerpt, formatCount } from '../../../base/errors/index.ts';
+import { excerpt, formatCount } from '../../../base/text/index.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { numberAt, textAt } from '../tables/rows.ts';
 import { openSample } from '../tables/sample.ts';

@@ -1,5 +1,6 @@
 /** Helpers for METIS, DIMACS and Matrix Market, which declare their size up front and number their nodes from 1. */
-import { excerpt, inputError } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { excerpt } from '../../../base/text/index.ts';
 import type { Collector } from '../collector.ts';
 import { isEmpty, labelAt, type Row, textAt } from '../tables/rows.ts';
 

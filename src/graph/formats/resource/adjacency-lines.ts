@@ -1,4 +1,5 @@
-import { excerpt, inputError } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { excerpt } from '../../../base/text/index.ts';
 import { createGraphBuilder, parseIntegerLabel } from '../../builder.ts';
 import type { Graph } from '../../graph.ts';
 import { describeDroppedEdges } from '../direction.ts';

@@ -1,5 +1,5 @@
 /** Types for table cells, and helpers that classify their contents. */
-import { quoted } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 
 /** All cells of a table, with its header if it has one. */
 export interface Columns {

@@ -2,7 +2,8 @@
  * Reads GitHub Flavored Markdown tables. Tables printed by psql and Org mode differ only in the delimiter row, and are
  * also supported.
  */
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 
 const LINE_END = /\r\n|\r|\n/;
 

@@ -2,7 +2,8 @@
  * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are split into
  * rows and cells in the same way as edge lists, so the reader for each kind of table only has to interpret the columns.
  */
-import { formatCount, type Message, msg } from '../../../base/errors/index.ts';
+import { type Message, msg } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { readChunks, readChunksFromBytes } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
 import { encodingFromBom, isZip, peek, wholeText } from '../text.ts';

@@ -1,5 +1,6 @@
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
 import { heapLimit } from '../../../base/runtime/memory.ts';
+import { quoted } from '../../../base/text/index.ts';
 import { createScalar, type Tree, type TreeFile } from './tree.ts';
 
 /** Matches the start of JSON that holds a table, but not a title such as "[ms]". */

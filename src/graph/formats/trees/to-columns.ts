@@ -1,5 +1,6 @@
 /** Converts JSON and YAML to the cells that the same table would have in CSV. */
-import { inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import { quotedList } from '../lists/columns.ts';
 import { type Columns, isNumber, MAX_COLUMNS } from '../tables/cells.ts';
 import type { HeaderTest } from '../tables/table.ts';

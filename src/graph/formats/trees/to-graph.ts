@@ -1,13 +1,12 @@
 /** Reads the graphs in JSON and YAML that follow no program's format: nodes that list their peers, and tables of edges. */
 import {
-  formatCount,
   inputError,
   joinMessages,
   type Message,
   msg,
-  quoted,
   setting,
 } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/text/index.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from '../listed-graph.ts';
 import { quotedList, resolveColumn } from '../lists/columns.ts';

@@ -11,7 +11,8 @@ import {
   type Pair,
   type Scalar,
 } from 'yaml';
-import { formatCount, inputError, placeText } from '../../../base/errors/index.ts';
+import { inputError, placeText } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 
 /** Maximum number of values that all aliases of a document can expand to. */
 const MAX_ALIASED_VALUES = 10_000;

@@ -1,4 +1,5 @@
-import { excerpt, inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { excerpt, quoted } from '../../../base/text/index.ts';
 import type { Collector } from '../collector.ts';
 import { readXml, type XmlElement } from './xml.ts';
 

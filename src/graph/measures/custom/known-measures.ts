@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { inputError, type Message, msg, nearest } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg } from '../../../base/errors/index.ts';
 import {
   describeThrown,
   findPluginFiles,
@@ -7,6 +7,7 @@ import {
   type PluginKind,
 } from '../../../base/plugins/index.ts';
 import { withDefaultSignals } from '../../../base/runtime/index.ts';
+import { nearest } from '../../../base/text/index.ts';
 import { exactly, missing } from '../finding.ts';
 import { MEASURES, type Measure } from '../table.ts';
 import type { CustomMeasure } from './custom-measure.ts';

@@ -1,6 +1,7 @@
 /** Derives latencies from the geographic distances between nodes. */
 
-import { type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
 import {
   EITHER_FIRST,

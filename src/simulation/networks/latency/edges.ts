@@ -3,7 +3,8 @@
  * spec records their unit, and whether they are round-trip times.
  */
 
-import { inputError, type Message, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import {
   findLatencyNames,
   roundTripMentions,

@@ -4,14 +4,8 @@
  * results therefore include all data that the latencies depend on.
  */
 
-import {
-  fieldError,
-  inputError,
-  type Message,
-  msg,
-  quoted,
-  setting,
-} from '../../../base/errors/index.ts';
+import { fieldError, inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import { edgeCountOf, type UsedAttributes } from '../../../graph/source.ts';

@@ -1,5 +1,6 @@
 /** Detects the layout of a latency table: one pair of sites per row, or a matrix. */
-import { msg, quoted, setting } from '../../../base/errors/index.ts';
+import { msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import {
   findLatencyNames,
   isOtherMeasure,

@@ -4,10 +4,10 @@ import {
   joinMessages,
   type Message,
   msg,
-  quoted,
   setting,
 } from '../../../base/errors/index.ts';
 import { median } from '../../../base/statistics/summary.ts';
+import { quoted } from '../../../base/text/index.ts';
 import {
   LATENCY_UNITS,
   roundTripMentions,

@@ -3,15 +3,13 @@
 import { existsSync } from 'node:fs';
 import {
   fieldError,
-  formatCount,
   inputError,
   joinMessages,
   type Message,
   msg,
-  nearest,
-  quoted,
   setting,
 } from '../../../base/errors/index.ts';
+import { formatCount, nearest, quoted } from '../../../base/text/index.ts';
 import { parseDecimal } from '../../../graph/formats/decimal.ts';
 import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';

@@ -1,6 +1,7 @@
 /** Latencies by region: the table that a simulation uses, and the region of each node. */
 
-import { fieldError, inputError, msg, quoted, setting } from '../../../base/errors/index.ts';
+import { fieldError, inputError, msg, setting } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import { attributeTexts, findAttribute } from '../../../graph/node-data/attributes.ts';
 import { usedTexts } from '../../../graph/source.ts';

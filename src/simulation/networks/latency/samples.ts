@@ -1,5 +1,6 @@
 /** Turns the samples of latencies between sites into one delay for each pair. */
-import { type Message, msg, quoted } from '../../../base/errors/index.ts';
+import { type Message, msg } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import { growArray } from '../../../graph/edge-list.ts';
 import { INTRA_REGION_LATENCY_MS } from '../../../model/time/regions.ts';
 

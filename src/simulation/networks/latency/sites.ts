@@ -1,5 +1,5 @@
 /** Resolves the site names in a table, which may spell the same site in several ways. */
-import { quoted } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
 import { MAX_REGION_NAME_LENGTH, MAX_REGIONS, regionKey } from '../../../model/time/regions.ts';
 import { LATENCY_TABLE } from './layout.ts';

@@ -1,6 +1,6 @@
 /** Plans the simulations of a request with its `settings`, as `gossip run` plans files with its flags. */
-import { inputError, type Settings } from '../../../../base/errors/index.ts';
-import { isRecord } from '../../../../base/schema/record.ts';
+import { inputError } from '../../../../base/errors/index.ts';
+import { isRecord, type Settings } from '../../../../base/schema/record.ts';
 import type { FileContext } from '../../../../graph/formats/tables/table-file.ts';
 import { nameWithoutGraph } from '../../../../simulation/networks/nodes-graph.ts';
 import { type PlanInput, type Planning, planResources } from '../../../../simulation/plan/index.ts';

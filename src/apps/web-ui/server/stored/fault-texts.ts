@@ -1,6 +1,6 @@
 /** Describes the faults of a simulation in words, for titles in the web UI. */
 
-import { formatCount } from '../../../../base/errors/index.ts';
+import { formatCount } from '../../../../base/text/index.ts';
 import { type ListedFault, listFaults, sortEntries } from '../../../../model/faults/fault-list.ts';
 import { faultName } from '../../../../model/faults/fault-names.ts';
 import type { FaultSpec, LengthsSpec } from '../../../../model/faults/fault-spec.ts';

@@ -1,6 +1,7 @@
 import * as z from 'zod';
-import { formatCount, inputError } from '../../../../base/errors/index.ts';
+import { inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, type Key, log, unit } from '../../../../base/random/index.ts';
+import { formatCount } from '../../../../base/text/index.ts';
 import type { EdgeList } from '../../../edge-list.ts';
 import { createFamily, expectEdges } from '../../family.ts';
 import { text } from '../../parameters.ts';

@@ -7,13 +7,14 @@ import { measureCompared } from '../../../../../analysis/report/measured.ts';
 import { replayRuns } from '../../../../../analysis/report/replayed-runs.ts';
 import type { CollectedRun } from '../../../../../analysis/report/spread.ts';
 import { readRecords } from '../../../../../analysis/results/index.ts';
-import { inputError, shellWord } from '../../../../../base/errors/index.ts';
+import { inputError } from '../../../../../base/errors/index.ts';
 import type {
   Contestant,
   GetReportRequest,
   GetReportResponseSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { workInThread } from '../../../../../base/runtime/threads.ts';
+import { shellWord } from '../../../../../base/text/index.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
 import { spellLabel } from '../../../web/labels.ts';

@@ -1,4 +1,4 @@
-import type { Settings } from '../../../../../base/errors/index.ts';
+import type { Settings } from '../../../../../base/schema/record.ts';
 import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import { flattenPaths } from '../../../../../simulation/requests/lists.ts';
 import { toFlags } from '../../../../../simulation/requests/to-flags.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { capitalized } from '../../../../../analysis/answer/format.ts';
 import type { Sample } from '../../../../../analysis/compare/samples.ts';
-import { formatCount } from '../../../../../base/errors/index.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 import { useLatest } from '../../work/use-latest.ts';
 import { useWork } from '../../work/use-work.ts';

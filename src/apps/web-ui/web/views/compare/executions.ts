@@ -1,5 +1,5 @@
-import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import type { HistoryPlace } from '../../calls/history.ts';
 import { seriesStyle } from '../../charts/colors.ts';
 import { selectedParam, watchLink } from '../simulations/selection.ts';

@@ -1,9 +1,9 @@
-import { formatCount } from '../../../../../base/errors/index.ts';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type {
   Compared,
   HistoryBeginning,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import type { DistributionRow } from '../../charts/distribution.ts';

@@ -1,6 +1,7 @@
 /** What the view derives from a report of node services. */
-import { formatCount } from '../../../../../base/errors/index.ts';
+
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { pickProbabilities } from '../../../../../cluster/node-service/state.ts';
 import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';

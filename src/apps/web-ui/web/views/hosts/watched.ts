@@ -1,11 +1,11 @@
 import { equals } from '@bufbuild/protobuf';
-import { formatCount } from '../../../../../base/errors/index.ts';
 import {
   type GraphPicture,
   GraphPictureSchema,
   type WatchedNodes,
   type WatchHostsResponse,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import {
   createHistoryDecoder,
   type HistoryDecoder,

@@ -1,5 +1,5 @@
-import { shellPath } from '../../../../../base/errors/index.ts';
 import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import { shellPath } from '../../../../../base/text/index.ts';
 import { type Affected, countNodes, hasNode } from '../../../replay/affected.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import { count } from '../../format.ts';

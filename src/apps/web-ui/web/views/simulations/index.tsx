@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import { formatCount } from '../../../../../base/errors/index.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { count } from '../../format.ts';

@@ -1,6 +1,6 @@
 import { NOT_REACHED } from '../../../../../analysis/answer/format.ts';
-import { formatCount } from '../../../../../base/errors/index.ts';
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
 import { useClient } from '../../calls/client.ts';

@@ -1,4 +1,4 @@
-import { shellPath, shellWord } from '../../../../../base/errors/index.ts';
+import { shellPath, shellWord } from '../../../../../base/text/index.ts';
 import type { GraphChoice } from './form.ts';
 
 /** Returns the file name of a graph for a command line. Examples are in the folder examples/. */

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { formatCount } from '../../../../../base/errors/index.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';

@@ -1,5 +1,5 @@
-import { formatCount } from '../../../../../base/errors/index.ts';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { useServer } from '../../calls/server.ts';
 import { storedToken } from '../../calls/token.ts';
 import { displayName } from '../../simulation-titles.ts';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { formatCount } from '../../../../../base/errors/index.ts';
 import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { labelOf } from '../../labels.ts';
 import { nameText } from '../../simulation-titles.ts';
 import { Algorithms, ParameterFields } from './algorithms.tsx';

@@ -2,8 +2,8 @@
  * Turns a form into the settings of a request, and into the command with the same effect. What no flag can
  * express goes into a YAML file that both use.
  */
-import { GossipError, type Settings, spellError } from '../../../../../base/errors/index.ts';
-import { toRecord } from '../../../../../base/schema/record.ts';
+import { GossipError, spellError } from '../../../../../base/errors/index.ts';
+import { type Settings, toRecord } from '../../../../../base/schema/record.ts';
 import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
 import { splitLatencies } from '../../../../../model/time/latency-list.ts';
 import {

@@ -1,5 +1,5 @@
-import { formatCount } from '../../../../../base/errors/index.ts';
 import type { RecordedFault } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { PARTITION_LETTERS } from './draw.ts';
 import { countText, describePartition, effectText, hasMarkedPeers } from './faults.ts';
 

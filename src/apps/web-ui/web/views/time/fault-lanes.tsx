@@ -1,5 +1,5 @@
 import { memo } from 'preact/compat';
-import { formatCount } from '../../../../../base/errors/index.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { faultName } from '../../../../../model/faults/fault-names.ts';
 import { type Band, countText, faultText, layOutLanes, targetText } from './faults.ts';
 import type { Scene } from './scene.ts';

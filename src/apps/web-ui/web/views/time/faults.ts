@@ -1,7 +1,7 @@
 /** Describes the faults of a recording, and lays them out as bands. Times are in milliseconds since its start. */
 
-import { formatCount } from '../../../../../base/errors/index.ts';
 import type { RecordedFault } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { occurrenceNouns } from '../../../../../model/faults/fault-names.ts';
 import { countNodes } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';

@@ -13,7 +13,7 @@ import {
   type MembershipLanes,
   toBarPath,
 } from '../../../../../analysis/membership/marks.ts';
-import { formatCount } from '../../../../../base/errors/index.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { Name } from '../../name.tsx';
 import { TIME } from '../../playback/scales.ts';
 import type { Scene } from './scene.ts';

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
-import { formatCount } from '../../../../../base/errors/index.ts';
 import { StepKind } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { pathTo, type Scene } from './scene.ts';

@@ -3,7 +3,7 @@
  * item spreads, what the nodes believe about one node, or how many messages are sent. Times are in milliseconds since
  * the start of the recording.
  */
-import { formatCount } from '../../../../../base/errors/index.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 import { ALIVE, computeReputation, DEAD, HAS_LEFT, SUSPECT } from './beliefs.ts';
 import { countUpTo, type Scene } from './scene.ts';

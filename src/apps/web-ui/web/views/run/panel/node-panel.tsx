@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { formatCount } from '../../../../../../base/errors/index.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../../base/text/index.ts';
 import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';

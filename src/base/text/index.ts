@@ -1,0 +1,13 @@
+export { formatCount } from './count.ts';
+export { nearest } from './nearest.ts';
+export {
+  excerpt,
+  quoted,
+  redactUrl,
+  shellPath,
+  shellWord,
+  splitCamelCase,
+  usesWindowsShell,
+  visible,
+  visibleLine,
+} from './quote.ts';
