@@ -49,7 +49,7 @@ import {
  */
 const MAX_SPREADING_SHARE = 0.1;
 
-/** Returns an objection if a claim might turn out to be false in a longer run. */
+/** Returns an objection if a claim about timed runs might turn out to be false in a longer run. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
   const { subject } = claim;
   const isAboutViews = subject === 'detection' || subject === 'agreement';
