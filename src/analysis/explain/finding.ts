@@ -1,7 +1,7 @@
 /** Runs a search for faults from start to end: it finds a failing case, shrinks it, and explains it. */
 import { inputError, msg, render, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { judge, type Objection } from '../../simulation/evidence/verdict.ts';
+import { judgeCheck, type Objection } from '../../simulation/evidence/verdict.ts';
 import type { FuzzResult } from '../../simulation/fuzz/public.ts';
 import { type SearchOptions, type SeriesWorker, search } from '../../simulation/fuzz/search.ts';
 import { isStateUnknown, runSeries, type Tried } from '../../simulation/fuzz/series.ts';
@@ -70,7 +70,7 @@ function summarize(
   const { runs, slow, most, failing, evidence, isOutOfTime, warnings } = tried;
   const objection = failing === null ? findObjection(tried, signal.aborted) : null;
   return {
-    verdict: judge(failing !== null, objection),
+    verdict: judgeCheck(failing !== null, objection),
     evidence,
     objection: objection && { ...objection, fix: render(objection.fix, spell) },
     check,

@@ -19,7 +19,7 @@ type FindStored<T extends Stored> = (request: SimulationRequest) => Promise<T>;
  * Returns the simulations of a command with the graph names and the work that they were started with, and what is
  * stored of each. `requests` is `given` unless an earlier version started them.
  */
-export async function findStartedVersion<T extends Stored>(
+export async function findStartedRequests<T extends Stored>(
   given: readonly SimulationRequest[],
   findStored: FindStored<T>,
   notice: (text: Message) => void,

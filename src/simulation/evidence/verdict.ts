@@ -32,7 +32,7 @@ export interface Objection {
 export type Problem = Omit<Objection, 'reason'>;
 
 /** Returns the verdict of a check or a search. A violation needs no further evidence. */
-export function judge(isViolated: boolean, objection: Objection | null): Verdict {
+export function judgeCheck(isViolated: boolean, objection: Objection | null): Verdict {
   if (isViolated) return 'fails';
   return objection === null ? 'meets' : 'undecided';
 }

@@ -21,7 +21,7 @@ import { countEvidence, findMissingEvidence } from '../../../simulation/evidence
 import {
   describeEvidence,
   type Evidence,
-  judge,
+  judgeCheck,
   type Objection,
   sumEvidence,
   type Verdict,
@@ -87,7 +87,7 @@ export async function checkRuns(
     const [failed, steps] = [describeRun(selected), formatSteps(explanation)];
     return {
       result: {
-        verdict: 'fails',
+        verdict: judgeCheck(true, null),
         ...tested,
         failed,
         violations,
@@ -103,7 +103,7 @@ export async function checkRuns(
     };
   }
   const result = {
-    verdict: judge(false, objection),
+    verdict: judgeCheck(false, objection),
     ...tested,
     failed: null,
     violations: [],

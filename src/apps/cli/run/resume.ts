@@ -1,7 +1,7 @@
 import { inputError, type Message } from '../../../base/errors/index.ts';
 import {
   findEarlierPlan,
-  findStartedVersion,
+  findStartedRequests,
   withStartedRules,
 } from '../../../simulation/earlier-versions/index.ts';
 import { type Manifest, parseManifest } from '../../../simulation/manifests/index.ts';
@@ -49,7 +49,7 @@ export async function resumePlans(
   notice: (text: Message) => void,
 ): Promise<SimulationPlan[]> {
   const findStored = (request: SimulationRequest) => findStarts(request, command, storage);
-  const { requests, stored } = await findStartedVersion(command, findStored, notice);
+  const { requests, stored } = await findStartedRequests(command, findStored, notice);
   // Look for the latest measurement id only in the results of the first live simulation. Simulations start in order, so
   // a measurement without that simulation comes from a different command.
   const latest = stored[requests.findIndex(isNewMeasurement)]?.starts
