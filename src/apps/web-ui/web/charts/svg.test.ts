@@ -20,7 +20,7 @@ test('escapes texts and attributes so that an XML parser returns the same elemen
         { tag: 'path', attributes: { d: 'M0 0' } },
       ];
       const file = svgFile({ width: 10, height: 20, title, shapes }, color);
-      const svg = new DOMParser({ errorHandler: refuse }).parseFromString(file, 'image/svg+xml')
+      const svg = new DOMParser({ onError: refuse }).parseFromString(file, 'image/svg+xml')
         .documentElement!;
       const children = Array.from(svg.childNodes);
       const elements = children.filter(({ nodeType }) => nodeType === 1) as unknown as Element[];
