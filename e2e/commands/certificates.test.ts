@@ -11,6 +11,7 @@ import {
   KARATE,
   startGossip,
 } from '../../src/apps/cli/command.fixture.ts';
+import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
 import { timedTest, within } from '../../src/cluster/transport/within.fixture.ts';
 
 const RUN = [KARATE, '--seed', '3', '--repetitions', '3', '--format', 'csv'];
@@ -18,7 +19,7 @@ const RUN = [KARATE, '--seed', '3', '--repetitions', '3', '--format', 'csv'];
 const TOKEN = '~'.repeat(32);
 /** Address of the hosts. They are called at the same ports of 127.0.0.1, which forward to them. */
 const HOSTS = '127.0.0.9';
-const NODE = ['node', '--with-parent', '--host', HOSTS, '--port', '0', '--peer-port', '0'];
+const NODE = ['node', '--with-parent', '--host', HOSTS];
 
 /** Forwards a port of 127.0.0.1 to the same port of HOSTS, and records the traffic. */
 async function record(port: number): Promise<{ server: Server; bytes: Buffer[] }> {
@@ -38,7 +39,11 @@ async function record(port: number): Promise<{ server: Server; bytes: Buffer[] }
 
 /** Runs on two processes. Returns the output, and the traffic from the runner and between the processes. */
 async function runRecorded(hostFlags: string[], runnerFlags: string[], results: string) {
-  const hosts = [1, 2].map(() => startGossip(...NODE, ...hostFlags));
+  // With port 0, a host could get a port that is free on HOSTS, but that a connection uses on 127.0.0.1.
+  const ports = await findFreePorts(4);
+  const hosts = [0, 2].map((first) =>
+    startGossip(...NODE, `--port=${ports[first]}`, `--peer-port=${ports[first + 1]}`, ...hostFlags),
+  );
   const lines = hosts.map(({ child }) => once(child.stdout!, 'data'));
   const servers: Server[] = [];
   try {

@@ -7,6 +7,7 @@ import type { Credentials } from '../tls/credentials.ts';
 import { makeCertificates } from '../tls/make-certificates.ts';
 import { parseAddress } from './address.ts';
 import { writeHello, writeRequest } from './frames.ts';
+import { findFreePorts } from './free-ports.ts';
 import { ending, request } from './request.fixture.ts';
 import { bytesOf, callAsStranger } from './stranger.fixture.ts';
 import { type CreateTcp, tcpTest } from './tcp.fixture.ts';
@@ -125,7 +126,10 @@ tcpTest(
 );
 
 tcpTest('closing leaves no open socket', async (create) => {
-  const hosts = Array.from({ length: 4 }, () => create());
+  // The system could give a port that it chose to another process, as soon as the host closes.
+  const hosts = (await findFreePorts(4)).map((port) =>
+    create({ listen: { host: '127.0.0.1', port } }),
+  );
   const peers = await Promise.all(hosts.map((host) => host.listen(({ value }) => ({ value }))));
   await Promise.all(hosts.flatMap((host) => peers.map((peer) => ending(host, peer))));
   await within('closing', Promise.all(hosts.map((host) => host.close())));

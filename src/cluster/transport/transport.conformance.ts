@@ -1,5 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { freePort } from './free-port.fixture.ts';
 import { ending, request, result } from './request.fixture.ts';
 import {
   type ExchangeRequest,
@@ -236,7 +237,8 @@ export function transportConformance(
   });
 
   check('a missing peer is unreachable until it starts', async (create) => {
-    const first = create();
+    // The system could give a port that it chose to another process while the peer is missing.
+    const first = create(`127.0.0.1:${await freePort()}`);
     const peer = await first.listen(() => ({ value: 1 }));
     const initiator = create();
     assert.is(await ending(initiator, peer), 1);
