@@ -185,6 +185,13 @@ test('quic probes after a round trip plus 26 ms, with backoff, and keeps 70 % of
   assert.equal([timeOf(15, 200_000), timeOf(16, 200_000)], [428, 528]);
 });
 
+test('flights that are lost together reduce the window only once (RFC 6582)', () => {
+  // Each message is a flight. One reduction leaves 22 of the 32 segments, and a second would leave 15.
+  const timeOf = (segments) =>
+    timesOf([{ segments: 11 }, { segments }], { streams: 'quic', faults: cutUntil(1000) })[1];
+  assert.equal([timeOf(11), timeOf(12)], [176, 276]);
+});
+
 test('after a loss, quic grows by one segment for each window that is full but for 3 segments', () => {
   // The lost first message leaves a window of 22.
   const timeAfter = (...flights) => {
