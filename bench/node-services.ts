@@ -9,7 +9,7 @@ import { startMinio } from '../testing/minio.ts';
 import { type Program, startNodeGraph } from '../testing/node-graph.ts';
 import { readCpuTime, readPeakMemory } from '../testing/process-figures.ts';
 
-const ROOT = join(import.meta.dirname, '..');
+const ROOT = join(import.meta.dirname!, '..');
 const RUNS = 60;
 /** How often each checkout is measured. The checkouts take turns. */
 const SAMPLES = 3;
