@@ -98,7 +98,7 @@ timedTest('used nodes run a sweep again, with the same runs as in memory', () =>
 );
 
 timedTest('stores the runs with the names of the nodes, and stops them only with --stop', () =>
-  withNodes({}, async (addresses, [{ host, stopped }]) => {
+  withNodes({}, async (addresses, [{ controller, stopped }]) => {
     const at = results();
     const flags = [
       '--hosts',
@@ -115,7 +115,7 @@ timedTest('stores the runs with the names of the nodes, and stops them only with
       stdout,
       /^kite default: [\d.]+ rounds? until all nodes agree \(.*mean of 5 runs; seed 1\)\n$/,
     );
-    assert.is(host.stopping.aborted, false);
+    assert.is(controller.stopping.aborted, false);
     await gossip('runner', GRAPH, ...flags, '--stop');
     await stopped;
     const [first, ...others] = readdirSync(at);
