@@ -1,5 +1,5 @@
 import { inputError, type Message } from '../../base/errors/index.ts';
-import { isObject, isRecord } from '../../base/schema/record.ts';
+import { isRecord } from '../../base/schema/record.ts';
 import { excerpt } from '../../base/text/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import {
@@ -8,6 +8,7 @@ import {
   withCommunityAttribute,
 } from '../../graph/node-data/attributes.ts';
 import { convertNodeTable } from '../../graph/node-data/node-records.ts';
+import { formatNodeTable } from '../../graph/node-data/node-table.ts';
 import { withValueAttribute, withValueTable } from '../../graph/node-data/values.ts';
 import { startWithValues } from '../../simulation/requests/parse-request.ts';
 import type { SimulateOptions, SweepOptions } from './options.ts';
@@ -61,19 +62,15 @@ export function withNodeData(
  */
 export function nodeTableText(table: SimulateOptions['nodeTable']): string | undefined {
   if (typeof table === 'string') return convertNodeTable(table);
-  if (!isObject(table)) return table as string | undefined;
-  if (Array.isArray(table) && (table.length === 0 || !table.every(isRecord)))
+  if (!Array.isArray(table)) return table as string | undefined;
+  const names = [...new Set(table.flatMap((row) => Object.keys(row ?? {})))];
+  if (names.length === 0 || !table.every(isRecord))
     throw inputError(
       'nodeTable: it must have an object for each row, such as { count: 20, upload: "50Mbit" }',
     );
-  return convertNodeTable(JSON.stringify(table, toCell));
-}
-
-/** Replaces each value that holds no records with its text, because JSON would change or refuse a Date, NaN or a bigint. */
-function toCell(this: Record<string, unknown>, key: string): unknown {
-  const value = this[key];
-  const hasFields = (item: unknown) => isRecord(item) && !(item instanceof Date);
-  return [value].flat().some(hasFields) ? value : String(value ?? '');
+  return formatNodeTable(
+    new Map(names.map((name) => [name, table.map((row) => String(row[name] ?? ''))])),
+  );
 }
 
 /**

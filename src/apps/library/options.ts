@@ -15,14 +15,11 @@ export type Sweep<T> = T | readonly T[];
  */
 export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'nodeTable'> {
   /**
-   * Attributes of the nodes, such as `region`, `upload` or `class`: an array with one object per row, an object with one
-   * for each node, or a string of CSV or JSON. With a graph, the column `node` identifies the node of each row. Without a
-   * graph, each row describes one node, or a group of `count` nodes.
+   * Attributes of the nodes, such as `region`, `upload` or `class`: an array with one object per row, or a string of
+   * CSV or JSON. With a graph, the column `node` identifies the node of each row. Without a graph, each row describes one
+   * node, or a group of `count` nodes.
    */
-  readonly nodeTable?:
-    | string
-    | readonly Readonly<Record<string, unknown>>[]
-    | Readonly<Record<string, unknown>>;
+  readonly nodeTable?: string | readonly Readonly<Record<string, string | number | boolean>>[];
   /**
    * How nodes are grouped into communities. `louvain` detects them with the Louvain method, and `planted` uses the
    * communities that come with the graph. Any other string is the name of a node attribute that holds each node's
