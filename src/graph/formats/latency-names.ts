@@ -77,8 +77,9 @@ const MEDIAN = /\b(median|p ?50|50th)\b/;
 const EXTREME = /\b(min|max|best|worst|p ?\d+\b|\d+th\b)/;
 const OTHER =
   /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|id|seq|size|timestamp|date|interval|timeout)\b|bandwidth|throughput/;
-/** Matches the name of a count, unless it also has a unit or a statistic, as in `avg_of_5_probes`. */
-const COUNT = /\b(cnt|counts|num|nb|sent|received|rcvd|lost|probes|packets|hops|ttl)\b|^n\b|\bn$/;
+/** Matches the name of a count, unless it also has a unit or a statistic, or states the count, as in `rtt_5_probes`. */
+const COUNT =
+  /\b(cnt|counts|num|nb|sent|received|rcvd|lost|(?<!\d )(probes|packets|hops)|ttl)\b|^n\b|\bn$/;
 /** Matches names that may be latencies if the file has nothing else, but that are too doubtful to suggest. */
 const DOUBTFUL =
   /\b(samples|pings|number|sum|total|dist|distance|len|length|km|miles|bw|capacity|speed)\b/;

@@ -1,15 +1,17 @@
 import { inputError, msg, type Place, setting } from '../../base/errors/index.ts';
-import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
+import { isObject, isRecord, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import { quoted } from '../../base/text/index.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
+import { findLatencyNames } from './latency-names.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 import { wholeText } from './text.ts';
 import { parseJsonTree } from './trees/json.ts';
 import { collectTree } from './trees/to-graph.ts';
-import type { TreeFile } from './trees/tree.ts';
+import { type TreeFile, toValue } from './trees/tree.ts';
+import { describeFile } from './trees/unwrap.ts';
 
 const MAX_BYTES = 256 << 20;
 
@@ -58,7 +60,7 @@ export async function readJson(
  * Parses a graph in one of these JSON formats:
  *
  * - node-link JSON, such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"}, …]}
- * - the formats of Cytoscape, graphology, lnd and Core Lightning
+ * - networkx's adjacency data, and the formats of Cytoscape, graphology, lnd and Core Lightning
  * - a list of edges
  * - nodes that list their peers
  *
@@ -72,20 +74,12 @@ export function parseNodeLink(file: string, text: string, reading?: Reading): Gr
   return about && into.finish(about);
 }
 
-/**
- * Reads a YAML document that has one of the forms of `parseNodeLink`. Returns null if it has none.
- *
- * @param toTree returns the same document as a tree
- */
-export function readYamlGraph(
-  file: string,
-  value: unknown,
-  toTree: () => TreeFile,
-  reading: Reading,
-): GraphSource | null {
-  const into = createCollector(file, reading);
-  const about = collectLists(toRecord(value), into) ?? collectTree(toTree(), into);
-  return about && into.finish(about);
+/** Reads a YAML document that has one of the forms of `parseNodeLink`. Returns null if it has none. */
+export function readYamlGraph(tree: TreeFile, reading: Reading): GraphSource | null {
+  const into = createCollector(tree.file, reading);
+  const about =
+    collectLists(toRecord(toValue(tree.root)), into, describeFile(tree)) ?? collectTree(tree, into);
+  return about && into.finish({ ...about, format: about.format.replace('JSON', 'YAML') });
 }
 
 function collectJson(text: string, into: Collector): FileMetadata | null {
@@ -105,7 +99,7 @@ function hasBothLists({ nodes, links, edges }: UnknownRecord): boolean {
 }
 
 /** Returns null if the value is in no program's format, even below a wrapping key. */
-function collectLists(root: UnknownRecord, into: Collector): FileMetadata | null {
+function collectLists(root: UnknownRecord, into: Collector, title?: string): FileMetadata | null {
   const { file, reading } = into;
   let json = root;
   let lists = findLists(json, file);
@@ -135,8 +129,15 @@ function collectLists(root: UnknownRecord, into: Collector): FileMetadata | null
   return {
     format: collectListed(into, lists.format, nodes, readEdges(lists, nodes, file)),
     mayBeArcs: isArc === undefined,
+    title: title ?? (lists.nodes ? undefined : readTitle(json, file)),
     ...(hasWeight && reading.weight === undefined && { weight }),
   };
+}
+
+/** Returns what the fields beside a list of edges say about it, such as its unit. */
+function readTitle(json: UnknownRecord, file: string): string {
+  const fields = JSON.stringify(json, (_, value) => (Array.isArray(value) ? null : value));
+  return describeFile(parseJsonTree(file, fields));
 }
 
 /**
@@ -225,6 +226,21 @@ function findLists(json: UnknownRecord, file: string): Lists | null {
       field,
       id: 'key',
       isArc: (edge) => toRecord(json.options).type !== 'undirected' && edge.undirected !== true,
+    };
+  }
+  if (Array.isArray(nodes) && Array.isArray(json.adjacency)) {
+    const arcs = json.adjacency.flatMap((peers, node) =>
+      [peers].flat().map((peer) => {
+        const { id: target, ...values } = toRecord(peer);
+        return { ...values, source: toRecord(nodes[node]).id, target };
+      }),
+    );
+    return {
+      format: 'adjacency data of networkx',
+      nodes,
+      edges: arcs,
+      field: 'adjacency',
+      id: 'id',
     };
   }
   const elements = toRecord(json.elements ?? json);
@@ -366,13 +382,30 @@ function* readEdges(
       },
     );
   };
+  // Nested numbers must not compete with plain ones for being the latency.
+  const plainNames = new Set<string>();
+  for (const edge of edges.map(toRecord))
+    for (const name in edge) if (!isRecord(edge[name])) plainNames.add(name);
+  const isNested = lists.nodes === undefined && findLatencyNames([...plainNames]).length === 0;
   for (const [index, item] of edges.entries()) {
     const edge = toRecord(item);
     const place = { file, field: `${field}[${index}]` };
     const [source, target] = ends.map((end) => find(edge, end, place));
     const values = Object.entries(edge).filter(([name]) => name !== ends[0] && name !== ends[1]);
-    yield { source, target, isArc: isArc?.(edge) ?? false, values, place };
+    yield {
+      source,
+      target,
+      isArc: isArc?.(edge) ?? false,
+      values: isNested ? values.flatMap(flattenField) : values,
+      place,
+    };
   }
+}
+
+/** Names the fields of a nested object as the columns of a table are named: "rtt.avg". */
+function flattenField([name, value]: [string, unknown]): [string, unknown][] {
+  if (!isRecord(value)) return [[name, value]];
+  return Object.entries(value).map(([key, nested]) => [`${name}.${key}`, nested]);
 }
 
 /**

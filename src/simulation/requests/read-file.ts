@@ -84,7 +84,7 @@ export async function readInputFile(
   const parsed = await readYaml(file, documents);
   if (parsed.length === 1 && isPlainData(parsed[0].value)) {
     const { readYamlGraph } = await import('../../graph/formats/node-link.ts');
-    const graph = readYamlGraph(file, parsed[0].value, parsed[0].toTree, reading);
+    const graph = readYamlGraph(parsed[0].toTree(), reading);
     if (graph !== null) {
       graphs.push(graph);
       return;

@@ -19,6 +19,7 @@ export async function readRepetita(sample: Sample, into: Collector): Promise<Fil
   const edges: ListedEdge[] = [];
   const counts = new Map<string, string | undefined>();
   let names: string[] = [];
+  let hasPositions = false;
   await sample.forEachRow({ separator: ' ', hasQuotes: false, firstLine }, (row) => {
     const cells = getCellTexts(row);
     if (cells.length === 0 || cells[0].startsWith('#')) return;
@@ -42,7 +43,10 @@ export async function readRepetita(sample: Sample, into: Collector): Promise<Fil
     const place = { file, line: row.line };
     if (counts.has('edges'))
       edges.push({ source, target, isArc: false, values: values.slice(3), place });
-    else nodes.push({ id: `${nodes.length}`, label, values, place });
+    else {
+      nodes.push({ id: `${nodes.length}`, label, values, place });
+      hasPositions ||= cells.slice(1).some((cell) => Number(cell) !== 0);
+    }
   });
   for (const [what, { length }] of Object.entries({ nodes, edges })) {
     const declared = Number(counts.get(what) ?? length);
@@ -51,5 +55,7 @@ export async function readRepetita(sample: Sample, into: Collector): Promise<Fil
   if (reading.columns !== undefined)
     into.warn(msg`${setting('columns')} has no effect: the format of this file fixes its columns.`);
   const format = collectListed(into, 'REPETITA', nodes, edges);
-  return { format, title: 'one-way delays in microseconds', mayBeArcs: true };
+  // The format specifies microseconds, but DEFO's topologies, whose nodes are all at (0, 0), have milliseconds.
+  const title = hasPositions ? 'one-way delays in microseconds' : 'one-way delays';
+  return { format, title, mayBeArcs: true };
 }

@@ -38,7 +38,7 @@ interface Listing {
 
 /** Other fields, such as a stake or a port, could equal a peer's number by chance. */
 const ID =
-  /(id|name|key|label|node|peer|host|addr|address|ip|url|region|site|from|source|src|to|target|dest|dst|destination)$/i;
+  /(id|index|idx|number|name|key|label|node|peer|host|addr|address|ip|url|region|site|from|source|src|to|target|dest|dst|destination)$/i;
 /** Each field that may name an entry is tried with each that may name a peer. */
 const MAX_ID_FIELDS = 8;
 const DIRECTED = /^(in|out)/i;

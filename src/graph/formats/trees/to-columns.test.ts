@@ -86,6 +86,8 @@ test('reads lists of servers as they are published', () => {
     ],
     ['{"servers": {"count": 3}, "clients": {"count": 9}}', 'node,count|servers,3|clients,9'],
     ['{"name": {"0": "p", "1": "q"}, "lat": {"0": 1, "1": 2}}', 'name,lat|p,1|q,2'],
+    ['{"lat": {"p": 1, "q": 2}, "lon": {"p": 3, "q": 4}}', 'node,lat,lon|p,1,3|q,2,4'],
+    ['{"columns": ["upload"], "index": [1, 0], "data": [[30], [10]]}', 'node,upload|1,30|0,10'],
     ['{"result": {"nodes": [{"id": "p"}], "organizations": [{"id": "o"}]}}', 'id|p'],
     ['{"nodes": [{"id": "p"}], "totals": {"nodes": 1}}', 'id|p'],
   ])
@@ -98,6 +100,8 @@ test('refuses what is ambiguous, invalid or too large', () => {
   assert.throws(() => readRows('{"aws": [{"id": 1}], "gcp": [{"id": 2}]}'), /keys "aws", "gcp"/);
   assert.throws(() => readRows('[{"id": 1},\n]'), /line 2: invalid JSON: expected a value/);
   assert.throws(() => readRows('['.repeat(1e5)), /more than 100 levels/);
+  const twoHeaders = '{"clouds": ["a", "b"], "sites": ["p", "q"], "data": [[0, 1], [1, 0]]}';
+  assert.throws(() => readRows(twoHeaders, parseJsonTree, PAIRS), /lists "clouds", "sites"/);
   const sparse = Array.from({ length: 6000 }, (_, row) => ({ [`f${row}`]: 1 }));
   assert.throws(() => readRows(JSON.stringify(sparse)), /more than 1000 different fields/);
   const aliases = `- &a [${'1,'.repeat(200)}]\n- [${'*a,'.repeat(200)}]`;
@@ -109,8 +113,14 @@ test('the library takes a node table in every shape', async () => {
   const options = { protocol: 'flood', latency: 'distance', repetitions: 1, seed: 1 };
   const { rows } = await simulate({ ...options, nodeTable: 'node,lat,lon\np,0,0\nq,0,9\n' });
   const byName = { p: { geo: { lat: 0, lon: 0 } }, q: { geo: { lat: 0, lon: 9 } } };
-  for (const nodeTable of [byName, { nodes: byName }, JSON.stringify(byName)])
+  for (const nodeTable of [JSON.stringify(byName), JSON.stringify({ nodes: byName })])
     assert.equal((await simulate({ ...options, nodeTable })).rows, rows);
+});
+
+test('the library keeps the text of a cell that is an object', async () => {
+  const run = (url) =>
+    simulate({ protocol: 'flood', repetitions: 1, seed: 1, nodeTable: [{ count: 2, url }] });
+  assert.equal((await run(new URL('http://a.test/'))).rows, (await run('http://a.test/')).rows);
 });
 
 test('a Simulation resource takes a node table in JSON', async () => {

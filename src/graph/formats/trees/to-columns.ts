@@ -1,7 +1,9 @@
 /** Converts JSON and YAML to the cells that the same table would have in CSV. */
+
 import { inputError } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import { quotedList } from '../lists/columns.ts';
+import { LATITUDE } from '../position-names.ts';
 import { type Columns, isNumber, MAX_COLUMNS } from '../tables/cells.ts';
 import type { HeaderTest } from '../tables/table.ts';
 import {
@@ -12,8 +14,8 @@ import {
   type PeerList,
 } from './peers.ts';
 import { flattenRecord } from './records.ts';
-import { isBranch, isNull, keysOf, type Tree, type TreeFile } from './tree.ts';
-import { refersToItself, type Unwrapped, unwrapTable } from './unwrap.ts';
+import { isBranch, isNull, keysOf, type Tree, type TreeFile, toValue } from './tree.ts';
+import { describeKey, refersToItself, type Unwrapped, unwrapTable } from './unwrap.ts';
 
 /** What the conversion needs to know about a kind of table. */
 export interface TreeShape {
@@ -44,16 +46,24 @@ export function convertToColumns(
 ): Columns & { readonly title: string } {
   const { file } = tree;
   const unwrapped = unwrapTable(tree, shape.wrapper);
-  const { columns, lines } = convert(file, unwrapped, shape);
+  const { table, title } = unwrapped;
+  const pairs = shape.rows === 'pairs' ? findPairs(file, table, shape) : undefined;
+  const { columns, lines } = pairs
+    ? alignRows(file, table, listPairs(table, pairs))
+    : convert(file, unwrapped, shape);
   if (columns.length === 0) throw inputError('the table is empty', { place: file });
-  return { file, columns, lines, separator: ',', title: unwrapped.title };
+  return {
+    file,
+    columns,
+    lines,
+    separator: ',',
+    title: `${title}\n${describeKey(pairs?.field ?? '')}`,
+  };
 }
 
 type Cells = Pick<Columns, 'columns' | 'lines'>;
 
 function convert(file: string, { table, metadata }: Unwrapped, shape: TreeShape): Cells {
-  const pairs = shape.rows === 'pairs' ? findPairs(file, table, shape) : undefined;
-  if (pairs !== undefined) return alignRows(file, table, listPairs(table, pairs));
   const kind = findEntryKind(file, table);
   if (kind === undefined) return { columns: [], lines: [] };
   if (isByColumn(table, shape)) return alignRows(file, table, listRecords(transpose(table), shape));
@@ -136,7 +146,8 @@ export function hasColumnNames(tree: Tree, { isHeader }: TreeShape): boolean {
 
 /** Checks for an object with a field for each column, which pandas writes by default. */
 function isByColumn(table: Tree, shape: TreeShape): boolean {
-  const hasNames = (tree: Tree) => hasColumnNames(tree, shape);
+  const hasNames = (tree: Tree) =>
+    hasColumnNames(tree, shape) || keysOf(tree).some((key) => LATITUDE.test(key));
   return table.children.every(isBranch) && hasNames(table) && !table.children.some(hasNames);
 }
 
@@ -191,17 +202,23 @@ function alignRows(file: string, table: Tree, rows: Iterable<NamedRow>): Cells {
 /** Converts a list of rows. A list of names beside it is its header, as in {"names": […], "ms": [[…], …]}. */
 function convertLists(file: string, table: Tree, metadata: readonly Tree[]): Cells {
   const [{ children: first }] = table.children;
-  const header = metadata.find(
+  const headers = metadata.filter(
     ({ kind, children }) =>
       kind === 'list' &&
       children.length === first.length &&
       children.every(({ text }) => text !== '' && !isNumber(text)),
   );
-  const rows = header === undefined ? table.children : [header, ...table.children];
+  if (new Set(headers.map((header) => String(toValue(header)))).size > 1) {
+    throw inputError(
+      `the names could be in any of the lists ${quotedList(headers.map(({ key }) => key))}: call the names of the columns "columns", and those of the rows "index"`,
+      { place: { file, line: headers[0].line } },
+    );
+  }
+  const rows = [...headers.slice(0, 1), ...table.children];
   const uneven = rows.find(({ children }) => children.length !== first.length);
   if (uneven !== undefined) {
     throw inputError(
-      `this list has the length ${uneven.children.length}, but the first has ${first.length}: write null for each missing value`,
+      `this list has the length ${uneven.children.length}, but the first has ${first.length}: each list must be a row of the table, with null for each missing value`,
       { place: { file, line: uneven.line } },
     );
   }

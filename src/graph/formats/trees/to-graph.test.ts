@@ -26,6 +26,8 @@ test('reads a path in each shape', async () => {
     '{"data": [{"src": "p", "dst": "q"}, {"src": "q", "dst": "r"}]}',
     '{"source": ["p", "q"], "target": ["q", "r"]}',
     '{"graph": {"nodes": [{"id": "p"}, {"id": "q"}, {"id": "r"}], "links": [{"source": 0, "target": 1}, {"source": 1, "target": 2}]}}',
+    '{"columns": ["src", "dst"], "index": [0, 1], "data": [["p", "q"], ["q", "r"]]}',
+    '{"graph": [], "nodes": [{"id": "p"}, {"id": "q"}, {"id": "r"}], "adjacency": [[{"id": "q"}], [{"id": "p"}, {"id": "r"}], [{"id": "q"}]]}',
     '{"edges": [["p", "q"], ["q", "r"]]}',
   ])
     assert.is(await listEdges(JSON.parse(text)), 'pq qr', text);
@@ -33,6 +35,10 @@ test('reads a path in each shape', async () => {
 
 test('numbers are ids, or else positions', async () => {
   assert.is(await listEdges([{ id: 2, peers: [1] }, { id: 1 }, { id: 3, peers: [2] }]), '12 23');
+  assert.is(
+    await listEdges([{ index: 1, peers: [2] }, { index: 0, peers: [1] }, { index: 2 }]),
+    '01 12',
+  );
   assert.is(await listEdges([{ peers: [1] }, { peers: [2] }, {}]), '01 12');
   assert.match(await listEdges([{ peers: [2] }, { peers: [1] }]).catch(String), 'neither a graph');
 });
@@ -42,6 +48,26 @@ test('warns of peers that are not listed, and can keep only mutual ones', async 
   const { warnings } = await readGraph(JSON.stringify(nodes));
   assert.match(warnings.join(), /added 1 node .*"r"/);
   assert.is(await listEdges(nodes, { direction: 'mutual' }), 'pq');
+});
+
+test('a connection that both of its ends list is not mutual', async () => {
+  const nodes = {
+    p: { outboundPeers: ['q'] },
+    q: { inboundPeers: ['p', 'r'], outboundPeers: ['r'] },
+    r: { inboundPeers: ['q'], outboundPeers: ['q'] },
+  };
+  assert.is(await listEdges(nodes, { direction: 'mutual' }), 'qr');
+});
+
+test('names in YAML keep their spelling', async () => {
+  const { graph } = await readGraph(
+    '- {source: 007, target: 7}\n- {source: 7, target: 1.10}',
+    'g.yaml',
+  );
+  assert.equal(
+    [0, 1, 2].map((node) => labelOf(graph, node)),
+    ['007', '7', '1.10'],
+  );
 });
 
 test('asks before it reads another field as the peers', async () => {

@@ -15,7 +15,7 @@ import { findPeerLists, listSamples, nameNumbers, type PeerList } from './peers.
 import { flattenRecord, PEERS } from './records.ts';
 import { convertToColumns, findEntryKind, hasColumnNames, type TreeShape } from './to-columns.ts';
 import type { Tree, TreeFile } from './tree.ts';
-import { unwrapTable } from './unwrap.ts';
+import { describeKey, unwrapTable } from './unwrap.ts';
 
 const EDGE_TABLE: TreeShape = {
   rows: 'edges',
@@ -26,6 +26,9 @@ const EDGE_TABLE: TreeShape = {
 /** Matches the cells of an adjacency matrix that are not edges. */
 const NO_EDGE = /^(|false|0(\.0*)?)$/;
 
+/** Matches the fields whose peers have connected to the node, so that their edges point at it. */
+const INBOUND = /^in(bound|coming|[ _-]?(peers|neighb|links|connections))/i;
+
 /**
  * Passes the graph in a file to a collector. Returns null if the file has no graph.
  *
@@ -34,10 +37,12 @@ const NO_EDGE = /^(|false|0(\.0*)?)$/;
 export function collectTree(tree: TreeFile, into: Collector): FileMetadata | null {
   const { table, title } = unwrapTable(tree, EDGE_TABLE.wrapper);
   const lists = findPeerLists(table, into.reading.columns?.[0].toString());
-  const format =
-    lists.length > 0 && !hasColumnNames(table.children[0], EDGE_TABLE)
-      ? collectPeers(table, choosePeerLists(lists, into), into)
-      : collectEdges(tree, table, into);
+  if (lists.length > 0 && !hasColumnNames(table.children[0], EDGE_TABLE)) {
+    const chosen = choosePeerLists(lists, into);
+    const format = collectPeers(table, chosen, into);
+    return { format, title: `${title}\n${describeKey(chosen[0].field)}`, mayBeArcs: true };
+  }
+  const format = collectEdges(tree, table, into);
   return format === null ? null : { format, title, mayBeArcs: true };
 }
 
@@ -55,9 +60,7 @@ function choosePeerLists(lists: readonly PeerList[], { file, reading }: Collecto
     );
   throw inputError(
     msg`it is unclear which field lists a node's peers. ${joinMessages(fixes, '. ')}`,
-    {
-      place: file,
-    },
+    { place: file },
   );
 }
 
@@ -78,7 +81,8 @@ function collectPeers(table: Tree, lists: readonly PeerList[], into: Collector):
     return list.links.flatMap((link): ListedEdge[] => {
       const { entry, peer, data, line } = link;
       if (field === '' && data?.kind === 'scalar' && NO_EDGE.test(data.text)) return [];
-      const edge = { source: ids[entry], target: peer, isArc: false, place: { file, line } };
+      const [source, target] = INBOUND.test(list.field) ? [peer, ids[entry]] : [ids[entry], peer];
+      const edge = { source, target, isArc: false, place: { file, line } };
       return listSamples(link, name).map((values) => ({ ...edge, values }));
     });
   });
@@ -89,7 +93,9 @@ function collectPeers(table: Tree, lists: readonly PeerList[], into: Collector):
     );
   }
   const peers = field === '' ? 'neighbors' : quotedList(lists.map((list) => list.field));
-  return collectListed(into, `nodes with their ${peers}`, nodes.concat(unlisted), edges);
+  const isNumbered = table.kind === 'list' && idField === 'key' && ids[0] === '0';
+  const format = `nodes with their ${peers}${isNumbered ? ', numbered from 0 in the order of the file' : ''}`;
+  return collectListed(into, format, nodes.concat(unlisted), edges);
 }
 
 function collectEdges(tree: TreeFile, table: Tree, into: Collector): string | null {

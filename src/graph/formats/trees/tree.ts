@@ -43,3 +43,12 @@ export function isNull({ kind, text }: Tree): boolean {
 export function keysOf({ children }: Tree): string[] {
   return children.map(({ key }) => key);
 }
+
+/** Converts a tree to plain values. Numbers other than plain integers stay text, because 007 and 1.10 may be names. */
+export function toValue({ kind, text, children }: Tree): unknown {
+  if (kind === 'list') return children.map(toValue);
+  if (kind === 'object')
+    return Object.fromEntries(children.map((field) => [field.key, toValue(field)]));
+  if (/^(true|false)$/i.test(text)) return text.toLowerCase() === 'true';
+  return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text || null;
+}

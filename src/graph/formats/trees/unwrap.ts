@@ -1,5 +1,7 @@
 /** Finds the table in a JSON or YAML file, which may wrap it in a key and put metadata beside it. */
+
 import { inputError } from '../../../base/errors/index.ts';
+import { findLatencyNames, unitInName } from '../latency-names.ts';
 import { quotedList } from '../lists/columns.ts';
 import { isBranch, isNull, keysOf, type Tree, type TreeFile } from './tree.ts';
 
@@ -15,7 +17,7 @@ export interface Unwrapped {
 const DATA = /^(data|results?|items|rows|records|response)$/i;
 const METADATA = /^_?(meta|metadata|info|defaults)$/i;
 const DESCRIPTION = /^(title|description|_?comment|notes?|metric|measurement|type)$/i;
-const UNIT = /^(latency|rtt|delay)?[ _-]?units?$/i;
+const UNIT = /^(latency|rtt|delay|time)?[ _-]?units?$/i;
 
 /**
  * Returns the table of a file.
@@ -37,14 +39,45 @@ export function unwrapTable({ file, root, comments = '' }: TreeFile, wrapper: Re
     }
     metadata = metadata.concat(table.children.filter((field) => field !== found[0]));
     [table] = found;
-    titles.push(table.key);
+    titles.push(describeKey(table.key));
     found = findTables(table, wrapper, DATA.test(table.key));
   }
   if (table.kind === 'object' && table.children.some(isBranch)) {
     metadata = metadata.concat(table.children.filter(isMetadata));
     table = { ...table, children: table.children.filter((field) => !isMetadata(field)) };
   }
-  return { table, metadata, title: titles.concat(metadata.flatMap(describe)).join('\n') };
+  const title = titles.concat(metadata.flatMap(describe)).join('\n');
+  return { table: applyAxes(table, metadata), metadata, title };
+}
+
+/** Returns what the comments and the top-level fields of a file say about its numbers. */
+export function describeFile({ root, comments = '' }: TreeFile): string {
+  return [comments, ...root.children.flatMap(describe)].join('\n');
+}
+
+/** Returns the title for the numbers under a key. A unit in a name such as "rtt_us" would not be found in prose. */
+export function describeKey(key: string): string {
+  const unit = findLatencyNames([key]).length > 0 && unitInName(key);
+  return unit ? `${key}\nunit: ${unit}` : key;
+}
+
+/** Names the rows and the cells of a list of lists after the "index" and the "columns" that pandas writes beside it. */
+function applyAxes(table: Tree, metadata: readonly Tree[]): Tree {
+  const [index, columns] = ['index', 'columns'].map((axis) => {
+    const names = metadata.find(({ key }) => key === axis)?.children.map(({ text }) => text);
+    // By default, pandas numbers both axes.
+    return names?.some((name, at) => name !== `${at}`) && !names.includes('') ? names : [];
+  });
+  function withNames(list: Tree, names: readonly string[]): Tree {
+    if (list.kind !== 'list' || list.children.length !== names.length) return list;
+    const children = list.children.map((item, at) => ({ ...item, key: names[at] }));
+    return { ...list, kind: 'object', children };
+  }
+  if (index.length + columns.length === 0) return table;
+  return withNames(
+    { ...table, children: table.children.map((row) => withNames(row, columns)) },
+    index,
+  );
 }
 
 /** Checks whether a field among the records of an object is not itself a record. */

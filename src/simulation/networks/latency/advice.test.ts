@@ -32,6 +32,11 @@ test('a sparse list of pairs works as a graph', async () => {
     pairs.map(([a, b]) => `${a} ${b} 10`).join('\n'),
     `weight,client,server,avg,mdev\n${pairs.map(([a, b]) => `3,${a},${b},20,1`).join('\n')}`,
     JSON.stringify({ data: pairs.map(([a, b]) => ({ a, b, rtt: { avg: 20 } })) }),
+    JSON.stringify(pairs.map(([from, to]) => ({ from, to, rtt: { avg: 20 } }))),
+    JSON.stringify({
+      unit: 'us',
+      edges: pairs.map(([source, target]) => ({ source, target, delay: 1e4 })),
+    }),
     JSON.stringify({
       unit: 's',
       data: Object.fromEntries(pairs.map(([a, b]) => [a, { [b]: 0.01 }])),
@@ -76,6 +81,8 @@ test('counts and distances are not suggested as latencies', async () => {
 test('the edges below a table of nodes keep their latencies', async () => {
   const repetita = readSample('networks/two-sections-a.graph');
   assert.is((await flood(repetita, 'FILE --source 0_site --latency edges')).ms, 0.168);
+  const defo = repetita.replace(/_site .*/g, '_site 0.0 0.0');
+  assert.is((await flood(defo, 'FILE --source 0_site --latency edges')).ms, 168);
   const other = repetita.replace('NODES', 'ROUTERS');
   const flags = 'FILE --source 0 --latency edges:delay';
   const [, advice] = /this header, use (.*)/.exec((await flood(other, flags)).stderr)!;

@@ -27,6 +27,9 @@ const COORDINATES = [
   { what: 'longitude', names: LONGITUDE, max: 180 },
 ] as const;
 
+const DRAWING =
+  'If the pairs are positions in a drawing, they give no distances, so use another latency';
+
 const RADIANS = Math.PI / 180;
 
 /** Returns the names of the attributes that the coordinates are read from, if the graph has them. */
@@ -73,7 +76,7 @@ function findOrder(source: GraphSource, name: string, warnings: Message[]): read
     const problem =
       possible.length === 0
         ? 'are too large for degrees: give the nodes the attributes "latitude" and "longitude"'
-        : `could be in either order: ${fix}`;
+        : `could be in either order: ${fix}. ${DRAWING}`;
     throw graphError(
       source.file,
       msg`${setting({ latency: 'distance' })} needs coordinates, but the pairs in the node attribute ${quoted(name)} ${problem}`,
@@ -84,6 +87,8 @@ function findOrder(source: GraphSource, name: string, warnings: Message[]): read
   warnings.push(
     `${source.name}: ${quoted(name)} is read as the ${order[0].what} and then the ${order[1].what}; ${possible.length === 1 ? 'the other order would give a latitude beyond 90 degrees' : `to state the order, ${fix}`}`,
   );
+  if (/^pos/i.test(name))
+    warnings.push(`${source.name}: ${quoted(name)} is read as degrees. ${DRAWING}`);
   return order;
 }
 
