@@ -66,7 +66,9 @@ export function reportUncaught(): void {
  * to another thread.
  */
 type Reply<Done> =
-  { readonly done: Done } | { readonly progress: unknown } | { readonly refused: Message };
+  | { readonly done: Done }
+  | { readonly progress: unknown }
+  | { readonly refused: Message };
 
 /** A thread that answers one task at a time with `answerWork`. */
 export interface WorkThread<Done> {

@@ -94,7 +94,6 @@ function followAll(
    */
   function newestEpoch(): bigint {
     const present = [...nodesByHost].filter(([address]) => !unreachable.has(address));
-    // biome-ignore lint/complexity/useMathMinMax: Math.max throws for a bigint.
     return present.reduce((newest, [, { epoch }]) => (epoch > newest ? epoch : newest), 0n);
   }
 

@@ -133,7 +133,6 @@ function newest<T extends Grouped>(members: readonly T[]): T[] {
 }
 
 function latest(members: readonly Grouped[]): string {
-  // biome-ignore lint/complexity/useMathMinMax: timestamps are strings.
   return members.reduce((last, { timestamp }) => (timestamp > last ? timestamp : last), '');
 }
 
