@@ -24,7 +24,7 @@ Only rounds:
                        ${namesOf(MORE_ROWS)}
   --nodes <n,…>        sizes of the graph, from ${FEWEST_NODES} to ${MAX_NODES} (default: 10000,100000)
   --seconds <s>        time for the pairs of each row and size (default: 0.6)
-  --beside <checkout>  also play the rows with the sources of this checkout
+  --beside <checkout>  also run the rows with the sources of this checkout
 To profile a row: node --cpu-prof bench/bench.ts --rows push --nodes 10000 --seconds 5
 It writes two profiles; the row's has the later time in its name.
 
