@@ -4,7 +4,7 @@ import { slow } from '../../../../base/slow.fixture.ts';
 import { runTrial } from '../views/ask/trial.fixture.ts';
 import { TIMED_LESSONS } from './timed-lessons.ts';
 
-/** Plays each variant of a lesson. */
+/** Runs each variant of a lesson. */
 async function variantsOf(name: string) {
   const lesson = TIMED_LESSONS.find((one) => one.name === name)!;
   const variants = [];
@@ -25,8 +25,14 @@ slow(test)(
   'mesh and tree save bytes and cost time, and most copies of a flood are duplicates',
   async () => {
     const [mesh, tree] = await variantsOf('broadcast');
-    assert.match(mesh.headline, /flooding is fastest.*\n.* gossipsub sends the fewest/);
-    assert.match(tree.headline, /flooding is fastest.*\n.* Plumtree sends the fewest/);
+    assert.match(
+      mesh.headline,
+      /flooding is fastest.*\n.* 1\.6 times as many bytes with flooding as with gossipsub/,
+    );
+    assert.match(
+      tree.headline,
+      /flooding is fastest.*\n.* 5 times as many bytes with flooding as with Plumtree/,
+    );
     assert.ok(mesh.samples[0].runs.every(({ duplicates }) => duplicates! > 1));
   },
 );

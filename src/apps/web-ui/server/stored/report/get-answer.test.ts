@@ -71,7 +71,7 @@ slow(test)(
       // The answer of a ranking describes its rows, even if a fault varies.
       const few = contestants.slice(0, 2).map(({ folder }) => ({ folder, graph: 'karate' }));
       const ranking = await client.compareSimulations({ contestants: few });
-      assert.match(ranking.answer[1], /^On karate/);
+      assert.match(ranking.answer[0], 'rounds is 27.00 with loss 0.1 and 28.67 with loss 0.2');
       assert.match(ranking.caption.join(' '), 'rounds: mean number of rounds');
       const { html } = await client.getReport({ contestants: few, question: { by: 'loss' } });
       assert.match(
