@@ -382,11 +382,7 @@ function* readEdges(
       },
     );
   };
-  // Nested numbers must not compete with plain ones for being the latency.
-  const plainNames = new Set<string>();
-  for (const edge of edges.map(toRecord))
-    for (const name in edge) if (!isRecord(edge[name])) plainNames.add(name);
-  const isNested = lists.nodes === undefined && findLatencyNames([...plainNames]).length === 0;
+  const isNested = lists.nodes === undefined && needsFlattening(edges);
   for (const [index, item] of edges.entries()) {
     const edge = toRecord(item);
     const place = { file, field: `${field}[${index}]` };
@@ -400,6 +396,20 @@ function* readEdges(
       place,
     };
   }
+}
+
+/** Checks whether edges have nested objects, and no plain latency with which the numbers in them would compete. */
+function needsFlattening(edges: readonly unknown[]): boolean {
+  const plainNames = new Set<string>();
+  let hasObjects = false;
+  for (const item of edges) {
+    const edge = toRecord(item);
+    for (const name in edge) {
+      if (isRecord(edge[name])) hasObjects = true;
+      else plainNames.add(name);
+    }
+  }
+  return hasObjects && findLatencyNames([...plainNames]).length === 0;
 }
 
 /** Names the fields of a nested object as the columns of a table are named: "rtt.avg". */

@@ -108,7 +108,7 @@ export function distanceLatency(
   const joined = findJoined(source);
   const order = joined === undefined ? COORDINATES : findOrder(source, joined, warnings);
   const [latitudes, longitudes] = COORDINATES.map((coordinate) =>
-    readDegrees(source, coordinate, order),
+    readDegrees(source, coordinate, joined, order),
   );
   const unlocated = [...latitudes.keys()].filter((node) =>
     Number.isNaN(latitudes[node] + longitudes[node]),
@@ -163,9 +163,9 @@ function createCoordinateError(
 function readDegrees(
   source: GraphSource,
   coordinate: Coordinate,
+  joined: string | undefined,
   order: readonly Coordinate[],
 ): Float64Array {
-  const joined = findJoined(source);
   const name = joined ?? findAttribute(source, coordinate.names);
   if (name === undefined) {
     throw graphError(
