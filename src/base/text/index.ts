@@ -1,3 +1,4 @@
+export { toBoolean } from './boolean.ts';
 export { formatCount } from './count.ts';
 export { nearest } from './nearest.ts';
 export {

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { parseDecimal } from '../../base/schema/index.ts';
+import { toBoolean } from '../../base/text/index.ts';
 
 /** The port on which runners call a node by default, as in the original Python implementation. */
 export const DEFAULT_PORT = 50051;
@@ -9,9 +10,7 @@ const text = z.string().optional();
 const integer = text.transform((given) =>
   /^\s*[+-]?\d+\s*$/.test(given ?? '') ? Number(given) : given,
 );
-const boolean = text.transform((given) =>
-  /^(true|false)$/i.test(given ?? '') ? /^true$/i.test(given!) : given,
-);
+const boolean = text.transform((given) => given && toBoolean(given));
 const splitList = (given: string): string[] => given.split(',').map((item) => item.trim());
 const list = text.transform((given) => (given ? splitList(given) : undefined));
 const numbers = list.transform((items) =>

@@ -1,6 +1,8 @@
 /** Expands lists and ranges of a graph family's parameters into the parameters of each graph. */
+
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords, unit } from '../../base/random/index.ts';
+import { toBoolean } from '../../base/text/index.ts';
 import {
   type Family,
   type FamilyParameters,
@@ -102,8 +104,9 @@ function parseSweep(name: string, type: ParameterType, text: string): Sweep {
   const wrong = (right: string) => inputError(msg`${setting(name)} ${text}: it must be ${right}`);
   if (type === 'text') return { name, type, values: [text], range: null };
   if (type === 'boolean') {
-    if (!/^(true|false)$/i.test(text)) throw wrong('true or false');
-    return { name, type, values: [text.toLowerCase() === 'true'], range: null };
+    const value = toBoolean(text);
+    if (typeof value !== 'boolean') throw wrong('true or false');
+    return { name, type, values: [value], range: null };
   }
   const range = RANGE.exec(text);
   const texts = range === null ? text.split(',') : [range[1], range[2]];

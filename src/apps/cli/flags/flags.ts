@@ -57,11 +57,6 @@ export function toNumber(text: string): number | string {
   return Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
-/** Parses `true` or `false` in any case, and leaves other text to `parseRequest`. */
-export function toBoolean(text: string): boolean | string {
-  return /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : text;
-}
-
 /** The default results folder. */
 export const DEFAULT_RESULTS = './results';
 

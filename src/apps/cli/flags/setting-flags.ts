@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { isList } from '../../../base/schema/index.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { toRecord } from '../../../base/schema/record.ts';
+import { toBoolean } from '../../../base/text/index.ts';
 import {
   formatSettingHelp,
   SETTINGS,
@@ -19,7 +20,7 @@ import { expandRange } from '../../../simulation/requests/lists.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS, type Topic } from '../help/topics.ts';
 import { FAULT_FLAGS, toFaults } from './fault-flags.ts';
-import { listFlag, numberFlag, toBoolean, toNumber } from './flags.ts';
+import { listFlag, numberFlag, toNumber } from './flags.ts';
 
 /**
  * The flags for Simulation settings, as commander parses them. A flag that was given several values is an array. Only

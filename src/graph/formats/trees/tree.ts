@@ -3,6 +3,8 @@
  * keys, round long ids, and have no line numbers.
  */
 
+import { toBoolean } from '../../../base/text/index.ts';
+
 /** A value, with all the values inside it. */
 export interface Tree {
   readonly kind: 'scalar' | 'list' | 'object';
@@ -49,6 +51,6 @@ export function toValue({ kind, text, children }: Tree): unknown {
   if (kind === 'list') return children.map(toValue);
   if (kind === 'object')
     return Object.fromEntries(children.map((field) => [field.key, toValue(field)]));
-  if (/^(true|false)$/i.test(text)) return text.toLowerCase() === 'true';
-  return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text || null;
+  if (text === '') return null;
+  return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : toBoolean(text);
 }
