@@ -1,19 +1,31 @@
 /** The reference of the command line, from the commands that parse it. */
-import type { Command, Option } from 'commander';
+import type { Command } from 'commander';
 import { COMMANDS } from '../../src/apps/cli/main.ts';
 import { createProgram } from '../../src/apps/cli/program.ts';
 import { code, sentence, table, text } from './markdown.ts';
 
-/** A group of at least this many flags is listed once, and linked from the other commands that have it. */
-const MIN_SHARED_FLAGS = 5;
+/** A flag as the help of one command shows it. */
+interface Flag {
+  readonly command: string;
+  /** The heading of its group, or '' for none. */
+  readonly group: string;
+  readonly name: string;
+  readonly syntax: string;
+  readonly meaning: string;
+}
+
+/** The parameters of a graph family define it, so each family lists all of its own. */
+const REPEATED_GROUP = 'Parameters';
+/** The flags of a smaller group are named one by one. */
+const MIN_GROUP_FLAGS = 5;
 
 /** Returns the blocks of the page. */
 export async function cliPage(): Promise<string[]> {
   const { commands } = await createProgram(COMMANDS, '', {}, () => {});
-  const listedAt = new Map<string, string>();
+  const listed: Flag[] = [];
   return [
     '# Command line',
-    'This page lists every command and flag of `gossip`. To get the command, see [Install](../start/install.md). In a terminal, `-h`\nprints examples and the common flags, and `--help` prints all flags. `gossip help TOPIC` prints one group of flags, such as\n`faults`.',
+    'This page lists every command and flag of [`gossip`](../start/install.md). A flag that several commands share is described under the\nfirst of them. In a terminal, `-h` prints examples and the common flags, and `--help` prints all flags. `gossip help TOPIC` prints one\ngroup of flags, such as `faults`.',
     'Commands exit with 0 on success, 1 if a run, a write or a check failed, 2 for invalid input, 3 if a check is undecided, and 130 after Ctrl-C.',
     table(
       ['command', 'purpose'],
@@ -22,7 +34,7 @@ export async function cliPage(): Promise<string[]> {
         text(command.description().split('\n')[0]),
       ]),
     ),
-    ...commands.flatMap((command) => commandBlocks(command, 'gossip', listedAt)),
+    ...commands.flatMap((command) => commandBlocks(command, 'gossip', listed)),
   ];
 }
 
@@ -30,33 +42,21 @@ function link(path: string): string {
   return `[${code(path)}](#${path.replaceAll(' ', '-')})`;
 }
 
-/** @param listedAt the first command with each row of a table of flags */
-function commandBlocks(command: Command, parent: string, listedAt: Map<string, string>): string[] {
+/** @param listed the flags that the page has described so far, to which this adds */
+function commandBlocks(command: Command, parent: string, listed: Flag[]): string[] {
   const path = `${parent} ${command.name()}`;
   const help = command.createHelp();
   const [summary, ...details] = command.description().split('\n\n');
-  const groups = Map.groupBy(
-    help.visibleOptions(command).filter((option) => option.long !== '--help'),
-    (option: Option) => option.helpGroupHeading ?? '',
-  );
-  const flagBlocks = [...groups].flatMap(([heading, options]) => {
-    const rows = options.map((option) => [
-      code(option.flags),
-      text(help.optionDescription(option)),
-    ]);
-    const keyOf = (row: readonly string[]) => JSON.stringify([heading, row]);
-    const first = listedAt.get(keyOf(rows[0]));
-    const shared = rows.filter((row) => first !== undefined && listedAt.get(keyOf(row)) === first);
-    const isLinked = shared.length >= MIN_SHARED_FLAGS;
-    const listed = isLinked ? rows.filter((row) => !shared.includes(row)) : rows;
-    for (const row of listed) if (!listedAt.has(keyOf(row))) listedAt.set(keyOf(row), path);
-    const names = shared.map(([flags]) => flags.replace(/ [<[].*`$/, '`')).join(', ');
-    return [
-      heading && `**${text(heading.replace(/:$/, ''))}**`,
-      isLinked ? `As in ${link(first!)}: ${names}.` : '',
-      table(['flag', 'meaning'], listed),
-    ];
-  });
+  const flags = help
+    .visibleOptions(command)
+    .filter((option) => option.long !== '--help')
+    .map((option) => ({
+      command: path,
+      group: option.helpGroupHeading?.replace(/:$/, '') ?? '',
+      name: option.long ?? option.flags,
+      syntax: option.flags,
+      meaning: help.optionDescription(option),
+    }));
   return [
     `${command.parent?.parent ? '###' : '##'} ${path}`,
     code(`${path} ${command.usage()}`),
@@ -69,7 +69,47 @@ function commandBlocks(command: Command, parent: string, listedAt: Map<string, s
         text(help.argumentDescription(argument)),
       ]),
     ),
-    ...flagBlocks,
-    ...command.commands.flatMap((child) => commandBlocks(child, path, listedAt)),
+    ...flagBlocks(flags, listed),
+    ...command.commands.flatMap((child) => commandBlocks(child, path, listed)),
   ];
+}
+
+/** Describes the flags that are not yet in `listed`, and adds them to it. Links to the others. */
+function flagBlocks(flags: readonly Flag[], listed: Flag[]): string[] {
+  const added: Flag[] = [];
+  const shared: Flag[] = [];
+  for (const flag of flags) {
+    const earlier = listed.find(
+      ({ syntax, meaning }) => syntax === flag.syntax && meaning === flag.meaning,
+    );
+    if (earlier && flag.group !== REPEATED_GROUP) shared.push(earlier);
+    else added.push(flag);
+  }
+  listed.push(...added);
+  const tables = [...Map.groupBy(added, ({ group }) => group)].flatMap(([group, members]) => [
+    group && `**${text(group)}**`,
+    table(
+      ['flag', 'meaning'],
+      members.map(({ syntax, meaning }) => [code(syntax), text(meaning)]),
+    ),
+  ]);
+  const links = [...Map.groupBy(shared, ({ command }) => command)].map(([command, members]) => {
+    const described = listed.filter((flag) => flag.command === command);
+    return `As in ${link(command)}: ${nameFlags(members, described)}.`;
+  });
+  return [...tables, ...links];
+}
+
+/** Names some of the flags in a command's tables. A large table that they fill goes by its heading. */
+function nameFlags(flags: readonly Flag[], described: readonly Flag[]): string {
+  const headings: string[] = [];
+  const names: string[] = [];
+  for (const [group, members] of Map.groupBy(flags, (flag) => flag.group)) {
+    const isWhole = members.length === described.filter((flag) => flag.group === group).length;
+    if (group && isWhole && members.length >= MIN_GROUP_FLAGS)
+      headings.push(`**${text(group.replace(/ \(.*/, ''))}**`);
+    else names.push(...members.map(({ name }) => code(name)));
+  }
+  const groups = headings.length > 0 ? `the flags under ${headings.join(', ')}` : '';
+  return [groups, names.join(', ')].filter(Boolean).join('; ');
 }
