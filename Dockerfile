@@ -43,7 +43,7 @@ ARG BASE
 ARG VERSION=unknown
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title=gossip \
-      org.opencontainers.image.description="Simulations of gossip protocols on graphs" \
+      org.opencontainers.image.description="A gossip node service with its runner and Kubernetes operator, and a simulator of gossip protocols" \
       org.opencontainers.image.licenses=MIT \
       org.opencontainers.image.base.name=$BASE \
       org.opencontainers.image.version=$VERSION \

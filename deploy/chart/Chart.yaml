@@ -1,6 +1,6 @@
 apiVersion: v2
 name: gossip
-description: Runs simulations of gossip protocols on Kubernetes
+description: An operator that runs gossip node services and simulations on Kubernetes
 type: application
 version: 0.1.0
 appVersion: 0.1.0
