@@ -2,6 +2,7 @@
 import { render, type Spelling, spellYaml } from '../../src/base/errors/index.ts';
 import {
   OUTCOMES,
+  type OutcomeName,
   type RunOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../src/simulation/record/outcomes.ts';
@@ -18,38 +19,72 @@ const SUMMARIES = {
   censored: 'mean with interval, median',
 };
 
+/** Short definitions of the outcomes that differ from an earlier row only in a share or a statistic. */
+const VARIANTS: Partial<Record<OutcomeName, string>> = {
+  t90: 'like `t50`, for 90 %',
+  t99: 'like `t50`, for 99 %',
+  time90: 'like `time50`, for 90 %',
+  time99: 'like `time50`, for 99 %',
+  time100: 'like `time50`, for all nodes',
+  p50_ms: "like `mean_ms`, with each item's median",
+  p90_ms: "like `mean_ms`, with each item's 90th percentile",
+  p99_ms: "like `mean_ms`, with each item's 99th percentile",
+  max_ms: "like `mean_ms`, with each item's longest time",
+  delivery_p90_ms: 'like `delivery_p50_ms`, but the 90th percentile',
+  delivery_p99_ms: 'like `delivery_p50_ms`, but the 99th percentile',
+  delivery_max_ms: 'like `delivery_p50_ms`, but the longest time',
+};
+
+/** The sections of timed outcomes, in the order of the page. */
+const SECTIONS = ['Deliveries', 'Traffic', 'Membership', 'Live runs'] as const;
+
 /** Returns the blocks of the page. */
 export function outcomesPage(): string[] {
   return [
     '# Outcomes',
-    'An outcome is a number that one run measures. Each outcome is a column of [`runs.csv`](results.md). In\n[comparisons](../guides/comparisons.md), you can pass its name to `--outcome`, `--require` and `--minimize`.\n[Statistics](../concepts/statistics.md) explains how runs are summarized.',
-    'In the tables, "better" says which direction wins a comparison, and "over runs" says how the runs are summarized. "Exists with"\nnames the settings or the kind of protocol that a simulation needs to have the outcome.',
+    'An outcome is a number that one run measures. Each outcome is a column of [`runs.csv`](results.md). In\n[comparisons](../guides/comparisons.md), you can pass its name to `--outcome`, `--require` and `--minimize`.',
+    'If answers show an outcome under another heading, that heading follows its name in parentheses. "Better" says which direction\nwins a comparison, and "over runs" says how the runs are [summarized](../concepts/statistics.md). "Exists with" names the settings\nor the kind of protocol that a simulation needs to have the outcome.',
     '## Simulations in rounds',
     'The outcomes `t50` to `t99` and `time50` to `time100` are empty if the run ends before that share of the nodes holds the final\nvalue.',
     outcomesTable(OUTCOMES),
     'In a synchronous round, all nodes use the values that they had at its start. Several exchanges can then bring a node the same\nvalue, and each of them is `useful`, so a rumor can have more useful exchanges than there are nodes. A custom protocol\ndefines with `isNews` which exchanges are useful.',
     '## Timed simulations',
-    [
-      '- With an exchange protocol, the final value is the only item.',
-      '- A delivery time is empty if nothing was delivered. A rate is empty if the run ends at time 0.',
-      '- The outcomes that begin with `delivery_` also count missing deliveries, as later than any other. For example, if 2 % of the\n  deliveries are missing, `delivery_p99_ms` is empty.',
-      '- In some protocols, a newer item from the same source replaces (*supersedes*) an older one. For `delivered_in_time` and the\n  `delivery_` outcomes, the older item counts as delivered when the newer one arrives.',
-    ].join('\n'),
-    outcomesTable(TIMED_OUTCOME_LIST),
+    '[Timed simulations](../concepts/time.md#which-nodes-count) explains which nodes count, and how\n[missing and superseded items](../concepts/time.md#delivery-times-and-load) enter the delivery times. A delivery time is empty if\nnothing was delivered, and a `delivery_` quantile is empty if too many deliveries are missing. A rate is empty if the run ends at\ntime 0.',
     'A timed protocol adds a column `bytes_per_s_KIND` for each kind of message that it declares, and one for each of its counters.\n[Protocols and strategies](protocols.md) lists those of the built-in protocols.',
+    ...SECTIONS.flatMap((section) => [
+      `### ${section}`,
+      outcomesTable(TIMED_OUTCOME_LIST.filter((outcome) => sectionOf(outcome) === section)),
+    ]),
   ];
+}
+
+function sectionOf(outcome: RunOutcome): (typeof SECTIONS)[number] {
+  const condition = conditionOf(outcome);
+  if (condition === '`live`') return 'Live runs';
+  if (condition.startsWith('a membership protocol')) return 'Membership';
+  return /^(bytes|copies|datagrams|messages)/.test(outcome.unit) ? 'Traffic' : 'Deliveries';
+}
+
+function conditionOf({ existsWith }: RunOutcome): string {
+  return render(existsWith ?? 'always', spellCode);
+}
+
+/** Returns an outcome's name, followed by its heading in answers if that differs. */
+function labelOf({ name, heading, summary }: RunOutcome): string {
+  const shown = summary?.heading ?? heading;
+  return shown.replace(/[ -]/g, '_') === name ? code(name) : `${code(name)} (${shown})`;
 }
 
 function outcomesTable(outcomes: readonly RunOutcome[]): string {
   return table(
     ['outcome', 'definition', 'unit', 'better', 'over runs', 'exists with'],
-    outcomes.map(({ name, definition, unit, lessIsBetter, summary, existsWith }) => [
-      code(name),
-      text(definition),
-      unit,
-      lessIsBetter === null ? '-' : lessIsBetter ? 'less' : 'more',
-      summary ? SUMMARIES[summary.kind] : '-',
-      render(existsWith ?? 'always', spellCode),
+    outcomes.map((outcome) => [
+      labelOf(outcome),
+      VARIANTS[outcome.name] ?? text(outcome.definition),
+      outcome.unit,
+      outcome.lessIsBetter === null ? '-' : outcome.lessIsBetter ? 'less' : 'more',
+      outcome.summary ? SUMMARIES[outcome.summary.kind] : '-',
+      conditionOf(outcome),
     ]),
   );
 }
