@@ -1,5 +1,5 @@
 /**
- * Checks that intervals, tests and estimated numbers of runs have the properties in docs/reference/statistics.md, on runs of the
+ * Checks that intervals, tests and estimated numbers of runs have the properties in docs/project/validation.md, on runs of the
  * karate club whose true means are known from many more runs: `node e2e/statistics/coverage.ts [runs of each algorithm,
  * 120000]`. Exits with 1 if one does not.
  */
