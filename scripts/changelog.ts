@@ -16,7 +16,7 @@ if (!text.includes(`\n${heading}`)) {
   const place = text.indexOf(UNRELEASED);
   if (place === -1 || sectionAt(place) === '') {
     console.error(
-      `${FILE}: there are no unreleased changes. Add what users can do now below "${UNRELEASED.trim()}".`,
+      `${FILE}: there are no unreleased changes. Add a table of upgrade steps below "${UNRELEASED.trim()}".`,
     );
     process.exit(1);
   }
