@@ -15,7 +15,7 @@ testNetworks(test, FOLDER);
 
 test('the guide shows what its file from SNAP gives', async () => {
   const [, command, shown] = /\$ gossip (run p2p-.*)\n([^`]*)```/.exec(
-    readFileSync('docs/guides/graph-files.md', 'utf8'),
+    readFileSync('docs/guides/graphs.md', 'utf8'),
   );
   const [run, name, ...flags] = command.split(' ');
   const folder = temporaryFolder();

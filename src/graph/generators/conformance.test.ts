@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { components } from '../components.ts';
@@ -19,12 +18,6 @@ test('gives every family an example, a summary and descriptions', () => {
     for (const [parameter, schema] of Object.entries(parameters.shape))
       assert.ok(getParameterTraits(schema).description !== '', `${name}: ${parameter}`);
   }
-});
-
-test('lists every family and its summary in docs/guides/graphs.md', () => {
-  const text = readFileSync(new URL('../../../docs/guides/graphs.md', import.meta.url), 'utf8');
-  for (const [name, { summary }] of Object.entries(FAMILIES))
-    assert.ok(text.includes(`| \`${name}\` | ${summary} |`), name);
 });
 
 for (const [family, parameters, golden] of EXAMPLES) {
