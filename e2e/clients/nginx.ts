@@ -1,4 +1,4 @@
-// node e2e/clients/nginx.ts: runs the nginx block of the web UI's guide in a real nginx, under a URL with a port, and
+// node e2e/clients/nginx.ts: runs the nginx block of docs/operate/security.md in a real nginx, under a URL with a port, and
 // uses the web UI through it.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -18,7 +18,7 @@ import { serve } from '../page/served.ts';
 
 const HOST = 'gossip.test';
 const TOKEN = '0123456789abcdef';
-const BLOCK = /```nginx\n(.*?)```/s.exec(readFileSync('docs/guides/web-ui.md', 'utf8'))![1];
+const BLOCK = /```nginx\n(.*?)```/s.exec(readFileSync('docs/operate/security.md', 'utf8'))![1];
 const SIMULATION = `apiVersion: gossip.io/v1
 kind: Simulation
 metadata: {name: proxied}
