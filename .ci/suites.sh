@@ -91,7 +91,7 @@ suite_files() {
 
 suite theory all 5 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many timed runs'
 suite_theory() {
-  check 'intervals of `until` have the coverage that docs/guides/studies.md states' node e2e/statistics/until.ts 400
+  check 'intervals of `until` have the coverage that docs/project/validation.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'intervals of rates cover events that come alone and in clusters' node e2e/statistics/rates.ts
   check 'intervals of pooled deliveries cover, and limits on them are rarely met wrongly' node e2e/statistics/deliveries.ts
