@@ -1,6 +1,5 @@
-# Does it help to prefer central partners? The original Python implementation weights partners by three measures of centrality,
-# alone or combined with community probabilities. It published one run on each of 17 Holme-Kim graphs of 1,000 nodes with few
-# edges. This study has 20 runs on each of 17 similar graphs.
+# Does it help to prefer central partners?
+# docs/appendix/studies/README.md has the method and the answer.
 graphs:
   generate:
     family: holme-kim

@@ -1,6 +1,5 @@
-# When does flood publishing hurt a slow uplink? With flood publishing, the source sends an item to all its 50 peers instead of
-# only to its mesh. This saves hops, but all copies share the source's uplink. The cost in bandwidth is discussed in
-# https://github.com/vacp2p/nim-libp2p/issues/854.
+# When does flood publishing hurt a slow uplink?
+# docs/appendix/studies/README.md has the method and the answer.
 nodes: 100
 peers: 50
 protocol: gossipsub

@@ -1,5 +1,5 @@
-# Which strategy is fastest on a real peer-to-peer network? The original Python implementation published 10 runs on each of 8
-# samples of 1,000 Gnutella hosts. Only one of the samples is in this repository, so this study has 80 runs on it.
+# Which strategy is fastest on a real peer-to-peer network?
+# docs/appendix/studies/README.md has the method and the answer.
 graphs: ../gnutella.yaml
 algorithm:
   - default

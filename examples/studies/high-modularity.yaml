@@ -1,6 +1,5 @@
-# Does it help to favor partners in other communities? The original Python implementation published one run on each of 17
-# Holme-Kim graphs of 1,000 nodes. These have few edges and a high modularity, that is, distinct communities. This study has 20
-# runs on each of 17 similar graphs.
+# Does it help to favor partners in other communities?
+# docs/appendix/studies/README.md has the method and the answer.
 graphs:
   generate:
     family: holme-kim

@@ -1,7 +1,5 @@
-# How much does IDONTWANT save, and when does it cost? Once a gossipsub node has an item, it sends IDONTWANT to its mesh, so
-# that these peers do not send it another copy. It forwards the item only after the time `validate`. IDONTWANT saves a copy only
-# if it arrives before the peer has queued that copy. So it saves most if validation is slow, and it can cost more than it saves
-# if items are small. It is discussed in https://github.com/libp2p/specs/pull/548.
+# How much does IDONTWANT save, and when does it cost?
+# docs/appendix/studies/README.md has the method and the answer.
 nodes: 100
 protocol: gossipsub
 preset: ethereum

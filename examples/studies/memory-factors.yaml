@@ -1,6 +1,5 @@
-# How strongly should a node avoid neighbors that it has already contacted? The original Python implementation multiplies their
-# weights by 0.1 to 0.5. It published one run on each of 17 Holme-Kim graphs of 1,000 nodes with few edges. This study has 20 runs
-# on each of 17 similar graphs.
+# How strongly should a node avoid neighbors that it has already contacted?
+# docs/appendix/studies/README.md has the method and the answer.
 graphs:
   generate:
     family: holme-kim

@@ -1,4 +1,5 @@
-# Which retransmit multiplier reaches everybody? docs/appendix/membership-questions.md has the answer.
+# Which retransmit multiplier reaches everybody?
+# docs/appendix/studies/README.md has the method and the answer.
 # Without push-pull, what is delivered is what gossip alone achieves.
 nodes: [4, 9, 32]
 protocol: swim

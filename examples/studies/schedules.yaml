@@ -1,5 +1,5 @@
-# Does the order of turns change which strategy is fastest? In the original Python implementation, nodes take their turns in ascending order, and
-# on this graph the hubs have the lowest numbers.
+# Does the order of turns change which strategy is fastest?
+# docs/appendix/studies/README.md has the method and the answer.
 graphs: ../holme-kim.yaml
 algorithm: [default, default_complex_memory, betweenness_weighted]
 weightingParamA: 0

@@ -1,5 +1,6 @@
-import { createTable, type Table } from '../../src/analysis/answer/answer.ts';
+import { createTable } from '../../src/analysis/answer/answer.ts';
 import { formatValue, PLAIN, textCell } from '../../src/analysis/answer/format.ts';
+import { markdownTable } from '../../src/analysis/answer/markdown.ts';
 import { createNames } from '../../src/analysis/compare/distinguish/names.ts';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
 import type { Interval } from '../../src/base/statistics/index.ts';
@@ -15,15 +16,8 @@ export interface Claim {
   readonly interval: Interval;
 }
 
-/** Claims that were tested again. */
-export interface TestedClaims {
-  /** "This study confirms 3 of 4 clear published differences. …" */
-  readonly summary: string;
-  readonly table: Table;
-}
-
-/** Compares published speed-ups with those of a study; null: nothing was published about it. */
-export function testClaims(claims: readonly Claim[], comparison: Comparison): TestedClaims | null {
+/** Compares published speed-ups with those of a study. Returns blocks of Markdown, or none if nothing was published about it. */
+export function testClaims(claims: readonly Claim[], comparison: Comparison): string[] {
   const { rowName } = createNames(comparison);
   const tested = claims.flatMap(({ algorithm, parameters, ratio, interval }) => {
     const wanted = Object.entries(parameters).map((part) => part.join('='));
@@ -40,25 +34,24 @@ export function testClaims(claims: readonly Claim[], comparison: Comparison): Te
     ];
     return [{ verdict, cells: [rowName(found.row), ...cells, verdict] }];
   });
-  if (tested.length === 0) return null;
+  if (tested.length === 0) return [];
   const clear = tested.filter(({ verdict }) => verdict !== UNCLEAR);
   const confirmed = clear.filter(({ verdict }) => verdict === 'yes');
-  return {
-    summary: `This study confirms ${confirmed.length} of ${clear.length} clear published ${clear.length === 1 ? 'difference' : 'differences'}. A difference to default is clear if the interval of its speed-up excludes 1.`,
-    table: createTable(
-      'Speed-ups over default',
-      ['algorithm', 'published (95 % CI)', 'this study (95 % CI)', 'confirmed'].map(
-        (label, index) => ({
-          id: label,
-          label,
-          type: index === 1 || index === 2 ? 'number' : 'text',
-          priority: 1,
-          cell: ({ cells }: (typeof tested)[number]) => textCell(cells[index]),
-        }),
-      ),
-      tested,
+  const summary = `This study confirms ${confirmed.length} of ${clear.length} clear published ${clear.length === 1 ? 'difference' : 'differences'}.`;
+  const table = createTable(
+    'Speed-ups over default',
+    ['algorithm', 'published (95 % CI)', 'this study (95 % CI)', 'confirmed'].map(
+      (label, index) => ({
+        id: label,
+        label,
+        type: index === 1 || index === 2 ? 'number' : 'text',
+        priority: 1,
+        cell: ({ cells }: (typeof tested)[number]) => textCell(cells[index]),
+      }),
     ),
-  };
+    tested,
+  );
+  return [`<details><summary>${summary}</summary>`, markdownTable(table), '</details>'];
 }
 
 /** Speed-ups over all graphs, or on the only one. */

@@ -16,6 +16,12 @@ const SVG = 'http://www.w3.org/2000/svg';
 const MARGIN = 16;
 const TITLE = 24;
 
+/** Returns the alternative text of a study's figure. */
+export function describeFigure(comparison: Comparison): string {
+  const [first] = answerFigures(comparison, spellFlag);
+  return `${first?.title ?? `Speed-ups over ${comparison.baseline}`}, with 95 % intervals`;
+}
+
 /**
  * Draws a comparison as one SVG file: the figures of its choice and its trend, or else its speed-ups over all graphs for each set
  * of conditions, or on each graph, one below the other. Its white ground keeps it legible on dark pages.

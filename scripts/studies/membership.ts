@@ -4,32 +4,17 @@
  */
 
 import assert from 'node:assert/strict';
-import { posix } from 'node:path';
 import { formatValue, percentText, rateDigits } from '../../src/analysis/answer/format.ts';
-import { markdownTable } from '../../src/analysis/answer/markdown.ts';
 import type { Candidate } from '../../src/analysis/compare/choice/choice.ts';
 import type { Levels } from '../../src/analysis/compare/distinguish/variables.ts';
 import type { Estimate } from '../../src/analysis/compare/estimate.ts';
-import { answerFigures } from '../../src/analysis/report/figures.ts';
-import { spellFlag } from '../../src/simulation/requests/to-flags.ts';
 import type { Answered } from './figure.ts';
-
-/** Returns the page with a study's answer. What stands between the comments NAME and /NAME is written by `withAnswer`. */
-export function pageFor(name: string): string {
-  return name === 'rollout' ? 'docs/guides/rollouts.md' : 'docs/appendix/membership-questions.md';
-}
-
-interface Answer {
-  readonly sentences: readonly string[];
-  /** The comparisons whose tables follow the figure. Default: the study's. */
-  readonly tables?: readonly Answered[];
-}
 
 /** Compares the runs of the same study by another outcome. */
 type Ask = (outcome: string) => Promise<Answered>;
 
-/** Writes the answer of each study, by its name. Throws if the runs no longer bear it out. */
-export const ANSWERS: Readonly<Record<string, (own: Answered, ask: Ask) => Promise<Answer>>> = {
+/** Returns the sentences that answer each study, by its name. Throws if the runs no longer bear it out. */
+export const ANSWERS: Readonly<Record<string, (own: Answered, ask: Ask) => Promise<string[]>>> = {
   'fast-detection': fastDetection,
   flapping,
   isolation,
@@ -37,26 +22,6 @@ export const ANSWERS: Readonly<Record<string, (own: Answered, ask: Ask) => Promi
   rollout,
   zones,
 };
-
-/** Returns the page with the section of a study written anew. */
-export function withAnswer(
-  page: string,
-  name: string,
-  comparison: Answered,
-  { sentences, tables = [comparison] }: Answer,
-): string {
-  const marks = [`<!-- ${name} -->`, `<!-- /${name} -->`];
-  const [from, to] = marks.map((mark) => page.indexOf(mark));
-  assert(from >= 0 && to > from, `${pageFor(name)} lacks ${marks.join(' and ')}`);
-  const figure = posix.relative(posix.dirname(pageFor(name)), `docs/appendix/studies/${name}.svg`);
-  const parts = [
-    marks[0],
-    sentences.join('\n'),
-    `![${answerFigures(comparison, spellFlag)[0].title}, with 95 % intervals](${figure})`,
-    ...tables.map((one) => markdownTable(one.answer.tables[0])),
-  ];
-  return `${page.slice(0, from)}${parts.join('\n\n')}\n\n${page.slice(to)}`;
-}
 
 /** Returns the point of a trend that has these levels. */
 function pointAt({ trend }: Answered, wanted: Levels): Estimate {
@@ -79,7 +44,7 @@ const times = (one: Estimate, other: Estimate) =>
   Number((one.value! / other.value!).toPrecision(2));
 const percent = (share: number) => `${Math.round(100 * share)} %`;
 
-async function fastDetection(own: Answered, ask: Ask): Promise<Answer> {
+async function fastDetection(own: Answered, ask: Ask): Promise<string[]> {
   const { candidates } = own.choice!.cases[0];
   const at = (interval: number, mult: number) =>
     candidates.find(
@@ -94,16 +59,14 @@ async function fastDetection(own: Answered, ask: Ask): Promise<Answer> {
   const [more, less] = [fast, usual].map(
     ({ name }) => bytes.find((byte) => byte.name === name)!.outcome,
   );
-  return {
-    sentences: [
-      `**Yes, in a small cluster.** With \`probe_interval\` 500ms, \`probe_timeout\` 100ms, \`suspicion_mult\` 2 and \`retransmit_mult\` 6, all nodes know of a crash after ${time(fast.cost)} on average, against ${time(usual.cost)} with the defaults. There was ${deaths(fast)}. A node then sends ${traffic(more)} instead of ${traffic(less)}.`,
-      `**Raise \`retransmit_mult\` too**, since a node that misses a refutation declares a running node dead. With its default of 4, even \`suspicion_mult\` 3 had ${deaths(patient)}, and is not shown to meet the limit.`,
-      `Do not go down to \`suspicion_mult\` 1: it takes ${time(hasty.cost)}, but had ${deaths(hasty)}.`,
-    ],
-  };
+  return [
+    `**Yes, in a small cluster.** With \`probe_interval\` 500ms, \`probe_timeout\` 100ms, \`suspicion_mult\` 2 and \`retransmit_mult\` 6, all nodes know of a crash after ${time(fast.cost)} on average, against ${time(usual.cost)} with the defaults. There was ${deaths(fast)}. A node then sends ${traffic(more)} instead of ${traffic(less)}.`,
+    `**Raise \`retransmit_mult\` too**, since a node that misses a refutation declares a running node dead. With its default of 4, even \`suspicion_mult\` 3 had ${deaths(patient)}, and is not shown to meet the limit.`,
+    `Do not go down to \`suspicion_mult\` 1: it takes ${time(hasty.cost)}, but had ${deaths(hasty)}.`,
+  ];
 }
 
-async function flapping(own: Answered, ask: Ask): Promise<Answer> {
+async function flapping(own: Answered, ask: Ask): Promise<string[]> {
   const [healthy, detection] = [await ask('healthy_deaths'), await ask('first_dead_ms')];
   const among = await ask('deaths_among_healthy');
   const at = (of: Answered, preset: string, seconds: number, lifeguard = 'true') =>
@@ -117,21 +80,18 @@ async function flapping(own: Answered, ask: Ask): Promise<Answer> {
     'Lifeguard protects the healthy',
   );
   assert([2, 5, 10].every((seconds) => at(own, 'consul-wan', seconds).events === 0));
-  return {
-    sentences: [
-      '**A loaded node refutes a suspicion too late, and also accuses healthy nodes, whose answers it reads too late.**',
-      `With a delay of 10 s, the LAN profile without Lifeguard has ${rate(at(own, 'consul-lan', 10, 'false'))} false deaths per node and hour, most of them of healthy nodes.`,
-      `Lifeguard cuts that to ${rate(at(own, 'consul-lan', 10))}, and those of healthy nodes to ${rate(at(healthy, 'consul-lan', 10))}: the loaded nodes themselves still flap.`,
-      `Counting only what healthy nodes believe of each other, the rate falls from ${rate(at(among, 'consul-lan', 10, 'false'))} to ${rate(at(among, 'consul-lan', 10))}.`,
-      `**The WAN profile cures moderate load.** With Lifeguard, it had no false death at delays of up to 10 s, but ${rate(at(own, 'consul-wan', 60))} per node and hour at 60 s.`,
-      `Its price is that a real crash is first declared after ${time(at(detection, 'consul-wan', 2))} instead of ${time(at(detection, 'consul-lan', 2))} (at a delay of 2 s).`,
-      'Use it if you can wait that long, and otherwise take load off the agents.',
-    ],
-    tables: [own, among],
-  };
+  return [
+    '**A loaded node refutes a suspicion too late, and also accuses healthy nodes, whose answers it reads too late.**',
+    `With a delay of 10 s, the LAN profile without Lifeguard has ${rate(at(own, 'consul-lan', 10, 'false'))} false deaths per node and hour, most of them of healthy nodes.`,
+    `Lifeguard cuts that to ${rate(at(own, 'consul-lan', 10))}, and those of healthy nodes to ${rate(at(healthy, 'consul-lan', 10))}: the loaded nodes themselves still flap.`,
+    `Counting only what healthy nodes believe of each other, the rate falls from ${rate(at(among, 'consul-lan', 10, 'false'))} to ${rate(at(among, 'consul-lan', 10))}.`,
+    `**The WAN profile cures moderate load.** With Lifeguard, it had no false death at delays of up to 10 s, but ${rate(at(own, 'consul-wan', 60))} per node and hour at 60 s.`,
+    `Its price is that a real crash is first declared after ${time(at(detection, 'consul-wan', 2))} instead of ${time(at(detection, 'consul-lan', 2))} (at a delay of 2 s).`,
+    'Use it if you can wait that long, and otherwise take load off the agents.',
+  ];
 }
 
-async function isolation(own: Answered, ask: Ask): Promise<Answer> {
+async function isolation(own: Answered, ask: Ask): Promise<string[]> {
   const lengths = own.trend!.by!.levels as number[];
   const at = (mult: number, length: number) =>
     pointAt(own, { suspicion_mult: mult, partition_until_ms: length });
@@ -158,34 +118,30 @@ async function isolation(own: Answered, ask: Ask): Promise<Answer> {
       ),
     ),
   );
-  return {
-    sentences: [
-      `**Raise the suspicion multiplier until it covers your longest isolation.** With dskit's multiplier of 4, ${runs} isolations of 20 s caused ${deaths(4, 20)} false deaths, and as many of 30 s caused ${deaths(4, 30)}.`,
-      `With 6 there was none up to ${six} s, and with 8 none up to ${eight} s. None of the three is enough for a minute.`,
-      `In longer isolations, the node also declares others dead. With a multiplier of 4, isolations of 120 s caused ${others.events} such deaths, and ${believed.events} in the views of healthy nodes once it was back.`,
-      'All views were right again at the end of every run.',
-      'The price is slower detection. Other nodes cannot tell a crash from an isolation, so a cluster that tolerates an isolation of 30 s also needs at least that long to notice a crash.',
-    ],
-  };
+  return [
+    `**Raise the suspicion multiplier until it covers your longest isolation.** With dskit's multiplier of 4, ${runs} isolations of 20 s caused ${deaths(4, 20)} false deaths, and as many of 30 s caused ${deaths(4, 30)}.`,
+    `With 6 there was none up to ${six} s, and with 8 none up to ${eight} s. None of the three is enough for a minute.`,
+    `In longer isolations, the node also declares others dead. With a multiplier of 4, isolations of 120 s caused ${others.events} such deaths, and ${believed.events} in the views of healthy nodes once it was back.`,
+    'All views were right again at the end of every run.',
+    'The price is slower detection. Other nodes cannot tell a crash from an isolation, so a cluster that tolerates an isolation of 30 s also needs at least that long to notice a crash.',
+  ];
 }
 
-async function retransmits(own: Answered): Promise<Answer> {
+async function retransmits(own: Answered): Promise<string[]> {
   const at = (nodes: number, mult: number) => pointAt(own, { nodes, retransmit_mult: mult }).value!;
   const share = (nodes: number, mult: number) => percentText(at(nodes, mult));
   assert(
     own.trend!.by!.levels.every((mult) => at(9, +mult) < Math.min(at(4, +mult), at(32, +mult))),
   );
   assert(at(9, 6) < 1, 'no multiplier reaches all');
-  return {
-    sentences: [
-      `**None guarantees it.** A multiplier of 3 delivers ${share(4, 3)} of the updates among 4 nodes, ${share(9, 3)} among 9, and ${share(32, 3)} among 32.`,
-      `Nine nodes do worst. A node sends an update (multiplier × digits in the number of nodes) times, so it sends no more often among 9 nodes than among 4. Among 9 nodes, a multiplier of 4 delivers ${share(9, 4)}, and 6 delivers ${share(9, 6)}.`,
-      'So use 6 if you have just under 10 nodes and misses are costly, and keep push-pull on: only that repairs a miss.',
-    ],
-  };
+  return [
+    `**None guarantees it.** A multiplier of 3 delivers ${share(4, 3)} of the updates among 4 nodes, ${share(9, 3)} among 9, and ${share(32, 3)} among 32.`,
+    `Nine nodes do worst. A node sends an update (multiplier × digits in the number of nodes) times, so it sends no more often among 9 nodes than among 4. Among 9 nodes, a multiplier of 4 delivers ${share(9, 4)}, and 6 delivers ${share(9, 6)}.`,
+    'So use 6 if you have just under 10 nodes and misses are costly, and keep push-pull on: only that repairs a miss.',
+  ];
 }
 
-async function zones(own: Answered, ask: Ask): Promise<Answer> {
+async function zones(own: Answered, ask: Ask): Promise<string[]> {
   const [total, delivered] = [await ask('bytes_per_s'), await ask('delivered')];
   const at = (of: Answered, nodes: number, mult = 4) =>
     pointAt(of, { nodes, retransmit_mult: mult });
@@ -197,17 +153,15 @@ async function zones(own: Answered, ask: Ask): Promise<Answer> {
     'two thirds cross zones',
   );
   const gigabytes = (at(own, 270).value! * 270 * 86_400) / 1e9;
-  return {
-    sentences: [
-      `**Two thirds, with three zones:** ${percent(Math.min(...shares))} to ${percent(Math.max(...shares))} of all bytes here, since nodes choose their peers without regard to zones.`,
-      `With the default retransmit multiplier of 4, each of 270 nodes sends ${traffic(at(own, 270))} to other zones, which is ${Math.round(gigabytes)} GB a day for the cluster.`,
-      `A multiplier of 2 saves ${percent(1 - at(own, 270, 2).value! / at(own, 270).value!)} of that, but only ${percentText(at(delivered, 270, 2).value!)} of the updates had arrived by the end of a run, against ${percentText(at(delivered, 270).value!)}.`,
-      'It does not lower the share: that takes routing by zone.',
-    ],
-  };
+  return [
+    `**Two thirds, with three zones:** ${percent(Math.min(...shares))} to ${percent(Math.max(...shares))} of all bytes here, since nodes choose their peers without regard to zones.`,
+    `With the default retransmit multiplier of 4, each of 270 nodes sends ${traffic(at(own, 270))} to other zones, which is ${Math.round(gigabytes)} GB a day for the cluster.`,
+    `A multiplier of 2 saves ${percent(1 - at(own, 270, 2).value! / at(own, 270).value!)} of that, but only ${percentText(at(delivered, 270, 2).value!)} of the updates had arrived by the end of a run, against ${percentText(at(delivered, 270).value!)}.`,
+    'It does not lower the share: that takes routing by zone.',
+  ];
 }
 
-async function rollout(own: Answered, ask: Ask): Promise<Answer> {
+async function rollout(own: Answered, ask: Ask): Promise<string[]> {
   const deaths = await ask('false_deaths');
   const at = (of: Answered, down: number, wait: number) =>
     pointAt(of, { rolling_restart_down_ms: 1000 * down, rolling_restart_wait_ms: 1000 * wait });
@@ -225,11 +179,8 @@ async function rollout(own: Answered, ask: Ask): Promise<Answer> {
   assert(at(own, worst, 60).value! < at(own, worst, 10).value!, 'waiting helps');
   const { runs } = at(own, worst, 10);
   const perRun = rateDigits(at(deaths, worst, 10).events! / runs);
-  return {
-    sentences: [
-      `**Roll without any wait, as long as each node is back within 20 s.** In those ${runs * quick.length} runs, no leave was taken for a failure, and no running node was declared dead.`,
-      `**Longer downtimes are the risk, above all 45 to 60 s.** With ${worst} s of downtime and a wait of 10 s, some peer reported ${hurried} of the leaves as failures, and running nodes were declared dead ${perRun} times per rollout. A wait of 60 s lowers that share to ${patient}.`,
-    ],
-    tables: [],
-  };
+  return [
+    `**Roll without any wait, as long as each node is back within 20 s.** In those ${runs * quick.length} runs, no leave was taken for a failure, and no running node was declared dead.`,
+    `**Longer downtimes are the risk, above all 45 to 60 s.** With ${worst} s of downtime and a wait of 10 s, some peer reported ${hurried} of the leaves as failures, and running nodes were declared dead ${perRun} times per rollout. A wait of 60 s lowers that share to ${patient}.`,
+  ];
 }

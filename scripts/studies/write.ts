@@ -1,21 +1,21 @@
 /**
  * node scripts/studies/write.ts [--check] [--results FOLDER] [NAME…]: runs the studies in examples/studies, or the named
- * ones, and writes a page and a figure for each to docs/appendix/studies. Those of membership are sections of other pages.
- * --check writes nothing, and exits with 1 if a file differs from what the program says now. --results keeps the runs, and
- * uses those that are there.
+ * ones. For each, it writes a figure to docs/appendix/studies, and the answer between <!-- NAME --> and <!-- /NAME --> in its page.
+ * --check writes nothing, and exits with 1 if an answer or a figure is stale. --results keeps the runs, and uses those that are there.
  */
+import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
-import type { Claim } from './claims.ts';
-import { type Answered, studyFigure } from './figure.ts';
-import { ANSWERS, pageFor, withAnswer } from './membership.ts';
-import { pageOf } from './page.ts';
+import { markdownText } from '../../src/analysis/answer/markdown.ts';
+import { type Claim, testClaims } from './claims.ts';
+import { type Answered, describeFigure, studyFigure } from './figure.ts';
+import { ANSWERS } from './membership.ts';
 
 const STUDIES = 'examples/studies';
-const PAGES = 'docs/appendix/studies';
+const APPENDIX = 'docs/appendix/studies';
 const CLAIMS = 'scripts/studies/published.json';
 /** Bytes of a comparison as JSON. */
 const LARGEST = 2 ** 28;
@@ -30,23 +30,29 @@ const published: Readonly<Record<string, readonly Claim[]>> = JSON.parse(
 const all = (await readdir(STUDIES)).map((file) => file.replace(/\.yaml$/, ''));
 const results = values.results ?? (await mkdtemp(join(tmpdir(), 'gossip-studies-')));
 try {
-  for (const name of positionals.length > 0 ? positionals : all) {
-    const comparison = await simulate(name);
-    if (Object.hasOwn(ANSWERS, name)) {
-      const answer = await ANSWERS[name](comparison, (outcome) =>
-        simulate(name, '--outcome', outcome),
-      );
-      const page = await readFile(pageFor(name), 'utf8');
-      await keep(pageFor(name), withAnswer(page, name, comparison, answer));
-    } else {
-      const yaml = await readFile(`${STUDIES}/${name}.yaml`, 'utf8');
-      const claims = published[name] ?? [];
-      await keep(`${PAGES}/${name}.md`, pageOf({ name, yaml, comparison, claims }));
-    }
-    await keep(`${PAGES}/${name}.svg`, studyFigure(comparison));
-  }
+  for (const name of positionals.length > 0 ? positionals : all) await writeStudy(name);
 } finally {
   if (values.results === undefined) await rm(results, { recursive: true });
+}
+
+async function writeStudy(name: string): Promise<void> {
+  const page = name === 'rollout' ? 'docs/guides/rollouts.md' : `${APPENDIX}/README.md`;
+  const figure = `${APPENDIX}/${name}.svg`;
+  const comparison = await simulate(name);
+  const sentences = Object.hasOwn(ANSWERS, name)
+    ? await ANSWERS[name](comparison, (outcome) => simulate(name, '--outcome', outcome))
+    : [markdownText(comparison.answer.headline.join(' '))];
+  const blocks = [
+    sentences.join('\n'),
+    `![${describeFigure(comparison)}](${posix.relative(posix.dirname(page), figure)})`,
+    ...testClaims(published[name] ?? [], comparison),
+  ];
+  const text = await readFile(page, 'utf8');
+  const [open, close] = [`<!-- ${name} -->`, `<!-- /${name} -->`];
+  const [from, to] = [text.indexOf(open), text.indexOf(close)];
+  assert(from >= 0 && to > from, `${page} lacks ${open} and ${close}`);
+  await keep(name, page, [text.slice(0, from) + open, ...blocks, text.slice(to)].join('\n\n'));
+  await keep(name, figure, studyFigure(comparison));
 }
 
 async function simulate(name: string, ...question: string[]): Promise<Answered> {
@@ -59,10 +65,10 @@ async function simulate(name: string, ...question: string[]): Promise<Answered> 
   return JSON.parse(stdout);
 }
 
-async function keep(file: string, text: string): Promise<void> {
+async function keep(name: string, file: string, text: string): Promise<void> {
   if (!values.check) return writeFile(file, text);
   const before = await readFile(file, 'utf8').catch(() => '');
   if (before === text) return;
-  console.error(`${file} is old: node scripts/studies/write.ts writes it`);
+  console.error(`${file} is stale: run node scripts/studies/write.ts ${name}`);
   process.exitCode = 1;
 }
