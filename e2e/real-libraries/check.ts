@@ -1,5 +1,5 @@
 // node e2e/real-libraries/check.ts: runs what was measured of real libraries. Fails if a number misses its tolerance, or
-// if docs/appendix/real-libraries.md has other numbers. With --update, writes that page.
+// if docs/appendix/real-libraries.md or its CSV files have other numbers. With --update, writes them.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { compareCassandra, compareChitchat } from './chitchat.ts';
@@ -37,13 +37,18 @@ The [timed protocols](../reference/protocols.md#timed-protocols) are written fro
 constant is fitted to the numbers below. Where a rule was chosen after measuring, its section says so.
 
 \`${COMMAND}\` runs all cases in about fifteen minutes, and fails if they miss their tolerances.
-With \`--update\`, it writes this page.
+With \`--update\`, it writes this page and the CSV files of single cases that it links to. In those files, \`real\` is the measured value
+and \`gossip\` the simulated one. [\`e2e/real-libraries\`](../../e2e/real-libraries/README.md) has the measurements, and explains the columns
+that describe a case.
 
 ${sections.map(({ text }) => text).join('\n')}`;
 
 const problems = sections.flatMap(({ misses }) => misses);
-if (process.argv.includes('--update')) writeFileSync(PAGE, page);
-else if (readFileSync(PAGE, 'utf8') !== page)
-  problems.push(`${PAGE} is stale: run ${COMMAND} --update`);
+const files = [{ file: PAGE, text: page }, ...sections.flatMap(({ csv }) => csv ?? [])];
+for (const { file, text } of files) {
+  if (process.argv.includes('--update')) writeFileSync(file, text);
+  else if (readFileSync(file, 'utf8') !== text)
+    problems.push(`${file} is stale: run ${COMMAND} --update`);
+}
 for (const problem of problems) console.error(problem);
 process.exitCode = problems.length === 0 ? 0 : 1;

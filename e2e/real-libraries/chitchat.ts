@@ -6,9 +6,19 @@ import {
   median,
   rateInterval,
 } from '../../src/base/statistics/index.ts';
-import { percent, rowsOf, type Section, shown, simulate, simulateRuns, table } from './simulate.ts';
+import {
+  casesCsv,
+  percent,
+  plain,
+  type Row,
+  rowsOf,
+  type Section,
+  shown,
+  simulate,
+  simulateRuns,
+  table,
+} from './simulate.ts';
 
-type Row = Record<string, string>;
 type Estimate = Interval & { readonly mean: number };
 
 /** The gap that is allowed between the two 95 % intervals, as a share of the crate's value. */
@@ -31,7 +41,7 @@ const WIDER: Record<string, number> = { young: 0.1, 'updates-1kB': 0.15, 'update
 /** The misses that the page explains. They do not fail the check, but a change in their numbers does. */
 const KNOWN_MISS = /_per_s` in `restart-3`/;
 const MIN_EVENTS = 30;
-/** The outcomes in the table of cases, with their decimals. */
+/** The outcomes in the CSV file, with their decimals. */
 const LISTED = { all_dead_ms: 0, agreed_ms: 0, false_deaths: 1, mean_ms: 0, bytes_per_s: 0 };
 
 /** Simulates one in `every` cases, each as often as the crate ran. */
@@ -65,18 +75,20 @@ export function compareChitchat(every = 1): Section {
       return [shown(sizes.length), percent(median(sizes)), percent(Math.max(...sizes))];
     }),
   ]);
-  const listed = cases.map(({ row, pairs }, index) => [
-    `\`${row.case}\`${index < first.length ? '' : ' (held out)'}`,
-    row.nodes,
-    ...Object.entries(LISTED).map(([outcome, decimals]) => {
+  const listed = cases.flatMap(({ row, pairs }, index) =>
+    Object.entries(LISTED).flatMap(([outcome, decimals]) => {
       const pair = pairs[outcome];
-      return pair ? `${shown(pair.theirs, decimals)} / ${shown(pair.ours, decimals)}` : '-';
+      if (pair === null) return [];
+      const [real, gossip] = [pair.theirs, pair.ours].map((value) => plain(value, decimals));
+      const held_out = `${index >= first.length}`;
+      return { case: row.case, held_out, nodes: row.nodes, outcome, real, gossip };
     }),
-  ]);
+  );
   const text = `## chitchat
 
 \`scuttlebutt\` is compared with the crate chitchat 0.13.0 in ${cases.length} cases. The first ${first.length} were known when the model was written. The other
 ${heldOut.length} were *held out*: they were chosen before the model had run them, and measured with a second harness.
+[\`chitchat.csv\`](real-libraries/chitchat.csv) has the main outcomes of each case.
 
 ${table(['outcome', 'tolerance', 'first cases', 'median difference', 'largest', 'held-out cases', 'median difference', 'largest'], summaries)}
 
@@ -85,7 +97,7 @@ ${misses.length === 0 ? 'Every outcome of every case is within its tolerance.' :
 
 In \`restart-3\`, the restarted node of the crate also gossips with its own earlier life. The measurement counts these datagrams to
 itself, which the model leaves out, so the check allows this miss.
-\`window-20-false\` is no longer an independent test: it first had 38 % too few false deaths, and
+\`window-20-false\` is not an independent test: it first had 38 % too few false deaths, and
 the rule that short windows keep their intervals was chosen after that.
 
 ### Method
@@ -101,14 +113,12 @@ timetable, so the check adds \`:stagger=0s\` to it.
 
 Times, traffic and \`wrong_views\` have a wider tolerance in three cases. It is ${percent(WIDER.young)} in \`young\`, because the model's founders need not
 join. It is ${percent(WIDER['updates-1kB'])} in the two \`updates-\` cases, because the model does not compress deltas.
-
-### The cases
-
-Each cell has chitchat's value, and then Gossip's.
-
-${table(['case', 'nodes', ...Object.keys(LISTED).map((name) => `\`${name}\``)], listed)}
 `;
-  return { text, misses: misses.filter((miss) => !KNOWN_MISS.test(miss)) };
+  return {
+    text,
+    misses: misses.filter((miss) => !KNOWN_MISS.test(miss)),
+    csv: casesCsv('chitchat', listed),
+  };
 }
 
 /** Judges one outcome of a case. Returns null if neither side has it. */

@@ -1,10 +1,20 @@
 import { readFileSync } from 'node:fs';
-import { rowsOf, type Section, shown, simulate, table } from './simulate.ts';
+import { median } from '../../src/base/statistics/index.ts';
+import {
+  casesCsv,
+  plain,
+  type Row,
+  rowsOf,
+  type Section,
+  shown,
+  simulate,
+  table,
+} from './simulate.ts';
 
 const FOLDER = 'e2e/real-libraries';
 const RUNS = 30;
 /** The compared columns, with their decimals and their tolerances in percent: in general, and with d = 3. */
-const COLUMNS = {
+const COLUMNS: Record<string, { decimals: number; tolerance: number; small: number }> = {
   mean_ms: { decimals: 0, tolerance: 8, small: 20 },
   p90_ms: { decimals: 0, tolerance: 8, small: 20 },
   duplicates: { decimals: 2, tolerance: 7, small: 12 },
@@ -14,8 +24,6 @@ const COLUMNS = {
 const LARGE_TOLERANCE = 25;
 /** The library missed none in its few runs, which does not rule out a rare miss. */
 const MIN_DELIVERED = 0.9999;
-
-type Row = Record<string, string>;
 
 function runRow(row: Row) {
   const parameters = {
@@ -59,7 +67,7 @@ function toleranceOf(row: Row, column: string): number | null {
 function nameOf(row: Row): string {
   const bytes = Number(row.item_bytes);
   return [
-    row.protocol === 'flood' ? '`flood`' : `d = ${row.d}`,
+    row.protocol === 'flood' ? 'flood' : `d = ${row.d}`,
     row.flood_publish === '1' && 'flood publish',
     bytes >= 1024 && `${bytes / 1024} KiB`,
     row.upload_mbit !== '0' && `${row.upload_mbit} Mbit/s`,
@@ -74,6 +82,7 @@ function nameOf(row: Row): string {
 /** Simulates one in `stride` of the measured cases, and compares. */
 export function compareGossipsub(stride = 1): Section {
   const misses: string[] = [];
+  const listed: Row[] = [];
   const all = rowsOf(readFileSync(`${FOLDER}/gossipsub.csv`, 'utf8'));
   const chosen = all.filter((_, index) => index % stride === 0);
   const compared = chosen.map((row) => {
@@ -82,36 +91,38 @@ export function compareGossipsub(stride = 1): Section {
     if (!(ours('delivered') >= MIN_DELIVERED))
       misses.push(`${name}: delivered is ${ours('delivered')}`);
     const errors: Record<string, number> = {};
-    const cells = Object.entries(COLUMNS).map(([column, { decimals }]) => {
-      if (column === 'mesh_degree' && row.protocol === 'flood') return '';
-      const error = 100 * (ours(column) / Number(row[column]) - 1);
-      errors[column] = Math.abs(error);
-      const tolerance = toleranceOf(row, column);
-      const percent = `${error <= -0.05 ? '-' : '+'}${shown(Math.abs(error), 1)} %`;
-      const cell = `${shown(Number(row[column]), decimals)} / ${shown(ours(column), decimals)} (${percent})`;
-      if (tolerance === null || errors[column] <= tolerance) return cell;
-      misses.push(`${name}: ${column} is ${cell}, and the tolerance ${tolerance} %`);
-      return `**${cell}**`;
-    });
-    return { row, errors, delivered: ours('delivered'), cells: [nameOf(row), ...cells] };
+    for (const [outcome, { decimals }] of Object.entries(COLUMNS)) {
+      if (outcome === 'mesh_degree' && row.protocol === 'flood') continue;
+      const error = 100 * (ours(outcome) / Number(row[outcome]) - 1);
+      errors[outcome] = Math.abs(error);
+      const [real, gossip] = [Number(row[outcome]), ours(outcome)].map((value) =>
+        plain(value, decimals),
+      );
+      const difference_percent = plain(errors[outcome] < 0.05 ? 0 : error, 1);
+      const given = { transport: row.transport, graph: row.graph, case: nameOf(row) };
+      listed.push({ ...given, outcome, real, gossip, difference_percent });
+      const tolerance = toleranceOf(row, outcome);
+      if (tolerance !== null && !(errors[outcome] <= tolerance))
+        misses.push(`${name}: ${outcome} is ${gossip}, not within ${tolerance} % of ${real}`);
+    }
+    return { row, errors, delivered: ours('delivered') };
   });
 
-  const head = Object.keys(COLUMNS).map((column) => `\`${column}\``);
-  const tableOf = (transport: string, graph: string) =>
-    table(
-      ['case', ...head],
-      compared
-        .filter(({ row }) => row.transport === transport && row.graph.includes(graph))
-        .map(({ cells }) => cells)
-        .sort(([one], [other]) => (one < other ? -1 : 1)),
-    );
+  const largest = (cases: typeof compared, column: string) =>
+    `${shown(Math.max(...cases.flatMap(({ errors }) => errors[column] ?? [])), 1)} %`;
   const repeated = compared.filter(({ row }) => row.meshes !== '1');
   const summary = Object.entries(COLUMNS).map(([column, { tolerance, small }]) => {
-    const errors = repeated.flatMap(({ errors }) => errors[column] ?? []).sort((a, b) => a - b);
-    const median = (errors[(errors.length - 1) >> 1] + errors[errors.length >> 1]) / 2;
+    const middle = median(repeated.flatMap(({ errors }) => errors[column] ?? []));
     const allowed = `${tolerance} %${small === tolerance ? '' : `; ${small} % with d = 3`}`;
-    return [`\`${column}\``, `${shown(median, 1)} %`, `${shown(errors.at(-1)!, 1)} %`, allowed];
+    return [`\`${column}\``, `${shown(middle, 1)} %`, largest(repeated, column), allowed];
   });
+  const quic = ['200', '131072'].map((bytes) =>
+    compared.filter(({ row }) => row.transport === 'quic' && row.item_bytes === bytes),
+  );
+  const quicSummary = Object.keys(COLUMNS).map((column) => [
+    `\`${column}\``,
+    ...quic.map((cases) => largest(cases, column)),
+  ]);
   const least = Math.min(...compared.map(({ delivered }) => delivered));
 
   const text = `## Gossipsub and flooding
@@ -126,42 +137,37 @@ The library delivered every item to every surviving node. ${least === 1 ? 'So do
 
 The unmodified library ran under virtual time on a random graph of 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
 no signatures, no scoring. Meshes formed for 90 s. Then random surviving nodes published 20 items of 200 bytes, 3 s apart, and the run
-ended 10 s after the last interval. [\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers and the graph.
+ended 10 s after the last interval.
 
 Gossip simulates each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
 nodes, and which end of a connection dialed are drawn again for each run. The library's mean is that of three runs, so a part of
 each difference is due to chance.
 
-| in the tables | meaning |
+[\`gossipsub.csv\`](real-libraries/gossipsub.csv) has the outcomes of each case.
+
+| in that file | meaning |
 |---|---|
+| \`rr20-n100-const.txt\` | the graph with 50 ms on each edge |
+| \`rr20-n100-var.txt\` | the graph with 10 to 150 ms by edge |
 | d = 6 | the defaults |
 | d = 8 | \`--preset ethereum\` |
 | d = 3 | \`d=3\`, \`dLow=2\`, \`dHigh=4\`, \`dOut=0\` |
 | 30 % silent | \`--crash 0.3@0s\`: these nodes neither send nor receive after the warm-up |
-| 124 / 125 (+0.8 %) | the library / Gossip (the difference) |
 
-In the first two tables, the library's transport delivers each frame after exactly one latency, and never gives up on a silent
-peer. So these cases use \`--streams reliable\`, and \`--stream-timeout 1h\`, which is longer than the run. With the default of 30 s,
+The ideal transport, \`pipe\`, delivers each frame after exactly one latency, and never gives up on a silent
+peer. So its cases use \`--streams reliable\`, and \`--stream-timeout 1h\`, which is longer than the run. With the default of 30 s,
 nodes would replace their silent peers.
-
-### 50 ms on each edge
-
-${tableOf('pipe', 'const')}
-
-### 10 to 150 ms by edge
-
-${tableOf('pipe', 'var')}
 
 ### Over QUIC, 10 to 150 ms by edge
 
-Here the library used real QUIC on a simulated network, and Gossip \`--streams quic\`. Each case was measured once. The cases with 128 KiB have 5 items,
-and a tolerance of ${LARGE_TOLERANCE} %. The other two cases have no tolerance, and are only indications: their single runs were faster even than the
-library's own means in the table above.
+Here the library used real QUIC on a simulated network, and Gossip \`--streams quic\`. Each case was measured once. The two cases with
+128 KiB have 5 items, and a tolerance of ${LARGE_TOLERANCE} %. The two with 200 B have no tolerance, and are only indications: their single runs
+were faster even than the library's own means on the ideal transport.
 
 Nodes give up on a silent peer after 30 s, the idle timeout of quic-go. Gossip measures \`mesh_degree\` at the end of a run, so it does not
 count these peers.
 
-${tableOf('quic', 'var')}
+${table(['outcome', 'largest difference, 200 B at 1,000 Mbit/s', 'largest difference, 128 KiB at 20 Mbit/s'], quicSummary)}
 `;
-  return { text, misses };
+  return { text, misses, csv: casesCsv('gossipsub', listed) };
 }

@@ -1,13 +1,13 @@
 /** Plumtree on HyParView against the protocol code of iroh-gossip. */
 import { readFileSync } from 'node:fs';
 import { median } from '../../src/base/statistics/index.ts';
-import { percent, rowsOf, type Section, shown, simulate, table } from './simulate.ts';
+import { casesCsv, percent, plain, rowsOf, type Section, simulate, table } from './simulate.ts';
 
 /** The compared outcomes, with their decimals. */
 const OUTCOMES = { mean_ms: 0, duplicates: 2, view_size: 2, bytes_per_s: 0, delivered: 3 };
 const JUDGED = ['mean_ms', 'duplicates', 'view_size'];
 const TOLERANCE = 0.04;
-/** The page lists one case in this many. */
+/** The CSV file lists one case in this many. */
 export const LISTED = 4;
 
 /** Simulates one in `every` cases of iroh.csv, with the preset `iroh` and without it. */
@@ -37,16 +37,17 @@ export function compareIroh(every = 1): Section {
   });
   const listed = cases
     .filter(({ row }) => rows.indexOf(row) % LISTED === 0)
-    .map(({ row, iroh }) => [
-      row.nodes,
-      row.publishers,
-      row.latency,
-      `${100 * Number(row.crash_share)} %`,
-      ...Object.entries(OUTCOMES).map(
-        ([outcome, decimals]) =>
-          `${shown(Number(row[`iroh_${outcome}`]), decimals)} / ${shown(iroh(outcome), decimals)}`,
-      ),
-    ]);
+    .flatMap(({ row, iroh }) =>
+      Object.entries(OUTCOMES).map(([outcome, decimals]) => ({
+        nodes: row.nodes,
+        publishers: row.publishers,
+        latency: row.latency,
+        crash_share: row.crash_share,
+        outcome,
+        real: plain(Number(row[`iroh_${outcome}`]), decimals),
+        gossip: plain(iroh(outcome), decimals),
+      })),
+    );
   const text = `## iroh-gossip
 
 The unmodified protocol code of iroh-gossip 0.101.0 ran in a discrete-event loop, without iroh's network layer. In ${rows.length} cases, 50 or 200
@@ -57,13 +58,11 @@ ${table(['outcome', '`--preset iroh`: median error', 'largest error', 'default: 
 
 The first three outcomes must have a median error of at most ${percent(TOLERANCE)}. The cases share seeds, so their errors are not independent.
 With crashes, Gossip counts fewer bytes, because a congestion window holds back messages to dead peers, whereas the measurement counts
-every write. The next table lists one case in ${LISTED}. Each cell has iroh-gossip's value, and then that of \`--preset iroh\`.
-
-${table(['nodes', 'publishers', 'latency', 'crashed', ...Object.keys(OUTCOMES).map((name) => `\`${name}\``)], listed)}
+every write. [\`iroh.csv\`](real-libraries/iroh.csv) lists one case in ${LISTED}, with \`--preset iroh\`.
 
 In the measurement, a message took one latency and was never lost. A write to a crashed node failed after 10 s, and a node learned of a
 closed connection after one latency. That last choice matters: if closes are never reported, the mean view of 200 nodes has 4.42 peers
 instead of 4.61.
 `;
-  return { text, misses };
+  return { text, misses, csv: casesCsv('iroh', listed) };
 }

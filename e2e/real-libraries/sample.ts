@@ -1,5 +1,5 @@
 // node e2e/real-libraries/sample.ts: runs some of the cases of check.ts. They must meet their tolerances, and give exactly
-// the numbers in docs/appendix/real-libraries.md.
+// the numbers in docs/appendix/real-libraries.md and its CSV files.
 import { readFileSync } from 'node:fs';
 import { check, exitCode } from '../../testing/report.ts';
 import { compareCassandra, compareChitchat } from './chitchat.ts';
@@ -11,37 +11,34 @@ import { compareStreams } from './streams.ts';
 import { compareSwim } from './swim.ts';
 import { compareTcp } from './tcp.ts';
 
-const TABLE_ROWS = /^\|.*/gm;
-/** The library's value and ours in a case. Unlike the summaries, they do not depend on the other cases. */
-const PAIRS = /\| \**[\d,.]+ \/ [^|]+/g;
-const page = readFileSync('docs/appendix/real-libraries.md', 'utf8');
-
-await check('single messages over TCP, all cases', async () =>
-  findProblems(compareTcp(), TABLE_ROWS),
-);
+await check('single messages over TCP, all cases', async () => checkWhole(compareTcp()));
 await check('steady streams over TCP and QUIC, all cases', async () =>
-  findProblems(compareStreams(), TABLE_ROWS),
+  checkWhole(compareStreams()),
 );
-await check('gossipsub and flooding, one case in 4', async () =>
-  findProblems(compareGossipsub(4), PAIRS),
-);
-await check('SWIM, one case in 8', async () => findProblems(await compareSwim(8), PAIRS));
+await check('gossipsub and flooding, one case in 4', async () => checkCases(compareGossipsub(4)));
+await check('SWIM, one case in 8', async () => checkCases(await compareSwim(8)));
 await check("Plumtree on HyParView, iroh-gossip's bounds", async () =>
-  findProblems(compareHyparview([iroh]), TABLE_ROWS),
+  checkWhole(compareHyparview([iroh])),
 );
-await check(`iroh-gossip, one case in ${LISTED}`, async () =>
-  findProblems(compareIroh(LISTED), PAIRS),
-);
-await check('chitchat, one case in 5', async () => findProblems(compareChitchat(5), PAIRS));
-await check('three Cassandra nodes', async () => findProblems(compareCassandra(), TABLE_ROWS));
+await check(`iroh-gossip, one case in ${LISTED}`, async () => checkCases(compareIroh(LISTED)));
+await check('chitchat, one case in 5', async () => checkCases(compareChitchat(5)));
+await check('three Cassandra nodes', async () => checkWhole(compareCassandra()));
 process.exitCode = exitCode();
 
-function findProblems({ text, misses }: Section, numbers: RegExp): string[] {
-  const changed = text.match(numbers)!.filter((part) => !page.includes(part));
-  return [
-    ...misses,
-    ...changed.map(
-      (part) => `the page lacks "${part}": run node e2e/real-libraries/check.ts --update`,
-    ),
-  ];
+/** Checks the single cases of a section. Unlike its summary, they do not depend on the cases that were left out. */
+function checkCases({ misses, csv }: Section): string[] {
+  return [...misses, ...(csv ? findMissing(csv.file, csv.text.split('\n')) : [])];
+}
+
+/** Checks the tables on the page too. */
+function checkWhole(section: Section): string[] {
+  const rows = section.text.match(/^\|.*/gm)!;
+  return [...checkCases(section), ...findMissing('docs/appendix/real-libraries.md', rows)];
+}
+
+function findMissing(file: string, lines: readonly string[]): string[] {
+  const stored = new Set(readFileSync(file, 'utf8').split('\n'));
+  return lines
+    .filter((line) => !stored.has(line))
+    .map((line) => `${file} lacks "${line}": run node e2e/real-libraries/check.ts --update`);
 }

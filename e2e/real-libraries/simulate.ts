@@ -2,11 +2,24 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { csvField } from '../../src/simulation/storage/csv-field.ts';
+
+/** A row of a CSV file, by the names of its columns. */
+export type Row = Record<string, string>;
 
 /** A part of the page, and a line for each number in it that misses its tolerance. */
 export interface Section {
   readonly text: string;
   readonly misses: readonly string[];
+  /** The CSV file of single cases that the text links to. */
+  readonly csv?: { readonly file: string; readonly text: string };
+}
+
+/** Returns the CSV file of a section. All rows must have the same columns in the same order. */
+export function casesCsv(name: string, rows: readonly Row[]): Section['csv'] {
+  const records = [Object.keys(rows[0]), ...rows.map((row) => Object.values(row))];
+  const text = records.map((fields) => `${fields.map(csvField).join(',')}\n`).join('');
+  return { file: `docs/appendix/real-libraries/${name}.csv`, text };
 }
 
 /** Runs `gossip run` with these flags and the seed 1. Returns a function for the mean of a column over the runs. */
@@ -19,10 +32,7 @@ export function simulate(
 }
 
 /** Like `simulate`, but returns the rows of runs.csv. */
-export function simulateRuns(
-  flags: Record<string, unknown>,
-  ...files: string[]
-): Record<string, string>[] {
+export function simulateRuns(flags: Record<string, unknown>, ...files: string[]): Row[] {
   const results = mkdtempSync(join(tmpdir(), 'gossip-real-libraries-'));
   const words = Object.entries({ ...flags, seed: 1, format: 'csv', results }).flatMap(
     ([flag, values]) => [values ?? []].flat().flatMap((value) => [`--${flag}`, String(value)]),
@@ -36,7 +46,7 @@ export function simulateRuns(
 }
 
 /** Returns the rows of a CSV text by the names in its first line. A quoted cell keeps its quotes. */
-export function rowsOf(csv: string): Record<string, string>[] {
+export function rowsOf(csv: string): Row[] {
   const [head, ...lines] = csv
     .trim()
     .split('\n')
@@ -50,6 +60,10 @@ export const shown = (value: number, decimals = 0): string =>
     minimumFractionDigits: decimals,
     maximumFractionDigits: decimals,
   });
+
+/** Like `shown`, but without commas, for CSV files. */
+export const plain = (value: number, decimals = 0): string =>
+  shown(value, decimals).replaceAll(',', '');
 
 /** Returns a share as a percentage, with one decimal below 10 %. */
 export const percent = (share: number): string =>

@@ -5,9 +5,7 @@ import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
 import { createTimedRun } from '../../src/engine/index.ts';
 import { complete } from '../../src/graph/generators/index.ts';
 import flood from '../../src/model/protocols/builtin/flood.ts';
-import { nearestRank, percent, rowsOf, type Section, shown, table } from './simulate.ts';
-
-type Row = Record<string, string>;
+import { nearestRank, percent, type Row, rowsOf, type Section, shown, table } from './simulate.ts';
 
 /** The number of connections that are simulated for a lossy case. */
 const CONNECTIONS = 200;

@@ -1,9 +1,18 @@
 import { readFileSync } from 'node:fs';
-import { rowsOf, type Section, shown, table } from './simulate.ts';
+import { median } from '../../src/base/statistics/index.ts';
+import { casesCsv, plain, type Row, rowsOf, type Section, shown, table } from './simulate.ts';
 import { type Case, CEASED, RUNS, runCase, steadySeconds } from './swim-cases.ts';
 
-/** The compared outcomes. A tolerance is in percent, or absolute, or else three standard errors. */
-const OUTCOMES = {
+/** How an outcome is compared. Its tolerance is in percent, or absolute, or else three standard errors. */
+interface Rule {
+  readonly decimals: number;
+  readonly percent?: number;
+  readonly absolute?: number;
+  readonly isMedian?: boolean;
+  readonly isRate?: boolean;
+}
+
+const OUTCOMES: Record<string, Rule> = {
   first_suspect_ms: { decimals: 0 },
   first_dead_ms: { decimals: 0, percent: 10 },
   all_dead_ms: { decimals: 0, percent: 10 },
@@ -23,11 +32,6 @@ const UNSEEN = 6.61;
 const MAX_MISSES = 3;
 
 const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
-
-function median(values: number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
-}
 
 /** Compression changes the bytes of streams, and those of datagrams with several pieces of news, which loss brings. */
 const isCompared = ({ outcome, compression, loss }: Case) =>
@@ -76,51 +80,24 @@ function toleranceText(outcome: string): string {
   return percent ? `${percent} %` : `${absolute ?? `${ERRORS} errors`}`;
 }
 
-function pairText({ row, theirs, ours }: Verdict): string {
-  const { decimals } = OUTCOMES[row.outcome];
-  return [theirs, ours].map((value) => (value === 0 ? '0' : shown(value, decimals))).join(' / ');
-}
+/** Returns the columns that describe a row's case. */
+const caseOf = ({ outcome, trials, mean, sd, median, ...given }: Case): Case => given;
 
-/** Returns the cells that name a case: what differs from its preset is in the last. */
-function cellsOf(row: Case): string[] {
-  const isLan = row.preset === 'lan';
-  const settings = [
-    !isLan && `\`${row.preset}\``,
-    isLan && row.gossip_nodes !== '3' && `fanout ${row.gossip_nodes}`,
-    row.retransmit_mult !== '4' && `retransmit ${row.retransmit_mult}`,
-    isLan && row.suspicion_mult !== '4' && `suspicion ${row.suspicion_mult}`,
-    row.push_pull_s === '0' && 'no push-pull',
-    row.tcp_fallback === 'false' && 'no TCP',
-    row.streams === 'retransmitted' && 'lossy TCP',
-    row.compression === 'true' && 'compressed',
-  ];
-  const loss = `${100 * Number(row.loss)} %`;
-  return [row.nodes, `${row.latency_ms} ms`, loss, settings.filter(Boolean).join(', ')];
+function csvRow({ row, theirs, ours, isMet }: Verdict): Row {
+  const [real, gossip] = [theirs, ours].map((value) =>
+    value === 0 ? '0' : plain(value, OUTCOMES[row.outcome].decimals),
+  );
+  return { ...caseOf(row), outcome: row.outcome, real, gossip, within_tolerance: `${isMet}` };
 }
 
 function missText(verdict: Verdict): string {
   const { row, size, errors } = verdict;
-  const [nodes, latency, loss, settings] = cellsOf(row);
-  const name = [row.scenario, `${nodes} nodes`, latency, `${loss} loss`, settings].filter(Boolean);
+  const { real, gossip } = csvRow(verdict);
+  const name = Object.entries(caseOf(row)).map((pair) => pair.join('='));
   const chance = errors === null ? '' : `, which is ${shown(Math.abs(errors), 1)} standard errors`;
   const { percent, absolute } = OUTCOMES[row.outcome];
   const apart = `${sizeText(row.outcome, size)} apart${(percent ?? absolute) ? chance : ''}`;
-  return `${name.join(', ')}: \`${row.outcome}\` is ${pairText(verdict)}, ${apart}`;
-}
-
-function tableOf(verdicts: Verdict[], scenario: string): string {
-  const own = verdicts.filter(({ row }) => row.scenario === scenario);
-  const outcomes = Object.keys(OUTCOMES).filter((name) => own.some((v) => v.row.outcome === name));
-  const rows = [...Map.groupBy(own, ({ row }) => cellsOf(row).join()).values()].map((ofCase) => [
-    ...cellsOf(ofCase[0].row),
-    ...outcomes.map((name) => {
-      const verdict = ofCase.find(({ row }) => row.outcome === name);
-      if (verdict === undefined) return '';
-      return verdict.isMet ? pairText(verdict) : `**${pairText(verdict)}**`;
-    }),
-  ]);
-  const head = ['nodes', 'latency', 'loss', 'settings', ...outcomes.map((name) => `\`${name}\``)];
-  return table(head, rows);
+  return `\`${name.join(' ')}\`: \`${row.outcome}\` is ${real} / ${gossip}, ${apart}`;
 }
 
 /** Simulates one in `stride` of the measured cases of memberlist, and compares. */
@@ -128,7 +105,7 @@ export async function compareSwim(stride = 1): Promise<Section> {
   const all = rowsOf(readFileSync('e2e/real-libraries/swim.csv', 'utf8'));
   const verdicts: Verdict[] = [];
   // Gossip has no compression, so cases that differ only in it have the same runs.
-  const keyOf = (row: Case) => `${row.scenario} ${cellsOf({ ...row, compression: 'false' })}`;
+  const keyOf = (row: Case) => JSON.stringify({ ...caseOf(row), compression: 'false' });
   const cases = [...Map.groupBy(all.filter(isCompared), keyOf).values()];
   for (const rows of cases.filter((_, index) => index % stride === 0)) {
     const samples = await runCase(rows[0]);
@@ -151,6 +128,7 @@ export async function compareSwim(stride = 1): Promise<Section> {
   const text = `## SWIM
 
 \`swim\` is within tolerance in ${verdicts.length - missed.length} of ${verdicts.length} measurements of hashicorp/memberlist 0.7.0.
+[\`swim.csv\`](real-libraries/swim.csv) lists them all. Traffic is for each node and second, and false alarms are for each node and hour.
 
 ${table(['scenario', 'outcome', 'within tolerance', 'median difference', 'largest difference', 'tolerance'], summary)}
 
@@ -163,8 +141,8 @@ so the check allows ${MAX_MISSES} misses. ${missed.length === 0 ? 'There is none
 
 The unmodified library ran under virtual time, on a network that delivers after exactly one latency and loses each datagram with the
 same probability. Clusters were fully joined and quiet. Names have 9 bytes, and metadata 8. Bytes are payload, without headers.
-[\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers. Gossip simulates each case through [\`simulate\`](../reference/library.md) with the
-seed 1, and with \`reconnectInterval=0\`, since memberlist ran without Serf.
+Gossip simulates each case through [\`simulate\`](../reference/library.md) with the seed 1, and with \`reconnectInterval=0\`, since
+memberlist ran without Serf. The cases have 16 or 64 nodes, a latency of 1 or 25 ms, and up to 40 % loss.
 
 | scenario | what happens | the library | Gossip |
 |---|---|---|---|
@@ -178,32 +156,15 @@ seed 1, and with \`reconnectInterval=0\`, since memberlist ran without Serf.
   the miss later. In Gossip, it is measured ${CEASED} s after the update. These repairs give \`max_ms\` a long tail, so its medians are compared.
 - The library's clusters had settled under their loss. Gossip's do so in the default warm-up.
 - \`datagram_bytes_per_s\` is the sum of \`bytes_per_s_KIND\` over all kinds but \`tcp_ping\`, \`tcp_ack\` and \`push_pull\`.
-- Gossip has no compression. That leaves out ${all.length - verdicts.length} of the ${all.length} rows: the bytes of streams, and those of compressed datagrams
-  under loss. Without loss, datagrams are too small to be compressed.
-
-| in the tables | meaning |
-|---|---|
-| 6,690 / 6,702 | the library / Gossip; bold if it misses |
-| no settings | \`--preset lan --streams reliable\` |
-| fanout, retransmit, suspicion | \`gossipNodes\`, \`retransmitMult\`, \`suspicionMult\` |
-| no push-pull, no TCP | \`pushPullInterval=0\`, \`tcpFallback=false\` |
-| lossy TCP | \`--streams retransmitted\`. The library ran on the same model of streams, so these rows do not test that model |
-| compressed | the library compressed its messages, which changes only bytes |
-
-### A crash
-
-${tableOf(verdicts, 'crash')}
-
-### An update
-
-${tableOf(verdicts, 'update')}
-
-### A steady cluster
-
-Traffic is for each node and second, and false alarms are for each node and hour. With reliable streams and the TCP fallback, a
-probe of a running node cannot fail. So the zeros in those rows are a property of that network.
-
-${tableOf(verdicts, 'steady')}
+- Compression changes only bytes, and Gossip has none. That leaves out ${all.length - verdicts.length} of the ${all.length} rows: the bytes of streams, and those of
+  compressed datagrams under loss. Without loss, datagrams are too small to be compressed.
+- In the cases with \`--streams retransmitted\`, the library ran on the same model of streams, so they do not test that model.
+- With reliable streams and the TCP fallback, a probe of a running node cannot fail. So the absence of false alarms in those cases is a
+  property of that network.
 `;
-  return { text, misses: missed.length > MAX_MISSES ? missed : [] };
+  return {
+    text,
+    misses: missed.length > MAX_MISSES ? missed : [],
+    csv: casesCsv('swim', verdicts.map(csvRow)),
+  };
 }

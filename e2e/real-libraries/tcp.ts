@@ -5,15 +5,25 @@ import { mean, median } from '../../src/base/statistics/index.ts';
 import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
 import { createTimedRun } from '../../src/engine/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { nearestRank, percent, rowsOf, type Section, shown, table } from './simulate.ts';
-
-type Row = Record<string, string>;
+import {
+  casesCsv,
+  nearestRank,
+  percent,
+  plain,
+  type Row,
+  rowsOf,
+  type Section,
+  shown,
+  table,
+} from './simulate.ts';
 
 /** Each connection carries this many messages. The first ones are left out, since young connections are faster under loss. */
 const MESSAGES = 13;
 const SKIPPED = 3;
 /** The number of connections that are simulated for a lossy case. */
 const CONNECTIONS = 400;
+/** The columns that tell the cases apart. */
+const CASE = ['bytes', 'receivers', 'delay_ms', 'rate_mbit', 'loss', 'slow_start_after_idle'];
 const TOLERANCE = {
   median: 0.06,
   p90: 0.25,
@@ -104,13 +114,12 @@ export function compareTcp(): Section {
     missed.length > TOLERANCE.misses && `TCP: ${missed.join('; ')}`,
   ].filter((text) => text !== false);
   const exempt = cases.filter(({ row }) => isExempt(row)).map(({ ours, real }) => ours / real - 1);
-  const examples = cases.filter(
-    ({ row }) =>
-      row.delay_ms === '50' &&
-      row.rate_mbit === '100' &&
-      row.receivers === '1' &&
-      row.slow_start_after_idle === '1',
-  );
+  const listed = cases.map(({ row, real, ours, whole }) => ({
+    ...Object.fromEntries(CASE.map((column) => [column, row[column]])),
+    real: plain(real),
+    gossip: plain(ours),
+    gossip_retransmitted: plain(whole),
+  }));
 
   const text = `## Streams and Linux TCP
 
@@ -137,21 +146,12 @@ set after the measurements.${missed.length > 0 ? ` Beyond them: ${missed.join(';
 The ${exempt.length} cases with several receivers and no restart after idle have no tolerance of their own. Their errors range from ${percent(Math.min(...exempt))} to +${percent(Math.max(...exempt))}:
 the real uplink was one queue of 1,000 packets, which large windows fill in bursts and can overflow.
 
-For example, these are the mean times in milliseconds on a link with 50 ms one way and 100 Mbit/s:
-
-${table(
-  ['message', 'loss', 'Linux', '`tcp`', '`retransmitted`'],
-  examples.map(({ row, real, ours, whole }) => [
-    sizeText(row),
-    `${100 * Number(row.loss)} %`,
-    ...[real, ours, whole].map((time) => shown(time)),
-  ]),
-)}
+[\`tcp.csv\`](real-libraries/tcp.csv) has the mean time of each case in milliseconds, also with \`--streams retransmitted\`.
 
 Linux 7.3 ran CUBIC with \`TCP_NODELAY\` and default buffers between network namespaces, whose link delayed packets and lost them
 independently in both directions. A connection carried ${MESSAGES} messages, each 3 s after the last had arrived everywhere, and the first
 ${SKIPPED} are left out. Gossip repeats that history on ${CONNECTIONS} connections for each lossy case. All constants are those of the RFCs and of
 Linux, but the way in which the window is rounded after a loss was chosen to suit these cases.
 `;
-  return { text, misses };
+  return { text, misses, csv: casesCsv('tcp', listed) };
 }
