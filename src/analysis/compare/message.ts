@@ -104,9 +104,6 @@ export function comparisonMessage(
   };
 }
 
-/** The maximum number of requirements of a request. */
-const MAX_REQUIREMENTS = 16;
-
 /** Returns whether the answer about this many samples has the ranking under each set of conditions. */
 export function hasDetails({ details, detailsUpTo }: GetAnswerRequest, samples: number): boolean {
   return details || samples <= detailsUpTo;
@@ -128,10 +125,6 @@ export function answerMessage(
   measured?: Question['measured'],
 ) {
   const { question, require, minimize } = request;
-  if (require.length > MAX_REQUIREMENTS)
-    throw inputError(
-      `require: the list has ${require.length} entries. Use at most ${MAX_REQUIREMENTS}`,
-    );
   // Of several samples with the baseline's algorithm or protocol, the first becomes the baseline.
   const ordered = samples.toSorted((a, b) => Number(b === chosen) - Number(a === chosen));
   const comparison = compare(ordered, {

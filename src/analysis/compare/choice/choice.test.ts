@@ -181,7 +181,7 @@ for (const [request, message] of [
   [{ require: ['reached_all>=1'] }, /no number of runs can prove/],
   [{ require: ['residue<=0'] }, /no number of runs can prove/],
   [{ require: ['rounds>=0'] }, /every possible run meets this/],
-  [{ require: Array(11).fill('rounds<=9') }, /at most 10/],
+  [{ require: Array(17).fill('rounds<=9') }, /at most 16/],
   [{ minimize: 'reached_all' }, /higher values of this outcome are better/],
   [{ minimize: 'traffic' }, /\{ minimize: 'traffic' \}: these runs do not have/],
 ]) {

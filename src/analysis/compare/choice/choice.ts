@@ -142,7 +142,7 @@ export interface Candidate extends Alternative, CandidateFacts {
   readonly incomplete: number;
 }
 
-const MAX_REQUIREMENTS = 10;
+const MAX_REQUIREMENTS = 16;
 
 /**
  * Parses the requirements and the cost of a request. Returns null if the request does not ask for a choice.

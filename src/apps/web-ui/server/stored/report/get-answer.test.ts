@@ -116,6 +116,13 @@ test('an answer about timed runs is that of gossip compare, and so is its report
       await refused(client.getAnswer({ contestants, require: ['p99'] }), Code.InvalidArgument),
       /^"Find the cheapest setting with: p99": /,
     );
+    const limits = Array.from({ length: 17 }, (_, index) => `p99_ms<=${900 + index}`);
+    assert.match(
+      await refused(client.getAnswer({ contestants, require: limits }), Code.InvalidArgument),
+      /at most 16 requirements/,
+    );
+    const { answers } = await client.getAnswer({ contestants, require: limits.slice(1) });
+    assert.match(answers[0], 'p99_ms<=916');
   }));
 
 test('draws against a measure of the graphs', () =>
