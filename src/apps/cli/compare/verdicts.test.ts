@@ -40,6 +40,17 @@ test('the default workload spans a late fault, and one that misses it gets no ve
   await assertFixed(question, '--duration 5min --items 20', 'missed-fault', 'fails');
 });
 
+test('a limit on leaves that nobody can notice is refused with a fix that works', () =>
+  inFolder({}, async (folder) => {
+    const question =
+      '--nodes 4 --protocol swim --require mistaken_leaves<=0.9 --rolling-restart all@1s:leave=true';
+    const args = `compare ${question}:batch=4 --repetitions 2 --seed 1 --jobs 1`.split(' ');
+    const { code, stderr } = await gossip(...args, '--results', folder);
+    assert.is(code, 2);
+    assert.match(stderr, 'let fewer nodes leave at once');
+    assert.is((await candidates(`${question}:batch=2`))[0].verdict, 'meets');
+  }));
+
 test('a fault between two items, or too rare for the runs, gets no verdict', async () => {
   const question = '--nodes 10 --protocol flood --require max_ms<=70ms';
   await assertFixed(`${question} --partition 0.5@4s-5.8s`, '', 'missed-fault', 'fails');
