@@ -168,10 +168,10 @@ suite_page() {
 suite docs all 3 'go python page' 'every command in the README and in docs/ prints what they show'
 suite_docs() {
   check 'every command in the README and in docs/' node e2e/readme.ts
-  check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
+  check 'the example study karate has its current answer and figure' node scripts/studies/write.ts --check karate
 }
 
-suite questions all 1 '' 'three of the six studies of membership give the answers, tables and figures of their pages'
+suite questions all 1 '' 'three of the six studies of membership give the answers and figures of the manual'
 suite_questions() {
   check 'slow nodes' node scripts/studies/write.ts --check flapping
   check 'an isolated node' node scripts/studies/write.ts --check isolation

@@ -180,7 +180,7 @@ async function rollout(own: Answered, ask: Ask): Promise<string[]> {
   const { runs } = at(own, worst, 10);
   const perRun = rateDigits(at(deaths, worst, 10).events! / runs);
   return [
-    `**Roll without any wait, as long as each node is back within 20 s.** In those ${runs * quick.length} runs, no leave was taken for a failure, and no running node was declared dead.`,
-    `**Longer downtimes are the risk, above all 45 to 60 s.** With ${worst} s of downtime and a wait of 10 s, some peer reported ${hurried} of the leaves as failures, and running nodes were declared dead ${perRun} times per rollout. A wait of 60 s lowers that share to ${patient}.`,
+    `**This cluster can roll without any wait, as long as each node is back within 20 s.** In those ${runs * quick.length} runs, no leave was taken for a failure, and no running node was declared dead.`,
+    `**Longer downtimes are its risk, above all 45 to 60 s.** With ${worst} s of downtime and a wait of 10 s, some peer reported ${hurried} of the leaves as failures, and running nodes were declared dead ${perRun} times per rollout. A wait of 60 s lowers that share to ${patient}.`,
   ];
 }
