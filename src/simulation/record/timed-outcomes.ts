@@ -360,7 +360,8 @@ export const TIMED_OUTCOMES = {
     ...WITH_BROADCASTS,
     heading: 'duplicates of later items',
     subject: 'item cost',
-    definition: 'duplicate copies that a surviving node gets per item, excluding the first item',
+    definition:
+      'duplicate copies that a surviving node gets per item, excluding the first item; empty if there is only one',
     isNullable: true,
     isDetail: true,
     of: (run) => {
