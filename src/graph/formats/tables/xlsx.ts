@@ -41,8 +41,9 @@ export async function sheetAsCsv(
     rows = await readSheet(zipSync(Object.fromEntries(parts), { level: 0 }).buffer as ArrayBuffer);
   } catch (cause) {
     if (cause instanceof GossipError) throw cause;
+    // read-excel-file recurses every few milliseconds, so a large sheet can overflow the stack on a busy machine.
     throw inputError(
-      `the workbook or archive is damaged or incomplete (${String((cause as Error).message).slice(0, 100)}); save the sheet as CSV`,
+      `the workbook or archive is too large, damaged or incomplete (${String((cause as Error).message).slice(0, 100)}); save the sheet as CSV`,
       { place: file, cause },
     );
   }
