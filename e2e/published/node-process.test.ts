@@ -55,7 +55,7 @@ testInTime(
         }
         const { code } = await ended;
         assert.is(code, 0);
-        assert.equal(received.map(String), ['127.0.0.2:50']);
+        assert.equal(received.map(String), ['127.0.0.2:\t50\n']);
       },
     );
   },
