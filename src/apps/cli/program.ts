@@ -73,7 +73,6 @@ export async function createProgram(
     .description('Runs gossip node services, and simulates gossip protocols on your network.')
     .examples(
       'gossip run graph.txt --deployment node-services',
-      'gossip run graph.txt --start source --algorithm default,default_memory',
       'gossip run --nodes 200 --protocol gossipsub --loss 0,0.1',
       'gossip run -h',
     )
