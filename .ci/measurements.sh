@@ -42,7 +42,7 @@ suite_live() {
   measure 'hosts in network namespaces, on links that delay by 20 ms' node e2e/live/links.ts
   measure 'items of 128 KiB over real CUBIC, with and without loss' node e2e/live/blocks.ts --repetitions 3
   measure 'a host whose clock is 5 s ahead' node e2e/live/clock.ts
-  measure 'a busy loop on each core' node e2e/live/busy.ts
+  measure 'busy loops on each core' node e2e/live/busy.ts
 }
 
 suite bench-page long 15 'chromium page' 'frames per second, transferred bytes, cost of followers'
