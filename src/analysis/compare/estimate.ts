@@ -262,7 +262,7 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
         null,
       );
     }
-    if (statistic.subject === 'detection') return textCell('no crash', [], null);
+    if (statistic.subject === 'detection') return textCell('none to detect', [], null);
     return textCell(statistic.kind === 'share' ? 'unknown' : unknown, [], null);
   }
   const isCensored = partial !== undefined && policy === 'censored' && unfinished > 0;

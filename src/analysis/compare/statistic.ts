@@ -469,7 +469,7 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
     if (statistic.subject === 'leaves')
       return msg`no node leaves in these runs while another is running to notice it: let fewer nodes leave at once or, if the runs end before the first leave, use a longer ${setting('duration')}`;
     return statistic.subject === 'detection'
-      ? msg`no node crashes in these runs: add a crash, such as ${EXAMPLE_FAULTS.crash}`
+      ? msg`no node crashes in these runs while another is running to notice it: add a crash that spares some nodes and comes before the runs end, such as ${EXAMPLE_FAULTS.crash}`
       : msg`no fault ends during these runs: add a fault that ends, such as ${EXAMPLE_FAULTS.partition}, or use a longer ${setting('duration')}`;
   }
   if (outcome === 'delivered_in_time' && hasItems)

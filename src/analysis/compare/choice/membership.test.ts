@@ -84,7 +84,7 @@ test('runs without a crash have no time to detect one', () => {
   const { choice } = compare(samples, { minimize: 'all_dead_ms' });
   assert.is(choice.overall[0].name, 'b');
   assert.is(choice.cases[1].candidates[0].cost.runs, 8);
-  assert.is(tablesOf(compare(samples, { outcome: 'all_dead_ms' }))[0].rows[0][1], 'no crash');
+  assert.is(tablesOf(compare(samples, { outcome: 'all_dead_ms' }))[0].rows[0][1], 'none to detect');
 });
 
 test('views that never agreed are told from runs in which no fault ends', () => {

@@ -51,6 +51,17 @@ test('a limit on leaves that nobody can notice is refused with a fix that works'
     assert.is((await candidates(`${question}:batch=2`))[0].verdict, 'meets');
   }));
 
+test('a limit on crashes that nobody can notice is refused with a fix that works', () =>
+  inFolder({}, async (folder) => {
+    const question =
+      '--nodes 4 --protocol swim --require all_dead_ms<=60s --rolling-restart all@1s:batch=4';
+    const args = `compare ${question} --repetitions 2 --seed 1 --jobs 1`.split(' ');
+    const { code, stderr } = await gossip(...args, '--results', folder);
+    assert.is(code, 2);
+    assert.match(stderr, /while another is running to notice it: .* such as --crash 1@10s/);
+    assert.is((await candidates(`${question} --crash 1@10s`))[0].verdict, 'meets');
+  }));
+
 test('a fault between two items, or too rare for the runs, gets no verdict', async () => {
   const question = '--nodes 10 --protocol flood --require max_ms<=70ms';
   await assertFixed(`${question} --partition 0.5@4s-5.8s`, '', 'missed-fault', 'fails');
