@@ -206,6 +206,6 @@ function defaultTexts(warmUp: number, defaults?: TimedDefaults): string[] {
     `--item-size ${amountText(itemBytes, 'size')}`,
     `--stream-timeout ${timeText(streamTimeout)}`,
     defaults.mtu === undefined ? NO_MTU : `--mtu ${amountText(defaults.mtu, 'size')}`,
-    `by default, a run lasts at least ${timeText(afterFaults)} after its last fault`,
+    `--duration until at least ${timeText(afterFaults)} after the last fault`,
   ];
 }
