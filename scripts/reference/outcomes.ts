@@ -6,6 +6,10 @@ import {
   type RunOutcome,
   TIMED_OUTCOME_LIST,
 } from '../../src/simulation/record/outcomes.ts';
+import type {
+  TimedKind,
+  TimedOutcomeDeclaration,
+} from '../../src/simulation/record/timed-outcomes.ts';
 import { code, table, text } from './markdown.ts';
 
 const spellCode: Spelling = (setting) => spellYaml(setting).replaceAll('"', '`');
@@ -38,6 +42,15 @@ const VARIANTS: Partial<Record<OutcomeName, string>> = {
 /** The sections of timed outcomes, in the order of the page. */
 const SECTIONS = ['Deliveries', 'Traffic', 'Membership', 'Live runs'] as const;
 
+/** A simulated broadcast without membership. */
+const BROADCAST: TimedKind = {
+  isBroadcast: true,
+  isMean: false,
+  hasRegions: false,
+  kinds: [],
+  counters: {},
+};
+
 /** Returns the blocks of the page. */
 export function outcomesPage(): string[] {
   return [
@@ -58,15 +71,13 @@ export function outcomesPage(): string[] {
   ];
 }
 
-function sectionOf(outcome: RunOutcome): (typeof SECTIONS)[number] {
-  const condition = conditionOf(outcome);
-  if (condition === '`live`') return 'Live runs';
-  if (condition.startsWith('a membership protocol')) return 'Membership';
-  return /^(bytes|copies|datagrams|messages)/.test(outcome.unit) ? 'Traffic' : 'Deliveries';
-}
-
-function conditionOf({ existsWith }: RunOutcome): string {
-  return render(existsWith ?? 'always', spellCode);
+function sectionOf({ exists, unit }: TimedOutcomeDeclaration): (typeof SECTIONS)[number] {
+  const comesWith = (features: Partial<TimedKind>) =>
+    exists?.(BROADCAST) === false && exists({ ...BROADCAST, ...features });
+  if (comesWith({ isLive: true })) return 'Live runs';
+  if (comesWith({ views: 'full', hasLeaves: true }) || comesWith({ views: 'partial' }))
+    return 'Membership';
+  return /^(bytes|copies|datagrams|messages)/.test(unit) ? 'Traffic' : 'Deliveries';
 }
 
 /** Returns an outcome's name, followed by its heading in answers if that differs. */
@@ -84,7 +95,7 @@ function outcomesTable(outcomes: readonly RunOutcome[]): string {
       outcome.unit,
       outcome.lessIsBetter === null ? '-' : outcome.lessIsBetter ? 'less' : 'more',
       outcome.summary ? SUMMARIES[outcome.summary.kind] : '-',
-      conditionOf(outcome),
+      render(outcome.existsWith ?? 'always', spellCode),
     ]),
   );
 }
