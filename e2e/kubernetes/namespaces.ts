@@ -48,7 +48,6 @@ const REPETITIONS = 2;
 /** Names of the Job and its Service. */
 const HOSTS = 'circle-0123456789-g0';
 const DOMAIN = 'cluster.local';
-/** Memory limit of a pod. */
 const RESOLV_CONF = `search ${NAMESPACE}.svc.${DOMAIN} svc.${DOMAIN} ${DOMAIN}
 nameserver ${OUTSIDE}
 options ndots:5
@@ -73,8 +72,8 @@ try {
   await serveGraphs();
   const [host] = await startHosts({ places, graph: shape(count), token, log: logged });
   const few = await simulate(FEW, server, host);
-  const all = await simulate(count, server, host);
-  if (few && all && count > FEW) {
+  const all = count > FEW ? await simulate(count, server, host) : null;
+  if (few && all) {
     const own = (all.most.own - few.most.own) / (count - FEW);
     console.log(`      each additional host: ${(own / 1024).toFixed(1)} KiB in the runner`);
   }

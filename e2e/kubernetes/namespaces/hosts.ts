@@ -77,7 +77,7 @@ function freeMemory(): number {
 /** Returns the command of a host's pod. */
 function likeAPod({ address }: Place): string[] {
   const ports = ['--port', String(HOST_PORT), '--peer-port', String(PEER_PORT)];
-  return ['dist/bin/gossip.js', 'node', '--with-parent', '--insecure', '--host', address, ...ports];
+  return ['dist/bin/gossip.js', 'host', '--with-parent', '--insecure', '--host', address, ...ports];
 }
 
 function shared(places: readonly Place[]): Command[] {

@@ -54,7 +54,14 @@ export async function runOn(what: RunnerToStart): Promise<Simulated> {
     GOSSIP_TERMINATION_LOG: join(folder, 'termination-log'),
     NODE_OPTIONS: nodeOptions(memory),
   };
-  const program = [process.execPath, 'dist/bin/gossip.js', 'runner', '--assignment', file];
+  const program = [
+    process.execPath,
+    'dist/bin/gossip.js',
+    'runner',
+    '--insecure',
+    '--assignment',
+    file,
+  ];
   const [command, ...args] = [...onMachine(RUNNERS.name), ...program];
   const begin = performance.now();
   const seconds = () => (performance.now() - begin) / 1000;
