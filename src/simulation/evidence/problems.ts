@@ -35,7 +35,8 @@ export function describeNothingOwed(observation: Observation): Problem {
       fix: 'start with different values, on nodes that stay up',
     };
   }
-  const [{ lastItem }, lastChange] = [readWorkload(observation), findLastChange(observation)];
+  const { lastItem } = readWorkload(observation);
+  const lastChange = findLastChange(faultWindows(observation));
   if (observation.isAfterFaults && lastItem < lastChange) {
     return {
       problem: `nothing was owed, because publishing stopped at ${timeText(lastItem)}, and the faults last until ${timeText(lastChange)}`,
@@ -154,7 +155,7 @@ function meetOnlyItem(observation: Observation, window: FaultWindow): Message {
 /** Suggests runs that outlast all faults and, if the question is about items, publish during each and after the last. */
 function outlastFaults(observation: Observation): Message {
   const { runs, isAfterFaults } = observation;
-  const lastChange = findLastChange(observation);
+  const lastChange = findLastChange(faultWindows(observation));
   if (lastChange + 2 * AFTER_FAULT_MS > MAX_TIME_MICROS / 1000)
     return 'let the faults happen sooner';
   if (!runs[0].spreadsUntil && !isAfterFaults)

@@ -143,9 +143,9 @@ export function trackRemovals(
   };
 }
 
-/** Returns the last fixed time at which a fault begins or ends; 0 without faults. */
-export function findLastChange(scenario: Scenario): number {
-  const lasts = faultWindows(scenario).map((window) => listOccurrences(window).at(-1)!);
+/** Returns the last fixed time at which one of these faults begins or ends; 0 without faults. */
+export function findLastChange(windows: readonly FaultWindow[]): number {
+  const lasts = windows.map((window) => listOccurrences(window).at(-1)!);
   return Math.max(0, ...lasts.map(({ from, until }) => (until < Infinity ? until : from)));
 }
 

@@ -109,7 +109,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   // arrived.
   const allowed = isDeliveredShare(claim) ? 1 - (claim.below ?? 1) : 0;
   // A node that has just come back or joined may still fetch any item.
-  const lastChange = isOwedShare ? findLastChange(experiment) : 0;
+  const lastChange = isOwedShare ? findLastChange(faultWindows(experiment)) : 0;
   const isCatchingUp =
     isOwedShare && lastChange < duration && lastChange + DEFAULT_TAIL_MS > duration;
   const unsettled = stopped.filter((run) => {

@@ -7,6 +7,7 @@ import { isRecovering } from '../../../simulation/evidence/faults.ts';
 import {
   type FaultWindow,
   faultWindows,
+  findLastChange,
   readWorkload,
   startEarlyText,
   timeText,
@@ -134,7 +135,7 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
     findMostDilutedFault(experiment, isAboutAlarms);
   if (!exposure) return null;
   const { share, windows } = exposure;
-  const [{ from, until }] = windows;
+  const [{ path, from, until }] = windows;
   const value = meanValue(experiment, claim);
   const couldFlip = isShare ? 1 - (1 - value) / share < above : value / share > below;
   const isUnequal =
@@ -143,16 +144,16 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const { items, duration } = readWorkload(experiment);
   const isSingle = windows.length === 1;
   const name = isSingle ? windowName(windows[0]) : 'faults of the schedule';
+  const shortened = isAboutAlarms && isSingle ? until - from + AFTERMATH_MS : Infinity;
+  const others = faultWindows(experiment).filter((window) => window.path !== path);
   const fixes = [
     from > 0 &&
       (isSingle
         ? startEarlyText(experiment, windows[0])
         : `start all of them ${timeText(from)} earlier`),
     isAboutAlarms && !isSingle && 'shorten the gaps between them',
-    isAboutAlarms &&
-      isSingle &&
-      until < Infinity &&
-      msg`use ${setting({ duration: timeText(until - from + AFTERMATH_MS) })}`,
+    shortened < Infinity && msg`use ${setting({ duration: timeText(shortened) })}`,
+    findLastChange(others) >= shortened && 'test the other faults in separate runs',
   ].filter((fix) => fix !== false);
   return {
     reason: 'diluted',

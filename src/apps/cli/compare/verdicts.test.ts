@@ -62,6 +62,13 @@ test('a limit on crashes that nobody can notice is refused with a fix that works
     assert.is((await candidates(`${question} --crash 1@10s`))[0].verdict, 'meets');
   }));
 
+test('the fix for a diluted fault does not cut another fault short', async () => {
+  const question = '--nodes 6 --protocol swim --require false_deaths<=4 --pause 1@400s-420s';
+  const fixWith = async (other) => (await candidates(`${question} ${other}`))[0].objection.fix;
+  assert.match(await fixWith('--rolling-restart all@1s:down=1s'), /80s, and test the other faults/);
+  assert.match(await fixWith('--slow 1:1ms@0s-30s'), /--duration 80s$/);
+});
+
 test('a fault between two items, or too rare for the runs, gets no verdict', async () => {
   const question = '--nodes 10 --protocol flood --require max_ms<=70ms';
   await assertFixed(`${question} --partition 0.5@4s-5.8s`, '', 'missed-fault', 'fails');
