@@ -133,7 +133,7 @@ spec:
                       minimum: 0
                       maximum: 1000000
                     separator:
-                      description: "cell separator: tab, semicolon, comma, pipe, blank, or one character"
+                      description: "cell separator: tab, semicolon, comma, pipe, blank, or one ASCII character other than a double quote or a digit"
                       type: string
                       maxLength: 1000
                     comments:

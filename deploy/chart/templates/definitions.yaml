@@ -431,7 +431,7 @@ spec:
                         - message: the key must consist of letters, digits, "-", "_", "." and "/", and no path segment may begin with "."
                           rule: self.matches("^[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*$")
                     separator:
-                      description: "cell separator: tab, semicolon, comma, pipe, blank, or one character"
+                      description: "cell separator: tab, semicolon, comma, pipe, blank, or one ASCII character other than a double quote or a digit"
                       maxLength: 1000
                       type: string
                     skipLines:

@@ -64,7 +64,9 @@ export const readingSpec = z.strictObject(
         `it must be ${NAMED}, or one ASCII character other than a double quote or a digit`,
       )
       .optional()
-      .describe(`cell separator: ${NAMED}, or one character`),
+      .describe(
+        `cell separator: ${NAMED}, or one ASCII character other than a double quote or a digit`,
+      ),
     comments: yesOrNo
       .optional()
       .describe('whether a word such as #ann begins a comment instead of being a node label'),
