@@ -12,7 +12,7 @@ import { pooledInterval } from '../../src/analysis/compare/pooled.ts';
 import type { Sample } from '../../src/analysis/compare/samples.ts';
 import { parseStatistic } from '../../src/analysis/compare/statistic.ts';
 import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
-import { runNetwork } from './simulate.ts';
+import { assertCanMeet, resample, runNetwork } from './simulate.ts';
 
 const TRIALS = Number(process.argv[2] ?? 300);
 const POPULATION = 2000;
@@ -50,15 +50,12 @@ const CASES: [name: string, fields: Record<string, unknown>][] = [
 function measure(population: Sample, outcome: string, count: number): [number, number] {
   const statistic = parseStatistic(outcome, 'outcome', [population]);
   const truth = estimate([population], statistic).value!;
+  assertCanMeet(population, outcome, truth);
   const limit = statistic.lessIsBetter ? `<${truth}` : `>=${Math.min(truth + 1e-6, 1 - 1e-9)}`;
   const requirement = parseRequirement(`${outcome}${limit}`, [population]);
   let [covered, refused] = [0, 0];
   for (let trial = 0; trial < TRIALS; trial++) {
-    const runs = Array.from(
-      { length: count },
-      () => population.runs[Math.floor(draw() * POPULATION)],
-    );
-    const samples = [{ ...population, runs }];
+    const samples = [resample(population, count, draw)];
     const { low, high } = pooledInterval(samples, statistic, 0.95);
     if (low <= truth && truth <= high) covered++;
     if (evaluateRequirement(samples, requirement, 0.05).verdict !== 'meets') refused++;

@@ -14,7 +14,7 @@ import type { Sample } from '../../src/analysis/compare/index.ts';
 import { parseStatistic, valuesIn } from '../../src/analysis/compare/statistic.ts';
 import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import { mean, meanInterval } from '../../src/base/statistics/index.ts';
-import { runSample } from './simulate.ts';
+import { assertCanMeet, resample, runSample } from './simulate.ts';
 
 const TRIALS = Number(process.argv[2] ?? 2000);
 const MIN = 0.94;
@@ -24,10 +24,7 @@ const MANY = 20;
 const draw = sequence(deriveKey([Purpose.bootstrap, 2]));
 let failed = false;
 
-function drawn(pool: Sample, runs: number): Sample {
-  const one = () => pool.runs[Math.floor(draw() * pool.runs.length)];
-  return { ...pool, runs: Array.from({ length: runs }, one) };
-}
+const drawn = (pool: Sample, runs: number): Sample => resample(pool, runs, draw);
 
 function shareOf(isRight: () => boolean): number {
   return Array.from({ length: TRIALS }, isRight).filter(Boolean).length / TRIALS;
@@ -67,7 +64,11 @@ const skewed = await simulate({ protocol: 'push', faults: { loss: 0.3 } });
 const alike = await simulate({ fanOut: 4 });
 const dying = await rumor('coin', 20);
 const rare = await rumor('counter', 50);
-const long = await simulate({ faults: { crash: { rate: 0.002, recover: 100 } } });
+// Runs that do not wait for their crashed nodes get no verdict.
+const long = await simulate({
+  faults: { crash: { rate: 0.0002, recover: 100 } },
+  until: { among: 'all' },
+});
 
 /** Returns runs of which this share reaches all nodes. */
 function withShare(share: number): Sample {
@@ -111,7 +112,9 @@ function checkGuarantee(
   isPromised = true,
 ) {
   const requirement = parseRequirement(barelyFailed(pool, name));
-  const title = `${what} (${name} ${Number(truthOf(pool, name).toPrecision(3))})`;
+  const truth = truthOf(pool, name);
+  assertCanMeet(pool, name, truth);
+  const title = `${what} (${name} ${Number(truth.toPrecision(3))})`;
   for (const combinations of [1, MANY]) {
     const never = (isAccepted: (sample: Sample) => boolean) => (runs: number) =>
       !Array.from({ length: combinations }, () => drawn(pool, runs)).some(isAccepted);

@@ -1,5 +1,12 @@
-/** Executes runs in this process without storing them. */
+/** Executes runs in this process without storing them, and draws from them. */
+import assert from 'node:assert/strict';
+import {
+  evaluateRequirement,
+  parseRequirement,
+} from '../../src/analysis/compare/choice/requirement.ts';
 import { buildCompletedSamples, type Sample } from '../../src/analysis/compare/index.ts';
+import { parseStatistic } from '../../src/analysis/compare/statistic.ts';
+import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
 import { createHost } from '../../src/engine/index.ts';
 import { simulationSpec } from '../../src/model/settings.ts';
 import {
@@ -45,6 +52,25 @@ export async function runNetwork(repetitions: number, fields: Fields): Promise<S
   });
   if (problems.length > 0) throw problems[0].error;
   return simulate(planned[0].plan);
+}
+
+/** Draws runs with replacement. They form a finished simulation, because an unfinished one meets no limit. */
+export function resample(pool: Sample, count: number, draw: () => number): Sample {
+  const one = () => pool.runs[Math.floor(draw() * pool.runs.length)];
+  return { ...pool, planned: count, runs: Array.from({ length: count }, one) };
+}
+
+/** Throws unless 1,000 drawn runs meet a generous limit. If they could meet none, refusing false limits would prove nothing. */
+export function assertCanMeet(pool: Sample, outcome: string, truth: number): void {
+  const { lessIsBetter } = parseStatistic(outcome, 'outcome', [pool]);
+  const limit = lessIsBetter ? `${outcome}<=${2 * truth + 0.1}` : `${outcome}>=${truth / 2}`;
+  const samples = [resample(pool, 1000, seededDraw(1))];
+  const { verdict, objection } = evaluateRequirement(
+    samples,
+    parseRequirement(limit, samples),
+    0.05,
+  );
+  assert.equal(verdict, 'meets', `${limit} is true, but not met: ${objection?.reason ?? verdict}`);
 }
 
 /**
