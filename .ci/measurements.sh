@@ -36,7 +36,7 @@ suite_bench-programs() {
   measure 'reads with up to 3,000 items' node bench/program-reads.ts
 }
 
-suite live long 16 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'
+suite live long 15 'faketime namespaces root' 'live runs beside their predictions, on links that delay, with busy cores, and with a wrong clock'
 suite_live() {
   measure '100 nodes on 4 processes, beside the prediction' node e2e/live/accuracy.ts
   measure 'hosts in network namespaces, on links that delay by 20 ms' node e2e/live/links.ts

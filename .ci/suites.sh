@@ -41,7 +41,7 @@ suite_smoke() {
   check 'a sweep is killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 'memory, in blocks'
 }
 
-suite slow all 7 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
+suite slow all 8 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
 suite_slow() {
   GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with slow.fixture.ts)
 }
@@ -59,7 +59,7 @@ suite_deno() {
     $(unit_tests_with '\bDeno\b|node:(child_process|worker_threads)|startGossip|commandLine\(|childrenOf\(process')
 }
 
-suite processes all 9 'deno page' 'hosts, node services and commands as processes on Node and Deno: same results, signals, lost hosts'
+suite processes all 13 'deno page' 'hosts, node services and commands as processes on Node and Deno: same results, signals, lost hosts'
 suite_processes() {
   on_node_and_deno 'tests with processes' e2e/commands/ e2e/runs/
   lines 'a process for each node service: same results, lost nodes, signals, --keep' node e2e/runs/node-services.ts
@@ -89,7 +89,7 @@ suite_files() {
   check 'pandas keeps every exported run in groups over all settings' node e2e/runs/tidy.ts
 }
 
-suite theory all 5 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many timed runs'
+suite theory all 12 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many timed runs'
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/project/validation.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
@@ -125,7 +125,7 @@ suite_published() {
   on_node_and_deno 'tests of public networks and of the original wire protocol' e2e/published/
 }
 
-suite libraries all 4 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
+suite libraries all 10 '' 'streams and the timed protocols in a sample of cases, compared with Linux TCP and real libraries'
 suite_libraries() {
   lines 'a sample of the measured cases' node e2e/real-libraries/sample.ts
 }
@@ -154,7 +154,7 @@ suite_clients() {
   tests 'one graph in workerd, under deno serve, behind HTTPS and over TCP' node e2e/edge/graph.test.ts
 }
 
-suite page all 17 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'
+suite page all 18 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'
 suite_page() {
   lines 'flows of the web UI' node e2e/page/check.ts
   check 'an exported page repeats stored runs, from disk and without a network' node e2e/page/exported.ts
@@ -185,7 +185,7 @@ suite_deploy() {
   lines 'Argo CD' node e2e/deploy/argocd.ts
 }
 
-suite package all 5 'deno chromium' 'the bundle, the tarball and the install from git, on Node, Deno and in Chromium'
+suite package all 9 'deno chromium' 'the bundle, the tarball and the install from git, on Node, Deno and in Chromium'
 suite_package() {
   alone check 'the bundle behaves like the sources' e2e/bundle/check
   alone lines 'the installed package' e2e/package/check
