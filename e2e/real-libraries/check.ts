@@ -36,7 +36,7 @@ overview, and lists what was not compared.
 The [timed protocols](../reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. No
 constant is fitted to the numbers below. Where a rule was chosen after measuring, its section says so.
 
-\`${COMMAND}\` runs all cases in up to half an hour, and fails if they miss their tolerances.
+\`${COMMAND}\` runs all cases in about half an hour, and fails if they miss their tolerances.
 With \`--update\`, it writes this page and the CSV files of single cases that it links to. In those files, \`real\` is the measured value
 and \`gossip\` the simulated one. [\`e2e/real-libraries\`](../../e2e/real-libraries/README.md) has the measurements, and explains the columns
 that describe a case.
