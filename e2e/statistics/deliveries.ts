@@ -46,27 +46,32 @@ const CASES: [name: string, fields: Record<string, unknown>][] = [
   ],
 ];
 
-/** Returns the shares of trials in which the interval contains the truth, and in which a false limit is not met. */
-function measure(population: Sample, outcome: string, count: number): [number, number] {
+/**
+ * Returns, for each number of runs, the shares of trials in which the interval contains the truth, and in which a false
+ * limit is not met.
+ */
+function measure(population: Sample, outcome: string): [number, number][] {
   const statistic = parseStatistic(outcome, 'outcome', [population]);
   const truth = estimate([population], statistic).value!;
   assertCanMeet(population, outcome, truth);
   const limit = statistic.lessIsBetter ? `<${truth}` : `>=${Math.min(truth + 1e-6, 1 - 1e-9)}`;
   const requirement = parseRequirement(`${outcome}${limit}`, [population]);
-  let [covered, refused] = [0, 0];
-  for (let trial = 0; trial < TRIALS; trial++) {
-    const samples = [resample(population, count, draw)];
-    const { low, high } = pooledInterval(samples, statistic, 0.95);
-    if (low <= truth && truth <= high) covered++;
-    if (evaluateRequirement(samples, requirement, 0.05).verdict !== 'meets') refused++;
-  }
-  return [covered / TRIALS, refused / TRIALS];
+  return RUNS.map((count) => {
+    let [covered, refused] = [0, 0];
+    for (let trial = 0; trial < TRIALS; trial++) {
+      const samples = [resample(population, count, draw)];
+      const { low, high } = pooledInterval(samples, statistic, 0.95);
+      if (low <= truth && truth <= high) covered++;
+      if (evaluateRequirement(samples, requirement, 0.05).verdict !== 'meets') refused++;
+    }
+    return [covered / TRIALS, refused / TRIALS];
+  });
 }
 
 console.log(`| runs of | p50 | p99 | in time | false limits refused |\n${'|---'.repeat(5)}|`);
 for (const [name, fields] of CASES) {
   const population = await runNetwork(POPULATION, fields);
-  const found = OUTCOMES.map((outcome) => RUNS.map((count) => measure(population, outcome, count)));
+  const found = OUTCOMES.map((outcome) => measure(population, outcome));
   const shares = [
     ...found.map((byRuns) => Math.min(...byRuns.map(([covered]) => covered))),
     Math.min(...found.flat().map(([, refused]) => refused)),

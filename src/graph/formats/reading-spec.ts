@@ -24,7 +24,7 @@ const parseColumn = (value: string | number) =>
   /^-?\d+$/.test(`${value}`) ? Number(value) : value;
 const isColumn = (value: string | number) =>
   typeof value === 'string' ? value !== '' : value >= 1 && value <= MAX_COLUMNS;
-const NAMED = Object.keys(SEPARATORS).join(', ');
+const SEPARATOR_CHOICES = `${Object.keys(SEPARATORS).join(', ')}, or one ASCII character other than a double quote or a digit`;
 const SKIPPED = `it must be an integer from 0 to ${MAX_SKIPPED}`;
 const yesOrNo = z.boolean('it must be true or false');
 
@@ -61,12 +61,10 @@ export const readingSpec = z.strictObject(
       .max(MAX_STRING_LENGTH)
       .refine(
         (text) => Object.hasOwn(SEPARATORS, text) || /^[\t !#-/:-~]$/.test(text),
-        `it must be ${NAMED}, or one ASCII character other than a double quote or a digit`,
+        `it must be ${SEPARATOR_CHOICES}`,
       )
       .optional()
-      .describe(
-        `cell separator: ${NAMED}, or one ASCII character other than a double quote or a digit`,
-      ),
+      .describe(`cell separator: ${SEPARATOR_CHOICES}`),
     comments: yesOrNo
       .optional()
       .describe('whether a word such as #ann begins a comment instead of being a node label'),

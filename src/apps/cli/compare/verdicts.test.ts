@@ -6,19 +6,27 @@ import { gossip, inFolder } from '../command.fixture.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../examples/protocols', import.meta.url));
 
-function output(command, ...more) {
-  return inFolder({}, async (folder) => {
-    const args = [...`${command} --seed 1 --jobs 1`.split(' '), ...more, '--results', folder];
-    const { code, stdout, stderr } = await gossip(...args);
-    assert.is(code, 0, stderr);
-    return stdout;
-  });
+function ask(command, ...more) {
+  const args = [...`${command} --seed 1 --jobs 1`.split(' '), ...more];
+  return inFolder({}, (folder) => gossip(...args, '--results', folder));
+}
+
+async function output(command, ...more) {
+  const { code, stdout, stderr } = await ask(command, ...more);
+  assert.is(code, 0, stderr);
+  return stdout;
 }
 const json = async (command, ...more) =>
   JSON.parse(await output(`${command} --format json`, ...more));
 const candidates = async (flags) =>
   (await json(`compare --repetitions 10 ${flags}`)).choice.cases[0].candidates;
 const fixOf = ({ objection }) => objection.fix.match(/--[a-z-]+ \d\w*/g).join(' ');
+
+async function assertRefused(question, message) {
+  const { code, stderr } = await ask(`compare ${question} --repetitions 2`);
+  assert.is(code, 2);
+  assert.match(stderr, message);
+}
 
 /** Asserts that a question gets no verdict with some flags, and this one with the flags of its fix in their place. */
 async function assertFixed(question, flags, reason, verdict) {
@@ -40,27 +48,19 @@ test('the default workload spans a late fault, and one that misses it gets no ve
   await assertFixed(question, '--duration 5min --items 20', 'missed-fault', 'fails');
 });
 
-test('a limit on leaves that nobody can notice is refused with a fix that works', () =>
-  inFolder({}, async (folder) => {
-    const question =
-      '--nodes 4 --protocol swim --require mistaken_leaves<=0.9 --rolling-restart all@1s:leave=true';
-    const args = `compare ${question}:batch=4 --repetitions 2 --seed 1 --jobs 1`.split(' ');
-    const { code, stderr } = await gossip(...args, '--results', folder);
-    assert.is(code, 2);
-    assert.match(stderr, 'let fewer nodes leave at once');
-    assert.is((await candidates(`${question}:batch=2`))[0].verdict, 'meets');
-  }));
+test('a limit on leaves that nobody can notice is refused with a fix that works', async () => {
+  const question =
+    '--nodes 4 --protocol swim --require mistaken_leaves<=0.9 --rolling-restart all@1s:leave=true';
+  await assertRefused(`${question}:batch=4`, 'let fewer nodes leave at once');
+  assert.is((await candidates(`${question}:batch=2`))[0].verdict, 'meets');
+});
 
-test('a limit on crashes that nobody can notice is refused with a fix that works', () =>
-  inFolder({}, async (folder) => {
-    const question =
-      '--nodes 4 --protocol swim --require all_dead_ms<=60s --rolling-restart all@1s:batch=4';
-    const args = `compare ${question} --repetitions 2 --seed 1 --jobs 1`.split(' ');
-    const { code, stderr } = await gossip(...args, '--results', folder);
-    assert.is(code, 2);
-    assert.match(stderr, /while another is running to notice it: .* such as --crash 1@10s/);
-    assert.is((await candidates(`${question} --crash 1@10s`))[0].verdict, 'meets');
-  }));
+test('a limit on crashes that nobody can notice is refused with a fix that works', async () => {
+  const question =
+    '--nodes 4 --protocol swim --require all_dead_ms<=60s --rolling-restart all@1s:batch=4';
+  await assertRefused(question, /while another is running to notice it: .* such as --crash 1@10s/);
+  assert.is((await candidates(`${question} --crash 1@10s`))[0].verdict, 'meets');
+});
 
 test('the fix for a diluted fault does not cut another fault short', async () => {
   const question = '--nodes 6 --protocol swim --require false_deaths<=4 --pause 1@400s-420s';
