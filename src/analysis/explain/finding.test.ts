@@ -2,6 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { spellOption } from '../../base/errors/index.ts';
 import { needs } from '../../base/needs.fixture.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { createTarget, SEND_ONCE } from '../../simulation/fuzz/fuzz.fixture.ts';
 import { loadWasmProtocol } from '../../simulation/programs/index.ts';
 import { floodModule } from '../../simulation/programs/programs.fixture.ts';
@@ -63,7 +64,7 @@ test('a case without faults says what it needs instead', async () => {
   assert.is((await find({}, ['partition'])).cause, null);
 });
 
-needs(test, 'Node 24')(
+slow(needs(test, 'Node 24'))(
   'a burst finds a deadlock, whose explanation ends where the reads stop',
   async () => {
     const block = 'write(4, item); if (items.length == 100) sleep(100_000_000_000)';

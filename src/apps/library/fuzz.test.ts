@@ -26,21 +26,25 @@ const repeating = (period, changes = {}) => ({
   ...changes,
 });
 
-test('finds and shrinks the bugs of a reliable broadcast, whose correct version passes each case', async () => {
-  for (const broken of [keepsAcked, trustsSender]) {
-    for (const seed of [1, 2, 3]) {
-      const { violations, options, explanation, diagram } = await search(broken, { seed });
-      assert.match(violations[0].text, /^node \d (never got|did not get) item 0/);
-      assert.ok(options.nodes <= 3 && countFaults(options) <= 3, JSON.stringify(options));
-      assert.ok(explanation.some((line) => line.endsWith(`the run ends: ${violations[0].text}`)));
-      assert.match(diagram, /^<svg /);
-      const { rows } = await simulate({ ...options, protocols: { mine: reliable } });
-      assert.is(rows[0].delivered, 1);
-    }
-  }
-});
+for (const seed of [1, 2, 3]) {
+  const declare = seed === 1 ? test : slow(test);
+  declare(
+    `seed ${seed} finds and shrinks bugs, and the correct protocol passes each case`,
+    async () => {
+      for (const broken of [keepsAcked, trustsSender]) {
+        const { violations, options, explanation, diagram } = await search(broken, { seed });
+        assert.match(violations[0].text, /^node \d (never got|did not get) item 0/);
+        assert.ok(options.nodes <= 3 && countFaults(options) <= 3, JSON.stringify(options));
+        assert.ok(explanation.some((line) => line.endsWith(`the run ends: ${violations[0].text}`)));
+        assert.match(diagram, /^<svg /);
+        const { rows } = await simulate({ ...options, protocols: { mine: reliable } });
+        assert.is(rows[0].delivered, 1);
+      }
+    },
+  );
+}
 
-test('finds a bug that needs a full queue', async () => {
+slow(test)('finds a bug that needs a full queue', async () => {
   for (const seed of [1, 2, 3]) {
     const { options } = await search(fullQueue, { seed });
     assert.ok(options.items >= 100 && options.nodes <= 3, JSON.stringify(options));
@@ -86,7 +90,7 @@ test('draws only the kinds of faults that a protocol claims to tolerate', async 
 });
 
 test('a correct protocol passes', async () => {
-  assert.equal((await search(reliable, { runs: 300 })).violations, []);
+  assert.equal((await search(reliable, { runs: 100 })).violations, []);
 });
 
 slow(test)('a correct protocol passes many runs', async () => {

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey, sequence } from '../../base/random/index.ts';
+import { slow } from '../../base/slow.fixture.ts';
 import { createHost } from '../../engine/host.ts';
 import { chooseLoop } from '../../engine/index.ts';
 import type { ShardRound } from '../../engine/rounds/shards/shard.ts';
@@ -140,7 +141,7 @@ const LARGE: [string, Graph, { rounds: number; hosts: number }][] = [
 ];
 
 for (const [name, graph, { rounds, hosts }] of LARGE) {
-  test(`all implementations play the same on ${name}`, async () => {
+  slow(test)(`all implementations play the same on ${name}`, async () => {
     for (const [row, schedule] of SCHEDULES.entries()) {
       for (const [column, memory] of MEMORIES.entries()) {
         for (const [layer, weights] of [null, randomWeights(graph, 1)].entries()) {

@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import { slow } from '../../base/slow.fixture.ts';
+import { hasFullViews, type TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
@@ -31,7 +32,8 @@ const receiving = (first: TimedProtocol['receive']) => ({
 });
 
 for (const [name, protocol] of Object.entries(TIMED_PROTOCOLS)) {
-  test(`${name} keeps all rules`, () => assert.equal(checkTimedProtocol(protocol, name), []));
+  const declare = hasFullViews(protocol) ? slow(test) : test;
+  declare(`${name} keeps all rules`, () => assert.equal(checkTimedProtocol(protocol, name), []));
 }
 
 test('accepts `unreachable` in a protocol whose messages are all urgent', () => {

@@ -266,13 +266,13 @@ withModules('an error names the node, the time and the last lines of stderr', ()
 
 slow(withModules)('a program that runs away is stopped', () => assertFailures(RUNAWAYS));
 
-withModules('a program that keeps sending to itself is stopped', async () => {
+slow(withModules)('a program that keeps sending to itself is stopped', async () => {
   const again = `send(id, '"type":"broadcast","message":0,"ttl":0'); if (item != "") return`;
   const configuration = broadcastOf(loadWasmProtocol(await floodModule(again)));
   assert.throws(() => runTraced(configuration), /more than 100,000 messages to itself/);
 });
 
-withModules(
+slow(withModules)(
   'one step may come close to the limits on fuel, system calls and output at once',
   async () => {
     const work = `if (id == "n0") {

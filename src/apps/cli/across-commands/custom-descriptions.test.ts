@@ -30,7 +30,7 @@ async function ask(folder: string, command: string, protocols = join(folder, 'p'
 
 const FEW = '--seed 1 --repetitions 5 --jobs 1 --results FOLDER/results';
 
-test('a renamed copy of swim has its answer, its report and its plan', () =>
+slow(test)('a renamed copy of swim has its answer, its report and its plan', () =>
   inFolder(COPY, async (folder) => {
     const flags = '--nodes 12 --preset consul-lan --crash 1@2s --loss 0.1 --items 2 --duration 20s';
     const swept = `${flags} --parameter probe_interval=500ms,1s --parameter lifeguard=false`;
@@ -61,7 +61,8 @@ test('a renamed copy of swim has its answer, its report and its plan', () =>
     assert.match(copied[3], 'Without Lifeguard');
     assert.not.match(copied[3], 'With Lifeguard');
     assert.match(copied[6], 'faults that affect fewer nodes');
-  }));
+  }),
+);
 
 slow(test)('gossip/protocols can be imported outside a project, also by worker threads', () =>
   inFolder(COPY, async (folder) => {

@@ -63,13 +63,14 @@ test('nothing passes if nothing was owed', async () => {
     await assertAnswer(`${line} --protocol mute`, 3, 'nothing was owed');
 });
 
-test('a check and a limit object alike to a fault that was not applied, and their fix gives a pass', async () => {
-  for (const [fault, workload, problem] of [
-    ['--rolling-restart all@1s:down=1s:wait=5s', '--duration 18s', 'start of the last batch'],
-    ['--partition 1@1s-1500ms --partition 1@3s-4s', '--items 5', 'between two consecutive items'],
-    ['--join 2@1s-40s', '--duration 30s', 'before the last join at 40s'],
-    ['--restart 1@1s-40s', '--duration 30s', 'the restart lasts until 40s'],
-  ]) {
+for (const [index, [fault, workload, problem]] of [
+  ['--rolling-restart all@1s:down=1s:wait=5s', '--duration 18s', 'start of the last batch'],
+  ['--partition 1@1s-1500ms --partition 1@3s-4s', '--items 5', 'between two consecutive items'],
+  ['--join 2@1s-40s', '--duration 30s', 'before the last join at 40s'],
+  ['--restart 1@1s-40s', '--duration 30s', 'the restart lasts until 40s'],
+].entries()) {
+  const declare = index === 0 ? test : slow(test);
+  declare(`a check and a limit object alike to ${fault}, and their fix passes`, async () => {
     for (const question of [
       'run --check delivery',
       'compare --require delivered_to_survivors:median>=1 --exit-code',
@@ -80,8 +81,8 @@ test('a check and a limit object alike to a fault that was not applied, and thei
       );
       await assertAnswer(`${line} ${fix}`, 0, /deliveries checked, through (\d+) of \1 /);
     }
-  }
-});
+  });
+}
 
 test('a fault is not felt by items that were never published, nor applied if it never strikes', async () => {
   for (const [flags, problem] of [

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
 import { gossip, inFolder, startGossip } from '../command.fixture.ts';
 
@@ -54,7 +55,7 @@ test('a check names the node and the item of each known bug, and passes the corr
     assert.match(readFileSync(join(folder, 'v.svg'), 'utf8'), /^<svg .*node 1 crashes/s);
   }));
 
-test('any number of threads finds the same case, whose command fails in the same way', () =>
+slow(test)('any number of threads finds the same case, whose command fails in the same way', () =>
   inFolder({}, async (folder) => {
     const flags =
       '--protocol trusts-sender --faults partition,crash,loss --seed 1 --format json --jobs';
@@ -67,7 +68,8 @@ test('any number of threads finds the same case, whose command fails in the same
     const again = await inside(folder, 'run', '--format json', ...args);
     const { check } = JSON.parse(again.stdout);
     assert.equal([again.code, check.violations, check.explanation], [1, violations, explanation]);
-  }));
+  }),
+);
 
 test('without a violation, fuzz says what it tried', () =>
   inFolder({}, async (folder) => {
@@ -117,7 +119,7 @@ needs(test, 'Node 24')(
     }),
 );
 
-needs(test, 'Node 24')('a module that writes a file gets one warning', () =>
+slow(needs(test, 'Node 24'))('a module that writes a file gets one warning', () =>
   inFolder({}, async (folder) => {
     const module = ['--protocol', join(folder, 'mine.wasm')];
     writeFileSync(module[1], await floodModule('write(4, item)'));

@@ -142,7 +142,7 @@ slow(test)('gossip protocols check exits with 1 if there are problems', () =>
   }),
 );
 
-test('a custom protocol executes the same runs in memory, in threads and on processes', () =>
+slow(test)('a custom protocol executes the same runs in memory, in threads and on processes', () =>
   inFolder(FILES, async (folder) => {
     const memory = await simulated(folder, 'memory', '--jobs', '1');
     const threads = await simulated(folder, 'threads', '--jobs', '2');
@@ -156,7 +156,8 @@ test('a custom protocol executes the same runs in memory, in threads and on proc
     const there = Object.entries(timeless(processes.files));
     const stored = there.filter(([path]) => !path.endsWith('timings.csv'));
     assert.equal(Object.fromEntries(stored), expected);
-  }));
+  }),
+);
 
 test('repeats a custom protocol only with permission, and only if its file is the same', () =>
   inFolder(FILES, async (folder) => {

@@ -6,7 +6,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-const RUNS = process.env.GOSSIP_RUNS === 'full' ? 60 : 3;
+const RUNS = process.env.GOSSIP_RUNS === 'full' ? 60 : 1;
 const NODES = 10;
 
 function createTable(header: string, cell: (node: number) => number): string {

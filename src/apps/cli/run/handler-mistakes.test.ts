@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
+import { slow } from '../../../base/slow.fixture.ts';
 import { simulate } from '../../library/index.ts';
 import { filesBelow, gossip, inFolder, startGossip } from '../command.fixture.ts';
 
@@ -43,7 +44,8 @@ for (const [mistake, handlers, expected] of [
 }
 
 for (const jobs of ['1', '2']) {
-  test(`a search with --jobs ${jobs} explains a rejected promise that nobody has`, () =>
+  const declare = jobs === '1' ? test : slow(test);
+  declare(`a search with --jobs ${jobs} explains a rejected promise that nobody has`, () =>
     inFolder(
       { 'mine.ts': protocol("receive() { Promise.reject(new Error('boom')); }") },
       async (folder) => {
@@ -52,7 +54,8 @@ for (const jobs of ['1', '2']) {
         assert.is(code, 2, stderr);
         assert.match(stderr, /^gossip: mine\.ts, line 1: custom code failed in a promise/m);
       },
-    ));
+    ),
+  );
 }
 
 test('in the library, a late call rejects, and an async handler that awaits nothing works', async () => {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../base/slow.fixture.ts';
 import { EXACT_ROLLOUTS } from '../across-commands/corrected.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
@@ -34,7 +35,7 @@ const tablesIn = (folder) =>
   Object.entries(filesBelow(folder)).filter(([path]) => path.endsWith('runs.csv'));
 const withExactTimes = (flags) => flags.replace(':wait', ':stagger=0s:wait');
 
-test('round times put timers in lockstep only without a stagger', async () => {
+slow(test)('round times put timers in lockstep only without a stagger', async () => {
   const answer = async (text) => (await inFolder({ 'study.yaml': text }, study)).stdout;
   assert.match(await answer(LOCKSTEP), /^.* 2\d\d ms .* 2\d\d ms .*no significant difference/);
   assert.match(await answer(LOCKSTEP.replace('wait', 'stagger: 0s, wait')), /343 ±.* 234 ±/);

@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { slow } from '../../../../../base/slow.fixture.ts';
 import { formatTrialCommands } from './command-lines.ts';
 import { parseQuestionInput, toUrlParams } from './question-input.ts';
 import { createTrial, QUESTIONS, type Question } from './questions.ts';
@@ -87,23 +88,26 @@ test('a preset selects its protocol, and only the settings and charts of that pr
   assert.not.match(JSON.stringify(scuttlebutt.charts), 'suspect');
 });
 
-test('each end of each control can be played and put in words, also compared with the other', async () => {
-  for (const question of [crash, broadcast]) {
-    for (const setting of question.settings) {
-      const ends =
-        'stops' in setting
-          ? [setting.stops[0], setting.stops.at(-1)]
-          : Object.keys(setting.choices);
-      const values = setting.name === 'nodes' ? [ends[0], `${ends[0]},6`] : [...ends, `${ends}`];
-      const preset = setting.name === 'threshold' ? '&preset=quickwit' : '';
-      for (const value of values) {
-        const query = `${setting.name}=${value}&nodes=8${preset}`;
-        const { headline, details, warnings } = await runTrial(trial(question, query), 1);
-        assert.not.match(`${headline} ${details} ${warnings}`, /undefined|NaN|null/, query);
+slow(test)(
+  'each end of each control can be played and put in words, also compared with the other',
+  async () => {
+    for (const question of [crash, broadcast]) {
+      for (const setting of question.settings) {
+        const ends =
+          'stops' in setting
+            ? [setting.stops[0], setting.stops.at(-1)]
+            : Object.keys(setting.choices);
+        const values = setting.name === 'nodes' ? [ends[0], `${ends[0]},6`] : [...ends, `${ends}`];
+        const preset = setting.name === 'threshold' ? '&preset=quickwit' : '';
+        for (const value of values) {
+          const query = `${setting.name}=${value}&nodes=8${preset}`;
+          const { headline, details, warnings } = await runTrial(trial(question, query), 1);
+          assert.not.match(`${headline} ${details} ${warnings}`, /undefined|NaN|null/, query);
+        }
       }
     }
-  }
-});
+  },
+);
 
 test('a shorter run, as the picture shows it, is the beginning of the whole one', async () => {
   const [{ options }] = trial(crash, 'nodes=20&loss=20').sides;
