@@ -41,7 +41,7 @@ suite_smoke() {
   check 'a sweep is killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 'memory, in blocks'
 }
 
-suite slow all 8 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
+suite slow all 12 'deno page' 'the slow tests beside the source, on Node and Deno: limits at full size, small heaps, several processes'
 suite_slow() {
   GOSSIP_RUNS=slow on_node_and_deno 'slow tests' $(unit_tests_with slow.fixture.ts)
 }
@@ -89,7 +89,7 @@ suite_files() {
   check 'pandas keeps every exported run in groups over all settings' node e2e/runs/tidy.ts
 }
 
-suite theory all 12 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many timed runs'
+suite theory all 16 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many timed runs'
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/project/validation.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
