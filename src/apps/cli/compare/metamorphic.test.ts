@@ -2,9 +2,10 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { runsOf } from '../../../engine/theory.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-const numRuns = process.env.GOSSIP_RUNS === 'full' ? 300 : 10;
+const numRuns = runsOf(10, 300);
 const BROADCASTS = ['flood', 'gossipsub', 'plumtree', 'hyparview'];
 const PROTOCOLS = [...BROADCASTS, 'swim', 'push-pull', 'push'];
 

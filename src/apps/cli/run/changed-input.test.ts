@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { runsOf } from '../../../engine/theory.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-const RUNS = process.env.GOSSIP_RUNS === 'full' ? 60 : 1;
+const RUNS = runsOf(1, 60);
 const NODES = 10;
 
 function createTable(header: string, cell: (node: number) => number): string {

@@ -4,12 +4,13 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type BroadcastChanges, broadcastOf } from '../../../../engine/events/run.fixture.ts';
 import { createTimedRun } from '../../../../engine/events/run.ts';
+import { runsOf } from '../../../../engine/theory.fixture.ts';
 import { graphFromEdges } from '../../../../graph/index.ts';
 import { onMembership } from '../../on-membership.ts';
 import { TIMED_PROTOCOLS } from '../../timed-protocols.ts';
 import hyparview from './hyparview.ts';
 
-const numRuns = process.env.GOSSIP_RUNS === 'full' ? 2000 : 100;
+const numRuns = runsOf(100, 2000);
 const SECOND = 1e6;
 const fixed = (seconds: number) => ({ kind: 'fixed', rounds: seconds * SECOND }) as const;
 const some = (count: number) => ({ kind: 'random', count }) as const;
