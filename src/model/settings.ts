@@ -38,6 +38,26 @@ import {
  */
 export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
 
+/**
+ * What a setting is to a comparison. An answer recommends values only for the first three, which an operator chooses. A
+ * limit must hold for every value of the others.
+ * - `parameter`: the strategy, or one of its parameters
+ * - `compared`: what nodes do in an exchange, such as the protocol
+ * - `tuning`: any other choice, such as the transport of streams
+ * - `condition`: the network, the faults or the start. Runs that differ in it are never in the same table.
+ * - `setup`: a condition of the experiment itself, such as its length, which the planner may derive from other settings
+ * - `replicate`: selects the random draws, and so only repeats the experiment
+ * - `output`: has no effect on the runs
+ */
+export type Role =
+  | 'parameter'
+  | 'compared'
+  | 'tuning'
+  | 'condition'
+  | 'setup'
+  | 'replicate'
+  | 'output';
+
 /** The declaration of a setting. Only `schema`, `help` and `role` are required for it to work in every interface. */
 export interface Setting {
   /**
@@ -47,15 +67,7 @@ export interface Setting {
    */
   readonly schema: z.ZodType;
   readonly help: string;
-  /**
-   * How the setting is treated when runs are compared:
-   * - `condition`: runs that differ in this setting are not compared with each other.
-   * - `compared`: runs that differ in this setting become rows of the same comparison table.
-   * - `parameter`: the setting selects the strategy or one of its parameters. Every row of a comparison already shows
-   *   these.
-   * - `other`: none of the above.
-   */
-  readonly role: 'condition' | 'compared' | 'parameter' | 'other';
+  readonly role: Role;
   /**
    * The modes in which the setting applies. In other modes, any value except the default is rejected. Default: all
    * modes.
@@ -228,14 +240,14 @@ export const LIVE_REPETITIONS = 5;
 export const SETTINGS = {
   algorithm: {
     schema: text.default('default'),
-    help: 'the strategy that chooses a node\'s partner; run "gossip strategies" to list the available strategies',
+    help: 'the strategy that chooses a node\'s partner; run "gossip strategies" to list the available strategies; outside a cluster, "all" stands for the 28 algorithms of the original Python implementation and your custom ones',
     role: 'parameter',
   },
   repetitions: {
     schema: z.int().min(1).max(1_000_000).default(1),
     help: 'number of runs for each graph and each combination of parameters',
     defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} for live runs`,
-    role: 'other',
+    role: 'replicate',
     column: null,
     singleValueReason:
       'raising the number of repetitions only adds runs and keeps the earlier runs the same, so give only the largest number',
@@ -252,7 +264,7 @@ export const SETTINGS = {
   visualize: {
     schema: z.boolean().default(false),
     help: 'write pictures of each run: a GEXF file for each round, an animated GIF, and a PNG of up to six rounds',
-    role: 'other',
+    role: 'output',
     modes: ROUNDS,
     column: null,
     singleValueReason: 'writing pictures does not affect the runs',
@@ -341,7 +353,7 @@ export const SETTINGS = {
     schema: z.enum(NODE_ORDERS),
     help: 'how to order nodes that have text labels: "file" keeps their order in the file, and "name" sorts them by name',
     defaultText: 'file',
-    role: 'other',
+    role: 'setup',
     isInId: false,
     flag: 'by',
     column: null,
@@ -350,7 +362,7 @@ export const SETTINGS = {
     schema: z.enum(CONNECT),
     help: 'how to handle a disconnected graph: "largest" keeps only the largest connected component (or, if you name a source node, the component that contains it); "edges" joins the components with random edges; "none" uses the graph as it is',
     defaultText: '"largest", or "none" if you set a round limit or use a membership protocol',
-    role: 'other',
+    role: 'setup',
     isInId: false,
     flag: 'how',
     column: null,
@@ -395,7 +407,9 @@ export const SETTINGS = {
   },
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
-    help: 'draw start values once per graph, or again for each run',
+    help: 'draw random start values and sources once per graph, or again for each run; use "run" to compare over many starts',
+    defaultText:
+      '"graph"; "run" with the algorithm "all", and in a timed simulation without a graph file',
     role: 'condition',
     modes: TURNS,
     flag: 'when',
@@ -404,33 +418,33 @@ export const SETTINGS = {
     schema: z.enum(['louvain', 'planted'], 'it must be "louvain" or "planted"'),
     help: 'how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph',
     default: 'louvain',
-    role: 'other',
+    role: 'tuning',
     column: null,
   },
   seed: {
     schema: z.int().min(0).max(Number.MAX_SAFE_INTEGER),
     help: 'seed of all random numbers; the same seed gives the same runs',
     defaultText: 'a random seed, which is saved with the results',
-    role: 'other',
+    role: 'replicate',
   },
   maxRounds: {
     schema: z.int().min(1).max(1_000_000_000),
     help: 'stop a run after this many rounds, even if it has not converged',
     assumed: 10_000,
-    role: 'other',
+    role: 'setup',
     modes: ROUNDS,
   },
   measureDecimals: {
     schema: z.int().min(1).max(15),
     help: 'number of decimal places to which graph measures are rounded',
     defaultText: '4 for graphs with up to 1,000 nodes; no rounding for larger graphs',
-    role: 'other',
+    role: 'tuning',
   },
   nodes: {
     schema: z.int().min(2).max(10_000_000),
     help: 'simulate this many nodes, without a graph file',
     defaultText: 'the nodes of the graph',
-    role: 'other',
+    role: 'setup',
     column: null,
   },
   nodeTable: {
@@ -445,7 +459,7 @@ export const SETTINGS = {
     help: 'number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file',
     assumed: 20,
     defaultText: '20, or fewer in a small network',
-    role: 'other',
+    role: 'tuning',
     modes: BROADCASTS,
   },
   latency: {
@@ -461,7 +475,7 @@ export const SETTINGS = {
     schema: regionsSpec,
     help: 'a custom table of latencies between regions; if it is set, the latency setting defaults to "regions"',
     defaultText: 'eight Azure regions',
-    role: 'other',
+    role: 'setup',
     modes: TIME,
     flag: null,
     column: null,
@@ -488,7 +502,7 @@ export const SETTINGS = {
     schema: text.min(1),
     help: 'where to read the latencies: the name or position (starting at 1) of a table column, or the name of an edge attribute',
     defaultText: 'the column whose name suggests a latency, a mean or a median',
-    role: 'other',
+    role: 'setup',
     modes: TIME,
     column: null,
     singleValueReason:
@@ -532,7 +546,7 @@ export const SETTINGS = {
     // an explicit value (`assumed`, unless the user sets another).
     default: 'retransmitted',
     assumed: DEFAULT_STREAMS,
-    role: 'other',
+    role: 'tuning',
     modes: BROADCASTS,
     flag: 'kind',
   },
@@ -542,7 +556,7 @@ export const SETTINGS = {
     assumed: '10s',
     defaultText:
       "30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none",
-    role: 'other',
+    role: 'tuning',
     modes: BROADCASTS,
   },
   items: {
@@ -551,7 +565,7 @@ export const SETTINGS = {
     assumed: 20,
     defaultText:
       '20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocols swim and scuttlebutt',
-    role: 'other',
+    role: 'setup',
     modes: BROADCASTS,
   },
   itemSize: {
@@ -568,21 +582,21 @@ export const SETTINGS = {
     ...time,
     help: 'the time between two items',
     assumed: '3s',
-    role: 'other',
+    role: 'setup',
     modes: BROADCASTS,
   },
   warmUp: {
     ...time,
     help: 'length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period',
     defaultText: 'set by the protocol',
-    role: 'other',
+    role: 'setup',
   },
   duration: {
     ...positiveTime,
     help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if all running nodes agree',
     defaultText:
       'the number of items multiplied by the item interval, plus 10s or the deadline if that is longer; a membership protocol also gets enough time to react to the last fault; an exchange protocol runs until 1000 periods after the last fault',
-    role: 'other',
+    role: 'setup',
     // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
   },
@@ -597,7 +611,7 @@ export const SETTINGS = {
     help: 'for a program, the longest time between an event of a node and the read that finds its new items, which is the resolution of delivery times; 0ms reads after every event, which is exact but slow with many items; "end" reads only at the end and around outages, and gives no times',
     defaultText:
       '0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline',
-    role: 'other',
+    role: 'setup',
     modes: BROADCASTS,
   },
   period: {
@@ -633,7 +647,7 @@ export const SETTINGS = {
       .regex(/^[a-z0-9-]{1,64}$/, 'it must be up to 64 lowercase letters, digits and hyphens'),
     help: 'a name for this set of live runs, to tell repeated measurements apart; reusing a name resumes that measurement',
     defaultText: 'a new name each time, which is saved with the results',
-    role: 'other',
+    role: 'setup',
     modes: TIME,
     flag: null,
     singleValueReason: 'each command is one measurement',
@@ -643,7 +657,7 @@ export const SETTINGS = {
   simulationProperties: {
     schema: createMapSchema(1000, text, 1000).default({}),
     help: 'additional properties of the simulation, copied into its results',
-    role: 'other',
+    role: 'output',
     flag: null,
     column: null,
     singleValueReason: 'simulation properties do not affect the runs',

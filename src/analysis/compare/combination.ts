@@ -3,6 +3,7 @@ import { splitCamelCase } from '../../base/text/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
   appliesIn,
+  namesWhere,
   type SimulationSpec,
   settingsWhere,
   settingText,
@@ -29,7 +30,7 @@ export interface Combination {
 }
 
 const COMPARED = settingsWhere(({ role }) => role === 'compared');
-const OTHERS = settingsWhere(({ role }) => role === 'other').map(([name]) => name);
+const OTHERS = namesWhere(({ role }) => role === 'tuning' || role === 'setup');
 
 /**
  * Returns a grouping key. Two rows get the same key if they differ in nothing but their graph, their conditions or
@@ -50,7 +51,7 @@ export function subjectOf(
   return subject === 'algorithm' ? row.algorithm : row.behavior.protocol;
 }
 
-/** Returns the settings with the role `other`, such as `communities`, as pairs of readable name and value. */
+/** Returns the settings with the role `tuning` or `setup`, such as `communities`, as pairs of readable name and value. */
 function otherSettings({ settings }: Combination): [name: string, value: string][] {
   return OTHERS.flatMap((name): [string, string][] => {
     const value = settings[splitCamelCase(name, '_')];

@@ -4,7 +4,6 @@
  */
 
 import { AMOUNTS } from '../../../model/faults/amounts.ts';
-import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import { appliesIn, type Mode, settingsWhere } from '../../../model/settings.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
@@ -13,7 +12,7 @@ import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 import { describeDefault } from './defaults.ts';
-import { NETWORK_INPUTS } from './inputs.ts';
+import { FAULT_FIELDS, REPLICATE, roleOfColumn, type VariableRole } from './roles.ts';
 import { completeSchedules } from './schedules.ts';
 import {
   type Design,
@@ -25,11 +24,6 @@ import {
   type Variable,
 } from './variables.ts';
 
-/** The columns of the faults, or their prefixes. */
-const FAULT_FIELDS = ['loss', ...FAULT_COLUMNS, 'fault_schedule'];
-const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]) =>
-  columnName(name),
-);
 /** The settings whose absence means that they do not apply, for example because no latency is read from a file. */
 const CONDITIONAL = ['tolerance', 'preset', 'roundTrip', 'latencyUnit', 'latencyColumn', 'latency'];
 /** The settings that have no value unless the user gives one. */
@@ -53,15 +47,15 @@ export function distinguish(
 ): Design {
   const kind = kindOf(samples[0]);
   const cells = samples.map((): Record<string, Level> => ({}));
-  const found = new Map<string, Pick<Variable, 'role' | 'fault'>>();
+  const found = new Map<string, VariableRole>();
   /**
    * Registers the variables in `all`, which has one entry per sample. A variable whose name is already taken is renamed
    * to `<prefix>_<name>`.
    */
-  function add(all: readonly Levels[], roleOf: (name: string) => Variable['role'], prefix = '') {
+  function add(all: readonly Levels[], roleOf: (name: string) => VariableRole, prefix = '') {
     for (const name of new Set(all.flatMap(Object.keys))) {
       const uniqueName = found.has(name) ? `${prefix}_${name}` : name;
-      found.set(uniqueName, { role: roleOf(name) });
+      found.set(uniqueName, roleOf(name));
       for (const [index, levels] of all.entries())
         if (Object.hasOwn(levels, name)) cells[index][uniqueName] = levels[name];
     }
@@ -73,19 +67,19 @@ export function distinguish(
     completeNestedSetting(settings, group),
   ]);
   completeOptionalSettings(settings, samples.map(kind.modeOf));
-  add(settings, roleOfSetting);
+  add(settings, roleOfColumn);
   for (const [group, name] of markers)
     if (name !== null && FAULT_FIELDS.includes(group!))
       found.set(name, { role: 'fault', fault: group! });
-  add(parameters, () => 'compared', 'parameter');
-  add(graphLevels(samples, graphs), () => 'graph', 'graph');
+  add(parameters, () => ({ role: 'compared' }), 'parameter');
+  add(graphLevels(samples, graphs), () => ({ role: 'graph' }), 'graph');
   // Earlier versions of Gossip let runs continue after nodes were permanently cut off. Such runs have different round
   // counts despite equal settings, so treat this behavior as a variable.
   const rules = samples.map(({ conditions }) => inferCutOffRule(conditions.fields));
   if (rules.includes('end') && rules.includes('go on')) {
     add(
       rules.map((rule): Levels => (rule === null ? {} : { cut_off_runs: rule })),
-      () => 'condition',
+      () => ({ role: 'condition' }),
     );
   }
   // Each command draws a new seed, but a different seed alone should not split a plotted line in two. So add the
@@ -97,7 +91,7 @@ export function distinguish(
     if (new Set(keys).size === keys.length) break;
     add(
       samples.map((sample) => ({ [name]: String(sample[name] ?? 'unknown') })),
-      () => 'compared',
+      () => REPLICATE,
       'simulation',
     );
   }
@@ -170,14 +164,6 @@ export function withoutContained(samples: readonly Sample[]): Sample[] {
   );
   const isKept = new Set(kept);
   return samples.filter((sample) => isKept.has(sample));
-}
-
-function roleOfSetting(name: string): Variable['role'] {
-  const belongsTo = (setting: string) => name === setting || name.startsWith(`${setting}_`);
-  if (FAULT_FIELDS.some(belongsTo)) return 'fault';
-  if (NETWORK_INPUTS.test(name)) return 'condition';
-  const others = ['item_bytes', 'item_interval', 'items', 'max_rounds', 'rules', 'measurement'];
-  return [...CONDITIONS, ...others].some(belongsTo) ? 'condition' : 'compared';
 }
 
 /**

@@ -56,9 +56,6 @@ export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
   );
 }
 
-/** Matches the variables whose only purpose is to distinguish repeated simulations of the same combination. */
-const REPEAT_VARIABLES = /^(simulation_)?(seed|folder|execution)$/;
-
 /** Names the rows and tables of a comparison. A combination gets the same row name in every table. */
 export function createNames({ graphs }: { readonly graphs: readonly ComparedGraph[] }): Names {
   const design = distinguishRows(samplesInTables(graphs));
@@ -72,8 +69,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const rowVariables = design.variables.filter(
     (variable) =>
       variable.name !== kind.rowSubject &&
-      (variesInTable(variable) ||
-        !(given.includes(variable) || REPEAT_VARIABLES.test(variable.name))),
+      (variesInTable(variable) || !(given.includes(variable) || variable.isReplicate)),
   );
   const titleVariables = given.filter(
     (variable) => variable.role !== 'graph' && !rowVariables.includes(variable),
@@ -88,7 +84,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
     const rowLevels = byRow.get(rowKey(row));
     const details = levelTexts(
       rowLevels ?? byCombination.get(combinationKey(row)) ?? {},
-      rowVariables.filter(({ name }) => rowLevels !== undefined || !REPEAT_VARIABLES.test(name)),
+      rowVariables.filter(({ isReplicate }) => rowLevels !== undefined || !isReplicate),
     );
     const cell = textCell(subjectOf(row, kind.rowSubject), details);
     // If the row already has a name, keep it. That name may have been chosen to be unique among more rows than this

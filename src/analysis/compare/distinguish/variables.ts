@@ -27,6 +27,8 @@ export interface Variable {
   readonly label: string;
   /** Samples are ranked against each other only if all variables in which they differ have the role `compared`. */
   readonly role: 'graph' | 'fault' | 'condition' | 'compared';
+  /** Set for a condition that only tells repeated simulations of one experiment apart, such as the seed. */
+  readonly isReplicate?: true;
   /** Sorted, so that a line's position and color do not depend on the order in which runs were loaded. */
   readonly levels: readonly Level[];
   readonly isNumeric: boolean;
@@ -121,6 +123,19 @@ export function splitBy(placed: readonly PlacedSample[], variables: readonly Var
       ),
     }))
     .sort(byLevels(variables));
+}
+
+/**
+ * Splits the variables into two lists. `compared` distinguishes the competing combinations, and `ofPlaces`
+ * distinguishes the cases in which they compete. A categorical `by` variable, such as the protocol, can be in
+ * `compared`. A numeric `by` variable is never in `compared`, because the question is then how the outcome changes with
+ * that variable, not which value is best.
+ */
+export function splitRoles({ variables }: Design, by: Variable | null) {
+  const compared = variables.filter(
+    (variable) => variable.role === 'compared' && !(variable === by && by.isNumeric),
+  );
+  return { compared, ofPlaces: variables.filter((variable) => !compared.includes(variable)) };
 }
 
 /** Returns a comparator that sorts by the level order of the given variables. Earlier variables take precedence. */

@@ -32,7 +32,8 @@ export const ROUNDS: Kind = {
   modeOf: () => 'rounds',
   describeVariable: () => null,
   findFollowing: () => [],
-  tableVariables: ({ variables }) => variables.filter(({ role }) => role !== 'compared'),
+  tableVariables: ({ variables }) =>
+    variables.filter(({ role, isReplicate }) => role !== 'compared' && !isReplicate),
   defaultsOf: () => ({}),
   statedVariables: () => [
     'algorithm',

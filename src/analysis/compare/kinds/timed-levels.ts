@@ -192,9 +192,12 @@ export function describeVariable(name: string): Partial<Variable> | null {
  */
 const ROW_CONDITIONS = /^(schedule|clock_rate|start|redraw|sources?)$/;
 
-/** Implements Kind.tableVariables. */
+/** Implements Kind.tableVariables. Replicates share a table, because each command may have drawn its own seed. */
 export function tableVariables({ variables }: Design): Variable[] {
-  return variables.filter(({ name, role }) => role !== 'compared' && !ROW_CONDITIONS.test(name));
+  return variables.filter(
+    ({ name, role, isReplicate }) =>
+      role !== 'compared' && !isReplicate && !ROW_CONDITIONS.test(name),
+  );
 }
 
 /**
@@ -210,9 +213,7 @@ export function findFollowing(
 ): Variable[] {
   const settings = new Set(samples.flatMap((sample) => Object.keys(sample.settings)));
   const isParameter = ({ name, role }: Variable) =>
-    role === 'compared' &&
-    !settings.has(name) &&
-    !/^(algorithm|preset|(simulation_)?(seed|folder|execution))$/.test(name);
+    role === 'compared' && !settings.has(name) && !/^(algorithm|preset)$/.test(name);
   const isRequested = (variable: Variable) =>
     requestedNames.some((name) => matchesName(variable, name));
   const named = (pattern: RegExp) => varying.filter(({ name }) => pattern.test(name));
