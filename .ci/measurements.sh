@@ -95,6 +95,7 @@ suite_long-audit() {
   shown=yes lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 120
   shown=yes lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes --requests 550 --coverage
   shown=yes lines 'confidence' node e2e/audit/run.ts --relations confidence --requests 40
+  shown=yes lines 'rankings over 20 seeds' node e2e/audit/run.ts --relations winners --requests 12
 }
 
 suite long-libraries long 49 go 'all measured cases of Linux TCP and real libraries, and the real memberlist on up to 64 nodes'

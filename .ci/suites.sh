@@ -110,11 +110,13 @@ suite_theory() {
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite audit all 3 '' 'verdicts on 675 random requests: no pass without evidence, and checks, outcomes and traces agree'
+suite audit all 5 '' 'verdicts on 675 random requests, and rankings over 20 seeds: no pass without evidence, no opposite winners, and checks, outcomes and traces agree'
 suite_audit() {
   # These get fewer requests, because each command with a custom protocol takes a second to start.
   lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 25
   lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes --requests 200 --coverage
+  # Each request is 120 comparisons.
+  lines 'rankings over 20 seeds' node e2e/audit/run.ts --relations winners --requests 3
 }
 
 suite published all 2 'deno python data' 'public networks, and our runs and measures compared with published ones'

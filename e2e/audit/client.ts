@@ -23,8 +23,13 @@ export function createClient(cli: Cli, folder: string) {
   const diagram = ['--diagram', join(folder, 'violation.svg')];
   const results = () => ['--results', join(folder, `${commands.length}`)];
 
-  async function execute(command: string, request: Request, files: readonly string[]) {
-    const args = [command, ...toArguments(request)];
+  async function execute(
+    command: string,
+    request: Request,
+    files: readonly string[],
+    ...graphs: string[]
+  ) {
+    const args = [command, ...graphs, ...toArguments(request)];
     commands.push(`gossip ${args.map(shellWord).join(' ')}`);
     const { code, stdout, stderr } = await cli(...args, ...files, '--jobs=1', '--format=json');
     if (code === BAD_INPUT) throw new Refusal(stderr.trim());
@@ -43,6 +48,19 @@ export function createClient(cli: Cli, folder: string) {
     async compare(request: Request): Promise<Candidate> {
       const { json } = await execute('compare', request, results());
       return json.choice.cases[0].candidates[0];
+    },
+    /** Generates a graph, and returns its file. */
+    async generate(args: readonly string[]): Promise<string> {
+      const file = join(folder, 'generated.gexf');
+      commands.push(`gossip generate ${args.join(' ')} --output generated.gexf`);
+      const { code, stderr } = await cli('generate', ...args, '--output', file);
+      assert(code === 0, stderr);
+      return file;
+    },
+    /** Returns the headline of a comparison on a graph's file. */
+    async rank(graph: string, request: Request): Promise<string[]> {
+      const { json } = await execute('compare', request, results(), graph);
+      return json.answer.headline;
     },
     async check(request: Request, { isTraced = false } = {}) {
       const trace = join(folder, 'trace.jsonl');

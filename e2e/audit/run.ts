@@ -3,7 +3,7 @@
  *
  *   --requests N     for each relation, the number of requests that Gossip must accept
  *   --first N        the number of the first request, which is also its seed
- *   --relations A,B  default: all but `confidence`, which is slow
+ *   --relations A,B  default: all but `confidence` and `winners`, which are slow
  *   --checkout DIR   audit another checkout, which has its packages installed
  *   --coverage       fail if a setting, fault or protocol was in no accepted request
  *   --verbose        print every command and refusal
@@ -24,10 +24,11 @@ import type { Relation } from './relations/relation.ts';
 import { reliable } from './relations/reliable.ts';
 import { rows } from './relations/rows.ts';
 import { silent } from './relations/silent.ts';
+import { winners } from './relations/winners.ts';
 import type { Request } from './request.ts';
 
 const FAST = { silent, 'last-fault': lastFault, reliable, agreement, rows, fixes };
-const RELATIONS: Readonly<Record<string, Relation>> = { ...FAST, confidence };
+const RELATIONS: Readonly<Record<string, Relation>> = { ...FAST, confidence, winners };
 /** Ends the drawing if Gossip refuses nearly everything. */
 const MAX_DRAWS_PER_REQUEST = 10;
 
