@@ -11,7 +11,7 @@ import { FileButton } from './field.tsx';
 import { type Form, formLink, parseForm } from './form.ts';
 import { FormView } from './form-view.tsx';
 import { graphOptions } from './graph/graph-options.ts';
-import { FIRST_ALGORITHMS } from './intents.ts';
+import { FIRST_ALGORITHMS, MANY_STARTS } from './intents.ts';
 import { RunFiles } from './run-files.tsx';
 import { type OpenedFile, useContents } from './use-contents.ts';
 
@@ -134,7 +134,7 @@ function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => vo
   const [form, setForm] = useState(() => ({
     ...parseForm(params),
     // If the URL has no parameters, preselect several strategies to compare.
-    ...(params.size === 0 && { algorithms: FIRST_ALGORITHMS }),
+    ...(params.size === 0 && { algorithms: FIRST_ALGORITHMS, fields: MANY_STARTS }),
   }));
   const written = useRef(inUrl);
   useEffect(() => {

@@ -14,14 +14,17 @@ export const FIRST_ALGORITHMS = [
   'community_probabilities',
 ];
 
+/** The fields that a new form fills in. A single random start could decide a comparison. */
+export const MANY_STARTS = { redraw: 'run' };
+
 /** The examples that the form offers. */
 export const INTENTS: readonly Intent[] = [
-  { title: 'Which strategy is fastest?', algorithms: FIRST_ALGORITHMS, fields: {} },
-  { title: 'How does a rumor spread?', fields: { start: 'source' } },
-  { title: 'How fast do nodes agree?', fields: { aggregate: 'mean' } },
+  { title: 'Which strategy is fastest?', algorithms: FIRST_ALGORITHMS, fields: MANY_STARTS },
+  { title: 'How does a rumor spread?', fields: { start: 'source', ...MANY_STARTS } },
+  { title: 'How fast do nodes agree?', fields: { aggregate: 'mean', ...MANY_STARTS } },
   {
     title: 'What if messages are lost?',
-    fields: { start: 'source', 'faults.loss': '0.2', [CONTROL]: 'yes' },
+    fields: { start: 'source', ...MANY_STARTS, 'faults.loss': '0.2', [CONTROL]: 'yes' },
   },
   {
     title: 'Flood or gossipsub?',
