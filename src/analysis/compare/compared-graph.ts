@@ -3,7 +3,7 @@ import {
   runsNeeded,
   standardDeviation,
 } from '../../base/statistics/index.ts';
-import type { OutcomeName } from '../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName, type RunOutcome } from '../../simulation/record/outcomes.ts';
 import type { Conditions } from './conditions.ts';
 import {
   bonferroniLevel,
@@ -17,6 +17,7 @@ import type { SampleGroup } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import type { MainOutcomes } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
+import { defaultStatistic, type Statistic } from './statistic.ts';
 import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { exceedsUplink } from './support/scope.ts';
@@ -95,10 +96,8 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const level = bonferroniLevel(comparisons);
   const meansAt = (first: number, other: number) =>
     computeMeans(tested[first].sample, tested[other].sample, outcome)!;
-  const { testDifference } = kindOf(members[0].sample);
-  const isBetter = precomputePairs(
-    tested.length,
-    (first, other) => (testDifference(meansAt(first, other)) ?? 1) < level,
+  const isBetter = precomputePairs(tested.length, (first, other) =>
+    differsInTable(tested[first].sample, tested[other].sample, outcome, level),
   );
   const ranks = computeRanks(tested.length, isBetter);
   const rows = members.map((member): ComparedRow => {
@@ -137,6 +136,21 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
     comparisons,
     runsForDifference: needed.length === 0 ? null : Math.max(...needed),
   };
+}
+
+/** Returns the statistic that a table is ranked by. */
+export function rankedStatistic({ rankedBy }: ComparedGraph): Statistic {
+  return defaultStatistic(OUTCOME[rankedBy]);
+}
+
+/** Tests whether two rows of a table differ at this significance level. Both must have a rank. */
+export function differsInTable(
+  first: Sample,
+  other: Sample,
+  outcome: RunOutcome,
+  level: number,
+): boolean {
+  return (kindOf(first).testDifference(computeMeans(first, other, outcome)!) ?? 1) < level;
 }
 
 /** Precomputes `answer` for every pair of indices, because each call is expensive. Returns a lookup function. */

@@ -72,15 +72,18 @@ export function compareOverGraphs(
     .filter(
       (members) => members.length === graphs.length && members.every(({ contrast }) => contrast),
     )
-    .map((members) => ({ members, logs: members.map((member) => sign * Math.log(member.mean!)) }))
-    .sort((a, b) => mean(a.logs) - mean(b.logs));
+    .map((members) => ({ members, means: members.map((member) => member.mean!) }))
+    .sort((a, b) => sign * (mean(a.means.map(Math.log)) - mean(b.means.map(Math.log))));
   if (candidates.length < 2 || !candidates.some(({ members }) => members.every(isBaselineMember)))
     return null;
   const comparisons = comparisonsOver(subset);
-  const ranks = computeRanks(candidates.length, (first, other) => {
-    const logs = candidates[first].logs.map((log, graph) => log - candidates[other].logs[graph]);
-    return (meanProbability(logs) ?? 1) < bonferroniLevel(comparisons);
-  });
+  const ranks = computeRanks(candidates.length, (first, other) =>
+    differsOverGraphs(
+      candidates[first].means,
+      candidates[other].means,
+      bonferroniLevel(comparisons),
+    ),
+  );
   const shown = (subset[0].main ? subset[0].outcome : kindOf(subset[0].members[0].sample).rankedBy)
     .name;
   const rows = candidates.map(({ members }, index): SeriesRow => {
@@ -113,6 +116,16 @@ export function compareOverGraphs(
     };
   });
   return { graphs, rows, comparisons };
+}
+
+/** Tests whether two rows differ, from their means or speed-ups on each graph (Student's t on the log ratios). */
+export function differsOverGraphs(
+  first: readonly number[],
+  other: readonly number[],
+  level: number,
+): boolean {
+  const logs = first.map((value, graph) => Math.log(value) - Math.log(other[graph]));
+  return (meanProbability(logs) ?? 1) < level;
 }
 
 /** Partitions the group indices into series. The groups of a series have the same conditions, except for the graph. */

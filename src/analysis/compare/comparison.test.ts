@@ -58,7 +58,7 @@ test('an algorithm with fewer than 5 runs has no rank and is not in the answer',
   assert.equal([rows[0].algorithm, rows[0].ranks, fastest], ['hasty', null, [1, 2]]);
   assert.match(
     conclusionsOf(comparison)[0],
-    /^On ring, among the rows with at least 5 runs and a value in each run, fast and alike/,
+    /^On ring, among the rows with a comparable value, fast and alike/,
   );
 });
 
@@ -114,14 +114,18 @@ test('over several graphs, each graph counts as one value, and intervals need 5 
   assert.is(rows[0].isHeterogeneous, true);
   const few = over(3);
   assert.equal([few.series[0].rows[0].interval, few.series[0].rows[0].ranks], [null, null]);
-  assert.match(conclusionsOf(few)[0], '3 graphs are too few to generalize to other graphs');
+  assert.match(conclusionsOf(over(6))[0], /^Over 6 graphs, fast is fastest: .* on average, and /);
+  assert.match(conclusionsOf(few)[0], /^On all 3 graphs, fast is fastest: /);
   assert.match(warningsOf(few).join('\n'), 'need at least 5 graphs');
   const alike = compare(
     ['a', 'b', 'c', 'd', 'e'].flatMap((graph) =>
       ['twin', 'default'].map((algorithm) => sampleOf(algorithm, SLOW, { graph })),
     ),
   );
-  assert.match(conclusionsOf(alike)[0], /1\.00 to 1\.00 times as fast as default\.$/);
+  assert.match(
+    conclusionsOf(alike)[0],
+    /^Over 5 graphs, twin and default may each be the fastest, with no significant difference\.$/,
+  );
 });
 
 test('answers and tables over several graphs name the conditions in which they differ', () => {
@@ -140,11 +144,7 @@ test('answers and tables over several graphs name the conditions in which they d
       .map(({ title }) => title),
     titles,
   );
-  for (const [index, title] of titles.entries())
-    assert.ok(
-      conclusionsOf(both)[index].startsWith(`Over ${title}, fast is fastest`),
-      conclusionsOf(both)[index],
-    );
+  assert.match(conclusionsOf(both)[0], /^In all 4 tables, fast .*is fastest/);
   assert.is(tablesOf(compare(under('random')))[0].title, '2 graphs');
   // Further sentences would repeat the tables: one per graph.
   assert.is(conclusionsOf(both).length, 2, conclusionsOf(both).join('\n'));
@@ -231,7 +231,7 @@ test('compares rumors in which nodes lose interest by what they reach, not by ro
   ]);
   assert.is(
     headlineOf(comparison).join(' '),
-    'On ring, default (no loss of interest) reaches all nodes in 8 of 8 runs (63 to 100 %) with 41.0 messages per node. The fewest messages are sent by default (loss of interest): it reaches 75.0 % of the nodes with 10.0 messages per node.',
+    'On ring, default (no loss of interest) has the lowest mean share of nodes never reached: 0 %. Nodes send 4.1 times as many messages with default (no loss of interest) as with default (loss of interest).',
   );
   const [{ rows }] = comparison.graphs;
   assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));

@@ -145,7 +145,9 @@ function compareWithoutLateRuns(given: readonly Sample[], request: ComparisonReq
   return {
     ...ranking,
     ...(choice && { choice }),
-    ...(trend && { trend: isAnswered ? { ...trend, findings: [], tests: [] } : trend }),
+    ...(trend && {
+      trend: isAnswered ? { ...trend, findings: [], conclusions: [], tests: [] } : trend,
+    }),
     isRanked: by.details === true || isAnswered || !(choice || trend),
   };
 }

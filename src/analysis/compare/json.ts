@@ -6,7 +6,7 @@ import { isObject } from '../../base/schema/record.ts';
  * Fields that are used only to build answers. They are omitted from the JSON output, so they can change without
  * breaking users.
  */
-const INTERNAL = new Set(['estimates', 'inputs', 'sample', 'summary']);
+const INTERNAL = new Set(['estimates', 'inputs', 'sample', 'samples', 'summary']);
 
 /** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */
 export function formatResultJson(result: object, spell: Spelling): string {
@@ -19,7 +19,8 @@ function omitInternalFields(field: string, value: unknown): unknown {
   if (!isObject(value)) return value;
   // Omit the protocol's description, which every row would otherwise repeat.
   if (field === 'timedKind') return { ...value, description: undefined };
-  if (field !== 'rows' || !Array.isArray(value)) return value;
+  if (field === 'trend') return { ...value, conclusions: undefined };
+  if (!['rows', 'candidates'].includes(field) || !Array.isArray(value)) return value;
   // The rows of an answer's tables are arrays of cells and have no fields to remove.
   if (Array.isArray(value[0])) return value;
   return value.map((row) =>

@@ -52,6 +52,8 @@ export interface Statistic {
   readonly probability: number | null;
   /** The axis label: "mean rounds". */
   readonly label: string;
+  /** The subject of a sentence, in the singular: "mean number of rounds". */
+  readonly noun: string;
   /** The definition of the outcome for a single run. */
   readonly definition: string;
   readonly dimension: OutcomeDimension;
@@ -249,7 +251,13 @@ function createDefault(name: string, source: Omit<Source, 'read'>): Statistic {
   const mean = createMean(name, source);
   if (!isPooled(source)) return mean;
   const { kind, probability = null } = source.summary!;
-  return { ...mean, kind: kind as Statistic['kind'], probability, label: source.label! };
+  return {
+    ...mean,
+    kind: kind as Statistic['kind'],
+    probability,
+    label: source.label!,
+    noun: source.label!,
+  };
 }
 
 function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
@@ -262,6 +270,7 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
     kind,
     probability: null,
     label: { share: label, rate: `rate of ${label}`, mean: `mean ${label}` }[kind],
+    noun: { share: label, rate: `number of ${label}`, mean: `mean ${nounOf(source)}` }[kind],
     definition,
     dimension,
     unit,
@@ -306,13 +315,22 @@ export function parseStatistic(text: string, field = 'outcome', kinds: Kinds = [
       `use ${outcome}${isPooled(source) ? ':mean' : ''} for the mean, ${outcome}:median, or ${outcome}:p90`,
     );
   const { heading, label = heading } = source;
+  const quantile = percent === 50 ? 'median' : `${percent} % quantile of`;
   return {
     ...mean,
     name: `${outcome}:${percent === 50 ? 'median' : `p${percent}`}`,
     kind: 'quantile',
     probability: percent / 100,
-    label: percent === 50 ? `median ${label}` : `${percent} % quantile of ${label}`,
+    label: `${quantile} ${label}`,
+    noun: `${quantile} ${nounOf(source)}`,
   };
+}
+
+/** Matches the labels that are plurals of things that are counted. */
+const COUNTED = /^(rounds|messages|bytes|duplicates|hops|datagrams|neighbors)\b/;
+
+function nounOf({ heading, label = heading, noun }: Omit<Source, 'read'>): string {
+  return noun ?? (COUNTED.test(label) ? `number of ${label}` : label);
 }
 
 /** Creates the error for an option of a question, such as `outcome` or `by`, that has the value `given`. */
@@ -323,18 +341,6 @@ export function questionError(field: string, given: string, why: Message): Gossi
 /** Converts a flag or field name to its column name: "fan_out" for "fan-out" and "fanOut". */
 export function columnName(name: string): string {
   return splitCamelCase(name, '_').replace(/[-.]/g, '_');
-}
-
-/**
- * Returns two verb phrases that say that a row is the best by this statistic. The first is for a single winner: "is
- * fastest". The second is for a tie, where it follows "may each": "be the fastest".
- */
-export function superlativePhrases(statistic: Statistic): [is: string, may: string] {
-  const { dimension, lessIsBetter, label } = statistic;
-  if (dimension === 'rounds' || statistic.name === 'mean_ms')
-    return ['is fastest', 'be the fastest'];
-  const best = `the ${lessIsBetter ? 'lowest' : 'highest'} ${label}`;
-  return [`has ${best}`, `have ${best}`];
 }
 
 /** Checks whether a statistic measures the time from a crash until its detection. */

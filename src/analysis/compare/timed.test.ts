@@ -42,10 +42,10 @@ test('a protocol that delivers less never wins by time', () => {
     conclusionsOf(ranking)[0],
     'No conclusion for hasty: 60 % were delivered, compared with 100 %',
   );
-  assert.match(conclusionsOf(ranking)[1], 'thorough delivers 100 %');
+  assert.match(conclusionsOf(ranking)[1], 'only thorough has a comparable mean time to delivery');
   assert.match(latexOf(ranking), String.raw`hasty & 60 \%`);
   const trend = compare([HASTY, THOROUGH], { outcome: 'p99_ms' });
-  assert.match(conclusionsOf(trend)[1], 'only thorough has a comparable value');
+  assert.match(conclusionsOf(trend)[1], /^The mean p99 time per item is \d+ ms with thorough\.$/);
   assert.match(tablesOf(trend)[0].rows[1][1], /±\d+ ms \(60 % delivered\)$/);
   assert.match(latexOf(trend), String.raw`scriptsize 60 \% delivered`);
   assert.match(
@@ -64,8 +64,8 @@ test('what holds in all tables is said once', () => {
     ),
   );
   const [lead, bytes, ...others] = conclusionsOf(compare(samples));
-  assert.is(lead, 'In all 3 tables, quick is fastest among the ranked rows.');
-  assert.is(bytes, 'In each table, nodes send 3 times as many bytes with quick as with cheap.');
+  assert.is(lead, 'On all 3 graphs, quick is fastest: a mean time of 103 ms.');
+  assert.is(bytes, 'Nodes send 3 times as many bytes with quick as with cheap.');
   assert.equal(others, []);
 });
 
@@ -74,7 +74,10 @@ test('a choice says what the cheapest leaves undelivered, and a limit on that ex
   assert.is(loose.choice.cost.name, 'bytes_per_item');
   assert.match(conclusionsOf(loose)[0], 'No verdict for hasty: 60 % were delivered');
   const lenient = compare([HASTY, THOROUGH], { require: ['p99_ms:mean<=1s', 'delivered>=0.2'] });
-  assert.match(saidOf(lenient), /hasty meets .* The chosen combination delivered 60 %/);
+  assert.match(
+    saidOf(lenient),
+    /hasty meets .* With the chosen combination, the mean share delivered is 60 %/,
+  );
   assert.equal(
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],
@@ -122,7 +125,7 @@ test('times that never vary are still ranked', () => {
   const tied = compare([alike[1], timed('another', { time: 100 })]);
   assert.match(
     conclusionsOf(tied)[0],
-    'do not differ significantly in speed over 12 runs: a mean time of 100 ms',
+    'may each be the fastest: a mean time of 100 ms, with no significant difference',
   );
 });
 
@@ -146,7 +149,7 @@ test('runs that deliver nothing are not called unfinished, and have no rounds', 
   const mute = timed('mute', { time: null, delivered: 0 });
   const trend = compare([THOROUGH, mute], { outcome: 'p99_ms' });
   assert.is(tablesOf(trend)[0].rows[1][1], '- (0 of 12 runs)');
-  assert.match(warningsOf(trend)[0], 'for mute: some of these runs delivered nothing.');
+  assert.match(warningsOf(trend).join(' '), 'for mute: some of these runs delivered nothing.');
   assert.is(trend.graphs[0].rows[0].lowerBound, null);
 });
 

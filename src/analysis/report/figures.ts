@@ -2,8 +2,9 @@ import { parseHTML } from 'linkedom';
 import { render, type Spelling } from '../../base/errors/index.ts';
 import { visibleLine } from '../../base/text/index.ts';
 import { capitalized, percentText, rangeText } from '../answer/format.ts';
-import { rankedStatistic, rankingObjections } from '../compare/answers/ranking.ts';
+import { rankingObjections } from '../compare/answers/ranking.ts';
 import { isPlain } from '../compare/combination.ts';
+import { rankedStatistic } from '../compare/compared-graph.ts';
 import { distinguish } from '../compare/distinguish/distinguish.ts';
 import {
   createNames,

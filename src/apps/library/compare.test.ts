@@ -25,7 +25,8 @@ const cellsOf = ({ columns, rows }, id) =>
   rows.map((cells) => cells[columns.findIndex((column) => column.id === id)]);
 
 function assertPrinted({ headline, tables }, text) {
-  assert.ok(text.startsWith(`${headline.join('\n')}\n`), text);
+  const sentences = headline.join('\n').replace("{ redraw: 'run' }", '--redraw run');
+  assert.ok(text.startsWith(`${sentences}\n`), text);
   const lines = text.split('\n').map((line) => line.trim().replace(/ {2,}/g, '|'));
   for (const cells of tables.flatMap((table) => arrangeTable(table).rows))
     assert.ok(lines.includes(cells.map((cell) => cell.text).join('|')), text);

@@ -26,6 +26,8 @@ export interface Objection {
   readonly problem: string;
   /** A clause that says which settings to change in order to fix the problem. */
   readonly fix: Message;
+  /** Set if the problem is that a cluster fell apart. */
+  readonly isCollapse?: true;
 }
 
 /** An objection before its reason is attached. */

@@ -83,6 +83,8 @@ export interface OutcomeDeclaration {
   readonly heading: string;
   /** The name in sentences and on axes (default: the heading). */
   readonly label?: string;
+  /** The subject of a headline, if the label is too terse for that. */
+  readonly noun?: string;
   readonly dimension: OutcomeDimension;
   /** The unit in words, for display only. Code uses `dimension`. */
   readonly unit: string;

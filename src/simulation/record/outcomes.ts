@@ -228,6 +228,7 @@ const TABLE = {
   residue: {
     ...SHARE,
     heading: 'residue',
+    noun: 'share of nodes never reached',
     // Not formatted as a percentage, for two reasons. Papers on rumor spreading report the residue as a fraction. Also,
     // a stored 0 may be a small value that was rounded, so "0 %" could mislead.
     dimension: 'number',

@@ -492,6 +492,7 @@ export const TIMED_OUTCOMES = {
   },
   all_dead_ms: {
     ...detection('allDead', 'dead for all', 'no running node has the crashed node in its view'),
+    noun: 'time until all know of a crash',
     priority: 1,
   },
   node_hours: {

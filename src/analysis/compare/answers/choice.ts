@@ -9,6 +9,7 @@ import {
   sumEvidence,
   type Verdict,
 } from '../../../simulation/evidence/verdict.ts';
+import type { Subject } from '../../../simulation/record/outcome-declaration.ts';
 import { OUTCOME, type RunOutcome } from '../../../simulation/record/outcomes.ts';
 import {
   type ColumnSpec,
@@ -22,12 +23,12 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import {
+  capitalized,
   EMPTY_CELL,
   formatApproximateCount,
   formatValue,
   listText,
   numberCell,
-  percentText,
   rangeText,
   textCell,
 } from '../../answer/format.ts';
@@ -36,10 +37,14 @@ import { describeExceeding } from '../choice/deadline.ts';
 import { assumesNoOutliers } from '../choice/requirement.ts';
 import { nameText, placeText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
+import { kindOf } from '../kinds/index.ts';
 import { isDeliveredShare } from '../pooled.ts';
-import { isDetection, parseStatistic, type Statistic } from '../statistic.ts';
+import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { MAX_LISTED } from './leaders.ts';
+import { findFailures } from './findings/failures.ts';
+import { answerWith, type Failure } from './findings/finding.ts';
+import { MAX_LISTED } from './findings/leads.ts';
+import { describeScope, describeWorstCase } from './findings/sentences.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
 
@@ -53,7 +58,11 @@ const MAX_ROWS = 24;
 export function choiceParts(choice: Choice): AnswerParts {
   return {
     objections: choiceObjections(choice),
-    conclusions: [...decisions(choice), ...warnings('proviso', ...provisoTexts(choice))],
+    objected: choice.cases.flatMap(({ candidates }) => candidates),
+    conclusions: answerWith([
+      ...decisions(choice),
+      ...warnings('proviso', ...provisoTexts(choice)),
+    ]),
     tables: [choiceTable(choice)],
     statistics: listStatistics(choice),
     notes: [...context('evidence', ...evidenceTexts(choice)), ...choiceNotes(choice)],
@@ -127,14 +136,21 @@ function decisions(choice: Choice): DraftNote[] {
   const { cases, overall, ofCases } = choice;
   if (cases.length === 1) return decide(choice, cases[0].candidates, '');
   const kinds = `${ofCases.length > 1 ? 'cases' : 'values'} of ${listText(ofCases.map(({ label }) => label))}`;
-  const all = ` in ${cases.length === 2 ? 'both' : `all ${cases.length}`} ${kinds}`;
+  const isCrossed = cases.every(({ candidates }) =>
+    overall.every(({ name }) => candidates.some((candidate) => candidate.name === name)),
+  );
+  const count = cases.length === 2 ? 'both' : `all ${cases.length}`;
+  const all = isCrossed ? `${count} ${kinds}` : `all ${kinds} that it ran with`;
   return [
     ...(overall.length === 0
-      ? findings('choice', `No combination ran${all}.`)
+      ? findings('choice', `No combination ran in ${all}.`)
       : decide(choice, overall, all)),
     ...describeEachCase(choice),
   ];
 }
+
+const scopeOf = ({ cases }: Choice) =>
+  describeScope(cases.flatMap(({ candidates }) => candidates.flatMap(({ samples }) => samples)));
 
 function formatCandidateName({ ofCandidates }: Choice, { levels }: Alternative): string {
   return nameText(levels, ofCandidates) || 'this combination';
@@ -190,9 +206,10 @@ function meetsText(choice: Choice, meeting: readonly Alternative[], where: strin
 function decide(
   choice: Choice,
   all: readonly (Alternative | Candidate)[],
-  where: string,
+  cases: string,
 ): DraftNote[] {
   const { requirements, cost } = choice;
+  const where = cases && ` in ${cases}`;
   const chosen = all.find(({ isChosen }) => isChosen);
   if (chosen === undefined) return describeNoChoice(choice, all, where);
   const name = (alternative: Alternative) => formatCandidateName(choice, alternative);
@@ -220,15 +237,10 @@ function decide(
     ...findings(
       'choice',
       requirements.length === 0
-        ? `Without requirements, ${name(chosen)} has ${lowest}${where.replace(' in ', ' over ')}: ${amount()}.`
-        : `${meetsText(choice, [chosen], where)}${price}.`,
+        ? msg`Without requirements, ${name(chosen)} has ${lowest}${cases && ` over ${cases}`}: ${amount()}${scopeOf(choice)}.`
+        : msg`${meetsText(choice, [chosen], where)}${price}${scopeOf(choice)}.`,
     ),
-    ...warnings(
-      'shortfall',
-      incompleteText(choice, chosen),
-      ...timedTexts(choice, chosen),
-      ...membershipTexts(choice, chosen),
-    ),
+    ...describeFailures(choice, chosen),
     ...warnings(
       'undecided',
       open.length > 0 &&
@@ -256,7 +268,7 @@ function describeNoChoice(
   if (meeting.length > 0) {
     return findings(
       'choice',
-      `${meetsText(choice, meeting, where)}, but nothing is chosen, because the costs are not comparable.`,
+      msg`${meetsText(choice, meeting, where)}, but nothing is chosen, because the costs are not comparable${scopeOf(choice)}.`,
     );
   }
   const all = given.filter(({ objection }) => !objection);
@@ -265,7 +277,7 @@ function describeNoChoice(
   const more = open.some(({ runsToDecide }) => runsToDecide !== null)
     ? ': more runs are needed'
     : '';
-  const none = `No ${all.length < given.length ? 'other ' : ''}combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}.`;
+  const none = msg`No ${all.length < given.length ? 'other ' : ''}combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}${scopeOf(choice)}.`;
   return [
     ...findings('choice', none),
     ...warnings('nearest', nearestText(choice, all, given.length === 1)),
@@ -289,64 +301,54 @@ function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boole
   return msg`${which} ${missedText(choice, nearest)}${effort}.`;
 }
 
-/**
- * Warns if a combination may be cheap or fast only because its runs did not reach all nodes. There is no warning if a
- * requirement already specifies how many nodes must be reached.
- */
-function incompleteText({ cases, requirements }: Choice, { name }: Alternative): Message {
-  if (requirements.some(({ statistic }) => statistic.subject === 'reach')) return '';
-  const matching = cases.flatMap(({ candidates }) =>
-    candidates.filter((candidate) => candidate.name === name),
+/** Says what went wrong in the runs of the chosen combination. It is a warning unless a limit accepts it. */
+function describeFailures(choice: Choice, { name }: Alternative): DraftNote[] {
+  const { cases, ofCases, requirements, cost } = choice;
+  const sides = cases.flatMap(({ levels, title, candidates }) =>
+    candidates
+      .filter((candidate) => candidate.name === name)
+      .map(({ samples }) => ({ name: title, phrase: placeText(levels, ofCases), samples })),
   );
-  const incomplete = matching.reduce((sum, candidate) => sum + candidate.incomplete, 0);
-  return incomplete === 0
-    ? ''
-    : msg`${incomplete} of the chosen combination's runs ended before all nodes held the final value; to set a minimum reach, add ${setting({ require: 'reached>=0.9' })}.`;
+  const [sample] = sides[0].samples;
+  const options = { tolerance: 0, per: 'node and hour', keepsDisputed: true } as const;
+  const failures = findFailures(sides, defaultStatistic(kindOf(sample).rankedBy), options);
+  const isLimited = (failure: Failure) =>
+    requirements.some(({ statistic: { outcome, subject } }) =>
+      failure.kind === 'unfinished'
+        ? ['converged', 'reached_all'].includes(outcome)
+        : outcome === failure.standings.statistic.outcome ||
+          (subject === failure.standings.statistic.subject && SHARES.includes(subject)),
+    );
+  return [
+    ...failures.flatMap((failure) => {
+      const clause = `with the chosen combination, ${describeWorstCase(failure)}`;
+      return isLimited(failure)
+        ? findings('shortfall', `${capitalized(clause)}.`)
+        : warnings(
+            'shortfall',
+            msg`But ${clause}; to set a limit, add ${setting({ require: suggestLimit(failure) })}.`,
+          );
+    }),
+    ...warnings(
+      'shortfall',
+      sample.timedKind?.isBroadcast === false &&
+        cost.outcome === 'bytes_per_item' &&
+        msg`The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider ${setting({ minimize: 'load_bytes_per_s' })}.`,
+    ),
+  ];
 }
 
-/**
- * Warns if a combination with timed runs did not deliver everything, or if its bytes per item omit the traffic that is
- * sent after the nodes agree.
- */
-function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): Message[] {
-  const matching = cases.flatMap(({ candidates }) =>
-    candidates.filter((candidate) => candidate.name === name),
-  );
-  const minDelivered = Math.min(...matching.map(({ delivered = 1 }) => delivered));
-  const isLimited = requirements.some(({ statistic }) => statistic.subject === 'delivery share');
-  const share = `${percentText(minDelivered)}${matching.length > 1 ? ' in its worst case' : ''}`;
-  return [
-    minDelivered < 1 &&
-      (isLimited
-        ? `The chosen combination delivered ${share}.`
-        : msg`But the chosen combination delivered only ${share}; to set a minimum, add ${setting({ require: `delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}` })}.`),
-    matching[0].isExchange === true &&
-      cost.outcome === 'bytes_per_item' &&
-      msg`The bytes per item of the chosen combination are counted only until the nodes agree, but real nodes keep sending: consider ${setting({ minimize: 'load_bytes_per_s' })}.`,
-  ].filter((text) => text !== false);
-}
+/** The subjects whose outcomes all measure one share, so that a limit on any of them covers the others. */
+const SHARES: readonly Subject[] = ['reach', 'delivery share'];
 
-/**
- * Warns if a combination failed to detect some crashes. Also warns if it declared running nodes dead, unless the cost
- * or a requirement already covers such false deaths.
- */
-function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): Message[] {
-  const matching = cases.flatMap(({ candidates }) =>
-    candidates.filter((candidate) => candidate.name === name),
-  );
-  const limited = requirements.map(({ statistic }) => statistic.outcome);
-  const where = matching.length > 1 ? ' in its worst case' : '';
-  const minDetected = Math.min(...matching.map(({ detected = 1 }) => detected));
-  const [deaths] = matching
-    .flatMap(({ falseDeaths }) => (falseDeaths?.value ? falseDeaths : []))
-    .sort((a, b) => b.value! - a.value!);
-  return [
-    minDetected < 1 &&
-      `${limited.includes('detected') ? 'The chosen combination detected' : 'But the chosen combination detected only'} ${percentText(minDetected)} of the crashes${where}.`,
-    deaths !== undefined &&
-      ![cost.outcome, ...limited].some((outcome) => outcome.includes('deaths')) &&
-      msg`But the chosen combination declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; to set a limit, add ${setting({ require: `false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}` })}.`,
-  ].filter((text) => text !== false);
+/** Returns a round limit that would rule out a failure. */
+function suggestLimit(failure: Failure): string {
+  if (failure.kind === 'unfinished') return 'converged>=0.9';
+  const { statistic, ranked } = failure.standings;
+  const { value } = ranked.at(-1)!;
+  if (statistic.lessIsBetter)
+    return `${statistic.name}<${Number(`1e${Math.floor(Math.log10(value)) - 1}`)}`;
+  return `${statistic.name}>=${[0.9, 0.999].find((limit) => limit > value) ?? 0.99999}`;
 }
 
 /** Formats an estimate without its delivered share, for use where another sentence or column shows that share. */

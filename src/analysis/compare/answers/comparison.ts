@@ -4,7 +4,7 @@
  */
 
 import { msg, type Spelling } from '../../../base/errors/index.ts';
-import { type Answer, type Note, type Table, warnings } from '../../answer/answer.ts';
+import { type Answer, findings, type Note, type Table, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import { type Comparison, splitByKind } from '../comparison.ts';
@@ -18,7 +18,9 @@ import { EXCESS_LOAD } from '../support/scope.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
-import { compareRows, describeOverallCost } from './headline.ts';
+import { type Conclusion, weigh } from './findings/finding.ts';
+import { listFindings } from './findings/list.ts';
+import { wordFindings } from './findings/sentences.ts';
 import {
   namedRows,
   rankingConclusions,
@@ -46,14 +48,22 @@ export function createComparisonAnswer(comparison: Comparison, spell: Spelling):
       ? rankingParts(comparison, names)
       : trend?.isAsked === false && !choice && alarmParts(graphs),
   ].filter((parts) => typeof parts === 'object');
+  // The headline answers the first question. Later ones only add notes on what it has not covered.
+  const [answering, ...further] = questions.filter(({ conclusions }) => conclusions.length > 0);
+  const isNew = ({ id, about }: Conclusion) =>
+    !answering.conclusions.some((other) => other.id === id && other.about === about);
   const joined: AnswerParts = {
     objections: questions.flatMap(({ objections }) => objections),
-    conclusions: questions.flatMap(({ conclusions }) => conclusions),
+    objected: questions.flatMap(({ objected }) => objected),
+    conclusions: answering?.conclusions ?? [],
     tables: questions.flatMap(({ tables }) => tables),
     statistics: questions.flatMap(({ statistics }) => statistics),
-    notes: questions.flatMap(({ notes }) => notes),
+    notes: [
+      ...further.flatMap(({ conclusions }) => toNotes(conclusions.filter(isNew))),
+      ...questions.flatMap(({ notes }) => notes),
+    ],
   };
-  const parts = choice ? joined : withHeadline(joined, comparison, names);
+  const parts = choice || trend?.isAsked ? joined : withHeadline(joined, comparison, names);
   const overloaded = namedRows(comparison, names, (row) => row.exceedsUplink && !row.objection);
   const all: AnswerParts = {
     ...parts,
@@ -62,11 +72,14 @@ export function createComparisonAnswer(comparison: Comparison, spell: Spelling):
       ...parts.conclusions,
       // If there is a choice, skip this warning: the choice already mentions the overload for each requirement that it
       // affects.
-      ...warnings(
-        'excess-load',
-        !choice &&
-          overloaded.length > 0 &&
-          msg`For ${listText(overloaded.map(({ name }) => name))}, ${EXCESS_LOAD}.`,
+      ...weigh(
+        'caveat',
+        warnings(
+          'excess-load',
+          !choice &&
+            overloaded.length > 0 &&
+            msg`For ${listText(overloaded.map(({ name }) => name))}, ${EXCESS_LOAD}.`,
+        ),
       ),
     ],
     notes: [
@@ -80,26 +93,30 @@ export function createComparisonAnswer(comparison: Comparison, spell: Spelling):
   return assembleAnswer(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), all, spell);
 }
 
-/**
- * Makes sure that the headline compares what varies. If the user named no outcome, and ranks do not answer the implied
- * question, it is the headline of `gossip run`.
- */
+const toNotes = (conclusions: readonly Conclusion[]) =>
+  conclusions.flatMap(({ id, text }) => findings(id, text));
+
+/** If the user asked no question, and ranks do not answer the implied one, uses the headline of `gossip run`. */
 function withHeadline(parts: AnswerParts, comparison: Comparison, names: Names): AnswerParts {
   const { graphs, trend } = comparison;
   const samples = graphs.flatMap(({ rows }) => rows.map(({ sample }) => sample));
   const design = trend ? distinguish(withoutContained(samples)) : distinguishRows(samples);
   if (design.variables.length === 0) return parts;
-  if (!trend?.isAsked && isAboutRollouts(samples)) {
+  const withSummary = (): AnswerParts => ({
+    ...parts,
+    conclusions: wordFindings(listFindings(design), samples),
+  });
+  if (isAboutRollouts(samples)) {
     // Ranks and trends are by the time to notice that a node is gone, which says little about a rollout.
-    const disputed = namedRows(
+    const objected = namedRows(
       comparison,
       names,
       ({ objection }) => objection?.reason !== 'incomplete',
     );
     return {
-      ...parts,
-      objections: objectionSentences('No conclusion', disputed),
-      conclusions: compareRows(design),
+      ...withSummary(),
+      objections: objectionSentences('No conclusion', objected),
+      objected,
       tables: parts.tables.map((table, index) =>
         trend && index === 0 ? { ...table, isSecondary: true } : table,
       ),
@@ -108,21 +125,19 @@ function withHeadline(parts: AnswerParts, comparison: Comparison, names: Names):
       ),
     };
   }
-  // Runs with a fixed end all take the same number of rounds.
+  // Runs with a fixed end all take the same number of rounds, and a rank among seeds means nothing.
   const hasNoRanks =
     graphs.length === samples.length ||
-    (!trend?.findings.length && defaultOutcome(samples) === 'reached');
-  if (!trend?.isAsked && hasNoRanks)
-    return {
-      ...parts,
-      conclusions: compareRows(design),
-      notes: [...parts.conclusions, ...parts.notes],
-    };
-  if (!trend?.findings.length) return parts;
-  return {
-    ...parts,
-    conclusions: parts.conclusions.toSpliced(1, 0, ...describeOverallCost(design, trend.statistic)),
-  };
+    (!trend?.conclusions.length &&
+      (defaultOutcome(samples) === 'reached' || graphs.some(hasReplicates)));
+  if (!hasNoRanks) return parts;
+  const details = parts.conclusions.filter(({ id }) => id === 'trend' || id === 'slowdown');
+  return { ...withSummary(), notes: [...toNotes(details), ...parts.notes] };
+}
+
+function hasReplicates({ rows }: ComparedGraph): boolean {
+  const { variables } = distinguishRows(rows.map(({ sample }) => sample));
+  return variables.some(({ isReplicate }) => isReplicate);
 }
 
 /**
@@ -140,6 +155,7 @@ function rankingParts(comparison: Comparison, names: Names): AnswerParts {
     joinTables('Under each set of conditions', graphs, columns);
   return {
     objections: rankingObjections(comparison, names),
+    objected: rows,
     conclusions: rankingConclusions(comparison, names),
     tables: joint ? [joint] : rankingTables(comparison, names),
     statistics: columns.map(({ statistic }) => statistic),
@@ -163,6 +179,7 @@ function alarmParts(graphs: readonly ComparedGraph[]): AnswerParts {
   const title = 'False alarms per node and hour (95 % CI)';
   return {
     objections: [],
+    objected: [],
     conclusions: [],
     tables: columns.length === 0 ? [] : [joinTables(title, graphs, columns)],
     statistics: columns.map(({ statistic }) => statistic),

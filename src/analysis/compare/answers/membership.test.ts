@@ -37,19 +37,18 @@ test('samples are ranked by an outcome that all of them have', () => {
 
 test('the fastest detection is named with its false deaths, and with the fewest', () => {
   const deaths = (run) => ({ false_deaths: run % 2, healthy_deaths: run % 2 });
-  const [lead, price] = headlineOf(
-    compare([members('calm'), members('hasty', { time: 2000, of: deaths })]),
-  );
-  assert.match(lead, /hasty has the lowest mean time until dead for all: 2\.0\d s/);
+  const comparison = compare([members('calm'), members('hasty', { time: 2000, of: deaths })]);
+  const [lead, failure] = headlineOf(comparison);
+  assert.match(lead, /hasty has the lowest mean time until all know of a crash: 2\.0\d s/);
   assert.is(
-    price,
+    failure,
     'Nodes send 2.5 times as many bytes with hasty as with calm; with calm, no running node was declared dead, but with hasty, 0.5 were per node and hour.',
   );
 });
 
 test('a ratio of bytes is not called a speed-up', () => {
   const comparison = compare([quiet('a'), quiet('b', { time: 1000 })]);
-  assert.match(conclusionsOf(comparison)[0], 'a has the lowest mean bytes per second');
+  assert.match(conclusionsOf(comparison)[0], 'a has the lowest mean number of bytes per second');
   assert.not.match(latexOf(comparison), /speed-up/i);
 });
 
@@ -61,7 +60,7 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
   assert.equal([cellOf(table, 2, 'detected').slice(0, 4), cellOf(table, 2, 'rank')], ['91.7', '-']);
   assert.match(
     conclusionsOf(comparison).join(' '),
-    /flaky: 91.7 % were detected.* among the remaining rows, a has the lowest/,
+    /flaky: 91.7 % were detected.* among the rows with a comparable value, a has the lowest/,
   );
   assert.match(captionOf(comparison).join(), 'leave out the runs in which no crash got that far');
   const [head, , , last] = formatComparisonCsv(comparison)
@@ -77,7 +76,10 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
     summaryOf([blind[0]]).headline[0],
     'No crash became known to all nodes before the run ended',
   );
-  assert.match(conclusionsOf(compare(blind))[0], 'nothing is ranked');
+  assert.equal(headlineOf(compare(blind)), [
+    'The mean share of crashes detected is 0 % with a and with b.',
+    'No row has a comparable value for the mean time until all know of a crash.',
+  ]);
 });
 
 test('runs that missed the crash read alike in a summary, a ranking, a trend and a choice', () => {

@@ -28,7 +28,7 @@ import { knownMean } from '../summarize.ts';
 import { describeCollapse } from '../support/alarms.ts';
 import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
-import { chooseAlarmUnit } from './difference.ts';
+import { chooseAlarmUnit } from './findings/standings.ts';
 import { hasSuperseded } from './reading-aids.ts';
 
 /** Formats the mean of an outcome, with its unit, over the runs that have a value. Null if no run has a value. */

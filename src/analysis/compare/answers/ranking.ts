@@ -4,9 +4,7 @@
  */
 import type { Message } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
-  about,
   type ColumnSpec,
   createTable,
   explanations,
@@ -22,30 +20,25 @@ import {
   listText,
   numberCell,
   PLAIN,
-  percentText,
   rankText,
   SAME_RUNS,
   textCell,
-  uncapitalized,
 } from '../../answer/format.ts';
-import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import { type ComparedGraph, type ComparedRow, rankedStatistic } from '../compared-graph.ts';
 import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
 import { createNames, type Names } from '../distinguish/names.ts';
 import { kindOf } from '../kinds/index.ts';
-import {
-  defaultStatistic,
-  type Statistic,
-  statisticName,
-  superlativePhrases,
-} from '../statistic.ts';
-import { deliveredShare, hasRumors } from '../summarize.ts';
+import type { Statistic } from '../statistic.ts';
+import { hasRumors } from '../summarize.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { probabilityCell, reachText } from './rounds.ts';
+import { answerWith, type Conclusion, weigh } from './findings/finding.ts';
+import { concludeRanking } from './findings/tables.ts';
+import { probabilityCell } from './rounds.ts';
 import { RUNS_COLUMN, wordingOf } from './rows.ts';
 import type { RankedRow } from './wording.ts';
 
-/** If there are more tables than this and some form a series of graphs, the conclusions describe only the series. */
+/** If there are more tables than this and some form a series of graphs, single rows and slowdowns get no sentence. */
 const MAX_DESCRIBED_TABLES = 3;
 /**
  * If there are more slowdowns (ratios of rounds with and without faults) than this, they appear only in the JSON
@@ -56,11 +49,6 @@ const MAX_SLOWDOWNS = 6;
 /** Returns the rows of a table, each with the table's conditions attached. */
 export function rowsIn({ rows, conditions }: ComparedGraph): RankedRow[] {
   return rows.map((row) => ({ ...row, conditions }));
-}
-
-/** Returns the statistic that a table is ranked by. */
-export function rankedStatistic({ rankedBy }: ComparedGraph): Statistic {
-  return defaultStatistic(OUTCOME[rankedBy]);
 }
 
 /** The baseline's cell in a column of ratios. Its ratio to itself is always 1. */
@@ -196,64 +184,28 @@ export function namedRows(
   );
 }
 
-/**
- * Returns the conclusions of a ranking. Conclusions about each series of graphs come first. Conclusions about
- * individual tables follow if there are only a few tables.
- */
-export function rankingConclusions(comparison: Comparison, names: Names): Note[] {
+/** Returns the conclusions of a ranking: its findings, and what they leave out. */
+export function rankingConclusions(comparison: Comparison, names: Names): Conclusion[] {
   const { graphs, series, trend } = comparison;
-  const isInTrend = trendNamesLeaders(comparison);
-  const over = series.flatMap((graphSeries) =>
-    seriesConclusions(graphSeries, comparison, names, isInTrend),
-  );
-  const common = series.length === 0 && !isInTrend ? findCommonLeader(graphs, names) : null;
-  const isStated = isInTrend || common?.isEverywhere === true;
+  const found = concludeRanking(comparison, names);
   const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
   const isMerged = graphs.length > 1 && graphs.every(({ rows }) => rows.length === 1);
-  const tables =
-    isFew && !isMerged
-      ? graphs.flatMap((_, index) => tableConclusions(comparison, index, names, isStated) ?? [])
-      : [];
-  const slowdowns = isFew && !trend ? slowdownConclusions(comparison, names) : [];
-  return [
-    ...over,
-    ...findings('leader', common?.text),
-    ...tables.flatMap(({ leads }) => leads),
-    ...mergeRemarks(tables, graphs.length),
-    ...slowdowns,
-  ];
-}
-
-/** Checks whether the findings of the trend already say which row of each table is the best. */
-function trendNamesLeaders({ graphs, trend }: Comparison): boolean {
-  if (trend === undefined || trend.findings.length === 0) return false;
-  const { by, statistic } = trend;
-  // A trend does not rank the values on a numeric axis, but a table that has them as rows does.
-  if (by?.role === 'compared' && by.isNumeric) return false;
-  return graphs.every((table) => rankedStatistic(table).name === statistic.name);
-}
-
-/** The conclusions about one table. */
-interface TableConclusions {
-  readonly place: string;
-  /** Sentences that name the table. */
-  readonly leads: readonly Note[];
-  /** Sentences that do not name the table. */
-  readonly remarks: readonly Note[];
-}
-
-/** Returns the remarks about all tables. Each is made once, and names the tables for which it holds. */
-function mergeRemarks(tables: readonly TableConclusions[], tableCount: number): Note[] {
-  if (tableCount === 1) return tables.flatMap(({ remarks }) => remarks);
-  const all = tables.flatMap(({ place, remarks }) => remarks.map((note) => ({ note, place })));
-  return [...Map.groupBy(all, ({ note }) => note.text).values()].map((same) => {
-    const [{ note }] = same;
-    const where =
-      same.length === tableCount
-        ? 'In each table'
-        : `On ${same.map(({ place }) => place).join(' and on ')}`;
-    return { ...note, text: `${where}, ${uncapitalized(note.text)}` };
+  const described = (isFew && !isMerged ? graphs : []).flatMap((graph, index) => {
+    const [row, ...others] = rowsIn(graph);
+    if (others.length > 0 || row.objection) return [];
+    const isAlone = graphs.length === 1;
+    return wordingOf(row).describeRow(row, names.graphName(index), names.rowName(row), isAlone);
   });
+  const details = [
+    ...described,
+    ...findings(
+      'series',
+      series.some(({ rows: [first] }) => !first.isBaseline && first.isHeterogeneous) &&
+        'The speed-up depends on the graph.',
+    ),
+    ...(isFew && !trend ? slowdownConclusions(comparison, names) : []),
+  ];
+  return found.length === 0 ? answerWith(details) : [...found, ...weigh('detail', details)];
 }
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
@@ -268,169 +220,6 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
       (row) =>
         `On ${graphName(controls.indexOf(graphs[row.graph]))}, ${rowName({ ...row, graph: undefined })} takes ${formatValue(row.ratio, PLAIN, row.interval)} times as many rounds with ${row.faults} as without faults.`,
     ),
-  );
-}
-
-/**
- * Names the row that is the sole winner in the largest number of tables. Applies only if there are more than two
- * tables, because the headline then has no room for a sentence about each table.
- */
-function findCommonLeader(graphs: readonly ComparedGraph[], { rowName }: Names) {
-  const leaders = graphs.flatMap(({ rows, fastest, rankedBy }) =>
-    rows.length > 1 && fastest.length === 1 && rankedBy === graphs[0].rankedBy
-      ? rowName(rows[fastest[0]])
-      : [],
-  );
-  const [wins = []] = [...Map.groupBy(leaders, (name) => name).values()].sort(
-    (a, b) => b.length - a.length,
-  );
-  if (graphs.length <= 2 || wins.length <= 1) return null;
-  const isEverywhere = wins.length === graphs.length;
-  const share = isEverywhere ? 'all' : `${wins.length} of the`;
-  const [is] = superlativePhrases(rankedStatistic(graphs[0]));
-  return {
-    isEverywhere,
-    text: `In ${share} ${graphs.length} tables, ${wins[0]} ${is} among the ranked rows.`,
-  };
-}
-
-/**
- * Returns the conclusions about one table, or null if there is an objection to each of its rows.
- *
- * @param isStated whether another sentence names the best rows. They are then named again only to add a caveat.
- */
-function tableConclusions(
-  { graphs, baseline }: Comparison,
-  index: number,
-  names: Names,
-  isStated: boolean,
-): TableConclusions | null {
-  const whole = graphs[index];
-  // Rows with an objection come last, so removing them does not change the indices of the other rows.
-  const rows = rowsIn(whole).filter(({ objection }) => !objection);
-  if (rows.length === 0) return null;
-  const table = { ...whole, rows };
-  const wording = wordingOf(rows[0]);
-  const isPart = rows.length > 1 && rows.length < whole.rows.length;
-  const place = `${names.graphName(index)}${isPart ? ', among the remaining rows' : ''}`;
-  const isAlone = graphs.length === 1 && whole.rows.length === 1;
-  if (rows.length === 1) {
-    const leads = wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
-    return { place, leads, remarks: [] };
-  }
-  if (hasRumors(table)) {
-    const [lead, ...remarks] = reachConclusions(rows, place, names);
-    return { place, leads: about('residue', [lead]), remarks };
-  }
-
-  const by = rankedStatistic(table);
-  const rankedEstimate = ({ estimates }: ComparedRow) =>
-    estimates[statisticName({ name: table.rankedBy })];
-  // Runs that failed to detect some crashes still have a detection time and a rank. The sentence then says what share
-  // of the crashes they detected.
-  const meanIn = (row: ComparedRow) => {
-    const { value = null, partial } = rankedEstimate(row) ?? {};
-    const isWhole = by.missing?.policy !== 'censored' && partial?.runs === row.runs;
-    return partial === undefined ? value : isWhole ? partial.value : null;
-  };
-  if (meanIn(rows[0]) === null) {
-    const text = `On ${place}, nothing is ranked: in each row, some runs ${by.missing?.reason ?? 'have no value'}.`;
-    return { place, leads: findings('leader', text), remarks: wording.tradeOffs(table, [], names) };
-  }
-  const { fastest, runsForDifference } = table;
-  const leaders = fastest.length === 0 ? [rows[0]] : fastest.map((at) => rows[at]);
-  const [first] = leaders;
-  const runs = Math.min(...leaders.map((row) => row.runs));
-  const isAmong = rows.some((row) =>
-    fastest.length > 0 ? row.ranks === null : meanIn(row) === null,
-  );
-  const among = `among the rows with ${fastest.length > 0 ? `at least ${MIN_VALUES_FOR_INTERVAL} runs and a value in each run` : 'a value in each run'}, `;
-  const ends = [...new Set([first, leaders.at(-1)!].map((row) => formatValue(meanIn(row)!, by)))];
-  const per = by.kind === 'rate' ? ` ${by.unit}` : '';
-  const [is, may] = superlativePhrases(by);
-  const value =
-    by.dimension === 'rounds'
-      ? `${ends.join(' to ')} rounds`
-      : `${by.name === 'mean_ms' ? 'a mean time of ' : ''}${ends.join(' to ')}${per}`;
-  const ratio = first.contrast && formatValue(first.contrast.ratio, PLAIN, first.contrast.interval);
-  const verdict =
-    leaders.length === rows.length && is === 'is fastest'
-      ? `${listText(leaders.map(names.rowName))} do not differ significantly in speed over ${runs} runs: ${value}`
-      : leaders.length > 1
-        ? `${listText(leaders.map(names.rowName))} may each ${may}: ${value}, with no significant difference in ${runs} runs`
-        : fastest.length === 0
-          ? `${names.rowName(first)} ${is} in these runs, which are too few for a significance test: ${value}`
-          : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
-  const caveat = wording.qualify(leaders, by, names);
-  const leads = findings(
-    'leader',
-    (!isStated || caveat !== '') && `On ${place}, ${isAmong ? among : ''}${verdict}${caveat}.`,
-  );
-  const remarks = [
-    // A finding would seem to cover the rows that were left out.
-    ...wording
-      .tradeOffs(table, leaders, names)
-      .filter(({ level }) => !isPart || level === 'warning'),
-    ...explanations(
-      'power',
-      runsForDifference !== null &&
-        (runsForDifference <= runs
-          ? 'These runs are enough to detect a difference of 5 %.'
-          : `Detecting a difference of 5 % takes ${formatApproximateCount(runsForDifference)} runs per row.`),
-    ),
-  ];
-  return { place, leads: about(by.name, leads), remarks };
-}
-
-/** States which row reaches the most nodes, and which row sends the fewest messages. */
-function reachConclusions(rows: readonly RankedRow[], place: string, { rowName }: Names): Note[] {
-  const [first] = rows;
-  const cheapest = rows.reduce((best, row) =>
-    (row.messages ?? Infinity) < (best.messages ?? Infinity) ? row : best,
-  );
-  return findings(
-    'reach',
-    `On ${place}, ${rowName(first)} reaches ${reachText(first)}.`,
-    cheapest === first
-      ? 'No other row reaches more nodes or sends fewer messages.'
-      : `The fewest messages are sent by ${rowName(cheapest)}: it reaches ${reachText(cheapest)}.`,
-  );
-}
-
-function seriesConclusions(
-  series: ComparedSeries,
-  comparison: Comparison,
-  names: Names,
-  isStated: boolean,
-): Note[] {
-  const {
-    rows: [first],
-    graphs,
-  } = series;
-  const name = names.rowName(first);
-  const tables = graphs.map((index) => comparison.graphs[index]);
-  const minDelivered = Math.min(
-    1,
-    ...tables.flatMap(({ rows }) => rows.filter((row) => row.name === name).map(deliveredShare)),
-  );
-  const rivals = (first.ranks?.last ?? 1) - 1;
-  const range = `${formatValue(first.range.low)} to ${formatValue(first.range.high)} times as fast as ${comparison.baseline}`;
-  const further =
-    graphs.length < MIN_VALUES_FOR_INTERVAL
-      ? `; ${graphs.length} graphs are too few to generalize to other graphs`
-      : first.interval &&
-        `; the estimated speed-up on similar graphs is ${formatValue(first.ratio, PLAIN, first.interval)}`;
-  const lead = [
-    `Over ${names.seriesName(series)}, ${name} ${superlativePhrases(rankedStatistic(tables[0]))[0]}`,
-    rivals > 0 &&
-      ` (${rivals} ${rivals === 1 ? 'other is' : 'others are'} not significantly slower)`,
-    !first.isBaseline && `: ${range}${further ?? ''}`,
-    minDelivered < 1 && `, but on one graph, it delivered only ${percentText(minDelivered)}`,
-  ];
-  return findings(
-    'series',
-    (!isStated || minDelivered < 1) && `${lead.filter(Boolean).join('')}.`,
-    !first.isBaseline && first.isHeterogeneous && 'The speed-up depends on the graph.',
   );
 }
 
@@ -469,12 +258,45 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
       ),
     ];
   });
+  const needed = graphs.flatMap(({ runsForDifference }) => runsForDifference ?? []);
+  const isEnough = graphs.every(({ rows, runsForDifference }) =>
+    rows.every(({ runs }) => runs >= (runsForDifference ?? 0)),
+  );
   return [
     ...notesPerTable,
+    ...explanations(
+      'power',
+      needed.length > 0 &&
+        (isEnough
+          ? 'These runs are enough to detect a difference of 5 % among the leaders.'
+          : `Detecting a difference of 5 % among the leaders takes ${formatApproximateCount(Math.max(...needed))} runs per row.`),
+    ),
     ...warnings(
       'series',
+      ...series.map((over) => describeGaps(over, graphs, names)),
       series.length > 0 &&
         `Intervals for results across graphs need at least ${MIN_VALUES_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
     ),
   ];
+}
+
+/** Names the rows that a table over several graphs leaves out, because they have no runs on some of the graphs. */
+function describeGaps(
+  series: ComparedSeries,
+  graphs: readonly ComparedGraph[],
+  names: Names,
+): string | false {
+  const namesIn = (index: number) =>
+    graphs[index].rows.map((row) => names.rowName({ ...row, folder: undefined }));
+  const all = [...new Set(series.graphs.flatMap(namesIn))];
+  const gaps = series.graphs
+    .map((index) => ({ graph: graphs[index].conditions.graph, present: namesIn(index) }))
+    .filter(({ present }) => all.some((name) => !present.includes(name)));
+  const missing = all.filter((name) => gaps.some(({ present }) => !present.includes(name)));
+  const where =
+    gaps.length === 1 ? gaps[0].graph : `some of ${listText(gaps.map(({ graph }) => graph))}`;
+  return (
+    missing.length > 0 &&
+    `The table for ${names.seriesName(series)} leaves out what did not run on all of them: ${listText(missing)} ${missing.length === 1 ? 'has' : 'have'} no runs on ${where}.`
+  );
 }

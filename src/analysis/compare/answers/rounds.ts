@@ -16,7 +16,6 @@ import {
   capitalized,
   EMPTY_CELL,
   formatValue,
-  listText,
   numberCell,
   PLAIN,
   percentText,
@@ -25,7 +24,7 @@ import {
   shareText,
   textCell,
 } from '../../answer/format.ts';
-import { isPlain } from '../combination.ts';
+import { isPlain, PLAIN_TEXTS } from '../combination.ts';
 import type { ComparedRow } from '../compared-graph.ts';
 import {
   countStoppedAtLimit,
@@ -164,8 +163,9 @@ export const ROUNDS_WORDING: Wording = {
       cell: ({ knows }) => textCell(knows ?? 'unknown'),
     },
   ],
-  describeRow(row, place, name) {
+  describeRow(row, place, rowName, isAlone) {
     const { meanRounds, interval, runs, converged, rumor, estimates } = row;
+    const name = isAlone ? nameOnlyRow(row) : rowName;
     if (rumor !== undefined)
       return about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`));
     const result =
@@ -178,29 +178,6 @@ export const ROUNDS_WORDING: Wording = {
     const reach =
       share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
     return findings('rounds', `On ${place}, ${result}${reach}.`);
-  },
-  qualify(leaders) {
-    const share = Math.min(...leaders.map(({ reached = 1 }) => reached));
-    const reach = `, but only ${percentText(share)} of all nodes end with the final value`;
-    return `${includedClause(leaders)}${share < 1 ? reach : ''}`;
-  },
-  tradeOffs({ rows, fastest, fastestKnowingNothing: simple }, leaders, { rowName }) {
-    const knows = leaders.length === 1 && leaders[0].knows;
-    const best = simple.map((index) => rows[index]);
-    const needsNothing = simple.length === 0 || fastest.some((index) => simple.includes(index));
-    return [
-      ...findings(
-        'knowledge',
-        knows &&
-          knows !== 'nothing' &&
-          `With ${rowName(leaders[0])}, each node must know ${knows}.`,
-      ),
-      ...findings(
-        'knowledge',
-        !needsNothing &&
-          `Among algorithms that need no knowledge of the graph, ${listText(best.map(rowName))} ${best.length === 1 ? 'is' : 'may each be the'} fastest, with ${[...new Set([best[0], best.at(-1)!].map((row) => formatValue(row.meanRounds!)))].join(' to ')} rounds.`,
-      ),
-    ];
   },
   caveats: (rows) =>
     warnings(
@@ -267,13 +244,19 @@ export const ROUNDS_WORDING: Wording = {
   },
 };
 
+/** Names the algorithm, the protocol or both, leaving out a default. */
+function nameOnlyRow({ algorithm, behavior: { protocol } }: OutcomeRow): string {
+  if (protocol === PLAIN_TEXTS.protocol) return algorithm;
+  return algorithm === 'default' ? protocol : `${protocol} with ${algorithm}`;
+}
+
 /** Returns a p-value as a cell. */
 export function probabilityCell(probability: number | null) {
   return textCell(probabilityText(probability), [], probability);
 }
 
 /** Describes the reach of a row and its cost, such as "97.1 % of the nodes with 3.2 messages per node". */
-export function reachText(row: OutcomeRow): string {
+function reachText(row: OutcomeRow): string {
   const { runs, reachedAll = null } = row;
   const residue = computeResidue(row);
   const reach =

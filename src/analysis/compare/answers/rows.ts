@@ -1,5 +1,5 @@
 /** The notes and tables that all answers have in common, regardless of the question. */
-import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
+import type { Message, Spelling } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
@@ -19,7 +19,9 @@ import { settingSentences, settingsLine } from '../distinguish/settings.ts';
 import { type Design, type Levels, variableColumn } from '../distinguish/variables.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
+import type { Disputed } from '../support/texts.ts';
 import type { OutcomeRow } from './columns.ts';
+import { byWeight, type Conclusion, weigh } from './findings/finding.ts';
 import { ROUNDS_WORDING } from './rounds.ts';
 import { TIMED_WORDING } from './timed.ts';
 import type { Wording } from './wording.ts';
@@ -35,8 +37,9 @@ export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
 export interface AnswerParts {
   /** The reasons why some runs do not support a conclusion, one sentence each. */
   readonly objections: readonly Message[];
-  /** The sentences that may go into the headline. The first one answers the question. */
-  readonly conclusions: readonly DraftNote[];
+  /** The rows, points or candidates that `objections` is about. */
+  readonly objected: readonly Pick<Disputed, 'objection'>[];
+  readonly conclusions: readonly Conclusion[];
   readonly tables: readonly Table[];
   /** The statistics shown in the tables. */
   readonly statistics: readonly Statistic[];
@@ -44,8 +47,7 @@ export interface AnswerParts {
 }
 
 /**
- * Assembles the answer for the given rows. The headline is filled in this order: the first objection, the first
- * conclusion, its restrictions, the warnings, and the remaining conclusions.
+ * Assembles the answer for the given rows. The conclusions that weigh most become its headline.
  *
  * @param design the variables in which the rows differ
  */
@@ -57,17 +59,20 @@ export function assembleAnswer(
 ): Answer {
   const wording = wordingOf(rows[0]);
   const objections = warnings('objection', ...parts.objections);
-  const further = [...parts.conclusions.slice(1), ...objections.slice(1), ...wording.caveats(rows)];
-  const objected = objections.map(({ text }) => render(text, spell));
-  const isWarning = ({ level }: DraftNote) => level === 'warning';
   const conclusions = [
-    ...objections.slice(0, 1),
-    ...parts.conclusions.slice(0, 1),
-    ...(wording.restrictions?.(rows, objected) ?? []),
-    ...further.filter(isWarning),
-    ...further.filter((note) => !isWarning(note)),
-  ];
+    ...weigh('objection', objections.slice(0, 1)),
+    // An objection already says why the answer is partial, so no failure needs to come before that.
+    ...parts.conclusions.map(
+      (conclusion): Conclusion =>
+        conclusion.weight === 'decisive' && objections.length > 0
+          ? { ...conclusion, weight: 'failure' }
+          : conclusion,
+    ),
+    ...weigh('restriction', wording.restrictions?.(rows, parts.objected) ?? []),
+    ...weigh('caveat', [...objections.slice(1), ...wording.caveats(rows)]),
+  ].sort(byWeight);
   const deciding = parts.conclusions
+    .toSorted(byWeight)
     .slice(0, MAX_HEADLINE_SENTENCES)
     .flatMap(({ about }) => parts.statistics.find(({ name }) => name === about) ?? []);
   const tables = parts.tables.map((table) => withDeciding(table, deciding, parts.statistics));
@@ -115,6 +120,11 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): D
         `${hasRates ? 'For outcomes other than false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; values from fewer runs describe only those runs.`,
     ),
     ...explanations('confidence', scope),
+    ...explanations(
+      'communities',
+      rows.some(({ inputs }) => inputs?.hasDetectedCommunities) &&
+        'The communities come from one draw of the Louvain method, which all runs on a graph share. Another seed can find other communities, and the intervals do not cover that.',
+    ),
   ];
 }
 

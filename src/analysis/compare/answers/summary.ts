@@ -31,7 +31,9 @@ import type { Objection } from '../support/claim.ts';
 import { objectionSentences } from '../support/texts.ts';
 import type { TimedRow } from '../timed-rows.ts';
 import { columnNotes } from './columns.ts';
-import { compareRows } from './headline.ts';
+import { answerWith } from './findings/finding.ts';
+import { listFindings } from './findings/list.ts';
+import { wordFindings } from './findings/sentences.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import { MEDIAN_COLUMN } from './rounds.ts';
 import {
@@ -80,26 +82,30 @@ function summarize<Row extends Line>(
   const isCompared =
     hasSpeedUps && lines.some((row) => !row.isBaseline && (row.speedUp ?? row.speedUpRange));
   const baselines = rows.filter(({ isBaseline }) => isBaseline);
-  const speedUps = isCompared
-    ? [
-        speedUpColumn(
-          speed,
-          baselines.map((row) => baselineText(row, design)),
-        ),
-      ]
-    : [];
+  const baselineNames = [...new Set(baselines.map((row) => baselineText(row, design)))];
+  const baseline = joinWithOr(baselineNames);
+  const speedUps = isCompared ? [speedUpColumn(speed, baseline)] : [];
+  function relate(sample: Sample) {
+    const { isBaseline, speedUp } = rows[samples.indexOf(sample)];
+    return { isBaseline, ...(isCompared && speedUp && { speedUp: { ...speedUp, baseline } }) };
+  }
   const [first] = rows;
   const parts: AnswerParts = {
     objections,
+    objected: rows,
     conclusions:
       rows.length === 1
-        ? wording.describeRow(
-            first,
-            first.conditions.graph,
-            subjectOf(first, kind.rowSubject),
-            true,
+        ? answerWith(
+            wording.describeRow(
+              first,
+              first.conditions.graph,
+              subjectOf(first, kind.rowSubject),
+              true,
+            ),
           )
-        : compareRows(design).filter(({ level }) => objections.length === 0 || level === 'warning'),
+        : wordFindings(listFindings(design, { relate }), samples).filter(
+            ({ level }) => objections.length === 0 || level === 'warning',
+          ),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),
     notes: [
@@ -120,17 +126,17 @@ function summarize<Row extends Line>(
 
 /** Returns a name that distinguishes a baseline from the rows that are compared with it. */
 function baselineText(row: Line, { variables }: Design): string {
-  const compared = variables.filter(({ role, name }) => role === 'compared' && name !== 'seed');
+  const compared = variables.filter(({ role }) => role === 'compared');
   return nameText(row.levels, compared) || subjectOf(row, kindOf(row).rowSubject);
 }
 
-function speedUpColumn({ label }: Statistic, baselines: readonly string[]): ColumnSpec<Line> {
+function speedUpColumn({ label }: Statistic, baseline: string): ColumnSpec<Line> {
   return {
     id: 'speed_up',
     label: 'speed-up',
     type: 'number',
     priority: 1,
-    definition: `speed-up: ${label} of ${joinWithOr([...new Set(baselines)])} divided by the row's value, under the same conditions and with the same random draws. The 95 % intervals are corrected for multiple comparisons with the baseline.`,
+    definition: `speed-up: ${label} of ${baseline} divided by the row's value, under the same conditions and with the same random draws. The 95 % intervals are corrected for multiple comparisons with the baseline.`,
     cell({ isBaseline, speedUp, speedUpRange }) {
       if (isBaseline) return BASELINE_CELL;
       if (speedUp !== null) return numberCell(speedUp.ratio, PLAIN, speedUp.interval);

@@ -30,14 +30,8 @@ import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
-import {
-  defaultStatistic,
-  isDetection,
-  listProtocolOutcomes,
-  type Statistic,
-} from '../statistic.ts';
+import { defaultStatistic, listProtocolOutcomes, type Statistic } from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
-import { COLLAPSE } from '../support/alarms.ts';
 import {
   caveatSentences,
   describeSurvivors,
@@ -55,7 +49,6 @@ import {
   outcomeColumns,
   rowsWithGaps,
 } from './columns.ts';
-import { describeTradeOff } from './headline.ts';
 import {
   collapseText,
   configSentences,
@@ -133,28 +126,10 @@ export const TIMED_WORDING: Wording = {
       .slice(0, 1)
       .map((note) => ({ ...note, text: `On ${place}, with ${name}, ${uncapitalized(note.text)}` }));
   },
-  qualify(leaders, rankedBy, { rowName }) {
-    const isOfLeaves = rankedBy.outcome === 'all_left_ms';
-    const name = isOfLeaves ? 'leaves_known' : isDetection(rankedBy) ? 'detected' : 'delivered';
-    const describe = (share: string) =>
-      isOfLeaves ? `made only ${share} of the leaves known to all` : `${name} only ${share}`;
-    const shares = leaders.flatMap((row) => {
-      const share = knownMean(row, name).value ?? 1;
-      return share < 1
-        ? `${leaders.length > 1 ? rowName(row) : 'it'} ${describe(percentText(share))}`
-        : [];
-    });
-    return shares.length === 0 ? '' : `, but ${listText(shares)}`;
-  },
-  tradeOffs: ({ rows, rankedBy }, _, { rowName }) =>
-    describeTradeOff(
-      rows.map((row) => ({ name: `with ${rowName(row)}`, samples: [row.sample] })),
-      defaultStatistic(OUTCOME[rankedBy]),
-    ),
-  restrictions: (rows, objections) =>
+  restrictions: (rows, objected) =>
     warnings(
       'caveat',
-      !objections.some((text) => text.includes(COLLAPSE)) && collapseText(rows),
+      !objected.some(({ objection }) => objection?.isCollapse) && collapseText(rows),
       describeBlackout(rows),
       describeSurvivors(rows),
       ...supersededSentences(rows),

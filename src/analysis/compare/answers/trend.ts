@@ -4,7 +4,6 @@ import {
   type ColumnSpec,
   createTable,
   explanations,
-  findings,
   type Table,
   warnings,
 } from '../../answer/answer.ts';
@@ -34,7 +33,8 @@ export function trendParts(trend: Trend): AnswerParts {
   const { disputes = [], statistic } = trend;
   return {
     objections: disputes,
-    conclusions: findings('trend', ...trend.findings.slice(disputes.length)),
+    objected: pointsIn(trend),
+    conclusions: trend.conclusions,
     tables: [trendTable(trend)],
     statistics: [statistic],
     notes: [

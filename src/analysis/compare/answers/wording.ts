@@ -1,17 +1,12 @@
 /** The interface through which each kind of simulation supplies its columns and sentences to answers. */
 import type { ColumnSpec, DraftNote, Note } from '../../answer/answer.ts';
-import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
-import type { Names } from '../distinguish/names.ts';
+import type { ComparedRow } from '../compared-graph.ts';
 import type { Statistic } from '../statistic.ts';
+import type { Disputed } from '../support/texts.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 
 /** A row of a ranking, with the conditions of its table. */
 export type RankedRow = ComparedRow & OutcomeRow;
-
-/** A table whose rows carry its conditions. */
-export interface RankedTable extends ComparedGraph {
-  readonly rows: readonly RankedRow[];
-}
 
 /** The columns and sentences of one kind of simulation. Each conclusion is one sentence. */
 export interface Wording {
@@ -27,17 +22,13 @@ export interface Wording {
    * @param isAlone whether this is the only row in the answer, so that sentences need not name it
    */
   describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): Note[];
-  /**
-   * Returns a caveat, such as ", but it delivered only 90 %", to append to the statement that `leaders` are the best
-   * rows. Empty if no caveat is needed.
-   */
-  qualify(leaders: readonly ComparedRow[], rankedBy: Statistic, names: Names): string;
-  /** Returns conclusions about the drawbacks of a table's best rows, and about rows that are best by other criteria. */
-  tradeOffs(table: RankedTable, leaders: readonly RankedRow[], names: Names): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
   /** Returns the caveats without which the first conclusion would mislead. They follow it at once, and repeat no objection. */
-  restrictions?(rows: readonly OutcomeRow[], objections: readonly string[]): Note[];
+  restrictions?(
+    rows: readonly OutcomeRow[],
+    objected: readonly Pick<Disputed, 'objection'>[],
+  ): Note[];
   /**
    * Returns the notes needed by any table that shows these statistics for these rows.
    *

@@ -105,7 +105,7 @@ test('a run that did not converge fails a mean, and counts against a quantile', 
   assert.equal(verdicts(samples, 'rounds:p99<=20'), ['undecided']);
   assert.match(
     answer(samples, 'rounds:p90<=20'),
-    "1 of the chosen combination's runs ended before all nodes held",
+    'But with the chosen combination, 1 of 61 runs did not converge; to set a limit, add',
   );
 });
 

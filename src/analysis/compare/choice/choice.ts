@@ -9,6 +9,7 @@ import { settingSentences } from '../distinguish/settings.ts';
 import {
   type Levels,
   levelsText,
+  pick,
   type Split,
   samplesIn,
   splitBy,
@@ -31,7 +32,7 @@ import {
   valuesIn,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
-import { findObjections } from '../support/support.ts';
+import { findMissingGraphs, findObjections } from '../support/support.ts';
 import {
   type Exposure,
   evaluateRequirement,
@@ -140,6 +141,8 @@ export interface Candidate extends Alternative, CandidateFacts {
   readonly isRival: boolean;
   /** Number of runs that ended before all nodes held the final value. */
   readonly incomplete: number;
+  /** Omitted from the JSON output. */
+  readonly samples: readonly Sample[];
 }
 
 const MAX_REQUIREMENTS = 16;
@@ -221,7 +224,7 @@ export function computeChoice(
     ...question,
     ofCases,
     cases,
-    overall: cases.length > 1 ? combineCases(cases, cost) : [],
+    overall: cases.length > 1 ? combineCases(cases, ofCases, cost) : [],
     isDetailed: request.details === true,
     setting: [
       ...settingSentences(design),
@@ -262,7 +265,11 @@ function evaluateCandidates(
       ...estimate(samples, requirement.statistic),
       ...evaluateRequirement(samples, requirement, level, acceptsMisses),
     }));
-    const { runsToDecide: runs, ...judgment } = combineJudgment(checks);
+    const objection = findMissingGraphs(samples, parts.map(samplesIn));
+    const gaps: Judgment[] = objection
+      ? [{ verdict: 'undecided', runsToDecide: null, isPromising: false, objection }]
+      : [];
+    const { runsToDecide: runs, ...judgment } = combineJudgment([...gaps, ...checks]);
     return {
       name: levelsText(part.levels, ofCandidates),
       levels: part.levels,
@@ -297,7 +304,7 @@ function evaluateCandidates(
     candidate.objection || candidate.cost.isLowerBound ? NaN : (candidate.cost.value ?? NaN),
     sign * (candidate.outcome.value ?? NaN),
   ]);
-  return all.map(({ samples, ...candidate }, index) => {
+  return all.map((candidate, index) => {
     const [x, y] = points[index];
     return {
       ...candidate,
@@ -309,7 +316,7 @@ function evaluateCandidates(
         !candidate.objection &&
         !candidate.isChosen &&
         candidate.cost.value !== null &&
-        !differs(samples, chosen.samples, cost, bonferroniLevel(all.length - 1)),
+        !differs(candidate.samples, chosen.samples, cost, bonferroniLevel(all.length - 1)),
     };
   });
 }
@@ -378,7 +385,19 @@ function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objectio
   return sorted.map((alternative) => ({ ...alternative, isChosen: alternative === chosen }));
 }
 
-function combineCases(cases: readonly ChoiceCase[], statistic: Statistic): Alternative[] {
+function combineCases(
+  cases: readonly ChoiceCase[],
+  ofCases: readonly Variable[],
+  statistic: Statistic,
+): Alternative[] {
+  // Each command may have drawn its own seed, so a combination need not have run with the seeds of the others.
+  const required = ofCases.filter(({ isReplicate }) => !isReplicate);
+  const countConditions = (some: readonly ChoiceCase[]) =>
+    new Set(some.map(({ levels }) => JSON.stringify(pick(levels, required)))).size;
+  const isEverywhere = (perCase: readonly Candidate[]) =>
+    countConditions(
+      cases.filter(({ candidates }) => perCase.some((one) => candidates.includes(one))),
+    ) === countConditions(cases);
   const hasNoCost = ({ cost, detected }: Candidate) =>
     isDetection(statistic) &&
     detected !== undefined &&
@@ -390,26 +409,24 @@ function combineCases(cases: readonly ChoiceCase[], statistic: Statistic): Alter
   );
   return withChosen(
     statistic,
-    [...byCombination.values()]
-      .filter((perCase) => perCase.length === cases.length)
-      .map((perCase) => {
-        // A case without a crash has no detection time and favors no combination, so exclude it from the mean.
-        const costs = perCase
-          .filter((candidate) => !hasNoCost(candidate))
-          .map(({ cost }) => cost.value ?? NaN);
-        const value = mean(costs);
-        return {
-          name: perCase[0].name,
-          levels: perCase[0].levels,
-          cost: { value: Number.isNaN(value) ? null : value },
-          ...combineJudgment(
-            perCase.map((candidate) => ({
-              ...candidate,
-              isPromising: candidate.checks.every((of) => of.isPromising),
-            })),
-          ),
-          shortfall: largest(perCase.map(({ shortfall }) => shortfall)),
-        };
-      }),
+    [...byCombination.values()].filter(isEverywhere).map((perCase) => {
+      // A case without a crash has no detection time and favors no combination, so exclude it from the mean.
+      const costs = perCase
+        .filter((candidate) => !hasNoCost(candidate))
+        .map(({ cost }) => cost.value ?? NaN);
+      const value = mean(costs);
+      return {
+        name: perCase[0].name,
+        levels: perCase[0].levels,
+        cost: { value: Number.isNaN(value) ? null : value },
+        ...combineJudgment(
+          perCase.map((candidate) => ({
+            ...candidate,
+            isPromising: candidate.checks.every((of) => of.isPromising),
+          })),
+        ),
+        shortfall: largest(perCase.map(({ shortfall }) => shortfall)),
+      };
+    }),
   );
 }

@@ -41,7 +41,7 @@ test('the fastest that is safe is chosen, and deaths in one burst count as littl
   const fastest = saidOf(compare(samples, { minimize: 'all_dead_ms' }));
   assert.match(
     fastest,
-    /hasty has the lowest.* But the chosen combination declared running nodes dead/,
+    /hasty has the lowest.* But with the chosen combination, the number of false deaths .* is 0\.01; .*'false_deaths<0\.001'/,
   );
 });
 
@@ -58,7 +58,11 @@ test('a setting that misses crashes is never the fastest, and meets no limit on 
       ['sure meets', 'blind fails'],
     );
     const trend = compare(samples, { outcome: 'all_dead_ms' });
-    assert.match(conclusionsOf(trend)[1], 'only sure has a comparable value');
+    assert.match(conclusionsOf(trend)[0], /^No conclusion for blind: /);
+    assert.is(
+      conclusionsOf(trend)[1],
+      'The mean time until all know of a crash is 5.14 s with sure.',
+    );
     assert.match(tablesOf(trend)[0].rows[1][1], / ms \((10 of 12 runs|95\.8 % detected)\)$/);
     const median = compare(samples, { outcome: 'all_dead_ms:median' });
     assert.match(tablesOf(median)[0].rows[1][1], / ms .*% detected\)$/);

@@ -27,6 +27,8 @@ export interface Inputs {
   /** Identifies the command and the graph's file in such an old manifest. A command reads each file once. */
   readonly reading?: string;
   readonly others: readonly Input[];
+  /** Whether the strategy reads communities that the Louvain method drew from the seed. */
+  readonly hasDetectedCommunities: boolean;
   /** The file of each table, keyed by its name in results, such as table:3fa9c1d2. */
   readonly files: Readonly<Record<string, string>>;
 }
@@ -48,7 +50,7 @@ const HASH_DIGITS = 8;
 /** Returns the inputs of a stored simulation's runs on one of its graphs. */
 export function readInputs(manifest: Manifest, index: number): Inputs {
   const { spec, strategy, protocol, timestamp } = manifest;
-  const { name: graph, sha256, file, betweennessSample } = manifest.graphs[index];
+  const { name: graph, sha256, file, betweennessSample, communities } = manifest.graphs[index];
   const recorded = manifest.format === 1 ? undefined : manifest;
   const { attributes = [], edgeAttributes = [], attributeHashes } = recorded?.graphs[index] ?? {};
   const used = [
@@ -82,6 +84,7 @@ export function readInputs(manifest: Manifest, index: number): Inputs {
     attributes: used.map((input, at) => ({ ...input, value: attributeHashes?.[at] ?? '' })),
     ...(used.length > 0 && !attributeHashes && { reading: tableName(`${timestamp} ${file}`) }),
     others,
+    hasDetectedCommunities: communities !== null && spec.communities !== 'planted',
     files: readTableFiles(manifest),
   };
 }

@@ -21,9 +21,6 @@ const MAX_DEATH_HOURS = 1 / 60;
 /** A collapse takes one unexplained wrong entry per view or, in a small cluster, this share of them. */
 const MIN_COLLAPSE = 0.1;
 
-/** The clause that every sentence about a collapse has. */
-export const COLLAPSE = 'running nodes stayed declared dead, which raises no further false alarm';
-
 const isEndless = ({ kind, until }: FaultWindow): boolean =>
   until === Infinity && ['loss', 'slow', 'partition'].includes(kind);
 
@@ -46,7 +43,7 @@ export function describeCollapse(
   // A faulty node can be wrong about all others, and they about it.
   const unexplained = wrongViews - (2 * faulty) / nodes - deaths * MAX_DEATH_HOURS;
   if (!(unexplained > Math.min(MIN_COLLAPSE, 1 / nodes))) return null;
-  return `${percentText(wrongViews)} of the entries in views were wrong, because ${COLLAPSE}`;
+  return `${percentText(wrongViews)} of the entries in views were wrong, because running nodes stayed declared dead, which raises no further false alarm`;
 }
 
 /** Objects to a claim about false alarms, unless it is that they exceed a limit. */
@@ -56,7 +53,13 @@ export function findUncountedAlarms(experiment: Experiment, claim: Claim): Objec
     mean(experiment.runs.map((run) => run[name] ?? 0)),
   );
   const problem = describeCollapse(experiment, wrongViews, deaths);
-  if (problem) return { reason: 'not-applicable', problem, fix: 'use the outcome wrong_views' };
+  if (problem)
+    return {
+      reason: 'not-applicable',
+      problem,
+      fix: 'use the outcome wrong_views',
+      isCollapse: true,
+    };
   return claim.below === undefined ? null : findLateFault(experiment);
 }
 

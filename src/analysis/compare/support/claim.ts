@@ -7,11 +7,13 @@ import type { CounterDescription } from '../../../model/protocols/description.ts
 import type { Scenario } from '../../../simulation/evidence/timeline.ts';
 import type { Objection } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
+import type { Conditions } from '../conditions.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Scenario {
   /** See the same fields of `Sample`. */
+  readonly conditions: Scenario['conditions'] & Partial<Pick<Conditions, 'graph' | 'sha256'>>;
   readonly planned?: number | null;
   readonly parameterValues?: Sample['parameterValues'];
   readonly lateRuns?: number;

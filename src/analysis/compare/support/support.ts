@@ -7,6 +7,7 @@
 import { msg, setting } from '../../../base/errors/index.ts';
 import { findMissedFault, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
 import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
+import { listText } from '../../answer/format.ts';
 import { kindOf } from '../kinds/index.ts';
 import { lacksTimes } from '../pooled.ts';
 import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
@@ -57,7 +58,9 @@ export function findObjections(
 ): (Objection | null)[] {
   const individualObjections = candidates.map(
     (candidate) =>
-      findObjection(candidate, claim) ?? findMissingPayload(candidate[0], claim, candidates.flat()),
+      findMissingGraphs(candidate, candidates) ??
+      findObjection(candidate, claim) ??
+      findMissingPayload(candidate[0], claim, candidates.flat()),
   );
   const sound = candidates.filter((_, index) => individualObjections[index] === null);
   if (sound.length < 2) return individualObjections;
@@ -73,6 +76,29 @@ export function findObjections(
     (candidate, index) =>
       individualObjections[index] ?? findObjection(candidate, { ...claim, standard }),
   );
+}
+
+/**
+ * Objects if a candidate pools only some of the graphs that another one does, as when its algorithm does not apply to
+ * the rest. It might look good only because it skipped the hard ones.
+ */
+export function findMissingGraphs(
+  candidate: readonly Experiment[],
+  candidates: readonly (readonly Experiment[])[],
+): Objection | null {
+  const own = new Set(candidate.map(({ conditions }) => conditions.sha256));
+  for (const other of candidates) {
+    if (other.length <= own.size) continue;
+    const graphs = new Map(other.map(({ conditions }) => [conditions.sha256, conditions.graph]));
+    if (graphs.size <= own.size || !own.isSubsetOf(graphs)) continue;
+    const missing = [...graphs].flatMap(([hash, name]) => (own.has(hash) ? [] : name!));
+    return {
+      reason: 'not-applicable',
+      problem: `it has no runs on ${listText(missing)}`,
+      fix: 'compare only the graphs on which all rows have runs',
+    };
+  }
+  return null;
 }
 
 function findLateness({ timedKind, runs }: Experiment): Objection | null {

@@ -3,7 +3,7 @@
 import type { Message } from '../../../base/errors/index.ts';
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { formatValue, listText, PLAIN } from '../../answer/format.ts';
-import { MAX_LISTED } from '../answers/leaders.ts';
+import { MAX_LISTED } from '../answers/findings/leads.ts';
 import { bonferroniLevel, findLeaders } from '../contrast.ts';
 import {
   type Design,

@@ -51,7 +51,7 @@ test('draws rounds against a fault, and says which is fastest and which degrades
     ['', 'push', '0: 24', '0.3: 36'],
   ]);
   const [lead, values, robustness] = conclusionsOf(comparison);
-  assert.is(lead, 'For both values of loss, pull is fastest.');
+  assert.is(lead, 'For both values of loss, pull is fastest: 12.00 to 30.00 rounds.');
   assert.match(
     values,
     'With pull, the mean number of rounds rises from 12.00 without loss to 30.00',
@@ -71,8 +71,8 @@ test('names the fastest once, unless the trend is about something else', () => {
     conclusionsOf(compare(LOSS, { ...question, details: true })).filter((text) =>
       text.includes(' is fastest'),
     );
-  assert.equal(leads({}), ['For both values of loss, pull is fastest.']);
-  assert.is(leads({ outcome: 'rounds:median' }).length, 3);
+  assert.equal(leads({}), ['For both values of loss, pull is fastest: 12.00 to 30.00 rounds.']);
+  assert.is(leads({ outcome: 'rounds:median' }).length, 2);
 });
 
 test('CSV has what was asked for, and otherwise the ranking that programs expect', () => {
@@ -127,7 +127,7 @@ test('says that runs are too few for a test, and how many it needs', () => {
   // 0.9 ** 36 is the first power below 0.025.
   assert.match(
     lead,
-    'pull is fastest in these runs, at 14.35 to 35.50 rounds, but a significance test needs at least 36 runs.',
+    'pull is fastest in these runs: 14.35 to 35.50 rounds, but a significance test needs at least 36 runs.',
   );
 });
 
@@ -167,12 +167,12 @@ test('gives the same trend in any order of the samples', () => {
 test('lets protocols on the axis compete, and names the only one that finishes', () => {
   assert.match(
     conclusionsOf(compare(LOSS, { by: 'protocol' }))[0],
-    'For both values of loss, pull is fastest.',
+    'For both values of loss, pull is fastest: 12.00 to 30.00 rounds.',
   );
   const stopped = sample({ protocol: 'push', faults: { loss: 0.3 } }, [...ROUNDS, 0]);
   assert.match(
-    conclusionsOf(compare(LOSS.with(2, stopped)))[1],
-    'With loss 0.3, only pull has a value.',
+    conclusionsOf(compare(LOSS.with(2, stopped))).join(' '),
+    /^With push \(loss 0\.3\), 1 of \d+ runs did not converge\. .*With loss 0\.3, only pull has a comparable/,
   );
 });
 
@@ -191,7 +191,10 @@ test('keeps the ranking as the answer if only algorithms differ', () => {
       [],
     ],
   );
-  assert.match(conclusionsOf(comparison)[0], 'default has the lowest mean messages per node');
+  assert.match(
+    conclusionsOf(comparison)[0],
+    'default has the lowest mean number of messages per node',
+  );
 });
 
 test('finds the best also if more is better, and none if neither is', () => {

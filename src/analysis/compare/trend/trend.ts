@@ -5,8 +5,11 @@
 
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { nearest } from '../../../base/text/index.ts';
+import { findings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
-import { leadSentences, type Objections } from '../answers/leaders.ts';
+import { type Conclusion, weigh } from '../answers/findings/finding.ts';
+import { listFindings } from '../answers/findings/list.ts';
+import { wordFindings } from '../answers/findings/sentences.ts';
 import { combinationKey } from '../combination.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
 import { settingSentences } from '../distinguish/settings.ts';
@@ -37,7 +40,7 @@ import {
   type Statistic,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
-import { disputePoints, trendCaveats } from './findings.ts';
+import { disputePoints, type Objections, trendCaveats } from './caveats.ts';
 import { analyzeRobustness, type Degradation, type WithheldRatio } from './robustness.ts';
 
 /** The user's question about a comparison. Absent fields get defaults based on which variables vary. */
@@ -81,6 +84,8 @@ export interface Trend {
   readonly disputes?: readonly Message[];
   /** The conclusions, as sentences. */
   readonly findings: readonly Message[];
+  /** The conclusions in `findings` after the disputes, for the answer. Omitted from the JSON output. */
+  readonly conclusions: readonly Conclusion[];
   /** The statistical tests that were used to identify the best combinations in `findings`. */
   readonly tests: readonly TestName[];
   /** Sentences that describe the graphs and the settings that do not vary. */
@@ -183,8 +188,13 @@ export function computeTrend(
   });
   const isVersus = panels.some(({ lines }) => lines.some(({ versus }) => versus));
   const tests = new Set<TestName>();
-  const lead = leadSentences(design, statistic, by, tests, objections);
+  const axis = { by, isNamed: question.by !== undefined };
+  const found = listFindings(design, { statistic, axis, tests, per: 'node and hour' });
   const robustness = analyzeRobustness(design, statistic, ofPanels);
+  const conclusions = [
+    ...wordFindings(found, samples),
+    ...weigh('detail', findings('trend', ...robustness.flatMap(({ sentences }) => sentences))),
+  ];
   const withheldRatios = robustness.flatMap(({ withheld }) => withheld);
   return {
     isAsked: isExplicitQuestion(question),
@@ -197,7 +207,8 @@ export function computeTrend(
     degradations: robustness.flatMap(({ degradations }) => degradations),
     ...(withheldRatios.length > 0 && { withheldRatios }),
     ...(disputes.length > 0 && { disputes }),
-    findings: [...disputes, ...lead, ...robustness.flatMap(({ sentences }) => sentences)],
+    findings: [...disputes, ...conclusions.map(({ text }) => text)],
+    conclusions,
     tests: [...tests],
     setting: settingSentences(design),
     problems: [...notes, ...trendCaveats(design, statistic, by)],
@@ -377,7 +388,8 @@ function defaultPanels(
   by: Variable | null,
 ): Variable[] {
   // Without `by`, each panel holds the points that share the same conditions.
-  if (by === null) return variables.filter(({ role }) => role !== 'compared');
+  if (by === null)
+    return variables.filter(({ role, isReplicate }) => role !== 'compared' && !isReplicate);
   const graphVariables = variables.filter(({ role }) => role === 'graph');
   const others = variables.filter(({ role }) => role !== 'graph');
   const panels: Variable[] = [];

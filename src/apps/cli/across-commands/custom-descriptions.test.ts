@@ -78,7 +78,7 @@ test('a detector without probes and suspicions is ranked beside swim, and nothin
   inFolder({}, async (folder) => {
     const flags = `--nodes 12 --crash 1@5s ${FEW}`;
     const both = await ask(folder, `compare --protocol phi-accrual,swim ${flags}`, EXAMPLES);
-    assert.match(both, /^On 12 nodes, swim has the lowest mean time until dead for all/);
+    assert.match(both, /^On 12 nodes, swim has the lowest mean time until all know of a crash/);
     assert.match(both, /phi-accrual\n.*^first suspected [^\n]+ -$.*^false suspicions [^\n]+ -$/ms);
     const probes = await ask(folder, 'compare FOLDER/results --outcome false_suspicions', EXAMPLES);
     assert.match(probes, 'No conclusion for phi-accrual: the protocol has no probes');
@@ -137,7 +137,7 @@ test('results keep a description, so that they are answered without the code', (
     assert.match(stdout, 'With relay, each copy goes out twice.');
     assert.not.match(stdout, 'links fail');
     assert.match(stdout, 'some copies were wasted (waste).');
-    assert.match(stdout, /twice false has the lowest mean waste \(copies\)/i);
+    assert.match(stdout, /^The mean waste \(copies\) is 6\.13 without twice and 13\.13 with twice/);
     assert.match(readFileSync(report, 'utf8'), 'The protocol relay is &lt;b&gt;Relay&lt;/b&gt;.');
   });
 });

@@ -128,7 +128,10 @@ test('a deadline is shown, ranked and required, also for stored runs', async () 
     /^The share delivered in time is 69 % with flood/,
   );
   await ask(`compare ${flags} --deadline 222ms`, async (output, compare) => {
-    assert.match(output, /^Of 2 combinations, flood has the highest share delivered in time/);
+    assert.match(
+      output,
+      /^The share delivered in time is 100 % with flood and 50\.9 % with plumtree/,
+    );
     assert.match(
       await compare('--require delivered_in_time>=0.9'),
       /^With 95 % confidence, flood meets/,

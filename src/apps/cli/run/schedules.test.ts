@@ -118,7 +118,10 @@ test('a time until all know says so if it leaves out some leaves', () =>
     const { stdout } = await run(folder, flags);
     assert.match(stdout, /^The mean share of leaves known to all is 60 %/);
     const trend = await gossip('compare', folder, '--outcome', 'all_left_ms', '--by', 'loss');
-    assert.match(trend.stdout, /^In 2 cases, runs missed a leave.*\d ms \(60 % of leaves known\)/s);
+    assert.match(
+      trend.stdout,
+      /^The mean share of leaves known to all is 60 %.*\nNo row has a comparable value.*\d ms \(60 % of leaves known\)/s,
+    );
   }));
 
 test('answers about a partition say whether swim reconnects, which decides whether it heals', () =>

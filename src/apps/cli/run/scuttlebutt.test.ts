@@ -10,23 +10,28 @@ const BOTH =
 for (const [name, flags, more] of [
   ['the cheaper protocol is faster too', '--parameter threshold=12', /\.$/],
   ['one has false deaths', '--parameter threshold=2', /; .*declared dead/],
-  ['they run under several conditions', '--parameter threshold=12 --loss 0,0.01', /^Overall/],
+  [
+    'they run under several conditions',
+    '--parameter threshold=12 --loss 0,0.01',
+    /^Nodes send 19 to 20 times/,
+  ],
 ]) {
   test(`a headline has the detection time and the traffic if ${name}`, async () => {
     for (const command of ['run', 'compare']) {
       const headline = (await call(`${command} ${BOTH} ${flags}`)).stdout.split('\n').slice(0, 2);
       assert.match(headline.join(), /time until (all know of a crash|dead for all)/);
-      const cost = /odes send [\d.]+ times as many bytes with scuttlebutt.* as with swim/;
+      const cost =
+        /odes send [\d.]+( to [\d.]+)? times as many bytes with scuttlebutt.* as with swim/;
       assert.match(headline.find((sentence) => cost.test(sentence)) ?? '', more, headline.join());
     }
   });
 }
 
-test('in a sweep of sizes, it has the traffic of the largest', async () => {
+test('in a sweep of sizes, it has the range of the traffic', async () => {
   const { stdout } = await call(`run ${BOTH.replace('12', '6,12')}`);
   assert.match(
     stdout.split('\n')[1],
-    'bytes with scuttlebutt on 12 nodes as with swim on 12 nodes',
+    'Nodes send 13 to 21 times as many bytes with scuttlebutt as with swim.',
   );
 });
 

@@ -25,7 +25,7 @@ test('has a headline, a table, and one line with the settings that differ from t
       const [headline, table, notes] = (await said(folder, ...args, '--repetitions', '5')).split(
         '\n\n',
       );
-      assert.match(headline, /^The mean number of rounds is [^\n]*\.$/);
+      assert.match(headline, /^On karate, .* fastest: [\d.]+( to [\d.]+)? rounds.*\.(\n.*\.)?$/);
       const lines = table.replace(/ {2,}/g, '|').split('\n');
       assert.is(
         lines[0],

@@ -54,7 +54,10 @@ test('gives the same results as gossip run under each of the conditions', () =>
     const { [own[0]]: _, ...simulations } = files;
     assert.equal(timeless(filesBelow(simulated)), simulations);
     const compared = await gossip('compare', results);
-    assert.equal(compared.stdout.split('\n').sort(), stdout.split('\n').sort());
+    assert.equal(
+      compared.stdout.split('\n').sort(),
+      stdout.replace('"redraw: run"', '--redraw run').split('\n').sort(),
+    );
   }));
 
 slow(test)('writes a report, figures and tables if the file or flags ask for them', () =>

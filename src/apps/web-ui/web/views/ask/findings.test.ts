@@ -64,7 +64,7 @@ test('a difference that may be chance gets no sentence of its own', async () => 
   const tie = await ask(crash, 'nodes=10&probeTimeout=500,100');
   assert.match(tie.headline, 'no significant difference');
   const few = await ask(broadcast, 'nodes=15&mesh=8,4', 4);
-  assert.match(few.headline, 'too few for a significance test');
+  assert.match(few.headline, 'a significance test needs at least 5 runs');
 });
 
 test('runs that ended with a backlog are not compared', async () => {

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { headlineOf, summaryOf } from '../answer.fixture.ts';
-import { compare } from '../index.ts';
-import { members, NO_CRASH, timed } from '../sample.fixture.ts';
+import { headlineOf, summaryOf } from '../../answer.fixture.ts';
+import { compare } from '../../index.ts';
+import { members, NO_CRASH, timed } from '../../sample.fixture.ts';
 
 const headline = (...samples) => summaryOf(samples).headline;
 const withRuns = (sample, count) => ({
@@ -71,7 +71,7 @@ test('a difference that may be chance names no winner', () => {
     flapping({ loss: 0 }, () => 0),
     flapping({ loss: 0.1 }, (run) => Number(run === 3)),
   );
-  assert.match(rare[0], /more runs to rule out chance\.$/);
+  assert.match(rare[0], /which may be chance: about 150 repetitions would decide it\.$/);
 });
 
 test('a value rises or falls only if it does so at every step', () => {
@@ -89,7 +89,7 @@ test('a threshold ends before the first level that fails', () => {
   const samples = [0, 0, 0, 9, 0].map((deaths, at) => flapping({ loss: at / 10 }, () => deaths));
   assert.is(
     headline(...samples)[0],
-    'Up to loss 0.2, no running node was declared dead; with loss 0.3, 0.9 were per node and hour.',
+    'Up to loss 0.2, no running node was declared dead, but with loss 0.3, 0.9 were per node and hour.',
   );
 });
 

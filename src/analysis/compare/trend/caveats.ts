@@ -2,13 +2,13 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { capitalized, listText } from '../../answer/format.ts';
-import { type Objections, splitRoles } from '../answers/leaders.ts';
 import {
   type Design,
   nameText,
   type Split,
   samplesIn,
   splitBy,
+  splitRoles,
   type Variable,
 } from '../distinguish/variables.ts';
 import { detectedIn, estimate } from '../estimate.ts';
@@ -22,8 +22,12 @@ import {
   type Statistic,
   valuesIn,
 } from '../statistic.ts';
+import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
+
+/** Maps each sample to the objection against the trend point that the sample belongs to. */
+export type Objections = ReadonlyMap<Sample, Objection>;
 
 /** Finds the points whose values are not comparable with those of their competitors, and explains why. */
 export function disputePoints(

@@ -1,0 +1,112 @@
+/** Finds what speaks against the winners, and what tells sides apart if none wins. */
+import { hasAnyFault } from '../../../../simulation/evidence/faults.ts';
+import {
+  OUTCOME,
+  type OutcomeName,
+  preferredOutcome,
+} from '../../../../simulation/record/outcomes.ts';
+import { kindOf } from '../../kinds/index.ts';
+import { defaultStatistic } from '../../statistic.ts';
+import type { Cases, Finding, Lead } from './finding.ts';
+import { findLeads, listLeaders } from './leads.ts';
+import {
+  GREAT_RATIO,
+  isComplete,
+  isSignificant,
+  rankRecorded,
+  ratioOf,
+  type Side,
+  type Standings,
+  samplesOf,
+  spreadOf,
+  withLeaders,
+} from './standings.ts';
+
+/** The outcomes that may tell rows apart if neither the main outcome nor the traffic does. */
+const TIE_BREAKERS: readonly OutcomeName[] = ['delivery_p99_ms', 'agreed_ms', 'false_suspicions'];
+/** Values count as a tie up to this ratio, even if a test can tell them apart. */
+const SIMILAR_RATIO = 1.1;
+
+const isTie = (standings: Standings) =>
+  !isSignificant(standings) || spreadOf(standings) <= SIMILAR_RATIO;
+
+/** Returns a great difference in traffic or, failing that, in another outcome that breaks a tie. */
+export function findCosts(all: readonly Standings[], cases: Cases): Finding[] {
+  const samples = all.flatMap(({ sides }) => samplesOf(sides));
+  const isIntact =
+    all.every(isComplete) &&
+    samples.some(hasAnyFault) &&
+    samples.every(({ runs }) => runs.every(({ delivered }) => delivered === 1));
+  const groups = Map.groupBy(all.flatMap(compareTraffic), ({ costly, cheap }) =>
+    JSON.stringify([costly.name, cheap.name]),
+  );
+  const [pairs] = [...groups.values()].sort((a, b) => b.length - a.length);
+  if (pairs !== undefined) {
+    const [{ statistic, isStanding }] = pairs;
+    return [{ kind: 'traffic', weight: 'cost', statistic, pairs, cases, isStanding, isIntact }];
+  }
+  const [standings] = all.length === 1 ? findTieBreakers(all[0]) : [];
+  if (standings) return [{ kind: 'range', weight: 'cost', standings }];
+  return isIntact ? [{ kind: 'intact', weight: 'detail' }] : [];
+}
+
+/** Compares the traffic of the cheapest side with that of the winner, or else with that of the most expensive side. */
+function compareTraffic(main: Standings) {
+  const samples = samplesOf(main.sides);
+  // Exchange protocols stop counting when the nodes agree, and larger graphs need more messages in any case.
+  const kinds = samples.map(
+    ({ timedKind, conditions }) => `${timedKind?.isBroadcast} ${conditions.nodes}`,
+  );
+  const isStanding =
+    new Set(samples.map(({ settings }) => settings.protocol)).size > 1 &&
+    samples.every(({ timedKind }) => timedKind?.views === 'full');
+  if (new Set(kinds).size > 1 || !(isStanding || isComplete(main))) return [];
+  const [, name] = kindOf(samples[0]).typicalOutcomes(samples);
+  const statistic = defaultStatistic(OUTCOME[preferredOutcome(samples, name as OutcomeName)]);
+  const traffic =
+    statistic.subject !== main.statistic.subject && rankRecorded(main.sides, statistic);
+  if (!traffic || !isComplete(traffic) || traffic.neededRuns > 0) return [];
+  const [cheap] = traffic.ranked;
+  const winner = traffic.ranked.find((entry) => entry.name === main.ranked[0].name);
+  const candidates = [!isTie(main) && winner, (isTie(main) || isStanding) && traffic.ranked.at(-1)];
+  const costly = candidates.find(
+    (entry) =>
+      entry &&
+      cheap.value > 0 &&
+      ratioOf(entry, cheap) >= GREAT_RATIO &&
+      traffic.beats(cheap, entry),
+  );
+  return costly ? [{ place: main.place, statistic, isStanding, costly, cheap }] : [];
+}
+
+function findTieBreakers(main: Standings): Standings[] {
+  return (isTie(main) && isComplete(main) ? TIE_BREAKERS : [])
+    .filter((name) => name !== main.statistic.name)
+    .flatMap((name) => rankRecorded(main.sides, defaultStatistic(OUTCOME[name])) ?? [])
+    .filter((standings) => isSignificant(standings) && spreadOf(standings) >= GREAT_RATIO);
+}
+
+const isGlobal = ({ samples }: Side) => samples[0].knows === 'the whole graph';
+const isLocal = (side: Side) => side.samples[0].knows !== null && !isGlobal(side);
+
+/** Returns what the leaders ask of the nodes, if the sides are algorithms in rounds and that tells them apart. */
+export function findPrice(lead: Lead, all: readonly Standings[]): Finding[] {
+  const sides = lead.standings.flatMap((standings) => standings.sides);
+  const samples = samplesOf(sides);
+  const algorithms = new Set(samples.map(({ algorithm }) => algorithm));
+  if (kindOf(samples[0]).name !== 'rounds' || algorithms.size < 2) return [];
+  const leaders = listLeaders(lead);
+  const baselines = sides.filter(
+    ({ isBaseline, name }) => isBaseline && !lead.names.includes(name),
+  );
+  // If the baseline keeps up without knowing the graph, there is nothing to pay for.
+  const isFree = leaders.some((entry) => entry.isBaseline && isLocal(entry));
+  if (isFree || (baselines.length === 0 && !sides.some(isGlobal))) return [];
+  const local = all.flatMap((standings) => {
+    const ranked = standings.ranked.filter(isLocal);
+    const sides = standings.sides.filter(isLocal);
+    return ranked.length > 1 ? withLeaders({ ...standings, sides, ranked }) : [];
+  });
+  const [localLead] = leaders.some(isGlobal) ? findLeads(local, lead.cases) : [];
+  return [{ kind: 'price', weight: 'description', leaders, baselines, local: localLead }];
+}

@@ -1,0 +1,118 @@
+/** Finds what went wrong in runs, so that a good time or a low cost cannot hide it. */
+import { endsAtRandom, hasEndingFault } from '../../../../simulation/evidence/faults.ts';
+import { OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+import { estimate } from '../../estimate.ts';
+import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
+import { defaultStatistic, type Statistic, valuesIn } from '../../statistic.ts';
+import { MISS_TOLERANCE } from '../../support/claim.ts';
+import { byWeight, type Failure, type Unfinished, type Weight } from './finding.ts';
+import {
+  GREAT_RATIO,
+  isSignificant,
+  type RankOptions,
+  rankRecorded,
+  type Side,
+  type Standings,
+  samplesOf,
+  spreadOf,
+} from './standings.ts';
+
+/** A failure, and whether it sets some sides apart from the others. */
+export type FoundFailure = Failure & { readonly weight: Weight; readonly isUnequal: boolean };
+
+/** The options of `findFailures`. */
+interface FailureOptions extends RankOptions {
+  /** The share of the deliveries that may be missing (default: as many as still let rows be ranked). */
+  readonly tolerance?: number;
+  /** The side that the answer already names as the worst. */
+  readonly worst?: Side;
+}
+
+/**
+ * Returns the failures of sides, the gravest first.
+ *
+ * @param statistic what the answer is about. It counts as a failure only where runs ended without a value.
+ */
+export function findFailures(
+  sides: readonly Side[],
+  statistic: Statistic,
+  { tolerance = MISS_TOLERANCE, worst, ...options }: FailureOptions = {},
+): FoundFailure[] {
+  const samples = samplesOf(sides);
+  const rank = (name: OutcomeName, changes?: Partial<Statistic>) =>
+    name === statistic.name
+      ? null
+      : rankRecorded(sides, { ...defaultStatistic(OUTCOME[name]), ...changes }, options);
+  const isMean = samples.every(({ settings }) => settings.aggregate === 'mean');
+  // The share of the crashes or leaves that became known says more than the number of runs that missed one.
+  const hasShare = ['detection', 'leaves'].includes(statistic.subject);
+  const isAboutReach = statistic.subject === 'reach';
+  return [
+    ...(hasShare ? [] : findUnfinished(sides, statistic, true)),
+    ...toFailure(rank('delivered'), tolerance),
+    ...(isAboutReach
+      ? []
+      : toFailure(rank('residue') ?? rank('reached', isMean ? RIGHT_MEAN : {}))),
+    ...toFailure(rank('largest_part')),
+    ...toFailure(rank('false_deaths')),
+    ...(isAboutRollouts(samples)
+      ? findNoticedRestarts(rank('mistaken_leaves'), rank('detected', NOTICED_RESTARTS), worst)
+      : [...toFailure(rank('mistaken_leaves')), ...toFailure(rank('detected'))]),
+    ...(statistic.name === 'agreed_ms' ? [] : findDisagreement(sides)),
+    ...toFailure(rank('leaves_known')),
+  ].sort((a, b) => byWeight(a, b) || Number(b.isUnequal) - Number(a.isUnequal));
+}
+
+const RIGHT_MEAN = { noun: 'share of nodes that end with the right mean' };
+const NOTICED_RESTARTS = {
+  noun: 'share of restarts that all peers took for a failure',
+  lessIsBetter: true,
+};
+
+/** The outcome must be one that is 0 or 100 % if nothing goes wrong. */
+function toFailure(standings: Standings | null, tolerance = 0): FoundFailure[] {
+  if (standings === null) return [];
+  const { statistic, ranked } = standings;
+  const fails = (value: number) => (statistic.lessIsBetter ? value : 1 - value) > tolerance;
+  const worst = ranked.at(-1)!;
+  if (!fails(worst.value)) return [];
+  const values = valuesIn(worst.samples, statistic);
+  const isRare = 2 * values.filter(fails).length < values.length;
+  const isDoubtful = isRare && !isSignificant(standings) && !fails(ranked[0].value);
+  const isUnequal = isSignificant(standings) || spreadOf(standings) >= GREAT_RATIO;
+  return [{ kind: 'range', standings, weight: isDoubtful ? 'doubt' : 'failure', isUnequal }];
+}
+
+function findUnfinished(
+  sides: readonly Side[],
+  statistic: Statistic,
+  isAlwaysUnequal = false,
+): (Unfinished & FoundFailure)[] {
+  const lacking = sides
+    .map((side) => ({ ...side, ...estimate(side.samples, statistic) }))
+    .filter(({ unfinished, value }) => unfinished > 0 && value === null)
+    .sort((a, b) => b.unfinished / b.runs - a.unfinished / a.runs);
+  if (lacking.length === 0 || statistic.missing === undefined) return [];
+  const isUnequal = isAlwaysUnequal || lacking.length < sides.length;
+  return [{ kind: 'unfinished', statistic, sides: lacking, weight: 'failure', isUnequal }];
+}
+
+/** Finds runs whose views did not agree again, although their faults had ended. */
+function findDisagreement(sides: readonly Side[]): FoundFailure[] {
+  const ending = sides.filter(({ samples }) =>
+    samples.every((sample) => hasEndingFault(sample) && !endsAtRandom(sample)),
+  );
+  return findUnfinished(ending, defaultStatistic(OUTCOME.agreed_ms));
+}
+
+/** Finds the restarts that peers took for failures: mistaken leaves and, in rollouts without leaves, detected crashes. */
+function findNoticedRestarts(
+  leaves: Standings | null,
+  crashes: Standings | null,
+  worst?: Side,
+): FoundFailure[] {
+  if (crashes && leaves?.ranked.at(-1)?.value)
+    return [{ kind: 'restarts', standings: leaves, crashes, weight: 'failure', isUnequal: true }];
+  const isNews = worst === undefined || crashes?.ranked.at(-1)?.name !== worst.name;
+  return [...toFailure(leaves), ...toFailure(isNews ? crashes : null)];
+}

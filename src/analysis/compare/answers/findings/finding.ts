@@ -1,0 +1,134 @@
+/**
+ * What runs can show, as data. Every form of answer lists its findings (list.ts), has them worded (sentences.ts), and
+ * fills its headline with those that weigh most.
+ */
+import type { DraftNote } from '../../../answer/answer.ts';
+import type { Statistic } from '../../statistic.ts';
+import type { Entry, Side, Standings } from './standings.ts';
+
+/** How much a sentence would change a decision, from most to least. */
+const WEIGHTS = [
+  // The runs do not support a conclusion.
+  'objection',
+  // A failure that tells the rows apart, whereas the outcome in question does not.
+  'decisive',
+  // The direct answer to the question, even if that is a tie.
+  'answer',
+  // A fact without which the answer would mislead.
+  'restriction',
+  'failure',
+  'caveat',
+  // A further significant difference, such as another winner under other conditions.
+  'difference',
+  'cost',
+  // A failure in a few runs, which may be chance.
+  'doubt',
+  // How the winner fares, and what it asks of the nodes.
+  'description',
+  'tie',
+  'detail',
+] as const;
+
+export type Weight = (typeof WEIGHTS)[number];
+
+/** A sentence that may go into the headline. */
+export interface Conclusion extends DraftNote {
+  readonly weight: Weight;
+}
+
+/** Orders findings or conclusions by their weight. */
+export function byWeight(first: { weight: Weight }, other: { weight: Weight }): number {
+  return WEIGHTS.indexOf(first.weight) - WEIGHTS.indexOf(other.weight);
+}
+
+/** Gives notes a weight. */
+export function weigh(weight: Weight, notes: readonly DraftNote[]): Conclusion[] {
+  return notes.map((note) => ({ ...note, weight }));
+}
+
+/** Takes the first note as the answer, later warnings as its caveats, and the rest as details. */
+export function answerWith(notes: readonly DraftNote[]): Conclusion[] {
+  return notes.map((note, index) => ({
+    ...note,
+    weight: index === 0 ? 'answer' : note.level === 'warning' ? 'caveat' : 'detail',
+  }));
+}
+
+/** The sets of conditions under which sides are compared. */
+export interface Cases {
+  readonly count: number;
+  /** What they are, with the preposition that they take: "on" "graphs", or "for" "values of loss". */
+  readonly preposition: string;
+  readonly noun: string;
+}
+
+/** The named sides are among the leaders in these standings. */
+export interface Lead {
+  readonly kind: 'lead';
+  readonly names: readonly string[];
+  readonly standings: readonly Standings[];
+  readonly cases: Cases;
+  /** Whether no side beats another in any other case. */
+  readonly isTieElsewhere?: boolean;
+}
+
+/** The values of a statistic, from the best side to the worst. */
+export interface Range {
+  readonly kind: 'range';
+  readonly standings: Standings;
+}
+
+/** Some runs ended without a value. */
+export interface Unfinished {
+  readonly kind: 'unfinished';
+  readonly statistic: Statistic;
+  /** The sides that have such runs, the worst first. */
+  readonly sides: readonly (Side & { readonly unfinished: number; readonly runs: number })[];
+}
+
+/** Something that went wrong. */
+export type Failure =
+  | Range
+  | Unfinished
+  /** Peers took restarts for failures, both with leaves and without. */
+  | { readonly kind: 'restarts'; readonly standings: Standings; readonly crashes: Standings };
+
+/** One side sends far more than another. */
+export interface Traffic {
+  readonly kind: 'traffic';
+  readonly statistic: Statistic;
+  /** The two sides, in each case in which this holds. */
+  readonly pairs: readonly { place: string; costly: Entry; cheap: Entry }[];
+  readonly cases: Cases;
+  /** Whether nodes send this traffic all the time, so that it matters to a choice between protocols whichever wins. */
+  readonly isStanding: boolean;
+  /** Whether all runs delivered everything despite their faults. */
+  readonly isIntact: boolean;
+}
+
+/** What the leading algorithms ask of the nodes. */
+export interface Price {
+  readonly kind: 'price';
+  readonly leaders: readonly Entry[];
+  /** The baseline under the same conditions. Empty if it is a leader. */
+  readonly baselines: readonly Side[];
+  /** The lead among the algorithms that need no knowledge of the whole graph, if a leader does need it. */
+  readonly local?: Lead;
+}
+
+/** One thing that the runs show. */
+export type Finding = { readonly weight: Weight } & (
+  | Lead
+  /** A headline has room for one sentence besides the answer, so a failure shares it with a standing cost. */
+  | (Failure & { readonly cost?: Traffic })
+  | Traffic
+  | Price
+  /** Of all settings, this one moves the best row's value most. */
+  | { readonly kind: 'effect'; readonly label: string; readonly standings: Standings }
+  /** The sides only repeat one experiment. */
+  | { readonly kind: 'replicates'; readonly noun: string; readonly standings: Standings }
+  /** All runs delivered everything despite their faults. */
+  | { readonly kind: 'intact' }
+  /** No side has a comparable value. */
+  | { readonly kind: 'unknown'; readonly statistic: Statistic }
+);
