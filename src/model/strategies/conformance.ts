@@ -1,6 +1,7 @@
 import { createStrategyCases, type StrategyCase } from './conformance-cases.ts';
 import { GUARD_LENGTH, simulateLearning } from './conformance-learning.ts';
 import { MEASURES, type Measure, type Strategy, type View } from './strategy.ts';
+import { describeUndeclared } from './undeclared.ts';
 
 /** A rule that a strategy violates. */
 export interface StrategyFinding {
@@ -84,7 +85,7 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
   const measures = new Proxy(Object.freeze(given), {
     get(target, key) {
       if (key in target || typeof key === 'symbol') return Reflect.get(target, key);
-      problems.set('measures listed', unlisted(key));
+      problems.set('measures listed', describeUndeclared('weigh', 'measures', key));
       // Return the measure even though the strategy did not declare it. Returning undefined would cause further errors,
       // and those would be reported too.
       return MEASURES.includes(key as Measure)
@@ -180,12 +181,6 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
     problems.set('weights finite', 'the weights add up to Infinity; their sum must be finite');
   }
   return problems;
-}
-
-function unlisted(key: string): string {
-  return MEASURES.includes(key as Measure)
-    ? `the function "weigh" reads the undeclared measure "${key}"; add it to the strategy's "measures" list`
-    : `the function "weigh" reads "${key}", which is not a measure; the measures are ${MEASURES.join(', ')}`;
 }
 
 function padded(values: Float64Array, beyond: number): Float64Array {

@@ -1,6 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { HostConfiguration, Learner, LearningOrigin } from '../index.ts';
 import type { Learning, Strategy, View } from './strategy.ts';
+import { diagnoseHook } from './undeclared.ts';
 
 type Graph = HostConfiguration['graph'];
 
@@ -87,12 +88,22 @@ function createLearner(
       kept.fill(0);
       keptForNeighbors.fill(0);
       if (begin === undefined) return;
-      for (let node = 0; node < nodeCount; node++)
-        begin(getView(node, values[node], 0), parameters);
+      for (let node = 0; node < nodeCount; node++) {
+        const view = getView(node, values[node], 0);
+        try {
+          begin(view, parameters);
+        } catch (error) {
+          throw diagnoseHook(error, 'begin', begin, view, parameters);
+        }
+      }
     },
     weigh(node, value, round, out) {
       const view = getView(node, value, round);
-      strategy.weigh(view, parameters, out);
+      try {
+        strategy.weigh(view, parameters, out);
+      } catch (error) {
+        throw diagnoseHook(error, 'weigh', strategy.weigh.bind(strategy), view, parameters, out);
+      }
       for (let k = 0; k < view.degree; k++) {
         if (out[k] >= 0 && out[k] < Number.POSITIVE_INFINITY) continue;
         throw inputError(
@@ -104,10 +115,23 @@ function createLearner(
       if (tell === undefined) return;
       // Clear the array first: it is reused, so it still holds another node's data.
       for (let i = 0; i < numbers.told; i++) piggybacked[i] = 0;
-      tell(getView(node, value, round), parameters, piggybacked);
+      const view = getView(node, value, round);
+      try {
+        tell(view, parameters, piggybacked);
+      } catch (error) {
+        throw diagnoseHook(error, 'tell', tell, view, parameters, piggybacked);
+      }
     },
     receive(node, slot, value, round, piggybacked) {
-      hear?.(getView(node, value, round), parameters, slot - offsets[node], piggybacked);
+      if (hear !== undefined) {
+        const view = getView(node, value, round);
+        const partner = slot - offsets[node];
+        try {
+          hear(view, parameters, partner, piggybacked);
+        } catch (error) {
+          throw diagnoseHook(error, 'hear', hear, view, parameters, partner, piggybacked);
+        }
+      }
       lastMet[slot] = round;
     },
   };

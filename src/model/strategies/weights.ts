@@ -1,6 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
 import type { Parameters, Strategy } from './strategy.ts';
+import { diagnoseHook } from './undeclared.ts';
 import { createView, type NodeData } from './view.ts';
 
 /** The weights that a strategy gives to all edges of a graph. */
@@ -45,7 +46,11 @@ export function weigh(
     moveTo(node);
     outs[end - begin] ??= new Float64Array(end - begin);
     const out = outs[end - begin];
-    strategy.weigh(view, parameters, out);
+    try {
+      strategy.weigh(view, parameters, out);
+    } catch (error) {
+      throw diagnoseHook(error, 'weigh', strategy.weigh.bind(strategy), view, parameters, out);
+    }
     let sum = 0;
     for (let slot = begin; slot < end; slot++) {
       const weight = out[slot - begin];
