@@ -1,5 +1,5 @@
 // Compiled, never run: what the types of the package allow, and what they refuse.
-import { type Row, readGraph, type Simulation, simulate } from 'gossip';
+import { type Row, readGraph, type Simulation, type Strict, simulate, type TimedRow } from 'gossip';
 import type { Graph, OwnMeasure } from 'gossip/measures';
 import { MEASURES, type Strategy } from 'gossip/strategies';
 
@@ -27,6 +27,23 @@ const inTime = [
 export const shares: number[] = inTime.map(({ rows }) => rows[0].delivered);
 // @ts-expect-error A run in time has no rounds.
 export const none: number = inTime[0].rows[0].num_rounds;
+
+export const anyColumn: unknown[] = [row.rounds, row.num_roundz];
+const strict: Strict<Row, 'residue'> = row;
+export const known: unknown[] = [
+  strict.num_rounds satisfies number,
+  strict.cut_off,
+  strict.residue,
+];
+// @ts-expect-error The column is num_rounds.
+strict.rounds;
+// @ts-expect-error There is no such column.
+strict.num_roundz;
+const strictTimed: Strict<TimedRow> = inTime[0].rows[0];
+export const share: number = strictTimed.delivered;
+// @ts-expect-error A timed run has no rounds.
+strictTimed.num_rounds;
+
 const inRounds = [
   await simulate('0 1', { protocol: 'push', protocols: {} }),
   await simulate({ nodes: 10 }),

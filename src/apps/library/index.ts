@@ -22,6 +22,7 @@ export type {
   Row,
   Simulation,
   SimulationWithRounds,
+  Strict,
   TimedRow,
   TimedSimulation,
 } from './simulation.ts';

@@ -167,3 +167,14 @@ export interface TimedSimulation extends Omit<Simulation, 'rows'> {
   /** One row per run, ordered by algorithm, parameter combination and repetition. */
   readonly rows: readonly TimedRow[];
 }
+
+/**
+ * A `Row` or `TimedRow` without the index signature, so that a misspelled column does not compile. `Further` names the
+ * other columns that you read, such as `residue` or a parameter of your strategy.
+ *
+ * @example
+ * const rows: readonly Strict<Row, 'residue'>[] = (await simulate(graph, options)).rows;
+ */
+export type Strict<Loose extends Row | TimedRow, Further extends string = never> = {
+  [Column in keyof Loose as string extends Column ? never : Column]: Loose[Column];
+} & { readonly [Column in Further]?: Row[string] };
