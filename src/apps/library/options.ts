@@ -35,8 +35,9 @@ export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'n
     | Readonly<Record<string, number>>
     | ReadonlyMap<string | number, number>;
   /**
-   * The algorithm by which a node chooses its partner. If several algorithms are listed, they are all simulated with
-   * the same random draws. Default: `default`, which picks any neighbor.
+   * The algorithm by which a node chooses its partner, or `all` for the 28 of the original Python implementation and
+   * those of `strategies`. Several algorithms are simulated with the same random draws. Default: `default`, which picks
+   * any neighbor.
    */
   readonly algorithm?: Sweep<string>;
   /**

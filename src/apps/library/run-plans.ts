@@ -13,18 +13,18 @@ import { createHost } from '../../engine/index.ts';
 import { labelOf } from '../../graph/index.ts';
 import { betweenness } from '../../graph/measures/betweenness/betweenness.ts';
 import { eigenvector } from '../../graph/measures/eigenvector.ts';
-import { hubScore } from '../../graph/measures/hub-score.ts';
 import { communities } from '../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { settingValues } from '../../model/setting-values.ts';
 import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
 import type { Measurer } from '../../simulation/index.ts';
 import type { Manifest } from '../../simulation/manifests/index.ts';
+import { requireScores } from '../../simulation/networks/unique-scores.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
 import { type CommonOutcomeCells, cutOffText, OUTCOME } from '../../simulation/record/outcomes.ts';
 import { executeRun, executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
-import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
+import { estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
 import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import {
   createUnstoredManifest,
@@ -180,7 +180,7 @@ function createMeasurer(
   const known = new Map<string, unknown>();
   return {
     measure(planned, measures, seed) {
-      const { graph, name } = planned.source;
+      const { graph } = planned.source;
       function once<T>(measure: string, compute: () => T): T {
         const key = `${planned.words} ${seed} ${measure}`;
         if (!known.has(key)) known.set(key, compute());
@@ -197,8 +197,8 @@ function createMeasurer(
             notice(estimateNotice(planned.source, sample, found.errorBound));
           return found.scores;
         },
-        eigenvector: () => definedScores(name, 'eigenvector centrality', leading()),
-        hubScore: () => definedScores(name, 'the hub score', hubScore(graph, leading())),
+        eigenvector: () => requireScores(planned.source, 'eigenvector', leading()),
+        hubScore: () => requireScores(planned.source, 'hubScore', leading()),
       });
     },
   };

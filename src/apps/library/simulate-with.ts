@@ -86,7 +86,7 @@ export async function planCall(
 }
 
 async function planOptions(
-  options: SweepOptions,
+  options: SweepOptions & { readonly baseline?: string },
   known: readonly string[],
   graph?: GraphSource,
   notices: readonly Message[] = [],
@@ -100,6 +100,7 @@ async function planOptions(
     resources: { graphs, simulations: [plainSimulation(name, '')] },
     strategies: strategiesWith(options),
     request,
+    baseline: options.baseline,
   });
   if (problems.length > 0) throw joinErrors(problems.map(({ error }) => error));
   const plans = planned.map(({ plan }) => plan);
@@ -110,7 +111,8 @@ async function planOptions(
       ...(graph?.warnings ?? []),
       ...notices,
       ...warnings,
-      ...plans.flatMap((plan) => [...fileOrderNotices(plan), ...plan.warnings]),
+      ...fileOrderNotices(plans),
+      ...plans.flatMap((plan) => plan.warnings),
     ],
   };
 }

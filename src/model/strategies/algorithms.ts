@@ -1,19 +1,25 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { CodeHashes } from '../../base/plugins/hashes.ts';
-import {
-  createRegistry,
-  type PluginKind,
-  type Registry,
-  suggestion,
-} from '../../base/plugins/registry.ts';
+import { createRegistry, type PluginKind, type Registry } from '../../base/plugins/registry.ts';
 import type { MemoryKind } from '../index.ts';
 import { createProtocols, type Protocols } from '../protocols/protocols.ts';
 import { BUILTIN_STRATEGIES } from './builtin-strategies.gen.ts';
-import { isBaseName, listAlgorithmNames, parseAlgorithmName, quoted } from './name.ts';
+import {
+  findNearestAlgorithm,
+  foldName,
+  isAllKeyword,
+  isBaseName,
+  listAlgorithmNames,
+  matchAlgorithmNames,
+  parseAlgorithmName,
+  quoted,
+} from './name.ts';
 import { strategyShape } from './shape.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
 
 const BUILTIN_NAMES = Object.keys(BUILTIN_STRATEGIES);
+/** The built-in strategies that the original Python implementation does not have. */
+const ADDED_NAMES = BUILTIN_NAMES.slice(BUILTIN_NAMES.indexOf('community_based') + 1);
 
 /** The plugin definition for strategies. */
 export const STRATEGY: PluginKind<Strategy> = {
@@ -34,7 +40,8 @@ export const STRATEGY: PluginKind<Strategy> = {
 /** The only built-in strategy that has no memory variants in the original Python implementation. */
 const WITHOUT_MEMORY = 'community_based';
 
-const priorPartnerFactor: ParameterSchema = {
+/** The parameter that memory adds to a strategy. */
+export const priorPartnerFactor: ParameterSchema = {
   type: 'number',
   description: 'factor that multiplies the weight of a previous partner',
   default: 0.5,
@@ -73,13 +80,10 @@ export function createStrategies(
   const names = bases.flatMap((base) => listAlgorithmNames(base, base !== WITHOUT_MEMORY));
 
   function parseKnown(name: string) {
-    const { base, memory } = parseAlgorithmName(name);
-    if (names.includes(name)) return { base, memory };
-    throw inputError(
-      bases.includes(base)
-        ? `${name}: ${base} has no version with memory; use ${base}`
-        : `unknown algorithm ${quoted(name)}${suggestion(name, names)} Available: ${bases.join(', ')}; all except ${WITHOUT_MEMORY} also accept the suffix _memory or _complex_memory`,
-    );
+    if (!names.includes(name) && /^[\w-]{1,80}$/.test(name))
+      throw inputError(describeUnknownAlgorithm(name, bases, names));
+    // This throws for any other unknown name, such as a path.
+    return parseAlgorithmName(name);
   }
 
   return {
@@ -95,4 +99,36 @@ export function createStrategies(
       return { name, base, memory, strategy, ...origin, parameters };
     },
   };
+}
+
+/** Whether the keyword `all` includes an algorithm: those of the original Python implementation, and custom ones. */
+export function isIncludedInAll(name: string, isCustom: boolean): boolean {
+  return isCustom || !ADDED_NAMES.some((base) => listAlgorithmNames(base).includes(name));
+}
+
+/** Returns the error message for a spelling that several algorithms share, or null if `given` is not one. */
+export function describeAmbiguity(given: string, names: readonly string[]): string | null {
+  const matches = matchAlgorithmNames(given, names);
+  if (matches.length < 2) return null;
+  return `the algorithm ${quoted(given)} is ambiguous: write ${matches.join(' or ')}`;
+}
+
+function describeUnknownAlgorithm(
+  name: string,
+  bases: readonly string[],
+  names: readonly string[],
+): string {
+  if (isAllKeyword(name, names))
+    return `${quoted(name)} stands for several algorithms, but only one can run here: name one, such as default, or run them all with "gossip run --algorithm all"`;
+  const ambiguity = describeAmbiguity(name, names);
+  if (ambiguity !== null) return ambiguity;
+  const suffix = listAlgorithmNames('').find(
+    (ending) => ending && foldName(ending) === foldName(name),
+  );
+  if (suffix !== undefined)
+    return `${quoted(name)} is not an algorithm, but a suffix that adds memory to a strategy: use a name such as default${suffix} or weighted_factor${suffix}`;
+  if (matchAlgorithmNames(name, listAlgorithmNames(WITHOUT_MEMORY).slice(1)).length > 0)
+    return `${name}: ${WITHOUT_MEMORY} has no version with memory; use ${WITHOUT_MEMORY}`;
+  const near = findNearestAlgorithm(name, names);
+  return `unknown algorithm ${quoted(name)}${near === null ? '.' : `; did you mean ${near}?`} Available: ${bases.join(', ')}; all except ${WITHOUT_MEMORY} also accept the suffix _memory or _complex_memory`;
 }

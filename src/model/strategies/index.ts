@@ -6,7 +6,12 @@ export {
   type Knowledge,
   knowledge,
 } from './describe-strategy.ts';
-export { listAlgorithmNames, parseAlgorithmName } from './name.ts';
+export {
+  isAllKeyword,
+  listAlgorithmNames,
+  parseAlgorithmName,
+  resolveAlgorithmName,
+} from './name.ts';
 export { createParameterSchema, executions } from './parameters.ts';
 export type { Measure, ParameterSchema, Parameters, Strategy, View } from './strategy.ts';
 export type { NodeMeasures } from './view.ts';

@@ -43,6 +43,17 @@ export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs:
   return isStored ? valueList!.replaceAll(',', ' ') : undefined;
 }
 
+function resolveStartKind({ valueList }: GraphSource, spec: SimulationSpec): Start['kind'] {
+  const random = spec.randomInitialization ?? valueList === null;
+  return spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
+}
+
+/** Whether the start values or the sources on a graph are random, so that `redraw` has an effect. */
+export function hasRandomStart(source: GraphSource, spec: SimulationSpec): boolean {
+  const kind = resolveStartKind(source, spec);
+  return kind === 'random' || (kind === 'source' && (spec.source ?? 'random') === 'random');
+}
+
 /**
  * Determines the start values of a graph's nodes. `start` takes precedence over `valueList` and `randomInitialization`,
  * the fields of the original Python implementation. Adds a warning for each field that is ignored.
@@ -51,8 +62,7 @@ export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs:
  */
 export function resolveStart(source: Selectable, spec: SimulationSpec, warnings: Message[]): Start {
   const { graph, valueList, file, name } = source;
-  const random = spec.randomInitialization ?? valueList === null;
-  const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
+  const kind = resolveStartKind(source, spec);
   if (spec.source !== undefined && kind !== 'source') {
     throw inputError(
       msg`${setting('source')} is set to ${spec.source}, but ${setting('start')} is "${kind}": add ${setting({ start: 'source' })}`,

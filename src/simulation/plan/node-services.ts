@@ -85,7 +85,9 @@ function* findProblems(plan: SimulationPlan): Generator<Message> {
     // Several settings imply a latency, and each kind of fault has its own flag.
     const given = typeof value === 'object' ? setting(name) : setting({ [name]: value });
     const lacking = name === 'latency' ? 'timed simulations' : name === 'faults' ? 'faults' : given;
-    yield msg`node services do not support ${lacking}: ${IN_MEMORY}`;
+    yield name === 'redraw'
+      ? msg`node services do not support ${given}, which is the default with ${setting({ algorithm: 'all' })}: set ${setting({ redraw: 'graph' })}, or ${IN_MEMORY}`
+      : msg`node services do not support ${lacking}: ${IN_MEMORY}`;
   }
   const { learning, attributes = [], edgeAttributes = [] } = algorithm.strategy;
   if (learning !== undefined)

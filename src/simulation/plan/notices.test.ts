@@ -69,7 +69,8 @@ test('explains the order of nodes once for all graphs', async () => {
   const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} } });
   const plan = await planOne({ name: 's', spec, place: 'here' }, graphs, strategies, 1);
   assert.equal(plan.warnings, []);
-  const notices = fileOrderNotices(plan);
+  assert.equal(fileOrderNotices([plan]), []);
+  const notices = fileOrderNotices([plan, plan]);
   assert.is(notices.length, 1);
   assert.match(
     render(notices[0], spellFlag),

@@ -4,7 +4,6 @@ import { formatCount } from '../../base/text/index.ts';
 import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
-import type { Start } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
@@ -12,6 +11,7 @@ import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settin
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
+import { hasRandomStart } from '../networks/start.ts';
 import { findUploadAttribute } from '../networks/uploads.ts';
 import { faultTimes } from './model/fault-times.ts';
 
@@ -21,10 +21,11 @@ interface Planned {
   readonly spec: SimulationSpec;
   /** The spec before it was planned. */
   readonly given: SimulationSpec;
+  readonly hasDefaultRedraw?: true;
   readonly algorithm: LoadedStrategy;
   readonly protocol: LoadedProtocol;
   readonly executions: readonly Parameters[];
-  readonly graphs: readonly { readonly source: GraphSource; readonly start: Start }[];
+  readonly graphs: readonly { readonly source: GraphSource }[];
 }
 
 /** Maximum number of graphs named in a notice. */
@@ -54,7 +55,7 @@ export function collectNotices(plan: Planned): Message[] {
  * Checks whether nodes take turns in the order in which the graph's file lists them. If so, the order of the file's
  * lines affects the results.
  */
-export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
+function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
   return (
     !isTimed(spec) &&
     graph.labels !== null &&
@@ -63,12 +64,30 @@ export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): b
   );
 }
 
+type Ordered = Pick<Planned, 'graphs' | 'spec' | 'executions'>;
+
 /**
- * Returns a notice if nodes take turns in the order of their graph's file. It is not among a plan's warnings, because
+ * Returns the graphs on which a ranking depends on the order of the file: they have several rows, and the nodes of
+ * some row take turns in that order.
+ *
+ * @param isExplained whether to include the graphs with a single row
+ */
+export function findFileOrderGraphs(
+  plans: readonly Ordered[],
+  isExplained = false,
+): Planned['graphs'] {
+  const uses = plans.flatMap((plan) => plan.graphs.map(({ source }) => ({ source, plan })));
+  return [...Map.groupBy(uses, ({ source }) => source.name).values()]
+    .filter((same) => isExplained || same.length > 1 || same[0].plan.executions.length > 1)
+    .flatMap((same) => same.find(({ source, plan }) => runsInFileOrder(source, plan.spec)) ?? []);
+}
+
+/**
+ * Returns a notice if a ranking depends on the order of a graph's file. It is not among a plan's warnings, because
  * `summarizeReadGraphs` says the same. Call this function where that summary is not shown.
  */
-export function fileOrderNotices({ graphs, spec }: Pick<Planned, 'graphs' | 'spec'>): Message[] {
-  const named = graphs.filter(({ source }) => runsInFileOrder(source, spec));
+export function fileOrderNotices(plans: readonly Ordered[]): Message[] {
+  const named = findFileOrderGraphs(plans);
   if (named.length === 0) return [];
   return [
     msg`${formatGraphNames(named)}: nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set ${setting({ orderNodes: 'name' })}`,
@@ -130,7 +149,8 @@ function unusedAttributes({ graphs, spec }: Planned): Message[] {
   ].filter((notice) => notice !== false);
 }
 
-function formatGraphNames(graphs: Planned['graphs']): string {
+/** Names the first few graphs, and counts the others. */
+export function formatGraphNames(graphs: Planned['graphs']): string {
   const names = graphs.slice(0, MAX_NAMED_GRAPHS).map(({ source }) => source.name);
   const more = graphs.length - names.length;
   return more === 0
@@ -139,19 +159,22 @@ function formatGraphNames(graphs: Planned['graphs']): string {
 }
 
 /** Returns a notice for each field that has no effect, or an unwanted effect, given the other fields of the spec. */
-function ineffectiveFields({ spec, given, graphs, protocol }: Planned): Message[] {
+function ineffectiveFields({
+  spec,
+  given,
+  hasDefaultRedraw,
+  graphs,
+  protocol,
+}: Planned): Message[] {
   const { aggregate, tolerance, redraw, faults, until } = spec;
-  const isDrawn = graphs.some(
-    ({ start }) =>
-      start.kind === 'random' || (start.kind === 'source' && start.source === 'random'),
-  );
+  const isDrawn = graphs.some(({ source }) => hasRandomStart(source, spec));
   const notices: Message[] = [];
   if (aggregate !== 'mean' && tolerance !== simulationSpec.shape.tolerance.parse(undefined)) {
     notices.push(
       msg`${setting('tolerance')} has no effect, since ${setting('aggregate')} is "${aggregate}", not "mean"`,
     );
   }
-  if (redraw === 'run' && !isDrawn && graphs.length > 0) {
+  if (redraw === 'run' && !hasDefaultRedraw && !isDrawn && graphs.length > 0) {
     notices.push(
       msg`${setting({ redraw })} has no effect, since neither the start values nor the source is random`,
     );

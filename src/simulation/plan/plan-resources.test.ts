@@ -115,6 +115,7 @@ test('the command line, the page and a cluster make the same plan', async () => 
   const specs = [
     {},
     { algorithm: 'weighted_factor_memory', factor: [1.5, 2], priorPartnerFactor: [0] },
+    { algorithm: 'CommunityProbabilities' },
     { factor: [2] },
     { graphSelector: { matchLabels: { name: 'path-b' } }, start: 'source', source: 2 },
     { ...of('t'), maxRounds: 9, visualize: true },

@@ -6,7 +6,9 @@ import {
   msg,
   setting,
 } from '../../base/errors/index.ts';
-import type { GraphSource } from '../../graph/index.ts';
+import type { Graph, GraphSource } from '../../graph/index.ts';
+import { eigenvector } from '../../graph/measures/eigenvector.ts';
+import type { Scores } from '../../graph/measures/finding.ts';
 import { parseNodeTable } from '../../graph/node-data/node-table.ts';
 import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
@@ -15,13 +17,16 @@ import { MAX_FILE_NAME_LENGTH } from '../manifests/manifest.ts';
 import { withNodeLabels } from '../networks/named-nodes.ts';
 import { generateNodesGraph, withNodes } from '../networks/nodes-graph.ts';
 import { type LabeledGraph, selectGraphs } from '../networks/select-graphs.ts';
+import { hasRandomStart } from '../networks/start.ts';
 import { withNodeTable } from '../networks/with-node-table.ts';
-import { attempt, expand, type Problem } from '../requests/expand.ts';
+import { attempt, expand, type Problem, type Row } from '../requests/expand.ts';
 import { parseRequest, type Request } from '../requests/parse-request.ts';
 import type { SharedWork } from '../requests/shared-work.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
 import { drawSeed } from './draw-seed.ts';
 import { drawMeasurement } from './measurement.ts';
+import { createMismatchFinder, judgeMismatches, type Mismatch } from './mismatches.ts';
+import { inferModeWith } from './model/time-settings.ts';
 import { planOn, type SimulationPlan, withMeasurement } from './plan.ts';
 import { describeSweep, withoutRepeatedWarnings } from './sweep-notices.ts';
 
@@ -50,6 +55,10 @@ export interface PlanInput {
   readonly nodeTables?: ReadonlyMap<string, string>;
   /** Memory limit for the graph that is generated from `nodes`, in bytes. Default: no limit. */
   readonly maxBytes?: number;
+  /** The algorithm that the others will be compared with, as the user wrote it. It must apply to some graph. */
+  readonly baseline?: string;
+  /** Computes eigenvector centralities, which decide where some algorithms apply. Pass it to use a cache. */
+  readonly eigenvector?: (graph: Graph) => Scores;
 }
 
 /** A planned Simulation that is ready to run. */
@@ -83,18 +92,25 @@ export interface Planning {
  * Plans Simulations on the graphs that they select, once for each combination of the request's values. Every interface
  * uses this function. Graphs are sorted by name, because their order affects the simulation id. Simulations without a
  * seed share one random seed, so that their runs are paired, and live Simulations without a measurement token share one
- * new token.
+ * new token. An algorithm is left out on a graph that it does not apply to, if another algorithm runs there.
  *
  * @throws GossipError `input` if there are too many combinations
  */
 export async function planResources(input: PlanInput): Promise<Planning> {
   const { resources, strategies, request = parseRequest({}), complete = (graph) => graph } = input;
   const expansion = await expand(request, resources.simulations, strategies);
-  const [warnings, problems] = [[...expansion.warnings], [...expansion.problems]];
+  const warnings = [...expansion.warnings];
+  const problems = [...expansion.problems];
   const graphs = resources.graphs.toSorted(({ name: a }, { name: b }) => (a < b ? -1 : 1));
-  const [drawnSeed, drawnMeasurement] = [drawSeed(), drawMeasurement()];
+  const drawnSeed = drawSeed();
+  const drawnMeasurement = drawMeasurement();
+  const hasSeveralAlgorithms =
+    new Set(expansion.rows.map(({ algorithm }) => algorithm.name)).size > 1;
+  const findMismatch = createMismatchFinder(input.eigenvector ?? eigenvector);
+  const mismatches: Mismatch[] = [];
   const planned = new Map<string, PlannedSimulation>();
-  for (const { simulation: given, shared } of expansion.rows) {
+  for (const row of expansion.rows) {
+    const { simulation: given, shared, algorithm } = row;
     const { seed = drawnSeed } = given.spec;
     await attempt(problems, given, async () => {
       if (request.lists.nodes !== undefined && graphs.length > 0) {
@@ -103,7 +119,7 @@ export async function planResources(input: PlanInput): Promise<Planning> {
           { field: 'spec.nodes' },
         );
       }
-      const { simulation, shape } = await withNodes(
+      const { simulation: sized, shape } = await withNodes(
         withTableNodes(withLatencyTable(given, input), input),
         strategies,
         request.lists.redraw !== undefined,
@@ -111,9 +127,20 @@ export async function planResources(input: PlanInput): Promise<Planning> {
       const { unread = [] } = resources;
       const generated =
         shape && (unread.length > 0 ? [] : [generateNodesGraph(shape, seed, input.maxBytes)]);
-      const selected = (generated ?? selectGraphs(simulation, graphs, unread)).map((graph) =>
-        complete(withNodeTable(graph, simulation)),
+      const candidates = (generated ?? selectGraphs(sized, graphs, unread)).map((graph) =>
+        complete(withNodeTable(graph, sized)),
       );
+      const whole = withRedrawDefault(sized, row, candidates);
+      const selected: GraphSource[] = [];
+      for (const source of candidates) {
+        const planAlone = () => planOn(whole, [source], strategies, seed);
+        const error = hasSeveralAlgorithms && (await findMismatch(algorithm.strategy, planAlone));
+        if (error) mismatches.push({ error, simulation: given, algorithm, source });
+        else selected.push(source);
+      }
+      const isPartial = selected.length < candidates.length;
+      if (isPartial && selected.length === 0) return;
+      const simulation = isPartial ? withoutSelector(whole) : whole;
       const { measurement = drawnMeasurement } = simulation.spec;
       const plan = withMeasurement(
         {
@@ -133,12 +160,41 @@ export async function planResources(input: PlanInput): Promise<Planning> {
     });
   }
   const rows = [...planned.values()];
-  warnings.push(...describeSweep(rows, request, resources.simulations));
+  const leftOut = judgeMismatches(
+    mismatches,
+    rows.map(({ plan }) => plan),
+    input.baseline,
+  );
+  warnings.push(...leftOut.warnings, ...describeSweep(rows, request, resources.simulations));
   return {
-    planned: withoutRepeatedWarnings(rows, request),
+    planned: withoutRepeatedWarnings(rows),
     warnings: distinctMessages(warnings),
-    problems,
+    // After another problem, a mismatch may only seem fatal, because the other algorithms have no plans.
+    problems: problems.length > 0 ? problems : leftOut.problems,
   };
+}
+
+/**
+ * With the algorithm `all`, draws a random start again for each run, so that the ranking does not rest on one draw.
+ * `graphs` includes those that the row's algorithm is left out on, because rows must agree in `redraw` to be compared.
+ */
+function withRedrawDefault(
+  simulation: SimulationSource,
+  { isAmongAll, protocol }: Row,
+  graphs: readonly GraphSource[],
+): SimulationSource {
+  const { spec, hasDefaultRedraw } = simulation;
+  const isRedrawn =
+    isAmongAll &&
+    hasDefaultRedraw &&
+    inferModeWith(spec, protocol.protocol) !== 'broadcasts' &&
+    graphs.some((graph) => hasRandomStart(graph, spec));
+  return isRedrawn ? { ...simulation, spec: { ...spec, redraw: 'run' } } : simulation;
+}
+
+/** Removes the selector, with which a cluster would find the graphs that were left out. */
+function withoutSelector(simulation: SimulationSource): SimulationSource {
+  return { ...simulation, spec: { ...simulation.spec, graphSelector: { matchLabels: {} } } };
 }
 
 /** If `latency` names a file, replaces it with the table that was read from that file. */

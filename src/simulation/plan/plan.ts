@@ -162,7 +162,7 @@ export async function planOn(
     const context = { spec, algorithm, protocol, place, warnings, graphCount: graphs.length };
     planned.push(await planGraph(graph, context, connections?.[index]));
   }
-  const { name, spec: given } = simulation;
+  const { name, spec: given, hasDefaultRedraw } = simulation;
   const faults = await withErrorPlace(place, () => withSelectedCounts(spec, planned));
   // By default, a run outlasts its rolling restarts, whose lengths are known only now that the graphs are planned.
   const sized = withRolloutSizes(
@@ -171,7 +171,15 @@ export async function planOn(
   );
   const hasRollout = listFaults(faults).some(({ kind }) => kind === 'rollingRestart');
   const { items, duration } = hasRollout ? await resolveTime(sized) : spec;
-  const parts = { name, given, algorithm, protocol, executions: combinations, graphs: planned };
+  const parts = {
+    name,
+    given,
+    hasDefaultRedraw,
+    algorithm,
+    protocol,
+    executions: combinations,
+    graphs: planned,
+  };
   warnings.push(...collectNotices({ ...parts, spec: { ...spec, items, duration, faults: sized } }));
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => checkVisualizable(source)));
   const { connect } = given;

@@ -13,7 +13,7 @@ import { visibleLine } from '../../base/text/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { getComponents } from '../networks/connected-graph.ts';
 import type { Connection } from '../networks/connection.ts';
-import { runsInFileOrder } from './notices.ts';
+import { findFileOrderGraphs } from './notices.ts';
 import type { PlannedGraph, SimulationPlan } from './plan.ts';
 
 /** If more files than this were read, a single summary line replaces the lines for the individual files. */
@@ -24,7 +24,9 @@ const MAX_FORMATS = 5;
 /** A graph that was read, and how the simulations use it. */
 interface LoadedGraph {
   readonly source: GraphSource;
-  readonly uses: (PlannedGraph & { readonly isInFileOrder: boolean })[];
+  readonly uses: PlannedGraph[];
+  /** Whether to say that its nodes take turns in the order of the file. */
+  readonly showsOrder: boolean;
 }
 
 /**
@@ -32,21 +34,20 @@ interface LoadedGraph {
  * 6301 nodes, 20777 edges, 2 components; using the largest, without 2 nodes". Generated graphs get no line.
  *
  * @param plans the simulations on these graphs that were planned successfully
+ * @param isExplained whether to mention the order of turns even if no ranking depends on it
  */
 export function summarizeReadGraphs(
   graphs: readonly GraphSource[],
   plans: readonly SimulationPlan[] = [],
+  isExplained = false,
 ): Message[] {
+  const ordered = new Set(findFileOrderGraphs(plans, isExplained).map(({ source }) => source.name));
   const all = graphs
     .filter(({ read }) => read)
-    .map((source): LoadedGraph => ({ source, uses: [] }));
+    .map((source): LoadedGraph => ({ source, uses: [], showsOrder: ordered.has(source.name) }));
   const byName = new Map(all.map((loaded) => [loaded.source.name, loaded]));
-  for (const { graphs: planned, spec } of plans) {
-    for (const plannedGraph of planned) {
-      const isInFileOrder = runsInFileOrder(plannedGraph.source, spec);
-      byName.get(plannedGraph.source.name)?.uses.push({ ...plannedGraph, isInFileOrder });
-    }
-  }
+  for (const planned of plans.flatMap((plan) => plan.graphs))
+    byName.get(planned.source.name)?.uses.push(planned);
   const files = Map.groupBy(all, ({ source }) => source.file);
   if (files.size > MAX_LINES) return [formatSummaryLine(`${files.size} files`, all)];
   return Array.from(files, ([file, group]) => formatSummaryLine(file, group));
@@ -87,7 +88,7 @@ function formatSummaryLine(subject: string, all: readonly LoadedGraph[]): Messag
       isOfSeveral ? source.read!.details.map(withoutNumber) : source.read!.details,
     ),
     ...tally(({ uses }) => uses.flatMap((use) => describeLatencies(use, isOfSeveral))),
-    ...tally(({ uses }) => (uses.some((use) => use.isInFileOrder) ? [ORDER] : [])),
+    ...tally(({ showsOrder }) => (showsOrder ? [ORDER] : [])),
   ];
   const parts = partsOf(msg`${subject}: ${joinMessages(clauses, '; ')}`);
   return joinMessages(

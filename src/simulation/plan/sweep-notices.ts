@@ -8,7 +8,7 @@ import {
   setting,
 } from '../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
-import { countCombinations } from '../requests/lists.ts';
+import { formatCount } from '../../base/text/index.ts';
 import type { Request } from '../requests/parse-request.ts';
 import type { SharedWork } from '../requests/shared-work.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
@@ -82,19 +82,21 @@ function nameRow({ plan: { spec, protocol }, shared }: PlannedRow, { lists }: Re
     : msg`${protocol.name} (${setting(Object.fromEntries(timing))})`;
 }
 
-/** Removes from each row of a sweep the warnings that an earlier row of the same algorithm has. */
-export function withoutRepeatedWarnings<Row extends PlannedRow>(
-  rows: readonly Row[],
-  { lists }: Request,
-): readonly Row[] {
-  if (countCombinations(lists) === 1) return rows;
-  const reported = new Set<string>();
+/** Keeps each warning only in the first row that has it. If the warning names its row, it also counts the others. */
+export function withoutRepeatedWarnings<Row extends PlannedRow>(rows: readonly Row[]): Row[] {
+  const all = rows.flatMap(({ plan }) => plan.warnings.map((warning) => ({ plan, warning })));
+  const repeats = Map.groupBy(all, ({ plan, warning }) =>
+    messageKey(warning).replace(`${plan.name}: `, ''),
+  );
+  const kept = Array.from(repeats.values(), ([{ plan, warning }, ...others]) => {
+    const { length } = others.filter((other) => messageKey(other.warning) !== messageKey(warning));
+    const also =
+      length === 0 ? '' : `; this also applies to ${formatCount(length, 'other simulation')}`;
+    return { plan, warning: msg`${warning}${also}` };
+  });
+  const byPlan = Map.groupBy(kept, ({ plan }) => plan);
   return rows.map((row) => {
-    const { plan } = row;
-    const warnings = plan.warnings.filter((warning) => {
-      const key = messageKey(warning).replace(`${plan.name}: `, `${plan.algorithm.name}: `);
-      return reported.size < reported.add(key).size;
-    });
-    return { ...row, plan: { ...plan, warnings } };
+    const warnings = (byPlan.get(row.plan) ?? []).map(({ warning }) => warning);
+    return { ...row, plan: { ...row.plan, warnings } };
   });
 }

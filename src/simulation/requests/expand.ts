@@ -18,6 +18,12 @@ import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import { appliesIn, describeFields, SETTINGS, type SettingName } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { describeUnknownParameter, hasParameter } from '../plan/model/executions.ts';
+import {
+  asksForAll,
+  listAllAlgorithms,
+  resolveGroups,
+  withCanonicalAlgorithm,
+} from './algorithm-lists.ts';
 import { countCombinations, type Lists, MAX_VALUES } from './lists.ts';
 import {
   describeUnusedFields,
@@ -38,6 +44,8 @@ export interface Row extends LoadedSimulation {
   readonly origin: SimulationSource;
   /** The settings that were added only so that all rows of a sweep do the same work. */
   readonly shared: SharedWork;
+  /** Whether its list of algorithms has the keyword `all`, which changes the default of `redraw`. */
+  readonly isAmongAll: boolean;
 }
 
 /** A problem that prevents a Simulation from running. */
@@ -77,10 +85,12 @@ export async function attempt<T>(
  * @throws GossipError `input` if there are too many combinations
  */
 export async function expand(
-  request: Request,
-  simulations: readonly SimulationSource[],
+  given: Request,
+  sources: readonly SimulationSource[],
   strategies: Strategies,
 ): Promise<Expansion> {
+  const request = { ...given, groups: resolveGroups(given.groups, strategies) };
+  const simulations = sources.map((source) => withCanonicalAlgorithm(source, strategies));
   rejectTooMany(request, simulations.length);
   const rows: Row[] = [];
   const warnings: Message[] = [];
@@ -93,7 +103,9 @@ export async function expand(
     const variants: Row[] = [];
     for (const origin of simulations) {
       const spec = specFor(origin.spec, overrides.fields);
-      const { algorithms = origin.isPlain && [spec.algorithm] } = overrides;
+      const isAmongAll = asksForAll(given.groups, origin, strategies);
+      const own = isAmongAll ? listAllAlgorithms(strategies) : origin.isPlain && [spec.algorithm];
+      const { algorithms = own } = overrides;
       const name = nameWith(request.name ?? origin.name, words, algorithms);
       for (const simulation of withOverrides(
         { ...origin, name, spec },
@@ -102,7 +114,7 @@ export async function expand(
         const loaded = await attempt(problems, simulation, () =>
           loadSimulation(simulation, strategies),
         );
-        if (loaded !== undefined) variants.push({ ...loaded, origin, shared: {} });
+        if (loaded !== undefined) variants.push({ ...loaded, origin, shared: {}, isAmongAll });
       }
     }
     for (const same of Map.groupBy(variants, ({ origin }) => origin).values())

@@ -28,9 +28,11 @@ export interface Overrides {
 
 /** Applies overrides to a Simulation. Returns one Simulation per algorithm. */
 export function withOverrides(
-  simulation: SimulationSource,
+  { hasDefaultRedraw, ...given }: SimulationSource,
   overrides: Overrides,
 ): SimulationSource[] {
+  const keepsDefault = hasDefaultRedraw && overrides.fields.redraw === undefined;
+  const simulation = { ...given, ...(keepsDefault && { hasDefaultRedraw }) };
   const { name, hasDefaultRepetitions } = simulation;
   const { algorithms } = overrides;
   const spec =

@@ -9,7 +9,7 @@ import {
   placeText,
   setting,
 } from '../../base/errors/index.ts';
-import { isObject } from '../../base/schema/record.ts';
+import { isObject, toRecord } from '../../base/schema/record.ts';
 import {
   fieldError,
   type Locate,
@@ -171,6 +171,8 @@ function parseSimulation(value: unknown, file: string, locate: Locate): Simulati
     name,
     ...splitResourceSpec(parsed.data.spec),
     ...(parsed.data.spec.repetitions === undefined && { hasDefaultRepetitions: true }),
+    // The schema fills in this default, so only the input shows whether it was given.
+    ...(toRecord(toRecord(value).spec).redraw === undefined && { hasDefaultRedraw: true }),
     ...(labels !== undefined && { labels }),
     place: { ...locateField(file, ['spec'], locate), field: undefined },
   };

@@ -25,6 +25,8 @@ export interface SimulationSource {
    * to the default for live runs.
    */
   readonly hasDefaultRepetitions?: true;
+  /** Set if the user did not specify `redraw`, whose default depends on the other settings. */
+  readonly hasDefaultRedraw?: true;
   /** Set if no file defines it. Its name then always gets the algorithm's, even the default's. */
   readonly isPlain?: true;
   /** Set if the spec comes from a manifest. Its region table is then used unchanged. */
@@ -41,5 +43,5 @@ export function plainSimulation(name: string, place: string): SimulationSource {
     { graphSelector: { matchLabels: {} }, repetitions: DEFAULT_REPETITIONS },
     UNCOMPILED,
   );
-  return { name, place, spec, hasDefaultRepetitions: true, isPlain: true };
+  return { name, place, spec, hasDefaultRepetitions: true, hasDefaultRedraw: true, isPlain: true };
 }

@@ -5,12 +5,13 @@ import type { Graph, GraphSource } from '../../graph/index.ts';
 import {
   cachedMeasures,
   estimateBetweennessSeconds,
-  hubScore,
+  type Scores,
 } from '../../graph/measures/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import type { NodeMeasures } from '../../model/strategies/view.ts';
+import { requireScores } from '../networks/unique-scores.ts';
 import type { PlannedGraph } from '../plan/index.ts';
-import { definedScores, estimateNotice, measureNodes } from './node-measures.ts';
+import { estimateNotice, measureNodes } from './node-measures.ts';
 
 /** Options for computing graph measures and reporting notices. */
 export interface MeasurerOptions {
@@ -69,7 +70,7 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
   return {
     async measure(planned, measures, seed) {
       const { source } = planned;
-      const { graph, name } = source;
+      const { graph } = source;
       const cached = cachedMeasures(graph, options);
       const busy = <T extends Uint32Array | Float64Array>(what: string, compute: () => T) =>
         once(graph, what, () => withDefaultSignals(compute));
@@ -80,16 +81,17 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
             measureBetweenness(source, cached, key, options),
           ),
         eigenvector: () =>
-          busy('eigenvector', () =>
-            definedScores(name, 'eigenvector centrality', cached.eigenvector()),
-          ),
+          busy('eigenvector', () => requireScores(source, 'eigenvector', cached.eigenvector())),
         hubScore: () =>
-          busy('hubScore', () =>
-            definedScores(name, 'the hub score', hubScore(graph, cached.eigenvector())),
-          ),
+          busy('hubScore', () => requireScores(source, 'hubScore', cached.eigenvector())),
       });
     },
   };
+}
+
+/** Computes eigenvector centralities for the planner, in the disk cache where the runs will find them. */
+export function cachedEigenvector(graph: Graph): Scores {
+  return cachedMeasures(graph).eigenvector();
 }
 
 /**

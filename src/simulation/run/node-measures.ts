@@ -1,7 +1,5 @@
-import { inputError } from '../../base/errors/index.ts';
 import { deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import type { Scores } from '../../graph/measures/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
 import type { NodeMeasures } from '../../model/strategies/view.ts';
 import type { PlannedGraph } from '../plan/index.ts';
@@ -45,12 +43,4 @@ export function estimateNotice(
 ): string {
   const { nodeCount } = graph;
   return `${name}: betweenness is estimated from ${Math.min(sample, nodeCount)} of ${nodeCount} nodes; with 95 % probability, no node's error exceeds ${errorBound.toPrecision(2)}`;
-}
-
-/** Returns the scores of a graph's nodes. Throws GossipError `input` if the measure is not defined on the graph. */
-export function definedScores(graph: string, what: string, scores: Scores): Float64Array {
-  if (scores.scores !== null) return scores.scores;
-  throw inputError(
-    `${graph}: ${what} is not defined on this graph: ${scores.reason}; choose an algorithm that does not need this measure`,
-  );
 }

@@ -16,7 +16,11 @@ import {
 import { locateField } from '../../graph/formats/index.ts';
 import type { FileContext } from '../../graph/formats/tables/table-file.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import {
+  isAllKeyword,
+  resolveAlgorithmName,
+  type Strategies,
+} from '../../model/strategies/index.ts';
 import {
   type PlannedSimulation,
   type Planning,
@@ -26,6 +30,7 @@ import {
 } from '../plan/index.ts';
 import { plainSimulation, type Request, readTables } from '../requests/index.ts';
 import { describeList } from '../requests/list-values.ts';
+import { cachedEigenvector } from '../run/measures.ts';
 import { loadStudyGraphs, pathFrom } from './graphs.ts';
 import {
   parseStudyRequest,
@@ -51,13 +56,16 @@ type Question = Pick<StudySpec, 'outcome' | 'by' | 'minimize' | 'panels' | 'requ
 interface StudyContext {
   readonly strategies: Strategies;
   readonly spell: Spelling;
+  /** Whether the user asked for details. */
+  readonly isExplained?: boolean;
   notice(text: Message): void;
   /** Receives a summary of each input file. */
   onRead(line: string): void;
   /** Checks a question about rounds, without knowing the simulations. */
   checkQuestion(question: Question): void;
   checkAnswerable(plans: readonly SimulationPlan[], question: Question): void;
-  checkBaseline(plans: readonly SimulationPlan[], name: string): void;
+  /** Returns the canonical name of the baseline. */
+  checkBaseline(plans: readonly SimulationPlan[], name: string): string;
 }
 
 /**
@@ -74,7 +82,13 @@ export async function planStudy(read: StudyFile, context: StudyContext): Promise
   const spec = await collectErrors(errors, () => parseStudySpec(read));
   const request = await collectErrors(errors, () => parseStudyRequest(read, spec));
   const graphs = spec ? await loadStudyGraphs({ file, spec }, read.locate, errors, notice) : [];
-  await checkEach(read, ['algorithm'], errors, (name) => strategies.load(name));
+  const names = strategies.names();
+  await checkEach(
+    read,
+    ['algorithm'],
+    errors,
+    (name) => isAllKeyword(name, names) || strategies.load(resolveAlgorithmName(name, names)),
+  );
   await checkEach(read, ['protocol'], errors, (name) => strategies.protocols.load(name));
   // The outcomes of a timed study depend on its protocols, so its question is only checked after planning.
   const { protocol, latency, period } = read.fields;
@@ -82,7 +96,9 @@ export async function planStudy(read: StudyFile, context: StudyContext): Promise
     await checkQuestionFields(read, errors, checkQuestion);
   const planning =
     errors.length === 0
-      ? await collectErrors(errors, () => planRequest(read, request!, graphs, context))
+      ? await collectErrors(errors, () =>
+          planRequest(read, request!, graphs, spec!.baseline, context),
+        )
       : undefined;
   errors.push(...(planning?.problems.map(({ error }) => error) ?? []));
   const plans = planning?.planned.map(({ plan }) => plan) ?? [];
@@ -90,20 +106,25 @@ export async function planStudy(read: StudyFile, context: StudyContext): Promise
     await checkQuestionFields(read, errors, (question) => checkAnswerable(plans, question));
     await checkEach(read, ['baseline'], errors, (name) => checkBaseline(plans, name));
   }
-  for (const line of summarizeReadGraphs(graphs, plans)) onRead(render(line, spell));
+  for (const line of summarizeReadGraphs(graphs, plans, context.isExplained))
+    onRead(render(line, spell));
   if (errors.length > 0) {
     const lineOf = ({ place }: GossipError) => (place?.file === file && place.line) || Infinity;
     const located = errors.map((error) => spellError(locateError(error, read), spell));
     throw joinErrors(located.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
   }
   for (const warning of planning!.warnings) notice(render(warning, spell));
-  return { study: { name: request!.name!, file, spec: spec! }, simulations: planning!.planned };
+  // The id of a study covers its baseline, and must not depend on the spelling.
+  const baseline = spec!.baseline && checkBaseline(plans, spec!.baseline);
+  const study = { name: request!.name!, file, spec: { ...spec!, baseline } };
+  return { study, simulations: planning!.planned };
 }
 
 async function planRequest(
   { file }: StudyFile,
   request: Request,
   graphs: readonly GraphSource[],
+  baseline: string | undefined,
   { strategies, spell, notice, onRead }: StudyContext,
 ): Promise<Planning> {
   const files: FileContext = {
@@ -116,6 +137,8 @@ async function planRequest(
     ...(await readTables(request, files)),
     strategies,
     request,
+    baseline,
+    eigenvector: cachedEigenvector,
   });
 }
 

@@ -324,7 +324,7 @@ refuses(
 refuses(
   'an eigenvector that is not unique',
   { 'graph.yaml': graphYaml('parts', ['0 1', '1', '2 3', '3']) },
-  ['graph.yaml', '--max-rounds', '9', '--algorithm', 'default,eigenvector_weighted'],
+  ['graph.yaml', '--max-rounds', '9', '--algorithm', 'eigenvector_weighted'],
   'parts',
   'eigenvector centrality is not defined',
 );

@@ -8,6 +8,12 @@ import {
 } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
+import {
+  createStrategies,
+  describeAmbiguity,
+  isIncludedInAll,
+} from '../../../model/strategies/algorithms.ts';
+import { isAllKeyword, resolveAlgorithmName } from '../../../model/strategies/index.ts';
 import { describeOutdated } from '../../../simulation/manifests/index.ts';
 import { openStorage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
@@ -33,12 +39,30 @@ export function choiceOptions(command: Command): Command {
     .option('--strategy, --algorithm <a,b,…>', 'only these algorithms', listFlag);
 }
 
-/** Converts the flags to a filter for the simulations of a location. */
-export function toSimulationFilter(
-  { folder }: ResultsLocation,
+/** Converts the flags to a filter for the simulations of a location. Throws GossipError `input` for an ambiguous name. */
+export async function toSimulationFilter(
+  { storage, folder }: ResultsLocation,
   { simulation, algorithm }: ChoiceFlags,
-): SimulationFilter {
-  return { folder, simulations: simulation ?? null, algorithms: algorithm ?? null };
+): Promise<SimulationFilter> {
+  const filter = { folder, simulations: simulation ?? null, algorithms: algorithm ?? null };
+  const builtIn = createStrategies().names();
+  if (algorithm === undefined || algorithm.every((name) => builtIn.includes(name))) return filter;
+  // What other names mean depends on the stored algorithms, which may be custom ones. The caller reports problems.
+  const names = new Set<string>();
+  const all = new Set<string>();
+  for await (const stored of findSimulations(storage, { ...filter, algorithms: null }, () => {})) {
+    names.add(stored.algorithm);
+    if (isIncludedInAll(stored.algorithm, Boolean(stored.manifest?.strategy)))
+      all.add(stored.algorithm);
+  }
+  const known = [...names];
+  const algorithms = algorithm.flatMap((name) => {
+    if (isAllKeyword(name, known)) return [...all];
+    const ambiguity = describeAmbiguity(name, known);
+    if (ambiguity !== null) throw inputError(`--algorithm: ${ambiguity}`);
+    return resolveAlgorithmName(name, known);
+  });
+  return { ...filter, algorithms };
 }
 
 /** Opens the results folder, bucket or simulation folder that an argument names. */
@@ -127,7 +151,7 @@ export async function simulationsNamed(
 ): Promise<StoredSimulation[]> {
   const flags = name === undefined ? {} : { simulation: [name] };
   const found = await Array.fromAsync(
-    findSimulations(location.storage, toSimulationFilter(location, flags), (problem) => {
+    findSimulations(location.storage, await toSimulationFilter(location, flags), (problem) => {
       throw problem;
     }),
   );
@@ -144,13 +168,11 @@ export async function* chosenSimulations(
   flags: ChoiceFlags,
   failed: ReturnType<typeof createProblemCounter>,
 ): AsyncGenerator<StoredSimulation> {
-  const { simulation, algorithm, graph } = flags;
+  const { simulation, graph } = flags;
+  const filter = await toSimulationFilter(location, flags);
+  const algorithm = filter.algorithms ?? undefined;
   const found = { simulation: new Set(), algorithm: new Set(), graph: new Set() };
-  for await (const stored of findSimulations(
-    location.storage,
-    toSimulationFilter(location, flags),
-    failed.add,
-  )) {
+  for await (const stored of findSimulations(location.storage, filter, failed.add)) {
     if (graph !== undefined && !stored.graphs.some((name) => graph.includes(name))) continue;
     found.simulation.add(stored.name).add(stored.folder);
     found.algorithm.add(stored.algorithm);

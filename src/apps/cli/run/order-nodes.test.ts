@@ -43,14 +43,16 @@ test('warns that the order of lines matters, and --order-nodes name makes the ro
       };
       const [a, b] = [await run('a/k.txt'), await run('b/k.txt')];
       assert.is.not(a.stdout, b.stdout);
-      assert.match(a.stderr, NOTICE);
-      assert.match(a.stderr, '--order-nodes name');
+      const ranked = ['--algorithm', 'default,default_memory'];
+      const { stderr } = await run('a/k.txt', ...ranked);
+      assert.match(stderr, NOTICE);
+      assert.match(stderr, '--order-nodes name');
       assert.is((await run('a/k.txt', '--order-nodes', 'file')).stdout, a.stdout);
 
       const byName = await run('a/k.txt', '--order-nodes', 'name');
       assert.is((await run('b/k.txt', '--order-nodes', 'name')).stdout, byName.stdout);
-      assert.not.match(byName.stderr, NOTICE);
-      assert.not.match((await run('a/k.txt', '--schedule', 'shuffled')).stderr, NOTICE);
+      assert.not.match((await run('a/k.txt', '--order-nodes', 'name', ...ranked)).stderr, NOTICE);
+      assert.not.match((await run('a/k.txt', '--schedule', 'shuffled', ...ranked)).stderr, NOTICE);
 
       const files = filesBelow(results);
       const [manifest] = Object.keys(files).filter((path) =>

@@ -31,6 +31,7 @@ import {
   readTables,
   startWithValues,
 } from '../../../simulation/requests/index.ts';
+import { cachedEigenvector } from '../../../simulation/run/measures.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -78,10 +79,12 @@ export async function planFromFlags(
       ...(await readTables(request, FLAG_FILES)),
       strategies,
       complete,
+      baseline: flags.baseline,
+      eigenvector: cachedEigenvector,
     });
   } finally {
     const plans = planning?.planned.map(({ plan }) => plan);
-    printRead(summarizeReadGraphs(resources.graphs, plans));
+    printRead(summarizeReadGraphs(resources.graphs, plans, flags.explain));
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
   const { planned, problems } = planning;

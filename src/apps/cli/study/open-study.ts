@@ -19,11 +19,15 @@ import { spellStudy } from './spelling.ts';
  *
  * @throws GossipError `input` with the problems of the study
  */
-export async function openStudy(file: string, flags: CodeFlags): Promise<PlannedStudy> {
+export async function openStudy(
+  file: string,
+  flags: CodeFlags & { readonly explain?: boolean },
+): Promise<PlannedStudy> {
   const { read, strategies } = openStudyCode(await readStudy(file), flags);
   return planStudy(read, {
     strategies,
     spell: spellStudy,
+    isExplained: flags.explain,
     notice,
     onRead: (line) => printRead([line]),
     checkQuestion,

@@ -139,7 +139,7 @@ async function* findRepeatableRuns(
   let withoutManifest = 0;
   for await (const simulation of findSimulations(
     storage,
-    toSimulationFilter(place, flags),
+    await toSimulationFilter(place, flags),
     failed.add,
   )) {
     hasSimulation = true;

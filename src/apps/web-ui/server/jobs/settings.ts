@@ -4,12 +4,14 @@ import { isRecord, type Settings } from '../../../../base/schema/record.ts';
 import type { FileContext } from '../../../../graph/formats/tables/table-file.ts';
 import { nameWithoutGraph } from '../../../../simulation/networks/nodes-graph.ts';
 import { type PlanInput, type Planning, planResources } from '../../../../simulation/plan/index.ts';
+import { resolveGroups } from '../../../../simulation/requests/algorithm-lists.ts';
 import {
   parseRequest,
   plainSimulation,
   readTables,
 } from '../../../../simulation/requests/index.ts';
 import { countCombinations, nestPaths } from '../../../../simulation/requests/lists.ts';
+import { cachedEigenvector } from '../../../../simulation/run/measures.ts';
 
 /** Stands for the file in a problem with StartSimulationsRequest.settings. */
 export const SETTINGS_PLACE = 'settings';
@@ -32,7 +34,8 @@ export async function planWithSettings(
   // Each item can have ranges of its own, which parsing expands.
   rejectTooMany([given.algorithm].flat().length);
   const request = parseRequest(given, { locate: () => ({ file: SETTINGS_PLACE }) });
-  const algorithms = request.groups.flatMap((group) => group.algorithms ?? []).length;
+  const groups = resolveGroups(request.groups, input.strategies);
+  const algorithms = groups.flatMap((group) => group.algorithms ?? []).length;
   rejectTooMany(Math.max(countCombinations(request.lists), algorithms));
   const { graphs, simulations } = input.resources;
   if (simulations.length === 0 && text === '')
@@ -43,6 +46,7 @@ export async function planWithSettings(
     ...(await readTables(request, files)),
     resources: { graphs, simulations: simulations.length > 0 ? simulations : [plain] },
     request,
+    eigenvector: cachedEigenvector,
   });
 }
 

@@ -91,6 +91,13 @@ for (const [what, fields, graphs, reason, words] of [
     /^spec\.algorithm: .*did you mean default\?/,
   ],
   [
+    'all algorithms',
+    { algorithm: 'all' },
+    [graph('a')],
+    'UnknownAlgorithm',
+    /^spec\.algorithm: "all" stands for several algorithms.*gossip run --algorithm all/,
+  ],
+  [
     'no graph',
     {},
     [],

@@ -12,7 +12,7 @@ import {
 } from '../../../../base/errors/index.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere, type SimulationSpec } from '../../../../model/settings.ts';
-import type { Strategies } from '../../../../model/strategies/index.ts';
+import { resolveAlgorithmName, type Strategies } from '../../../../model/strategies/index.ts';
 import {
   computeSimulationSizes,
   estimateNeeds,
@@ -136,7 +136,7 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
       summary,
       ...throttlingWarnings(request),
       ...warnings,
-      ...fileOrderNotices(plan),
+      ...fileOrderNotices([plan]),
       ...plan.warnings,
     ]
       .map((text) => render(text, spellResource))
@@ -235,7 +235,7 @@ async function isKnownAlgorithm(
   if (strategies.names().includes(algorithm)) return true;
   if (customStrategies !== undefined) return false;
   try {
-    await strategies.load(algorithm);
+    await strategies.load(resolveAlgorithmName(algorithm, strategies.names()));
   } catch (error) {
     throw inputError(msg`${setting('algorithm')}: ${errorText(error)}`, {
       reason: 'UnknownAlgorithm',
