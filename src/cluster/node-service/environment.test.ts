@@ -54,6 +54,7 @@ const WRONG: readonly (readonly [what: string, variables: Variables, said: RegEx
     { ALGORITHM: 'defalt' },
     /^ALGORITHM: unknown algorithm .* did you mean default/,
   ],
+  ['all algorithms', { ALGORITHM: 'all' }, /^ALGORITHM: "all" stands for several algorithms/],
   ['a path', { ALGORITHM: '../x' }, /^ALGORITHM: "..\/x" is not a valid algorithm name/],
   ['empty repetitions', { REPETITIONS: '' }, /^REPETITIONS is empty/],
   ['0 repetitions', { REPETITIONS: '0' }, /^REPETITIONS is 0: it must be an integer from 1/],
@@ -192,7 +193,15 @@ test("environment: HOSTNAME and NEIGHBORS are enough, and parameters have the st
 });
 
 test('environment: requires only the variables that the algorithm needs', async () => {
-  for (const variables of [{}, FACTOR, MEMORY, BETWEENNESS, PROBABILITIES, COMMUNITY]) {
+  for (const variables of [
+    {},
+    FACTOR,
+    MEMORY,
+    BETWEENNESS,
+    PROBABILITIES,
+    COMMUNITY,
+    { ...FACTOR, ALGORITHM: 'WeightedFactor' },
+  ]) {
     assert.is(await complaint(variables), '', JSON.stringify(variables));
   }
   const unused = { FACTOR: '', NEIGHBORING_COMMUNITIES: '', STRATEGY_DIR: '' };

@@ -43,13 +43,14 @@ export interface OpenedNode {
  * @throws GossipError `input` if the algorithm does not match the settings, or the transport cannot listen, and the
  * errors of `openNodeStorage`
  */
-export async function openNode(settings: NodeSettings, platform: Platform): Promise<OpenedNode> {
-  const { name, strategies } = settings;
-  const weights = await loadWeights(settings, () =>
+export async function openNode(given: NodeSettings, platform: Platform): Promise<OpenedNode> {
+  const { name, strategies } = given;
+  const weights = await loadWeights(given, () =>
     strategies === undefined
-      ? platform.openStrategies(settings)
+      ? platform.openStrategies(given)
       : createStrategies(registryOfValues(STRATEGY, 'strategies', Object.entries(strategies))),
   );
+  const settings = { ...given, algorithm: weights.algorithm };
   const others = settings.transport ?? createDefaultTransport(settings, platform);
   const transport = createHttpTransport(settings, platform.postExchange, others);
   const storage = await openNodeStorage(settings, weights);

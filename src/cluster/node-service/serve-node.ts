@@ -117,7 +117,7 @@ export async function serveNode(
   log('listening', {
     node: name,
     ...ports,
-    algorithm: settings.algorithm,
+    algorithm: opened.settings.algorithm,
     neighbors: settings.neighbors.length,
     seed: opened.controller.node.seed,
   });

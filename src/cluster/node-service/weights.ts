@@ -7,14 +7,18 @@ import {
   executions,
   type LoadedStrategy,
   type Parameters,
+  resolveAlgorithmName,
   type Strategies,
   type View,
 } from '../../model/strategies/index.ts';
 import type { ParameterSchema } from '../../model/strategies/strategy.ts';
+import { diagnoseHook } from '../../model/strategies/undeclared.ts';
 import { formatInput, listProblems, type NodeSettings } from './settings.ts';
 
 /** The partner selection weights that an algorithm gives to the neighbors of one node. */
 export interface NodeWeights {
+  /** The canonical name of the algorithm. */
+  readonly algorithm: string;
   readonly memory: MemoryKind;
   /** The hash of the strategy's files; null unless they are custom. */
   readonly codeHash: string | null;
@@ -40,9 +44,10 @@ export async function loadWeights(
   openStrategies: () => Strategies,
 ): Promise<NodeWeights> {
   const { neighbors, parameters = {}, nameOption, log } = settings;
-  const algorithm = await withPrefix(nameOption('algorithm'), () =>
-    openStrategies().load(settings.algorithm),
-  );
+  const algorithm = await withPrefix(nameOption('algorithm'), () => {
+    const { names, load } = openStrategies();
+    return load(resolveAlgorithmName(settings.algorithm, names()));
+  });
   const { strategy } = algorithm;
   const subject = `${nameOption('algorithm')} ${algorithm.name}`;
   if (strategy.learning !== undefined) {
@@ -77,14 +82,19 @@ export async function loadWeights(
   const measures = Object.fromEntries(
     strategy.measures.map((measure) => [measure, Float64Array.from(settings.measures![measure]!)]),
   );
-  const view = { degree, measures } as View;
+  const view = { degree, measures, attributes: {}, edgeAttributes: {} } as View;
 
   function weigh(
     execution: number,
     areAllUniform = strategy.measures.length === 0,
   ): Float64Array | null {
     const weights = new Float64Array(degree);
-    strategy.weigh(view, combinations[execution], weights);
+    const values = combinations[execution];
+    try {
+      strategy.weigh(view, values, weights);
+    } catch (error) {
+      throw diagnoseHook(error, 'weigh', strategy.weigh.bind(strategy), view, values, weights);
+    }
     const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
     if (invalidIndex !== -1) {
       throw inputError(
@@ -98,6 +108,7 @@ export async function loadWeights(
 
   for (const execution of combinations.keys()) weigh(execution);
   return {
+    algorithm: algorithm.name,
     memory: algorithm.memory,
     codeHash: fingerprint(algorithm),
     executions: combinations,

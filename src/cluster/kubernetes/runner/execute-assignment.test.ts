@@ -57,6 +57,16 @@ for (const workers of [1, 3, 30]) {
     }));
 }
 
+test('another spelling of the algorithm writes the same files', () =>
+  inFolder({}, async (folder) => {
+    const assignment = await accepted({ algorithm: 'WeightedFactorMemory' });
+    await executeAssignment(
+      { ...assignment, play: { on: 'memory', workers: 1 } },
+      dependencies(folder),
+    );
+    assertSame(comparable(folder), EXPECTED);
+  }));
+
 test('each worker reports how many runs of the whole simulation were cut off', () =>
   inFolder({}, async (folder) => {
     const faults = { crash: { count: 4, at: 1 } };

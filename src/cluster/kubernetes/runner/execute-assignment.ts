@@ -17,6 +17,7 @@ import {
   sizeOfPart,
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
+import { withCanonicalAlgorithm } from '../../../simulation/requests/algorithm-lists.ts';
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
 import {
@@ -159,7 +160,7 @@ async function planAssignment(
 ): Promise<SimulationPlan> {
   const { simulation, spec } = assignment;
   const place = `Simulation ${simulation.namespace}/${simulation.name}`;
-  const given = { name: simulation.name, spec, place };
+  const given = withCanonicalAlgorithm({ name: simulation.name, spec, place }, strategies);
   const { simulation: source, shape } = await withNodes(given, strategies);
   const graphs = shape
     ? [generateNodesGraph(shape, spec.seed)]

@@ -16,7 +16,7 @@ import {
 } from '../../../graph/formats/index.ts';
 import { readChunksFromBytes } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, spellSource, useAttributes } from '../../../graph/index.ts';
-import type { Strategy } from '../../../model/strategies/index.ts';
+import { resolveAlgorithmName, type Strategy } from '../../../model/strategies/index.ts';
 import type { Assignment } from '../../../simulation/manifests/index.ts';
 import { prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
 import { latencyAttributes } from '../../../simulation/networks/latency/latency.ts';
@@ -36,7 +36,7 @@ const READ_CONCURRENCY = 8;
  * @throws GossipError `input` if a graph has changed since the operator accepted the Simulation
  */
 export async function readAssignedGraphs(
-  { simulation: { namespace }, spec, graphs }: Assignment,
+  { simulation: { namespace }, spec, graphs, strategies: hasCustomStrategies }: Assignment,
   readGraph: ReadGraph,
   storage: Storage,
 ): Promise<GraphSource[]> {
@@ -44,8 +44,11 @@ export async function readAssignedGraphs(
   // the Simulation uses. It leaves out attributes that only a custom strategy declares, because the operator never
   // loads custom code.
   const builtin = openStrategies();
-  const strategy: Partial<Strategy> = builtin.names().includes(spec.algorithm)
-    ? (await builtin.load(spec.algorithm)).strategy
+  const algorithm = hasCustomStrategies
+    ? spec.algorithm
+    : resolveAlgorithmName(spec.algorithm, builtin.names());
+  const strategy: Partial<Strategy> = builtin.names().includes(algorithm)
+    ? (await builtin.load(algorithm)).strategy
     : {};
   const used = {
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),

@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { VALIDATIONS } from '../../../../base/schema/index.ts';
 import { graphResource } from '../../../../graph/formats/index.ts';
 import { JOINED_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
+import { listSpellings } from '../../../../model/strategies/name.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { simulationResource } from '../../../../simulation/requests/index.ts';
 import { MUTABLE } from '../simulation.ts';
@@ -112,8 +113,8 @@ const protocols = openProtocols().names();
 
 /** The CEL rule with which the API server rejects an unknown algorithm, even in a dry run. */
 const knownAlgorithm = {
-  rule: `has(self.strategies) || !has(self.algorithm) || self.algorithm in ${JSON.stringify(algorithms)}`,
-  message: `unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: ${algorithms.join(', ')}`,
+  rule: `has(self.strategies) || !has(self.algorithm) || self.algorithm.lowerAscii().replace('_', '').replace('-', '') in ${JSON.stringify(algorithms.flatMap(listSpellings))}`,
+  message: `unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. A Simulation has one algorithm: to run all, use gossip run --algorithm all --on kubernetes. Built-in algorithms: ${algorithms.join(', ')}`,
   fieldPath: '.algorithm',
 };
 
