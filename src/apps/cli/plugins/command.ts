@@ -5,6 +5,8 @@
 
 import type { Command } from 'commander';
 import { CHECK_TIMEOUT_SECONDS } from '../../../base/plugins/index.ts';
+import { priorPartnerFactor } from '../../../model/strategies/algorithms.ts';
+import { parseAlgorithmName } from '../../../model/strategies/index.ts';
 import { checkProtocolFile, checkStrategyFile } from '../../../simulation/plugins/index.ts';
 import {
   type CodeFlags,
@@ -49,6 +51,11 @@ interface PluginCommand<Row> {
   check(file: string): Promise<{ readonly line: string; readonly isHarmless?: boolean }[]>;
 }
 
+const MEMORY_NOTE = `To add memory to any strategy except community_based, append a suffix to its name:
+  _memory          previous partners get a lower weight
+  _complex_memory  previous partners get a lower weight until the node's value changes
+Both have the parameter ${describeStrategyParameter(['priorPartnerFactor', priorPartnerFactor])}. To compare the algorithms, use --algorithm all.`;
+
 /** Creates `gossip strategies` and `gossip strategies check FILE`. */
 export function strategiesCommand(done: (code: number) => void): Command {
   return createCommand(done, {
@@ -66,17 +73,17 @@ export function strategiesCommand(done: (code: number) => void): Command {
     tables: [
       {
         columns: {
-          algorithm: 52,
-          'what it does': 44,
-          'each node must know': 14,
-          'parameters (default)': 34,
+          strategy: 37,
+          'what it does': 33,
+          'each node must know': 12,
+          'parameters (default)': 33,
         },
-        cellsOf: ({ name, summary, knows, parameters }) => [
-          name,
-          summary,
-          knows,
-          Object.entries(parameters).map(describeStrategyParameter).join('\n'),
-        ],
+        cellsOf({ name, summary, knows, parameters }) {
+          if (parseAlgorithmName(name).memory !== 'none') return null;
+          const described = Object.entries(parameters).map(describeStrategyParameter);
+          return [name, summary, knows, described.join('\n')];
+        },
+        note: MEMORY_NOTE,
       },
     ],
     check: async (file) =>
