@@ -1,5 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { mean } from '../../base/statistics/index.ts';
+import { describeAmbiguity } from '../../model/strategies/algorithms.ts';
+import { resolveAlgorithmName } from '../../model/strategies/name.ts';
 import { OUTCOME, type RunOutcome } from '../../simulation/record/outcomes.ts';
 import { isPlain, PLAIN_TEXTS, subjectOf } from './combination.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
@@ -187,7 +189,11 @@ export function resolveBaseline(
       .filter((plan) => kindOf(plan).baselineVariables.includes('protocol'))
       .map(({ spec }) => spec?.protocol ?? PLAIN_TEXTS.protocol),
   );
-  if (names.includes(named) || protocols.has(named)) return named;
+  if (protocols.has(named)) return named;
+  const algorithm = resolveAlgorithmName(named, names);
+  if (names.includes(algorithm)) return algorithm;
+  const ambiguity = describeAmbiguity(named, names);
+  if (ambiguity !== null) throw questionError('baseline', named, ambiguity);
   throw questionError(
     'baseline',
     named,

@@ -21,6 +21,7 @@ import { buildCompletedSamples, type ComparedRun, type Sample } from './samples.
 import { describeStart, type StartTexts } from './start-texts.ts';
 import { type Estimates, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
+import { findMissingGraphs } from './support/support.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
 export interface SummaryRow extends RunsSummary, StartTexts {
@@ -130,6 +131,9 @@ export function summaryRows(
       members.set(`${folder} ${execution} ${conditions.graph}`, { ...member, comparisons });
     }
   }
+  const rivals = [
+    ...Map.groupBy(samples, ({ folder, execution }) => `${folder} ${execution}`).values(),
+  ];
   return simulations.flatMap(({ plan }) =>
     plan.executions.flatMap((_, index) => {
       const graphMembers = plan.graphs.map(
@@ -138,7 +142,9 @@ export function summaryRows(
       const rows = graphMembers.map((member, graph) => createSummaryRow(plan, graph, member));
       if (rows.length < 2) return rows;
       const graphSamples = graphMembers.map(({ sample }) => sample);
-      return [...rows, createAllGraphsRow(rows, graphSamples, graphMembers[0].comparisons)];
+      const overGraphs = createAllGraphsRow(rows, graphSamples, graphMembers[0].comparisons);
+      const objection = findMissingGraphs(graphSamples, rivals);
+      return [...rows, objection ? { ...overGraphs, ...NOT_COMPARABLE, objection } : overGraphs];
     }),
   );
 }
@@ -256,6 +262,14 @@ const NO_MEANS = {
   time: undefined,
   reached: undefined,
   outcomes: undefined,
+} as const;
+
+/** Empties a row over only some of the graphs, which would look comparable with the rows over all. */
+const NOT_COMPARABLE = {
+  ...NO_MEANS,
+  interval: null,
+  speedUp: null,
+  ranges: { meanRounds: null, t99: null, maxLoad: null, speedUp: null },
 } as const;
 
 /**

@@ -6,6 +6,7 @@ import type { Message } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type ColumnSpec,
+  context,
   createTable,
   explanations,
   findings,
@@ -33,6 +34,7 @@ import type { Statistic } from '../statistic.ts';
 import { hasRumors } from '../summarize.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { answerWith, type Conclusion, weigh } from './findings/finding.ts';
+import { MAX_LISTED } from './findings/leads.ts';
 import { concludeRanking } from './findings/tables.ts';
 import { probabilityCell } from './rounds.ts';
 import { RUNS_COLUMN, wordingOf } from './rows.ts';
@@ -264,7 +266,8 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
   );
   return [
     ...notesPerTable,
-    ...explanations(
+    // With many leaders, the number of runs is the next thing that a reader needs.
+    ...(graphs.some(({ fastest }) => fastest.length > MAX_LISTED) ? context : explanations)(
       'power',
       needed.length > 0 &&
         (isEnough

@@ -271,6 +271,8 @@ function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
       'ranges',
       rows.some(({ nodes }) => nodes === null) &&
         'If graphs differ in size, the row for all graphs shows ranges instead of means.',
+      rows.some(({ objection }) => objection?.reason === 'not-applicable') &&
+        'The row for all graphs is empty if an algorithm did not run on all of them.',
       compared.some(({ speedUp, ranges }) => speedUp === null && ranges?.speedUp) &&
         'With fewer than 5 graphs, the row for all graphs shows the range of the per-graph speed-ups.',
     ),

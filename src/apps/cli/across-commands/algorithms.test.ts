@@ -103,6 +103,22 @@ test('filters of stored results accept other spellings and all', () =>
     assert.match(stderr, /"WeightedFactor" is ambiguous: write \w+ or \w+/);
   }));
 
+test('another spelling of the baseline gives the same JSON', () =>
+  inFolder(FILES, async (folder) => {
+    const results = join(folder, 'results');
+    const flags = ['--algorithm', 'default,weighted_factor', '--results', results, ...BRIEFLY];
+    const commands = [
+      ['run', join(folder, 'four.txt'), ...flags],
+      ['compare', results],
+    ];
+    for (const command of commands) {
+      const run = (name: string) => gossip(...command, '--baseline', name, '--format', 'json');
+      const said = await run('WeightedFactor');
+      assert.is(said.code, 0, said.stderr);
+      assert.is(said.stdout, (await run('weighted_factor')).stdout);
+    }
+  }));
+
 test('a run reports an undeclared measure as gossip strategies check does', () => {
   const undeclared = strategyFile(
     'for (let k = 0; k < view.degree; k++) out[k] = view.measures.betweenness[k];',

@@ -35,9 +35,10 @@ export function findLeads(all: readonly Standings[], cases: Cases): (Finding & L
     return leads
       .slice(0, MAX_LISTED)
       .map((lead, index) => (index === 0 ? { ...lead, weight: 'answer' } : lead));
-  const further = leads.map((lead): Finding & Lead =>
-    lead.names.includes(common.names[0]) ? { ...lead, weight: 'detail' } : lead,
-  );
+  const further = leads.flatMap((lead): (Finding & Lead)[] => {
+    if (!lead.names.includes(common.names[0])) return [lead];
+    return lead.standings.some(isSignificant) ? [{ ...lead, weight: 'detail' }] : [];
+  });
   return [{ ...common, weight: 'answer' }, ...further.sort(byWeight).slice(0, MAX_LISTED)];
 }
 

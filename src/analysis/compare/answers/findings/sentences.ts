@@ -169,9 +169,10 @@ function describeLead(lead: Lead): string {
   const isSpeed = statistic.dimension === 'rounds' || statistic.name === 'mean_ms';
   const best = `the ${statistic.lessIsBetter ? 'lowest' : 'highest'} ${noun}`;
   const is = isSpeed ? 'is fastest' : `has ${best}`;
-  const who = isShort(names)
-    ? listText(names)
-    : `${names[0]} and ${formatCount(names.length - 1, 'other row')}`;
+  const who =
+    names.length <= MAX_LISTED && isShort(names)
+      ? listText(names)
+      : `${names[0]} and ${formatCount(names.length - 1, 'other row')}`;
   const each = `${among}${names.length > 1 ? 'each of ' : ''}${who} ${is}`;
   if (standings.some(({ leaders }) => leaders.length > names.length)) {
     const won = standings.filter(({ leaders }) => leaders.length === 1);
