@@ -152,7 +152,7 @@ export function listNoteTexts<Text extends Message>(
   );
 }
 
-/** Returns the caption sentences for the given tables: context notes, explanations and column definitions. */
+/** Returns all that explains the given tables: context notes, explanations and column definitions. */
 export function buildCaption(answer: Answer, tables = answer.tables): string[] {
   const definitions = tables.flatMap(({ columns }) =>
     columns.flatMap(({ definition }) => definition ?? []),

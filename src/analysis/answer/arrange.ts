@@ -1,11 +1,22 @@
 /** Arranges tables for reading. An answer itself keeps the order of its rows and columns, on which programs rely. */
-import { type Answer, type Column, headText, type Table } from './answer.ts';
-import { textCell } from './format.ts';
+import {
+  type Answer,
+  buildCaption,
+  type Column,
+  headText,
+  selectColumns,
+  type Table,
+} from './answer.ts';
+import { EMPTY_CELL, showsInterval, textCell, withMargin } from './format.ts';
 
 /** The width that a table may take if nothing else limits it, in characters. */
 export const TABLE_WIDTH = 120;
 /** The space between two columns, in characters. */
 const GAP = 2;
+/** With more rows than this, a table or a chart is set densely, so that it still fits one screen or page. */
+export const MANY_ROWS = 12;
+/** Announces intervals, in parentheses after a column's label or a table's title. */
+const INTERVAL_HINT = '95 % CI';
 
 /** A table as people see it. */
 export interface ArrangedTable extends Table {
@@ -19,15 +30,81 @@ export function sortTables({ tables }: Answer): Table[] {
 }
 
 /**
- * Puts the deciding outcomes first. If the table is wider than `width` characters, and would fit with a row for each
- * outcome, transposes it.
+ * Leaves out what is empty, and puts the deciding outcomes first. If the table is wider than `width` characters, and
+ * would fit with a row for each outcome, transposes it.
  */
 export function arrangeTable(table: Table, width = TABLE_WIDTH): ArrangedTable {
-  const ordered = putDecidingFirst(table);
-  const outcomes = table.columns.filter(({ type }) => type !== 'name');
+  const ordered = putDecidingFirst(omitEmpty(table));
+  const outcomes = ordered.columns.filter(({ type }) => type !== 'name');
   if (table.rows.length >= outcomes.length || measureWidth(ordered) <= width) return ordered;
   const transposed = transpose(ordered);
   return measureWidth(transposed) <= width ? transposed : ordered;
+}
+
+/** Leaves out the columns that have only dashes, and the announcement of intervals wherever none is printed. */
+export function omitEmpty(table: Table): Table {
+  const { title, rows } = table;
+  const cellsOf = (index: number) => rows.map((cells) => cells[index]);
+  const columns = table.columns.map((column, index) =>
+    column.hint === INTERVAL_HINT && !cellsOf(index).some(showsInterval)
+      ? { ...column, hint: undefined }
+      : column,
+  );
+  // A cell without a value can still say something, such as "not reached" or a lower bound.
+  const empty = columns.filter(
+    (_, index) => rows.length > 0 && cellsOf(index).every(({ text }) => text === EMPTY_CELL.text),
+  );
+  return selectColumns(
+    { ...table, title: hasIntervals(table) ? title : bareTitle(table), columns },
+    (column) => !empty.includes(column),
+  );
+}
+
+/** Whether any cell of a table prints a confidence interval. */
+export function hasIntervals({ rows }: Table): boolean {
+  return rows.some((cells) => cells.some(showsInterval));
+}
+
+/** Returns the title of a table without its announcement of intervals. */
+export function bareTitle({ title }: Table): string {
+  const suffix = ` (${INTERVAL_HINT})`;
+  return title.endsWith(suffix) ? title.slice(0, -suffix.length) : title;
+}
+
+/** Returns the settings, methods and definitions that go with the given tables, as people see them. */
+export function explainTables(answer: Answer, tables: readonly Table[] = answer.tables): string[] {
+  return buildCaption(answer, tables.map(omitEmpty));
+}
+
+/** Drops the least important columns until the table fits. Those with a priority up to `keptPriority` stay. */
+export function dropColumns(
+  table: Table,
+  fits: (table: Table) => boolean,
+  keptPriority = 1,
+): Table {
+  const dispensable = table.columns
+    .filter(({ priority }) => priority > keptPriority)
+    .sort((a, b) => a.priority - b.priority);
+  let kept = table;
+  while (dispensable.length > 0 && !fits(kept)) {
+    const dropped = dispensable.pop();
+    kept = selectColumns(kept, (column) => column !== dropped);
+  }
+  return kept;
+}
+
+/** Narrows a long table that keeps one line per row: shortens its intervals, then drops columns. */
+export function condenseTable(
+  table: Table,
+  fits: (table: Table) => boolean,
+  keptPriority = 1,
+): Table {
+  // Whether a difference is significant also shows in the interval of the speed-up, so the p-value can go early.
+  const columns = table.columns.map(
+    (column): Column => (column.id === 'p_adjusted' ? { ...column, priority: 4 } : column),
+  );
+  const rows = table.rows.map((cells) => cells.map(withMargin));
+  return dropColumns({ ...table, columns, rows }, fits, keptPriority);
 }
 
 function putDecidingFirst({ title, columns, rows, deciding = [] }: Table): Table {

@@ -111,8 +111,7 @@ export function numberCell(
   const number = `${digits(value)}${symbol}`;
   if (interval === null) return textCell(number, remarks, value);
   const { low, high } = interval;
-  const isSymmetric = Math.abs(high + low - 2 * value) <= 1e-9 * Math.abs(value);
-  if (isSymmetric && quantity.dimension in SYMBOLS) {
+  if (isSymmetric(value, interval) && quantity.dimension in SYMBOLS) {
     const margin = `±${digits(high - value)}${symbol}`;
     const { text } = textCell(`${digits(value)} ${margin}`, remarks);
     return { value, interval: { low, high }, text, lines: [number, margin, ...remarks] };
@@ -123,6 +122,30 @@ export function numberCell(
       : `${digits(low)} to ${digits(high)}`;
   const range = isZeroWidth(interval) ? ALL_EQUAL_TEXT : ends;
   return { ...textCell(number, [range, ...remarks], value), interval: { low, high } };
+}
+
+/**
+ * Whether a cell prints a confidence interval. `Cell.interval` does not tell: tables leave narrow intervals out, and
+ * the mean of only some runs prints an interval that its data lack.
+ */
+export function showsInterval({ lines }: Cell): boolean {
+  return lines.slice(1).some((line) => /^(±|at most |[-+]?[\d.,]+ to )/.test(line));
+}
+
+/** Shortens a plain number with a symmetric interval, as from "5.40 (5.20 to 5.60)" to "5.40 ±0.20". */
+export function withMargin(cell: Cell): Cell {
+  const { value, interval } = cell;
+  const [number, _range, ...remarks] = cell.lines;
+  const isPlain = typeof value === 'number' && Number.isFinite(Number(number));
+  if (!isPlain || !interval || !showsInterval(cell) || !isSymmetric(value, interval)) return cell;
+  const [, decimals = ''] = number.split('.');
+  const margin = `±${(interval.high - value).toFixed(decimals.length)}`;
+  const { text } = textCell(`${number} ${margin}`, remarks);
+  return { ...cell, text, lines: [number, margin, ...remarks] };
+}
+
+function isSymmetric(value: number, { low, high }: Interval): boolean {
+  return Math.abs(high + low - 2 * value) <= 1e-9 * Math.abs(value);
 }
 
 /** Returns a cell with the lowest and the highest of several values. */

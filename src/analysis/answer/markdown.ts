@@ -1,14 +1,7 @@
 /** Renders answers as GitHub-flavored Markdown. */
 import { visible } from '../../base/text/index.ts';
-import {
-  type Answer,
-  buildCaption,
-  headText,
-  listNoteTexts,
-  numericColumns,
-  type Table,
-} from './answer.ts';
-import { arrangeTable, sortTables } from './arrange.ts';
+import { type Answer, headText, listNoteTexts, numericColumns, type Table } from './answer.ts';
+import { arrangeTable, explainTables, sortTables } from './arrange.ts';
 
 /** Returns a whole answer, with its findings and explanations. */
 export function renderMarkdown(answer: Answer): string {
@@ -20,7 +13,7 @@ export function renderMarkdown(answer: Answer): string {
       .map((text) => `- ${markdownText(text)}`)
       .join('\n'),
     paragraph(listNoteTexts(answer, 'finding')),
-    paragraph(buildCaption(answer)),
+    paragraph(explainTables(answer)),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }

@@ -1,7 +1,6 @@
 /** Renders answers as text for a terminal. */
 import {
   type Answer,
-  buildCaption,
   type Column,
   headText,
   listNoteTexts,
@@ -9,18 +8,28 @@ import {
   selectColumns,
   type Table,
 } from '../../../analysis/answer/answer.ts';
-import { arrangeTable, sortTables, TABLE_WIDTH } from '../../../analysis/answer/arrange.ts';
+import {
+  arrangeTable,
+  condenseTable,
+  dropColumns,
+  explainTables,
+  MANY_ROWS,
+  omitEmpty,
+  sortTables,
+  TABLE_WIDTH,
+} from '../../../analysis/answer/arrange.ts';
+import { findSetup } from '../../../analysis/answer/caption.ts';
 import { wrap } from '../../../analysis/answer/format.ts';
 import { fits, plainTable } from './table.ts';
 
 /** How to print answers. */
 export interface TerminalOptions {
   /**
-   * The width of the terminal, in characters. Without one, as in a pipe, sentences are not wrapped, and tables keep all
-   * their columns within `TABLE_WIDTH`.
+   * The width of the terminal, in characters. Without one, as in a pipe, sentences are not wrapped, and tables stay
+   * within `TABLE_WIDTH`.
    */
   readonly width?: number;
-  /** Whether to also print all findings, settings and definitions. */
+  /** Whether to also print all columns, findings, settings and definitions. */
   readonly explain?: boolean;
 }
 
@@ -38,73 +47,97 @@ export function renderAnswers(
       .join('\n');
   let isCut = false;
   const blocks = answers.flatMap((answer) => {
-    const tables = sortTables(answer);
-    const fitted = tables.map((table) => fitTable(table, width));
-    const shown = fitted.map(({ table }) => table);
-    isCut ||= shown.some((table, index) => table.columns.length < tables[index].columns.length);
+    const tables = sortTables(answer).map((whole) => {
+      const { text, isComplete } = fitTable(whole, width, explain);
+      isCut ||= !isComplete;
+      const title = isTitleRedundant(answer) ? '' : omitEmpty(whole).title;
+      return title === '' ? text : `${wrap(title, lineWidth).join('\n')}\n\n${text}`;
+    });
     return [
       paragraph(answer.headline),
-      ...fitted.map(({ table: { title }, text }) =>
-        title === '' ? text : `${wrap(title, lineWidth).join('\n')}\n\n${text}`,
-      ),
+      ...tables,
       paragraph(
         explain
-          ? [...listNoteTexts(answer, 'warning', 'finding'), ...buildCaption(answer, shown)]
+          ? [
+              ...listNoteTexts(answer, 'warning', 'finding'),
+              ...explainTables(answer, sortTables(answer)),
+            ]
           : listNoteTexts(answer, 'warning', 'context'),
       ),
     ];
   });
-  const pointers = [
-    isCut && 'A wider terminal shows more columns.',
-    !explain && 'Use --explain for details.',
-  ];
-  const last = paragraph([pointers.filter(Boolean).join(' ')]);
-  return `${blocks.filter(Boolean).join('\n\n')}${last && `\n${last}`}`;
+  const pointer = `Use --explain for details${isCut ? ' and more columns' : ''}.`;
+  return [blocks.filter(Boolean).join('\n\n'), ...(explain ? [] : wrap(pointer, lineWidth))].join(
+    '\n',
+  );
 }
 
+/** Whether the only table fills a screen, and its title is just the graph, which the line below it names too. */
+function isTitleRedundant(answer: Answer): boolean {
+  const [{ title, rows }, ...others] = answer.tables;
+  return (
+    others.length === 0 && rows.length > MANY_ROWS && findSetup(answer).startsWith(`${title};`)
+  );
+}
+
+/** How many lines the parts of a table may take: one each, several for the header, or several for cells too. */
+type Wrapping = 'none' | 'header' | 'all';
+
 /**
- * Lays out a table, and returns it with the columns that it kept. If it fits a terminal neither way around, its cells are
- * wrapped, then the least important columns are dropped, and finally the rest are split across several tables.
+ * Lays out a table. A long one keeps a line per row, and loses its least important columns. If another one fits a
+ * terminal neither way around, its cells are wrapped, then columns are dropped, and finally the rest are split across
+ * several tables.
+ *
+ * @param keepsAll whether to split the table instead of dropping any column
  */
-function fitTable(whole: Table, terminalWidth?: number): { table: Table; text: string } {
+function fitTable(
+  whole: Table,
+  terminalWidth: number | undefined,
+  keepsAll: boolean,
+): { text: string; isComplete: boolean } {
   const width = terminalWidth ?? TABLE_WIDTH;
-  let table = arrangeTable(whole, Math.min(width, TABLE_WIDTH));
-  // The reader of a pipe cannot widen it, and may filter its lines, so it loses no column and keeps cells on one line.
-  if (terminalWidth === undefined || table.transposed || fits(layOut(table, false), width))
-    return { table: whole, text: split(table, width, false).join('\n\n') };
-  const dispensable = table.columns
-    .filter(({ priority }) => priority > 1)
-    .sort((a, b) => a.priority - b.priority);
-  while (!fits(layOut(table, true), width) && dispensable.length > 0) {
-    const dropped = dispensable.pop();
-    table = selectColumns(table, (column) => column !== dropped);
+  const room = Math.min(width, TABLE_WIDTH);
+  const table = arrangeTable(whole, room);
+  const print = (shown: Table, wrapping: Wrapping) => ({
+    text: split(shown, width, wrapping).join('\n\n'),
+    isComplete: shown.columns.length === table.columns.length,
+  });
+  if (table.transposed || fits(layOut(table, 'none'), room)) return print(table, 'none');
+  if (table.rows.length > MANY_ROWS && !keepsAll) {
+    const fitsRoom = (shown: Table) => fits(layOut(shown, 'header'), room);
+    const condensed = condenseTable(table, fitsRoom);
+    if (fitsRoom(condensed)) return print(condensed, 'header');
   }
-  return { table, text: split(table, width, true).join('\n\n') };
+  // The reader of a pipe may filter its lines, so cells stay on one line.
+  if (terminalWidth === undefined || fits(layOut(table, 'none'), width))
+    return print(table, 'none');
+  const fitsTerminal = (shown: Table) => fits(layOut(shown, 'all'), width);
+  return print(keepsAll ? table : dropColumns(table, fitsTerminal), 'all');
 }
 
 /** Lays out a table. If it is too wide, splits its columns across several tables, and repeats the row names in each. */
-function split(table: Table, width: number, isNarrow: boolean): string[] {
-  const text = layOut(table, isNarrow);
+function split(table: Table, width: number, wrapping: Wrapping): string[] {
+  const text = layOut(table, wrapping);
   if (fits(text, width)) return [text];
   const values = table.columns.filter(({ type }) => type !== 'name');
-  if (values.length < 2) return [layOut(table, true)];
+  if (values.length < 2) return [layOut(table, 'all')];
   const half = Math.ceil(values.length / 2);
   return [values.slice(0, half), values.slice(half)].flatMap((some) =>
     split(
       selectColumns(table, (column) => column.type === 'name' || some.includes(column)),
       width,
-      isNarrow,
+      wrapping,
     ),
   );
 }
 
-function layOut(table: Table, isNarrow: boolean): string {
+function layOut(table: Table, wrapping: Wrapping): string {
   const { columns, rows } = table;
   const cells = rows.map((row) =>
-    row.map(({ text, lines }, index) => (isNarrow ? stack(lines, columns[index]) : text)),
+    row.map(({ text, lines }, index) => (wrapping === 'all' ? stack(lines, columns[index]) : text)),
   );
   const heads = columns.map((column, index) => {
-    if (!isNarrow) return headText(column);
+    if (wrapping === 'none') return headText(column);
     const widest = (max: number, row: readonly string[]) =>
       Math.max(max, ...row[index].split('\n').map(({ length }) => length));
     const room = cells.reduce(widest, 0);

@@ -1,21 +1,21 @@
 /** Renders an `Answer` in the same words and numbers as the command `gossip compare`. */
 import {
   type Answer,
-  buildCaption,
   type Cell,
   headText,
   listNoteTexts,
   numericColumns,
   type Table,
 } from '../../../../analysis/answer/answer.ts';
-import { arrangeTable, sortTables } from '../../../../analysis/answer/arrange.ts';
+import { arrangeTable, explainTables, sortTables } from '../../../../analysis/answer/arrange.ts';
 import { humanizeText } from '../simulation-titles.ts';
 import { Scroll } from '../table.tsx';
 import './answer.css';
 
 /** An answer with more characters than this is set in a smaller font. */
 const LONG_ANSWER_LENGTH = 40;
-const MAX_UNSCROLLED_ROWS = 24;
+/** Enough for a ranking of all built-in algorithms and a few custom ones. */
+const MAX_UNSCROLLED_ROWS = 40;
 
 /** Shows an answer: its headline, its main table, and the notes that could change a decision. The rest is folded. */
 export function AnswerView({ answer }: { answer: Answer }) {
@@ -39,7 +39,7 @@ export function AnswerView({ answer }: { answer: Answer }) {
         <p class="quiet small">{listNoteTexts(answer, 'context').join(' ')}</p>
         <details class="quiet small">
           <summary>Settings, definitions and methods</summary>
-          {[...listNoteTexts(answer, 'finding'), ...buildCaption(answer)].join(' ')}
+          {[...listNoteTexts(answer, 'finding'), ...explainTables(answer)].join(' ')}
         </details>
       </div>
     </>

@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'preact/compat';
 import { type Cell, selectColumns } from '../../../../../analysis/answer/answer.ts';
+import { omitEmpty } from '../../../../../analysis/answer/arrange.ts';
 import type {
   Execution,
   GetSimulationResponse,
@@ -94,8 +95,8 @@ interface TableProps extends DetailProps {
 /** The main outcomes of each execution on each graph. */
 function StatisticsTable(props: TableProps) {
   const { simulation, executions, summaries } = props.about;
-  const table = JSON.parse(props.about.outcomes || '{"columns": [], "rows": []}');
-  const outcomes = selectColumns(table, ({ priority }) => priority <= 2);
+  const table = JSON.parse(props.about.outcomes || '{"title": "", "columns": [], "rows": []}');
+  const outcomes = selectColumns(omitEmpty(table), ({ priority }) => priority <= 2);
   const parametersByExecution = formatParameters(executions, simulation!.isTimed);
   return (
     <Scroll label="Statistics">
