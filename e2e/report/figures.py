@@ -423,6 +423,14 @@ def with_means(runs):
     return runs[runs.groupby("setting").rounds.transform("max") < np.inf]
 
 
+def read_captions(text):
+    """Returns each figure's title and notes, with the settings of the figure to which these refer."""
+    found = re.findall(r"\]\((\S+)-2-columns.svg\)\n\n\*\*(.*?)\.\*\* .*\n\n\*Notes\.\* (.*)", text)
+    settings = {title: re.search(r"(Graphs?|Network): .*|$", notes)[0] for _, title, notes in reversed(found)}
+    resolved = lambda notes: re.sub(r'All settings are as in "(.*)"\.$', lambda match: settings[match[1]], notes)
+    return {name: (title, resolved(notes)) for name, title, notes in found}
+
+
 def check_study(number):
     """Returns what was read of a study's figures, and what is wrong with them."""
     study, wrong = random_study(number), []
@@ -435,7 +443,7 @@ def check_study(number):
         except Wrong as error:
             return Counter(), [f"study {number}: {json.dumps(study)}\n  {error}"]
         captions = re.sub(r"\\(.)", r"\1", (folder / "figures/captions.md").read_text())
-        described = {name: rest for name, *rest in re.findall(r"\]\((\S+)-2-columns.svg\)\n\n\*\*(.*?)\.\*\* (.*)", captions)}
+        described = read_captions(captions)
         for file in sorted(folder.glob("figures/*.svg")):
             try:
                 reading.check(file, *described[re.sub(r"-(1-column|2-columns)$", "", file.stem)])

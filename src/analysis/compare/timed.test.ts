@@ -187,11 +187,11 @@ test('each workload is ranked by itself, and an exchange only against one item',
   );
 });
 
-test('a ranking in LaTeX saves width: intervals are below values, and the baseline is in the caption', () => {
+test('a ranking in LaTeX saves width: intervals are below values, and the baseline is in the notes', () => {
   const latex = latexOf(compare([timed('quick', { time: 100 }), THOROUGH]));
   assert.match(latex, String.raw`ms\\[-2pt]\scriptsize $\pm$`);
-  assert.match(latex, String.raw`\shortstack[r]{speed-up\\{}(95 \% CI)}`);
-  assert.match(latex, /\\caption.*speed-up: mean time to delivery of quick/);
+  assert.match(latex, String.raw`\shortstack[r]{speed-up\\{}(95~\% CI)}`);
+  assert.match(latex, /Notes\..*speed-up: mean time to delivery of quick/);
 });
 
 test('a comparison of times says who agrees on a wrong mean', () => {

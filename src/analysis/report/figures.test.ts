@@ -115,7 +115,7 @@ const LOSS = [
   ...[31, 33, 41].map((rounds, at) => sample({ protocol: 'push', loss: at / 10 }, rounds)),
 ];
 
-test('a trend has a line with a band for each protocol, and a caption that stands alone', () => {
+test('a trend has a line with a band for each protocol, and states its settings', () => {
   const { figure, heights, texts, all } = read(compare(LOSS), 'rounds-by-loss');
   assert.equal(
     [heights('pull'), heights('push')],
@@ -126,10 +126,13 @@ test('a trend has a line with a band for each protocol, and a caption that stand
   );
   assert.equal(texts('.x-ticks text'), ['0', '0.1', '0.2']);
   assert.is(all('.band').length, 2);
-  assert.match(figure.caption, /ring \(9 nodes, 9 edges\).*protocol pull, push; loss 0, 0.1, 0.2/);
+  assert.match(
+    figure.setting.join(' '),
+    /ring \(9 nodes, 9 edges\).*protocol pull, push; loss 0, 0.1, 0.2/,
+  );
   assert.is(pageFigures(compare(LOSS), NOTHING, spellFlag)[0].title, 'Mean rounds by loss');
   assert.match(
-    read(compare(LOSS), 'load').figure.caption,
+    read(compare(LOSS), 'load').figure.setting.join(' '),
     'ring (9 nodes, 9 edges). Varied: protocol',
   );
 });
@@ -151,7 +154,7 @@ test('levels that span decades get a logarithmic axis, also with 0', () => {
   const { dots, at, figure } = read(compare(samples), 'by-loss');
   const steps = dots.slice(1).map((dot, before) => at(dot)[0] - at(dots[before])[0]);
   assert.ok(Math.max(...steps) - Math.min(...steps) < 0.3, `${steps}`);
-  assert.match(figure.caption, 'The axis of loss is logarithmic, except for 0.');
+  assert.match(figure.notes.join(' '), 'The axis of loss is logarithmic, except for 0.');
 });
 
 test('categories get dots without lines; without --by, the best row is first', () => {
@@ -211,17 +214,17 @@ test('writes at most 12 files, with captions', async () => {
     const captions = await readFile(join(folder, 'captions.tex'), 'utf8');
     assert.match(
       captions,
-      /\{rounds-by-loss-2-columns\.pdf\}\s+\\caption.*Bands: 95~\\% confidence/,
+      /\{rounds-by-loss-2-columns\.pdf\}\s+\\caption.*Bands are 95~\\% confidence/,
     );
   } finally {
     await rm(folder, { recursive: true });
   }
 });
 
-test('the LaTeX table of a trend has a caption that stands alone', () => {
+test('the LaTeX table of a trend has its settings and methods in notes', () => {
   assert.match(
     latexOf(compare(LOSS)),
-    /^ {2}\\caption.*ring \(9 nodes.*protocol pull, push.*Student's t/m,
+    /Notes\..*ring \(9 nodes.*protocol pull, push.*Student's t/m,
   );
 });
 

@@ -1,9 +1,11 @@
 import { parseHTML } from 'linkedom';
 import { render, type Spelling } from '../../base/errors/index.ts';
 import { visibleLine } from '../../base/text/index.ts';
-import { capitalized, percentText, rangeText } from '../answer/format.ts';
+import { MANY_ROWS } from '../answer/arrange.ts';
+import { captionText } from '../answer/caption.ts';
+import { capitalized, percentText } from '../answer/format.ts';
 import { rankedStatistic, rankingObjections } from '../compare/answers/ranking.ts';
-import { isPlain } from '../compare/combination.ts';
+import { combinationKey, isPlain } from '../compare/combination.ts';
 import { distinguish } from '../compare/distinguish/distinguish.ts';
 import {
   createNames,
@@ -11,10 +13,11 @@ import {
   type Names,
   samplesInTables,
 } from '../compare/distinguish/names.ts';
-import { settingSentences } from '../compare/distinguish/settings.ts';
+import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
 import {
   type ComparedGraph,
   type ComparedRow,
+  type ComparedSeries,
   type Comparison,
   splitByKind,
 } from '../compare/index.ts';
@@ -22,10 +25,11 @@ import { kindOfRows } from '../compare/kinds/index.ts';
 import { isDetection } from '../compare/statistic.ts';
 import { deliveredShare, hasRumors } from '../compare/summarize.ts';
 import type { LiveSummary } from '../live/index.ts';
-import { type Figure, fileName, svgText } from './charts/canvas.ts';
+import { fileName, svgText } from './charts/canvas.ts';
 import { choiceFigure, computeCostPoints, drawCosts } from './charts/costs.ts';
 import { drawCurves, listCurvePanels } from './charts/curves.ts';
 import { drawDistribution } from './charts/distribution.ts';
+import { createFigure, type Figure, type NamedDrawing } from './charts/figure.ts';
 import { drawLoad } from './charts/load.ts';
 import {
   drawMeasures,
@@ -117,10 +121,13 @@ export function hasOverviews(comparison: Comparison): boolean {
  * Returns the figures that answer the user's question: which combination to choose (`choice`), and how an outcome
  * depends on a variable (`trend`).
  */
-export function answerFigures({ choice, trend }: Comparison, spell: Spelling): Figure[] {
-  return [choice && choiceFigure(choice, spell), trend && trendFigure(trend, spell)].flatMap(
-    (figure) => figure ?? [],
-  );
+export function answerFigures({ graphs, choice, trend }: Comparison, spell: Spelling): Figure[] {
+  const toFigure = (drawing: NamedDrawing | null, setting: readonly string[]) =>
+    drawing ? [createFigure(drawing, { setup: describeSetup(graphs), setting, notes: [] })] : [];
+  return [
+    ...(choice ? toFigure(choiceFigure(choice, spell), choice.setting) : []),
+    ...(trend ? toFigure(trendFigure(trend, spell), trend.setting) : []),
+  ];
 }
 
 /** Returns the figures of a comparison. Figures without data are omitted. */
@@ -149,8 +156,12 @@ export function createFigures(
     ...(isTimed && !isShared ? createTimedFigures(comparison, [index], spreads, names, spell) : []),
     ...createGraphFigures(comparison, index, spreads, names, spell),
   ]);
+  // A row that a series leaves out is only in the figures of single graphs.
+  const isCovered =
+    series.length > 0 &&
+    comparison.series.every((graphSeries) => listLeftOut(comparison, graphSeries).length === 0);
   // Interleave the lists: take the first figure of each table, then the second figure of each table, and so on.
-  const ranked = (series.length > 0 ? series : graphs)
+  const ranked = (isCovered ? series : [...series, ...graphs])
     .flatMap((figures) => [...figures.entries()])
     .sort(([position], [other]) => position - other)
     .map(([, figure]) => figure);
@@ -175,22 +186,48 @@ export function describeSetting(graphs: readonly ComparedGraph[]): string[] {
   ];
 }
 
-/**
- * Extends each figure's caption with facts about the given tables: warnings about their ranking, the number of runs,
- * and the settings.
- */
+/** Returns the line that the answer about the given tables has for its graphs, settings, runs and seed. */
+function describeSetup(graphs: readonly ComparedGraph[]): string {
+  const runs = graphs.flatMap(({ rows }) => rows.map((row) => row.runs));
+  return settingsLine(distinguish(samplesInTables(graphs)), runs);
+}
+
+/** Completes drawings with facts about the given tables: their settings, and warnings about their ranking. */
 function captioned(
   graphs: readonly ComparedGraph[],
   spell: Spelling,
-  figures: readonly (Figure | false)[],
+  drawings: readonly (NamedDrawing | false)[],
 ): Figure[] {
-  const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
-  const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? ' in each table' : ''}.`;
-  const objections = rankingObjections({ graphs }).map((text) => render(text, spell));
-  const setting = [...objections, each, ...describeSetting(graphs)].join(' ');
-  return figures
-    .filter((figure) => figure !== false)
-    .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));
+  const runs = {
+    setup: describeSetup(graphs),
+    setting: describeSetting(graphs),
+    notes: rankingObjections({ graphs }).map((text) => render(text, spell)),
+  };
+  return drawings.flatMap((drawing) => (drawing ? createFigure(drawing, runs) : []));
+}
+
+/** Returns a row for each combination that ran on some graph of a series, but is not part of the series. */
+function listLeftOut({ graphs }: Comparison, series: ComparedSeries): ComparedRow[] {
+  const included = new Set(series.rows.map(combinationKey));
+  const rows = series.graphs.flatMap((index) => graphs[index].rows);
+  return [...Map.groupBy(rows, combinationKey)].flatMap(([key, [row]]) =>
+    included.has(key) ? [] : row,
+  );
+}
+
+/** Returns a sentence that names the rows that a series leaves out, or false if it has all. */
+export function describeLeftOut(
+  comparison: Comparison,
+  series: ComparedSeries,
+  { rowName, seriesName }: Names,
+): string | false {
+  const names = listLeftOut(comparison, series).map((row) =>
+    rowName({ ...row, folder: undefined }),
+  );
+  return (
+    names.length > 0 &&
+    `The comparison over ${seriesName(series)} leaves out what lacks a speed-up on at least one of them: ${names.join(', ')}.`
+  );
 }
 
 /**
@@ -214,7 +251,7 @@ function hasSpeedUps(table: ComparedGraph): boolean {
   return ['rounds', 'time'].includes(rankedStatistic(table).dimension);
 }
 
-/** Returns a caption sentence that defines the speed-ups of the given tables. */
+/** Returns a note that defines the speed-ups of the given tables. */
 function ratioText([table]: readonly ComparedGraph[], baseline: string): string {
   const { subject, label } = rankedStatistic(table);
   const caveat =
@@ -305,25 +342,37 @@ function createSeriesFigures(
   const ranked = rankedStatistic(tables[0]);
   if (!hasSpeedUps(tables[0])) return [];
   const named = { ...names, rowName: withShare(tables, names) };
+  const noun = kindOfRows(comparison).rowNoun;
+  const total = rows.length + listLeftOut(comparison, graphSeries).length;
+  const leftOut = describeLeftOut(comparison, graphSeries, names);
+  const hasIntervals = rows.some(({ interval }) => interval);
+  const hasBars = rows.some(({ means }) => means.some(({ interval }) => interval));
+  const lines = Math.min(rows.length, MAX_NON_BASELINE_ROWS + 1);
   return captioned(tables, spell, [
     {
       name,
-      title: `Speed-up over ${place}`,
-      caption: `${ratioText(tables, baseline)} Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval, which generalizes to other graphs of the same kind' : ''}.`,
+      title: `Speed-up over ${baseline} on ${place}`,
+      legend: `Each large dot is one graph, and the small dot is their geometric mean${hasIntervals ? ' with its 95 % confidence interval' : ''}.`,
+      notes: [
+        ratioText(tables, baseline),
+        hasIntervals && 'The intervals generalize to other graphs of the same kind.',
+        leftOut,
+      ],
+      coverage: { shown: rows.length, total, noun },
       draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, graphSeries, named),
     },
     measured.length > 0 && {
       name: `${name}-measures`,
       title: `${capitalized(ranked.dimension)} by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
-      caption: [
-        `Mean ${ranked.dimension} on each graph, with 95 % confidence intervals.`,
+      legend: `Each point is the mean on one graph${hasBars ? ', with its 95 % confidence interval' : ''}.`,
+      notes: [
         graphs.length >= MIN_GRAPHS_FOR_FIT &&
-          'Lines: least-squares fits with 95 % confidence bands.',
-        rows.length > MAX_NON_BASELINE_ROWS + 1 &&
-          `Of the ${rows.length} ${kindOfRows(comparison).rowNoun}s, the figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest.`,
-      ]
-        .filter(Boolean)
-        .join(' '),
+          'Lines are least-squares fits with 95 % confidence bands.',
+        lines < rows.length &&
+          `The figure shows only ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest of the rest.`,
+        leftOut,
+      ],
+      coverage: { shown: lines, total, noun },
       draw: (canvas) => drawMeasures(canvas, graphSeries, measured, named, ranked),
     },
   ]);
@@ -345,38 +394,66 @@ function createGraphFigures(
   const panels = listCurvePanels(graph, spreads);
   const isReach = hasRumors(graph);
   const costs = computeCostPoints(graph, isReach, rowName);
+  const noun = kindOfRows(comparison).rowNoun;
+  const hasSpeedUpIntervals = rows.some(({ contrast }) => contrast?.interval);
+  const scope = `The intervals generalize to ${conditions.furtherRuns}.`;
+  const hasIntervals = rows.some(({ interval }) => interval);
+  const hasCostIntervals = costs.some(({ spot }) => !Number.isNaN(spot.low));
   return captioned([graph], spell, [
     rows.some(({ rounds }) => rounds.some((count) => count !== null)) && {
       name: file('rounds'),
       title: `Rounds on ${place}`,
-      caption:
-        'Disc area: number of runs with about this round count. Box: quartiles and median. Thin line: minimum to maximum. Dot: mean with its 95 % confidence interval.',
+      legend: `Discs show the runs, boxes their quartiles and median, and dots their mean${hasIntervals ? ' with its 95 % confidence interval' : ''}.`,
+      notes: [
+        'The area of a disc is the number of runs with about that many rounds.',
+        'A thin line spans the minimum to the maximum.',
+        hasIntervals && scope,
+      ],
       draw: (canvas) => drawDistribution(canvas, graph, rowName),
     },
     hasSpeedUps(graph) &&
       rows.some(({ contrast }) => contrast !== null) && {
         name: file('speed-up'),
         title: `Speed-up over ${baseline} on ${place}`,
-        caption: `${ratioText([graph], baseline)} Lines: simultaneous 95 % confidence intervals. If a line crosses 1, the difference is not significant.`,
+        legend: `Dots are ratios of means${hasSpeedUpIntervals ? ', and lines are simultaneous 95 % confidence intervals' : ''}.`,
+        notes: [
+          ratioText([graph], baseline),
+          hasSpeedUpIntervals && 'If a line crosses 1, the difference is not significant.',
+          hasSpeedUpIntervals && scope,
+        ],
         draw: (canvas) => drawSpeedUps(canvas, graph, baseline, withShare([graph], names)),
       },
     panels.length > 0 && {
       name: file('curves'),
       title: `How the value spreads on ${place}`,
-      caption: `Solid line: median of the runs. Band: 10th to 90th percentile. After a run has ended, its curve stays at its last value.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic and cannot show 0, so a range of 0 is drawn as the smallest positive range in the data.' : ''}`,
+      legend: 'Solid lines are the median of the runs, and bands their 10th to 90th percentile.',
+      notes: [
+        'After a run has ended, its curve stays at its last value.',
+        panels[0].spread.kind === 'spread' &&
+          'The axis is logarithmic and cannot show 0, so a range of 0 is drawn as the smallest positive range in the data.',
+        panels.length < rows.length && 'Runs without stored curves have no panel.',
+      ],
+      coverage: { shown: panels.length, total: rows.length, noun },
       draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
     },
     costs.length > 1 &&
       !rows.every(({ behavior }) => isPlain(behavior)) && {
         name: file('messages'),
         title: `${isReach ? 'Nodes reached' : 'Rounds'} against messages on ${place}`,
-        caption: `Means of the runs. Vertical lines: 95 % confidence intervals. ${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.${costs.length < rows.length ? ` ${rows.length - costs.length} of ${rows.length} combinations have no dot, because the mean for one of the two axes is unknown.` : ''}`,
+        legend: `Dots are means of the runs${hasCostIntervals ? ', and vertical lines are 95 % confidence intervals' : ''}.`,
+        notes: [
+          `${isReach ? 'Higher' : 'Lower'} is better, and further left is cheaper.`,
+          costs.length < rows.length &&
+            'A combination has no dot if its mean for one of the two axes is unknown.',
+          hasCostIntervals && scope,
+        ],
+        coverage: { shown: costs.length, total: rows.length, noun },
         draw: (canvas) => drawCosts(canvas, costs, isReach),
       },
     rows.some(({ maxLoad }) => maxLoad !== null) && {
       name: file('load'),
       title: `Load of the busiest node on ${place}`,
-      caption: `Mean over the runs. Algorithms are ordered ${isReach ? 'by the number of nodes that they reach' : 'from fastest to slowest'}.`,
+      legend: `Dots are means of the runs, with rows ordered ${isReach ? 'by the number of nodes that they reach' : 'from fastest to slowest'}.`,
       draw: (canvas) => drawLoad(canvas, graph, rowName),
     },
   ]);
@@ -385,6 +462,7 @@ function createGraphFigures(
 /** A figure for embedding in the web UI. Its colors follow the page's color scheme. */
 export interface PageFigure {
   readonly title: string;
+  /** The caption with all notes and settings, which the web UI shows on request. */
   readonly caption: string;
   /** An SVG element for screens. */
   readonly wide: string;
@@ -394,7 +472,7 @@ export interface PageFigure {
 
 /**
  * Draws the figures for the web UI: the choice, the trend, the progress curves of the runs, time against bytes, and the
- * results by graph measure.
+ * results by graph measure. The browser draws short rankings itself, so only a long one adds its first figure.
  */
 export function pageFigures(
   comparison: Comparison,
@@ -402,15 +480,20 @@ export function pageFigures(
   spell: Spelling,
 ): PageFigure[] {
   const figures = partsWithFigures(comparison, figureData, spell).flatMap(
-    ({ figures: { answers, overviews, rankings } }) => [
-      ...answers,
-      ...overviews,
-      ...rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name)),
-    ],
+    ({ comparison: { graphs, isRanked }, figures: { answers, overviews, rankings } }) => {
+      const isLong = isRanked && graphs.some(({ rows }) => rows.length > MANY_ROWS);
+      return [
+        ...answers,
+        ...overviews,
+        ...rankings
+          .flat()
+          .filter(({ name }, index) => (isLong && index === 0) || /-(curves|measures)$/.test(name)),
+      ];
+    },
   );
   return figures.map((figure) => ({
     title: figure.title,
-    caption: figure.caption,
+    caption: [captionText(figure), ...figure.notes, ...figure.setting].join(' '),
     wide: drawn(figure, false),
     narrow: drawn(figure, true),
   }));

@@ -64,7 +64,7 @@ test('a rate without events is drawn at its upper bound, with an arrow, in every
     assert.is(Math.min(...dots.map((dot) => valueAt(dot, '.y-ticks text', 1, isLog))), BOUND);
   for (const { all, figure } of [alarms, trend, choice]) {
     assert.is(all('.bounds path').length, 1);
-    assert.match(figure.caption, 'An arrow means that no events');
+    assert.match(figure.notes.join(' '), 'An arrow means that no events');
   }
   assert.is(trend.all('.line path').at(-1).getAttribute('d').match(/,/g).length, 2);
 });
@@ -115,7 +115,7 @@ test('no figure and no panel is empty, and only a ratio of times is a speed-up',
   );
   const { all, figure } = read(compare([...calm, ...lossy], { by: 'jitter_ms' }), 'by-jitter-ms');
   assert.is(all('.frames rect').length, 1);
-  assert.match(figure.caption, 'A point is missing');
+  assert.match(figure.notes.join(' '), 'A point is missing');
 });
 
 test('the methods describe the protocols that were simulated, and no items if there were none', async () => {
@@ -153,8 +153,10 @@ test('the methods describe the protocols that were simulated, and no items if th
 
 test('false alarms after a passing fault are said to depend on the duration', () => {
   const captionOf = (given) =>
-    read(compare([swim('a', given), swim('b', { ...given, deaths: 3 })]), 'false-alarms').figure
-      .caption;
+    read(
+      compare([swim('a', given), swim('b', { ...given, deaths: 3 })]),
+      'false-alarms',
+    ).figure.notes.join(' ');
   assert.match(captionOf({ partition_from_ms: 1, partition_until_ms: 9 }), 'on the duration');
   assert.not.match(captionOf({}), 'on the duration');
 });

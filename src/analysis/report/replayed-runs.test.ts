@@ -18,7 +18,7 @@ async function report(results: string, ...flags: string[]) {
   assert.is(code, 0, stderr);
   const { document } = parseHTML(await readFile(file, 'utf8'));
   const figures = [...document.querySelectorAll('figure')];
-  const figure = figures.find(({ textContent }) => textContent.includes('Each row is a node'));
+  const figure = figures.find(({ textContent }) => textContent.includes('the gravest belief'));
   return { figure, stderr };
 }
 

@@ -37,7 +37,7 @@ test('a report has the answer first, then its table, figures and the command', a
   assert.is(document.querySelector('pre')!.textContent, 'gossip x < y');
   const titles = [...document.querySelectorAll('h3')].map(({ textContent }) => textContent);
   assert.equal(titles.slice(0, 4), [
-    'ring',
+    'Results of 2 algorithms on ring',
     'Rounds on ring',
     'Speed-up over default on ring',
     'Load of the busiest node on ring',

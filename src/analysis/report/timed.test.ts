@@ -32,7 +32,7 @@ test('a curve is the mean of its runs, each of which keeps its last share', () =
   assert.equal(cornersOf('quick').at(-1), [300, 60]);
   assert.equal(changes('slow').slice(1), [[260, 100]]);
   assert.equal(texts('.titles text'), ['Delivered: quick 60\u00a0%']);
-  assert.not.match(figure.caption, 'is logarithmic');
+  assert.not.match(figure.notes.join(' '), 'is logarithmic');
 });
 
 test('curves that differ tenfold get a logarithmic axis, and a run may deliver nothing', () => {
@@ -40,7 +40,7 @@ test('curves that differ tenfold get a logarithmic axis, and a run may deliver n
   const { cornersOf, figure } = read(compare([QUICK, SLOW]), 'over-time', { spreads });
   const rise = (name) => cornersOf(name, true).find(([, y]) => y > 0);
   assert.equal([...rise('quick'), ...rise('slow')], [16, 50, 2000, 100]);
-  assert.match(figure.caption, 'The axis of time is logarithmic.');
+  assert.match(figure.notes.join(' '), 'The axis of time is logarithmic.');
 });
 
 test('time against bytes has units and intervals, and marks what delivered less', () => {
@@ -63,7 +63,7 @@ test('time against bytes has units and intervals, and marks what delivered less'
   for (const [place, label] of all('.point-labels text').entries())
     assert.ok(Math.hypot(...at(label).map((value, side) => value - at(dots[place])[side])) < 25);
   assert.is(all('.bars path').length, 4);
-  assert.match(figure.caption, '1 of 3 points are missing');
+  assert.match(figure.notes.join(' '), '1 of 3 points are missing');
 });
 
 test('points whose names do not fit get numbers, which the legend explains', () => {

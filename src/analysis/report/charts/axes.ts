@@ -97,7 +97,7 @@ export function withUnit(
   return scaled(1000 ** step, symbols[step]);
 }
 
-/** Returns a caption sentence for each logarithmic axis. `axes` is keyed by axis label. */
+/** Returns a note for each logarithmic axis. `axes` is keyed by axis label. */
 export function logSentences(axes: Readonly<Record<string, Axis>>): string[] {
   return Object.entries(axes).flatMap(([label, { isLog, ends }]) =>
     isLog ? `The axis of ${label} is logarithmic${ends[0] === 0 ? ', except for 0' : ''}.` : [],

@@ -10,16 +10,6 @@ export interface Canvas {
   readonly isNarrow: boolean;
 }
 
-/** A figure of a report. */
-export interface Figure {
-  /** The base name of the figure's files. Contains only letters, digits and hyphens. */
-  readonly name: string;
-  readonly title: string;
-  /** Explains the symbols and names the graphs and settings, so that the figure can be used in a paper as is. */
-  readonly caption: string;
-  readonly draw: (canvas: Canvas) => SVGSVGElement;
-}
-
 /** Converts a string to a form that is safe to use in a file name. */
 export function fileName(text: string): string {
   const words = text.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-|-$/g, '');

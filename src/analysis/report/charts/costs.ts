@@ -9,7 +9,8 @@ import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import type { Statistic } from '../../compare/statistic.ts';
 import { computeResidue } from '../../compare/summarize.ts';
 import { type Axis, logSentences, outcomeAxis, valueAxis, withUnit } from './axes.ts';
-import { type Canvas, type Figure, fileName } from './canvas.ts';
+import { type Canvas, fileName } from './canvas.ts';
+import type { NamedDrawing } from './figure.ts';
 import { assignCells, createLegendEntries, drawGrid, type GridPanel } from './grid.ts';
 import {
   assignLineStyles,
@@ -25,8 +26,8 @@ import {
 import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 import { isOftenLacking } from './trend.ts';
 
-/** Returns the figure of a choice, with a self-contained caption. */
-export function choiceFigure(choice: Choice, spell: Spelling): Figure {
+/** Returns the drawing of a choice. */
+export function choiceFigure(choice: Choice, spell: Spelling): NamedDrawing {
   const { cost, outcome, cases, ofCases, requirements } = choice;
   const all = cases.flatMap(({ candidates }) => candidates);
   const [x, y] = (['cost', 'outcome'] as const).map((what) =>
@@ -39,10 +40,10 @@ export function choiceFigure(choice: Choice, spell: Spelling): Figure {
     ),
   );
   const known = all.filter(isKnown);
+  const hasBars = known.some((candidate) => candidate.cost.interval ?? candidate.outcome.interval);
   const [drawn, others] = [true, false].map((isDrawn) => requirementsText(choice, isDrawn));
-  const sentences = [
+  const notes = [
     cases.length > 1 && `Panels: ${ofCases.map(({ label }) => label).join(' and ')}.`,
-    'Each dot is a combination; bars are 95 % confidence intervals.',
     `Frontier: the ${all.some(({ objection, cost }) => objection ?? cost.isLowerBound) ? 'comparable ' : ''}combinations that are Pareto-optimal in the two plotted estimates.`,
     drawn && `Dashed: the limit of ${drawn}.`,
     others && `${drawn ? 'Also required' : 'Required'}, but not drawn: ${others}.`,
@@ -58,12 +59,13 @@ export function choiceFigure(choice: Choice, spell: Spelling): Figure {
     shareSentence(all.map(labeledEstimate)),
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),
     ...choiceCaption(choice).map((text) => render(text, spell)),
-    ...choice.setting,
   ];
   return {
     name: fileName(`${outcome.name} against ${cost.name}`),
     title: `${capitalized(outcome.label)} against ${cost.label}`,
-    caption: visibleLine([...new Set(sentences)].filter(Boolean).join(' ')),
+    legend: `Each dot is a combination${hasBars ? ', and bars are 95 % confidence intervals' : ''}.`,
+    notes,
+    coverage: { shown: known.length, total: all.length, noun: 'point' },
     draw: (canvas) => drawChoice(canvas, choice, x, y),
   };
 }

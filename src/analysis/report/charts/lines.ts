@@ -121,7 +121,10 @@ export function toSpot(
   return interval !== null && interval.low < interval.high ? { ...spot, ...interval } : spot;
 }
 
-/** Returns a caption sentence that explains the arrows, if any of these points is an upper bound. */
+/** A note for figures with error bars. */
+export const HIDDEN_BAR_NOTE = 'A short bar may be hidden behind its symbol.';
+
+/** Returns a note that explains the arrows, if any of these points is an upper bound. */
 export function boundSentence(spots: readonly Spot[]): string | false {
   return (
     spots.some(({ isBound }) => isBound) &&

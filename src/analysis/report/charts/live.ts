@@ -13,11 +13,19 @@ import {
 import { type LivePart, type LiveSummary, MIN_LIVE_RUNS } from '../../live/summary.ts';
 import { createSpreadCollector } from '../spread.ts';
 import { MILLISECONDS, valueAxis, withUnit } from './axes.ts';
-import type { Canvas, Figure } from './canvas.ts';
+import type { Canvas } from './canvas.ts';
+import { createFigure, type Drawing, type Figure } from './figure.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
-import { inPixels, type LineStyle, lineMarks, toSpot, withoutInterval } from './lines.ts';
+import {
+  HIDDEN_BAR_NOTE,
+  inPixels,
+  type LineStyle,
+  lineMarks,
+  toSpot,
+  withoutInterval,
+} from './lines.ts';
 import { SERIES } from './palette.ts';
-import { type Drawing, describeDeliveryLines, onAxis, timeAxis } from './timed.ts';
+import { describeDeliveryLines, onAxis, timeAxis } from './timed.ts';
 
 /** Maximum number of rows that a figure shows. */
 const MAX_ROWS = 24;
@@ -29,27 +37,23 @@ export function liveFigures(summary: LiveSummary): Figure[] {
   const all = summary.parts.filter(isPredicted);
   const parts = all.slice(0, MAX_ROWS);
   if (parts.length === 0) return [];
-  const setting = [
-    ...(all.length > MAX_ROWS
-      ? [`The figure shows the results of only the first ${MAX_ROWS} of ${all.length} tables.`]
-      : []),
-    ...(parts.some(({ row }) => row.isLate)
+  const coverage = { shown: parts.length, total: all.length, noun: 'table' };
+  const runs = {
+    setup: summary.settingsLine,
+    setting: [...summary.setting, ...hostSentences(summary)],
+    notes: parts.some(({ row }) => row.isLate)
       ? [
           'In late runs, hosts were too busy to keep up with real time, so such runs reflect the load on the hosts as well as the protocol.',
         ]
-      : []),
-    ...summary.setting,
-    ...hostSentences(summary),
-  ];
+      : [],
+  };
   const figures: [name: string, title: string, Drawing | null][] = [
     ['live-outcomes', 'Measured and predicted outcomes', outcomesFigure(parts)],
     ['live-differences', 'Difference from the prediction', differencesFigure(parts)],
     ['live-delivery', 'Measured and predicted delivery over time', deliveryFigure(parts)],
   ];
   return figures.flatMap(([name, title, drawing]) =>
-    drawing === null
-      ? []
-      : { ...drawing, name, title, caption: visibleLine([drawing.caption, ...setting].join(' ')) },
+    drawing === null ? [] : createFigure({ ...drawing, name, title, coverage }, runs),
   );
 }
 
@@ -143,7 +147,8 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
     return drawGrid(canvas, { panels, columns: canvas.isNarrow ? 1 : 2, y: 24, key });
   }
   return {
-    caption: `Each point is the mean over the runs, and is shown only if every run has a value.${drawn.some(({ name }) => isPooled(OUTCOME[name])) ? ` ${POOLED_EXCEPTION}` : ''}`,
+    legend: 'Each point is the mean over the runs, and is shown only if every run has a value.',
+    notes: [drawn.some(({ name }) => isPooled(OUTCOME[name])) && POOLED_EXCEPTION],
     draw,
   };
 }
@@ -193,15 +198,17 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
       key: [],
     });
   }
-  const sentences = [
-    'Measured value minus predicted value, as a share of the predicted value. Outcomes with a predicted value of 0 are omitted.',
+  const hasBars = spots.some(({ low }) => !Number.isNaN(low));
+  const notes = [
+    'Outcomes with a predicted value of 0 are omitted.',
     drawn.some(({ part }) => part.row.isLate) && LATE_DIFFERENCE,
-    spots.some(({ low }) => !Number.isNaN(low)) &&
-      "Bars: 95 % confidence intervals of the difference (Welch's method); a short bar may be hidden behind its point. If a bar crosses 0, the difference is not significant.",
+    hasBars && 'If a bar crosses 0, the difference is not significant.',
+    hasBars && HIDDEN_BAR_NOTE,
     spots.some(({ low }) => Number.isNaN(low)) &&
       `No bar is drawn if there are fewer than ${MIN_LIVE_RUNS} runs, if the runs do not vary, or if the outcome covers the deliveries of all runs together.`,
   ];
-  return { caption: sentences.filter(Boolean).join(' '), draw };
+  const legend = `Points are the measured minus the predicted value, as a share of the predicted value${hasBars ? ", and bars are 95 % confidence intervals (Welch's method)" : ''}.`;
+  return { legend, notes, draw };
 }
 
 function deliveryFigure(all: readonly LivePart[]): Drawing | null {
@@ -251,12 +258,13 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
       key,
     });
   }
-  const sentences = [
-    'Share of (item, node) pairs delivered within the given time. The pairs include only surviving nodes other than the source of the item.',
+  const notes = [
+    'The pairs include only surviving nodes other than the source of the item.',
     ...describeDeliveryLines(drawn.flatMap(({ pair }) => pair)),
     'Shares are sampled at logarithmically spaced times (16 samples per doubling of the time, starting at 1 ms) and are joined by straight lines.',
     parts.length > 1 && 'Each panel has its own time axis.',
     axes.some(({ axis }) => axis.isLog) && 'An axis that does not begin at 0 is logarithmic.',
   ];
-  return { caption: sentences.filter(Boolean).join(' '), draw };
+  const legend = 'Lines show the share of (item, node) pairs delivered within the given time.';
+  return { legend, notes, draw };
 }

@@ -13,7 +13,8 @@ import {
 } from '../../membership/marks.ts';
 import type { ReplayedRun } from '../replayed-runs.ts';
 import { levelAxis, MILLISECONDS, withUnit } from './axes.ts';
-import type { Canvas, Figure } from './canvas.ts';
+import type { Canvas } from './canvas.ts';
+import type { NamedDrawing } from './figure.ts';
 import { drawGrid, type GridPanel, type KeyEntry } from './grid.ts';
 import { SERIES } from './palette.ts';
 import { computePanelLayout } from './timed.ts';
@@ -22,7 +23,7 @@ import { computePanelLayout } from './timed.ts';
 export function lanesFigure(
   tables: readonly ComparedGraph[],
   replayed: readonly ReplayedRun[],
-): Figure | false {
+): NamedDrawing | false {
   if (replayed.every(({ membership }) => membership.nodesWithEvents === 0)) return false;
   const { panels, nameOf } = computePanelLayout(tables);
   const rows = panels.flatMap(({ title, rows }) =>
@@ -34,8 +35,7 @@ export function lanesFigure(
       .map((run) => ({ ...run, title })),
   );
   const hasFalseDeaths = shown.some(({ membership }) => membership.falseDeaths);
-  const sentences = [
-    'Each row is a node. It shows the gravest belief that any peer holds about the node and, below that, when the node was really down, paused or leaving.',
+  const notes = [
     hasFalseDeaths
       ? `${FALSE_DEATH_TEXT} Each panel shows the run with the most false deaths (the first, if runs tie), which need not be typical.`
       : 'Each panel shows the first run, because there are no false deaths by which to choose one.',
@@ -45,7 +45,8 @@ export function lanesFigure(
   return {
     name: 'membership-over-time',
     title: 'Membership over time',
-    caption: sentences.filter(Boolean).join(' '),
+    legend: `Each row shows, for one node in ${hasFalseDeaths ? 'the run with the most false deaths' : 'the first run'}, the gravest belief that any peer holds about it and, below that, when it was really down, paused or leaving.`,
+    notes,
     draw(canvas) {
       const key = listMarks(shown.flatMap(({ membership }) => membership.lanes)).map(
         (mark): KeyEntry => ({

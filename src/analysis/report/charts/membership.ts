@@ -20,18 +20,20 @@ import { defaultStatistic, isDetection } from '../../compare/statistic.ts';
 import { estimateIn, knownMean } from '../../compare/summarize.ts';
 import { logSentences, outcomeAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
+import type { Drawing } from './figure.ts';
 import { drawGrid, type GridPanel, labels } from './grid.ts';
 import {
   boundSentence,
   createLineStyle,
   DODGE,
+  HIDDEN_BAR_NOTE,
   lineMarks,
   numbersIn,
   type Spot,
   toSpot,
 } from './lines.ts';
 import { pointLabels } from './point-labels.ts';
-import { computePanelLayout, type Drawing } from './timed.ts';
+import { computePanelLayout } from './timed.ts';
 
 interface Question {
   /**
@@ -49,8 +51,8 @@ interface Question {
   appliesTo(row: ComparedRow): boolean;
   /** Returns a note to print in the row. It says which data the row's dots exclude, or why the row has no dots. */
   note?(row: ComparedRow): string;
-  /** A caption sentence that explains the notes. */
-  readonly notesCaption?: string;
+  /** Explains the notes in the rows. */
+  readonly notesMeaning?: string;
 }
 
 const hasAlarms = (row: ComparedRow) => estimateIn(row, 'false_deaths') !== undefined;
@@ -65,7 +67,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     label: 'mean time since the crash',
     appliesTo: (row) => detectedShare(row) !== null,
     note: (row) => (detectedShare(row) === 1 ? '' : `${percentText(detectedShare(row)!)} detected`),
-    notesCaption:
+    notesMeaning:
       'A crash counts as detected once all nodes know of it. If some crashes were not detected, the row shows the detected share and has hollow dots. Each dot stands for one stage of detection, and averages only the crashes that reached that stage.',
   },
   'Time to learn of a leave': {
@@ -76,7 +78,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
       const known = knownMean(row, 'leaves_known').value ?? 1;
       return known === 1 ? '' : `${percentText(known)} known to all`;
     },
-    notesCaption: 'A hollow dot is the mean of only those leaves that became known to all nodes.',
+    notesMeaning: 'A hollow dot is the mean of only those leaves that became known to all nodes.',
   },
   'Leaves taken for a failure': {
     outcomes: ['mistaken_leaves'],
@@ -91,7 +93,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
       const { runs } = knownMean(row, 'agreed_ms');
       return runs === row.runs ? '' : `agreed in ${runs} of ${row.runs} runs`;
     },
-    notesCaption:
+    notesMeaning:
       'A hollow dot is the mean of only those runs in which views had agreed by the end.',
   },
   'False alarms': {
@@ -245,17 +247,17 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
   }
 
   const isRate = OUTCOME[outcomes[0]].summary?.kind === 'rate';
-  const sentences = [
-    `Dots: ${isRate ? 'all events / all node-hours' : 'means'} of the runs.`,
-    dots.some(({ low }) => !Number.isNaN(low)) &&
-      'Bars: 95 % confidence intervals. A short bar may be hidden behind its symbol.',
+  const hasBars = dots.some(({ low }) => !Number.isNaN(low));
+  const notes = [
+    hasBars && HIDDEN_BAR_NOTE,
     boundSentence(dots),
     isRate && !rows.every(isSteady) && UNSTEADY_RATE_CAVEAT,
-    rows.some(formatNote) && question.notesCaption,
+    rows.some(formatNote) && question.notesMeaning,
     ...outcomes.map((name) => `“${OUTCOME[name].heading}”: ${OUTCOME[name].definition}.`),
     outcome.dimension === 'byte rate' && 'Bytes exclude transport headers.',
     ...outcomeCaveats(rows, outcomes),
     ...logSentences({ [question.label]: x.axis }),
   ];
-  return { caption: sentences.filter(Boolean).join(' '), draw };
+  const legend = `Dots are ${isRate ? 'the events of all runs divided by their node-hours' : 'means of the runs'}${hasBars ? ', and bars are 95 % confidence intervals' : ''}.`;
+  return { legend, notes, draw };
 }

@@ -144,8 +144,8 @@ function shareText({ delivered, detected }: Estimate): string {
 }
 
 /**
- * Returns caption sentences that explain the percentage labels made by `shareText`. Returns false if none of the
- * estimates has such a label.
+ * Returns a note that explains the percentage labels made by `shareText`. Returns false if none of the estimates has
+ * such a label.
  */
 export function shareSentence(estimates: readonly Estimate[]): string | false {
   const drawn = estimates.filter(

@@ -1,5 +1,6 @@
 import { axisX, gridX, type Markish, rectY, ruleX, text } from '@observablehq/plot';
 import type { Knowledge } from '../../../model/strategies/index.ts';
+import { MANY_ROWS } from '../../answer/arrange.ts';
 import { roundStep, tickText } from './axes.ts';
 import { type Canvas, canvasWidth, drawPlot, fittingSize, textWidth, wrapName } from './canvas.ts';
 import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
@@ -29,6 +30,8 @@ interface RowChart<Row> {
 }
 
 const FONT_SIZE = 11;
+/** The height of a line of a name, relative to the font size. */
+const LINE_HEIGHT = 1.05;
 /** The minimum font size, which prints at 6 points. */
 const MIN_FONT_SIZE = 9;
 /**
@@ -37,10 +40,14 @@ const MIN_FONT_SIZE = 9;
  */
 const NAME_OFFSET = 5;
 const BOTTOM = 36;
-/** With more rows than this, the row height is reduced. */
-const MANY_ROWS = 12;
-/** Maximum width of the column of names, in pixels. */
-const MAX_NAME_WIDTH = 215;
+/**
+ * The height of a row on a narrow and on a wide canvas, and the maximum width of the column of names, in pixels. The
+ * dense sizes keep the longest built-in name on one line, and fit 40 rows of the wide figure on a page.
+ */
+const SIZES = {
+  spacious: { narrow: 26, wide: 44, nameWidth: 215 },
+  dense: { narrow: 15, wide: 21, nameWidth: 300 },
+};
 /** Longer names are truncated to this many lines. */
 const MAX_LINES = 8;
 
@@ -99,6 +106,20 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
         fill: palette.quiet,
       }),
       line === undefined ? null : ruleX([line], { stroke: palette.ink }),
+      // In a dense chart, stripes lead the eye from a name to its marks.
+      isNarrow || rows.length <= MANY_ROWS
+        ? null
+        : rectY(
+            placed.filter((_, index) => index % 2 === 0),
+            {
+              y1: ({ y }) => y - height / 2,
+              y2: ({ y }) => y + height / 2,
+              insetLeft: -left,
+              insetRight: -right,
+              fill: palette.line,
+              opacity: 0.3,
+            },
+          ),
       // A background behind the names keeps them legible over the grid.
       isNarrow
         ? rectY(placed, {
@@ -109,7 +130,7 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
       text(placed, {
         text: (_, index) => names[index].join('\n'),
-        lineHeight: 1.05,
+        lineHeight: LINE_HEIGHT,
         // If a name is above its row, additional lines extend upward.
         y: (row, index) => nameAt(row) - (isNarrow ? 5 * (names[index].length - 1) : 0),
         fontSize: size,
@@ -126,20 +147,20 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
 
 /** Chooses the row height, font size and line breaks so that the longest row name fits. */
 function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
-  const isMany = rows.length > MANY_ROWS;
+  const { narrow, wide, nameWidth } = rows.length > MANY_ROWS ? SIZES.dense : SIZES.spacious;
   const linesIn = (names: readonly string[][]) => Math.max(...names.map(({ length }) => length));
   if (isNarrow) {
     const maxNameLength = Math.max(...rows.map((name) => name.length));
     const size = Math.max(MIN_FONT_SIZE, fittingSize(maxNameLength, FONT_SIZE, width - 10));
     const names = rows.map((name) => wrapName(name, size, width - 8, MAX_LINES));
-    return { size, above: 6 + 10 * linesIn(names), height: isMany ? 17 : 26, names };
+    return { size, above: 6 + 10 * linesIn(names), height: narrow, names };
   }
   const wrap = (size: number, maxLines: number) =>
-    rows.map((name) => wrapName(name, size, MAX_NAME_WIDTH, maxLines));
+    rows.map((name) => wrapName(name, size, nameWidth, maxLines));
   const isLong = wrap(FONT_SIZE, 9).some(({ length }) => length > 2);
   const size = isLong ? 10 : FONT_SIZE;
   const names = wrap(size, MAX_LINES);
-  return { size, above: 0, height: Math.max(isMany ? 32 : 44, 10.5 * linesIn(names)), names };
+  return { size, above: 0, height: Math.max(wide, 4 + LINE_HEIGHT * size * linesIn(names)), names };
 }
 
 /** A logarithmic axis has room to label every tick if its maximum divided by its minimum is below this ratio. */

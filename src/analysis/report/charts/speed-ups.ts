@@ -34,7 +34,7 @@ export function drawSpeedUps(
     rows,
     rowName,
     valueText: ratioText,
-    valueTitle: 'speed-up (95 % CI)',
+    valueTitle: speedUpTitle(rows.some(({ contrast }) => contrast?.interval && !contrast.isSame)),
     x: speedUpAxis(ratios, baseline),
     line: 1,
     marks: (placed) => {
@@ -64,6 +64,10 @@ function speedUpAxis(ratios: readonly number[], baseline: string) {
   return { type: 'log', domain, label: `times as fast as ${baseline}` } as const;
 }
 
+function speedUpTitle(hasIntervals: boolean): string {
+  return hasIntervals ? 'speed-up (95 % CI)' : 'speed-up';
+}
+
 function ratioText({ isBaseline, contrast }: ComparedRow): string {
   if (isBaseline) return 'baseline';
   if (contrast === null) return '-';
@@ -85,7 +89,7 @@ export function drawOverGraphs(
     rows,
     rowName: names.rowName,
     valueText: (row) => (row.isBaseline ? 'baseline' : formatValue(row.ratio, PLAIN, row.interval)),
-    valueTitle: rows.some(({ interval }) => interval !== null) ? 'speed-up (95 % CI)' : 'speed-up',
+    valueTitle: speedUpTitle(rows.some(({ interval }) => interval !== null)),
     x: speedUpAxis([...all.flat(), ...ends], baseline),
     line: 1,
     marks: (placed) => {

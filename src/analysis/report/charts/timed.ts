@@ -22,10 +22,12 @@ import {
   valueAxis,
   withUnit,
 } from './axes.ts';
-import type { Canvas, Figure } from './canvas.ts';
+import type { Canvas } from './canvas.ts';
+import type { Drawing } from './figure.ts';
 import { assignCells, columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
   createLineStyle,
+  HIDDEN_BAR_NOTE,
   HUES,
   inPixels,
   type LineStyle,
@@ -36,9 +38,6 @@ import {
   withoutInterval,
 } from './lines.ts';
 import { pointLabels } from './point-labels.ts';
-
-/** A figure without its name and its title. */
-export type Drawing = Pick<Figure, 'caption' | 'draw'>;
 
 /** With more combinations than this, each curve gets a separate panel. */
 export const MAX_CURVES = HUES + 1;
@@ -178,19 +177,19 @@ export function deliveryFigure(
     });
   }
 
-  const sentences = [
-    'Share of (item, node) pairs delivered within the given time after publishing. Only surviving nodes count, and the source of an item is excluded.',
+  const notes = [
+    'Only surviving nodes count, and the source of an item is excluded.',
     ...describeDeliveryLines(all),
-    hasBands && 'Bands: 10th to 90th percentile of the runs.',
     'Shares are sampled at logarithmically spaced times (16 samples per doubling of the time, starting at 1 ms) and are joined by straight lines. The share of a run stays constant after the last delivery in that run.',
     all.some(({ share }) => share < 1) &&
       'If a final share is less than 100 %, it is printed above the panel.',
     ...logSentences({ time: x.axis }),
   ];
-  return { caption: sentences.filter(Boolean).join(' '), draw };
+  const legend = `Lines show the share of (item, node) pairs delivered within the given time after publishing${hasBands ? ', and bands the 10th to 90th percentile of the runs' : ''}.`;
+  return { legend, notes, draw };
 }
 
-/** Returns the caption sentences that say how delivery curves combine their runs. */
+/** Returns the notes that say how delivery curves combine their runs. */
 export function describeDeliveryLines(curves: readonly { readonly isPooled: boolean }[]): string[] {
   const pooled =
     'Lines: the deliveries of all runs together. Items that were never published do not count, and a superseded update counts as delivered when the newer one arrives.';
@@ -303,17 +302,24 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
     return isLegible || isNumbered ? svg : draw(canvas, true);
   }
 
-  const missing = tables.flatMap(({ rows }) => rows).length - all.length;
-  const sentences = [
-    'Each point shows the means over the runs of one parameter combination. Lower is faster, and further left is cheaper.',
-    all.some(({ bytes, time }) => !Number.isNaN(bytes.low) || !Number.isNaN(time.low)) &&
-      'Bars: 95 % confidence intervals. A short bar may be hidden behind its symbol.',
+  const total = tables.flatMap(({ rows }) => rows).length;
+  const hasBars = all.some(
+    ({ bytes, time }) => !Number.isNaN(bytes.low) || !Number.isNaN(time.low),
+  );
+  const notes = [
+    'Lower is faster, and further left is cheaper.',
+    hasBars && HIDDEN_BAR_NOTE,
     'Time is measured from when an item is published until a node first receives it. Bytes include everything that a node sends, except transport headers.',
     all.some(({ row }) => deliveredShare(row) < 1) &&
       'A hollow point marks incomplete delivery: its label gives the delivered share, and its time excludes items that never arrived.',
-    missing > 0 &&
-      `${missing} of ${missing + all.length} points are missing, since some of their runs delivered nothing.`,
+    all.length < total &&
+      `${total - all.length} of ${total} points are missing, since some of their runs delivered nothing.`,
     ...logSentences({ bytes: x.axis, time: y.axis }),
   ];
-  return { caption: sentences.filter(Boolean).join(' '), draw: (canvas) => draw(canvas) };
+  return {
+    legend: `Each point shows the means over the runs of one parameter combination${hasBars ? ', and bars are 95 % confidence intervals' : ''}.`,
+    notes,
+    coverage: { shown: all.length, total, noun: 'point' },
+    draw: (canvas) => draw(canvas),
+  };
 }

@@ -8,7 +8,8 @@ import type { Statistic } from '../../compare/statistic.ts';
 import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
 import { pointsIn } from '../../compare/trend/trend.ts';
 import { type Axis, levelAxis, logSentences, MILLISECONDS, outcomeAxis, withUnit } from './axes.ts';
-import { type Canvas, type Figure, fileName, textWidth } from './canvas.ts';
+import { type Canvas, fileName, textWidth } from './canvas.ts';
+import type { NamedDrawing } from './figure.ts';
 import {
   assignCells,
   type Box,
@@ -39,10 +40,9 @@ export function isOftenLacking(statistic: Statistic): boolean {
 }
 
 /**
- * Returns the figure of a trend, with a self-contained caption. Returns null if `isOftenLacking` applies to the
- * statistic and no point has a value.
+ * Returns the drawing of a trend, or null if `isOftenLacking` applies to the statistic and no point has a value.
  */
-export function trendFigure(trend: Trend, spell: Spelling): Figure | null {
+export function trendFigure(trend: Trend, spell: Spelling): NamedDrawing | null {
   const { statistic, by, ofPanels } = trend;
   const points = pointsIn(trend);
   const isKept = ({ value }: TrendPoint) => value !== null || !isOftenLacking(statistic);
@@ -67,14 +67,12 @@ export function trendFigure(trend: Trend, spell: Spelling): Figure | null {
       ),
     ),
   );
-  const legend = [
+  const notes = [
     trend.panels.length > 1 && `Panels: ${ofPanels.map(({ label }) => label).join(' and ')}.`,
     by === null &&
       statistic.lessIsBetter !== null &&
       trend.ofLines.length > 0 &&
       'The best is first.',
-    points.some(hasInterval) &&
-      `${isLine ? (hasBars ? 'Bands and bars' : 'Bands') : 'Bars'}: 95 % confidence intervals.`,
     points.some(lacksInterval) && 'Where all runs have the same value, there is no interval.',
     boundSentence(spots),
     by !== null &&
@@ -83,17 +81,15 @@ export function trendFigure(trend: Trend, spell: Spelling): Figure | null {
     shareSentence(points),
     ...logSentences({ [statistic.label]: axis }),
     ...(isLine ? logSentences({ [by.label]: levelAxis(by.levels as number[]) }) : []),
+    ...trendCaption(trend),
+    ...[...(trend.disputes ?? []), ...trend.problems].map((text) => render(text, spell)),
   ];
+  const marks = isLine ? (hasBars ? 'Bands and bars' : 'Bands') : 'Bars';
   return {
     name: fileName(by === null ? statistic.name : `${statistic.name} by ${by.name}`),
-    title: visibleLine(trendTitle(trend)),
-    caption: visibleLine(
-      [
-        ...legend.filter(Boolean),
-        ...trendCaption(trend),
-        ...[...(trend.disputes ?? []), ...trend.problems].map((text) => render(text, spell)),
-      ].join(' '),
-    ),
+    title: trendTitle(trend),
+    legend: points.some(hasInterval) ? `${marks} are 95 % confidence intervals.` : '',
+    notes,
     draw: (canvas) => (isLine ? drawLines : drawDots)(canvas, { ...trend, panels }, axis),
   };
 }

@@ -1,13 +1,8 @@
 import type { Spelling } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import {
-  type Answer,
-  buildCaption,
-  createTable,
-  listNoteTexts,
-  type Table,
-} from '../../answer/answer.ts';
-import { sortTables } from '../../answer/arrange.ts';
+import { type Answer, createTable, listNoteTexts, type Table } from '../../answer/answer.ts';
+import { explainTables, sortTables } from '../../answer/arrange.ts';
+import { captionText, findSetup, tableCaption } from '../../answer/caption.ts';
 import { capitalized, textCell } from '../../answer/format.ts';
 import { describeSubjects } from '../../answer/subjects.ts';
 import { rankingTables, rowsIn } from '../../compare/answers/ranking.ts';
@@ -21,7 +16,7 @@ import {
 import { kindOfRows } from '../../compare/kinds/index.ts';
 import { isLive } from '../../compare/late-runs.ts';
 import { type LiveSummary, lateSentences, liveAnswer } from '../../live/index.ts';
-import type { Figure } from '../charts/canvas.ts';
+import type { Figure } from '../charts/figure.ts';
 import { liveFigures } from '../charts/live.ts';
 import type { Figures } from '../figures.ts';
 import { breakable, drawnFigure, type Html, html, renderHtmlTable } from './html.ts';
@@ -31,7 +26,7 @@ import { describeMethods, liveMethods, rankingMethods } from './methods.ts';
  * Limits on how much a report shows at first. Limitations (`problems`) and tables are
  * collapsed if they exceed their limit. A table with more than `rows` rows scrolls.
  */
-const DISPLAY_LIMITS = { problems: 3, rows: 24, tables: 6 };
+const DISPLAY_LIMITS = { problems: 3, rows: 40, tables: 6 };
 /**
  * The size budget for the figures of all ranking tables, in rows. Once it is used up, the remaining tables are shown
  * without figures. A figure costs its number of rows, plus 10 for its axes and caption.
@@ -71,7 +66,7 @@ export function renderContent(
       html`${isMixed ? html`<h2>${capitalized(kindOfRows(comparison).label)}</h2>` : null}${conclusionsIn(answers[index])}`,
   );
   const sections = parts.map((part, index) => {
-    const { shown, details } = renderSections(part, answers[index], document, spell);
+    const { shown, methods, details } = renderSections(part, answers[index], document, spell);
     const kind = isMixed ? ` for ${kindOfRows(part.comparison).label}` : '';
     return html`<section>
 ${isMixed || live ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
@@ -79,7 +74,7 @@ ${shown}
 </section>
 <section>
 <h2>Methods${kind}</h2>
-${paragraphs(describeMethods(part.comparison))}
+${methods}
 </section>
 <section>
 <div class="heading"><h2>Details${kind}</h2>${index === 0 ? html`<button type="button" id="unfold" hidden>Unfold all</button>` : null}</div>
@@ -108,18 +103,21 @@ function liveSection(
   spell: Spelling,
 ): Html {
   const answer = liveAnswer(live, spell);
-  const tables = answer.tables.map(shownTable);
-  const [first, ...more] = liveFigures(live).map((figure) => drawnFigure(figure, document));
+  const tables = answer.tables.map((table) => shownTable(answer, table));
+  const stated = listNoteTexts(answer, 'warning', 'explanation');
+  const [first, ...more] = liveFigures(live).map((figure) => drawnFigure(figure, document, stated));
+  const methods = liveMethods(live, isAlone);
   return html`<section>
 <h2>Measured and predicted</h2>
 ${first ?? null}
 ${tables.length > DISPLAY_LIMITS.tables ? fold(`${tables.length} tables`, html`${tables}`) : tables}
-<p class="quiet">${[...listNoteTexts(answer, 'warning'), ...buildCaption(answer)].join(' ')}</p>
+${renderRemarks(answer)}
 ${more}
 </section>
 <section>
 <h2>Methods of live runs</h2>
-${paragraphs(liveMethods(live, isAlone))}
+${paragraphs(methods)}
+${renderNotes(answer, answer.tables, methods)}
 </section>`;
 }
 
@@ -129,7 +127,23 @@ function conclusionsIn(answer: Answer): Html {
 ${more.length > 0 ? fold('More of the answer', paragraphs(more)) : null}`;
 }
 
-/** Returns the figures and tables that are shown up front, and the collapsed details. */
+/** Renders the warnings of an answer, and the context that the captions of its tables lack. */
+function renderRemarks(answer: Answer): Html {
+  const problems = listNoteTexts(answer, 'warning');
+  const context = listNoteTexts(answer, 'context').filter((text) => text !== findSetup(answer));
+  return html`${problems.length > DISPLAY_LIMITS.problems ? fold(`${problems.length} limitations`, renderList(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${renderList(problems)}` : null}
+${context.length === 0 ? null : html`<p class="quiet">${context.join(' ')}</p>`}`;
+}
+
+/** Renders the definitions and explanations of the given tables, except those that the methods already have. */
+function renderNotes(answer: Answer, tables: readonly Table[], methods: readonly string[]): Html {
+  const notes = explainTables(answer, tables).filter(
+    (note) => !methods.some((paragraph) => paragraph.includes(note)),
+  );
+  return fold('Columns and notes', paragraphs(notes));
+}
+
+/** Returns the figures and tables that are shown up front, the methods, and the collapsed details. */
 function renderSections(
   { comparison, figures }: Part,
   answer: Answer,
@@ -138,7 +152,9 @@ function renderSections(
 ) {
   const { answers, overviews } = figures;
   const problems = listNoteTexts(answer, 'warning');
-  const draw = (subset: readonly Figure[]) => subset.map((figure) => drawnFigure(figure, document));
+  const stated = listNoteTexts(answer, 'warning', 'explanation');
+  const draw = (subset: readonly Figure[]) =>
+    subset.map((figure) => drawnFigure(figure, document, stated));
   const rankings = listRankings(comparison, figures, spell);
   const [shown, ...folded] = rankings;
   const questions = [comparison.choice, comparison.trend].filter(Boolean).length;
@@ -147,16 +163,15 @@ function renderSections(
     fold(table.title, html`${renderHtmlTable(table)}${draw(drawn)}${note}`, 'ranking'),
   );
   const tables = sortTables(answer).slice(0, Math.max(1, questions));
-  const columns = paragraphs(
-    buildCaption(answer, [...tables, ...rankings.map(({ table }) => table)]),
-  );
+  const methods = describeMethods(comparison);
+  const notes = renderNotes(answer, [...tables, ...rankings.map(({ table }) => table)], methods);
   const [first, ...more] = isAnswered ? [] : [...overviews.slice(0, 1), ...shown.drawn];
   return {
-    shown: html`${tables.map(shownTable)}
-${problems.length > DISPLAY_LIMITS.problems ? fold(`${problems.length} limitations`, renderList(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${renderList(problems)}` : null}
-<p class="quiet">${listNoteTexts(answer, 'context').join(' ')}</p>
+    shown: html`${tables.map((table) => shownTable(answer, table))}
+${renderRemarks(answer)}
 ${draw(first ? [first] : answers)}
 ${draw(overviews.filter((figure) => figure !== first))}`,
+    methods: paragraphs(methods),
     details: html`${more.length === 0 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(more)}`, 'ranking')}
 ${
   isAnswered
@@ -166,7 +181,7 @@ ${
         'ranking',
       )
     : html`${parts.length > DISPLAY_LIMITS.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}`
-}${fold('Columns', columns)}`,
+}${notes}`,
   };
 }
 
@@ -187,11 +202,13 @@ function fold(summary: string, content: Html, kind: 'ranking' | 'printed' = 'pri
 }
 
 /** Renders a table that is shown up front. A long table scrolls. */
-function shownTable(table: Table): Html {
+function shownTable(answer: Answer, table: Table): Html {
+  const caption = tableCaption(answer, table);
   const isLong = table.rows.length > DISPLAY_LIMITS.rows;
   return html`<div class="${isLong ? 'shown long' : 'shown'}">
-<h3>${breakable(table.title)}${isLong ? html` <span class="quiet">${table.rows.length} rows</span>` : null}</h3>
+<h3>${breakable(caption.title)}${isLong ? html` <span class="quiet">${table.rows.length} rows</span>` : null}</h3>
 ${renderHtmlTable(table)}
+<p class="caption">${captionText(caption)}</p>
 </div>\n`;
 }
 

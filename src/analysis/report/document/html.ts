@@ -2,7 +2,9 @@ import { visible } from '../../../base/text/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
 import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
 import { arrangeTable } from '../../answer/arrange.ts';
-import { type Figure, svgText } from '../charts/canvas.ts';
+import { captionText } from '../../answer/caption.ts';
+import { svgText } from '../charts/canvas.ts';
+import type { Figure } from '../charts/figure.ts';
 import { VARIABLES } from '../charts/palette.ts';
 
 /** A piece of an HTML document. */
@@ -66,10 +68,14 @@ function tooltip(column?: Column): Html | null {
 }
 
 /**
- * Renders a figure with its title, caption and download buttons. The figure is drawn twice: for wide and for narrow
- * screens.
+ * Renders a figure with its title, caption, download buttons and folded notes. The figure is drawn twice: for wide and
+ * for narrow screens.
+ *
+ * @param stated the sentences that the report has elsewhere, which the notes then leave out
  */
-export function drawnFigure({ name, title, caption, draw }: Figure, document: Document): Html {
+export function drawnFigure(figure: Figure, document: Document, stated: readonly string[]): Html {
+  const { name, title, draw } = figure;
+  const notes = figure.notes.filter((note) => !stated.includes(note));
   const drawn = [false, true].map((isNarrow): Html => {
     const svg = draw({ document, palette: VARIABLES, isNarrow });
     svg.setAttribute('role', 'img');
@@ -80,10 +86,11 @@ export function drawnFigure({ name, title, caption, draw }: Figure, document: Do
 <h3 id="${name}-title">${breakable(title)}</h3>
 <div class="wide">${drawn[0]}</div>
 <div class="narrow">${drawn[1]}</div>
-<figcaption><p>${caption}</p><div class="downloads">${['svg', 'png'].map(
+<figcaption><p>${captionText(figure)}</p><div class="downloads">${['svg', 'png'].map(
     (format) =>
       html`<button type="button" value="${format}" aria-label="Download as ${format.toUpperCase()}: ${title}">${format.toUpperCase()}</button>`,
   )}</div></figcaption>
 </figure>
+${notes.length === 0 ? null : html`<details class="printed notes"><summary>Notes on the figure</summary><p>${notes.join(' ')}</p></details>`}
 `;
 }

@@ -5,6 +5,7 @@ import { listText, rangeText } from '../../answer/format.ts';
 import { rankedStatistic } from '../../compare/answers/ranking.ts';
 import type { Choice } from '../../compare/choice/choice.ts';
 import { assumesNoOutliers } from '../../compare/choice/requirement.ts';
+import { createNames } from '../../compare/distinguish/names.ts';
 import { pick } from '../../compare/distinguish/variables.ts';
 import type { Estimate } from '../../compare/estimate.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
@@ -16,7 +17,7 @@ import type { Trend } from '../../compare/trend/trend.ts';
 import { pointsIn } from '../../compare/trend/trend.ts';
 import { hostSentences, isPredicted } from '../../live/answer.ts';
 import type { LiveSummary } from '../../live/index.ts';
-import { describeSetting } from '../figures.ts';
+import { describeLeftOut, describeSetting } from '../figures.ts';
 import { describeEnds, describeTimedModel } from './timed-model.ts';
 
 /** Describes how the numbers were computed, for the methods section of a paper. Mentions only tests that were used. */
@@ -32,12 +33,24 @@ export function describeMethods(comparison: Comparison): string[] {
       `The comparison has ${runsText(comparison)}.`,
       comparison.late ?? false,
       ...describeSetting(graphs),
+      scopeText(comparison),
     ]),
     ...describeTimedModel(graphs.flatMap(({ rows }) => rows)).map(paragraph),
     choice ? choiceMethods(choice) : '',
     trend ? trendMethods(trend) : '',
     isRanked ? rankingMethods(comparison) : '',
   ].filter((text) => text !== '');
+}
+
+/** Says whether intervals hold for one draw of the start values or for new ones. False if runs are too few for any. */
+function scopeText({ graphs }: Comparison): string | false {
+  const populations = graphs
+    .filter(({ rows }) => rows.some(({ runs }) => runs >= MIN_VALUES_FOR_INTERVAL))
+    .map(({ conditions }) => conditions.furtherRuns);
+  return (
+    populations.length > 0 &&
+    `${graphs.length > 1 ? 'For each graph, 95' : '95'} % intervals generalize to ${[...new Set(populations)].join(', or ')}.`
+  );
 }
 
 /**
@@ -181,11 +194,13 @@ function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
  */
 export function rankingMethods(comparison: Comparison): string {
   const { graphs, series } = comparison;
+  const names = createNames(comparison);
   return paragraph([
     graphs.some(({ rows }) => rows.some(({ runs }) => runs >= MIN_VALUES_FOR_INTERVAL)) &&
       `95 % confidence intervals of means are ${INTERVALS.mean}.`,
     ...comparedText(comparison),
     ...(series.length === 0 ? [] : overGraphsText(series)),
+    ...series.map((graphSeries) => describeLeftOut(comparison, graphSeries, names)),
   ]);
 }
 

@@ -1,13 +1,16 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { parseHTML } from 'linkedom';
 import type { Spelling } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 import { directoryError, writeAtomically } from '../../../simulation/storage/index.ts';
-import { latexCaption } from '../../answer/latex.ts';
+import { captionText } from '../../answer/caption.ts';
+import { latexCaption, latexNotes } from '../../answer/latex.ts';
 import { markdownText } from '../../answer/markdown.ts';
 import type { Comparison } from '../../compare/index.ts';
-import { type Figure, POINTS, svgText } from '../charts/canvas.ts';
+import { POINTS, svgText } from '../charts/canvas.ts';
+import type { Figure } from '../charts/figure.ts';
 import { liveFigures } from '../charts/live.ts';
 import { PAPER } from '../charts/palette.ts';
 import { type FigureData, partsWithFigures } from '../figures.ts';
@@ -55,26 +58,40 @@ export async function writeFigures(
         await write(`${figure.name}-${isNarrow ? NARROW : WIDE}.${kind}`, content);
     }
   }
-  await write('captions.tex', [LATEX_REQUIREMENTS, ...figures.map(latexFigure)].join('\n'));
-  await write('captions.md', figures.map(markdownFigure).join('\n'));
+  const noted = figures.map((figure) => withSetting(figure, figures));
+  await write('captions.tex', [LATEX_REQUIREMENTS, ...noted.map(latexFigure)].join('\n'));
+  await write('captions.md', noted.map(markdownFigure).join('\n'));
   return names;
 }
 
 const LATEX_REQUIREMENTS = '% Needs \\usepackage{graphicx}, and this folder in \\graphicspath.\n';
 
-function latexFigure({ name, title, caption }: Figure): string {
+/** Adds the settings to the notes of a figure, or a reference to the first figure that has the same. */
+function withSetting(figure: Figure, all: readonly Figure[]): Figure {
+  const first = all.find(({ setting }) => isDeepStrictEqual(setting, figure.setting))!;
+  const setting = first === figure ? figure.setting : [`All settings are as in "${first.title}".`];
+  return { ...figure, notes: [...figure.notes, ...setting] };
+}
+
+function latexFigure(figure: Figure): string {
   return String.raw`\begin{figure*}
   \centering
-  \includegraphics[width=\linewidth,height=0.6\textheight,keepaspectratio]{${name}-${WIDE}.pdf}
-  ${latexCaption(title, [caption])}
-  \label{fig:${name}}
+  \includegraphics[width=\linewidth,height=0.7\textheight,keepaspectratio]{${figure.name}-${WIDE}.pdf}
+  ${latexCaption(figure)}
+  \label{fig:${figure.name}}
+${latexNotes(figure.notes).join('\n')}
 \end{figure*}
 `;
 }
 
-function markdownFigure({ name, title, caption }: Figure): string {
-  const [head, text] = [title, caption].map(markdownText);
-  return `![${head}](${name}-${WIDE}.svg)\n\n**${head}.** ${text}\n`;
+function markdownFigure(figure: Figure): string {
+  const title = markdownText(figure.title);
+  const paragraphs = [
+    `![${title}](${figure.name}-${WIDE}.svg)`,
+    `**${title}.** ${markdownText(captionText(figure))}`,
+    `*Notes.* ${markdownText(figure.notes.join(' '))}`,
+  ];
+  return `${paragraphs.join('\n\n')}\n`;
 }
 
 async function renderFigureFiles({ title, draw }: Figure, isNarrow: boolean, font: Buffer) {

@@ -181,7 +181,7 @@ test('if all runs are late, each format has only their numbers and what to chang
     assert.match(report, 'All 5 runs were late');
     assert.match(
       report,
-      /live-differences.*For late runs, the difference from the prediction includes/s,
+      /For late runs, the difference from the prediction includes.*live-differences/s,
     );
     assert.not.match(report, 'NaN');
   }));
