@@ -20,7 +20,7 @@ import { placeLink } from '../../../place.ts';
 import { humanizeText, nameText } from '../../../simulation-titles.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import { defaultSummary } from '../../compare/outcome-options.ts';
-import { MAX_RANKED, parseSelected } from '../selection.ts';
+import { parseSelected } from '../selection.ts';
 import { MAX_FRAMES, selectFrames } from './frames.ts';
 import {
   createGroupLink,
@@ -33,6 +33,8 @@ import {
 
 /** The maximum number of comparisons that the overview summarizes. The comparison view offers all of them. */
 const MAX_ANSWERS = 3;
+/** Enough for a ranking of all built-in algorithms and a few custom ones. */
+const MAX_CHART_ROWS = 40;
 
 /**
  * Summarizes the latest comparisons. It shows which strategy or setting performs best, and how a value spread through
@@ -94,7 +96,7 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   const [first, second] = answer?.headline ?? [];
   const warnings = answer && listNoteTexts(answer, 'warning').join(' ');
   const title = `Settings on ${group.graphs.join(', ')}`;
-  const chart = outcome && rows.length > 1 && rows.length <= MAX_RANKED && (
+  const chart = outcome && rows.length > 1 && rows.length <= MAX_CHART_ROWS && (
     <div class="ranked">
       <DotChart rows={rows} label={title} heads={createHeads(outcome)} />
     </div>

@@ -39,6 +39,14 @@ test('groups simulations that differ only in their strategy, with default first'
   assert.equal(foldersOf(all), [['default-1', 'weighted_factor-2']]);
 });
 
+test('too many strategies to rank run by run are all compared', () => {
+  const all = Array.from({ length: 28 }, (_, index) => simulation({ algorithm: `s${index}` }));
+  assert.equal(
+    groupSimulations(all).map(({ differ, members }) => [differ, members.length]),
+    [['settings', 28]],
+  );
+});
+
 test('sorts groups by their latest simulation', () => {
   const on = (graph: string, timestamp: string) =>
     ['default', 'b'].map((algorithm) => simulation({ algorithm, timestamp, graphs: [graph] }));

@@ -22,7 +22,8 @@ export interface SimulationGroup<T extends Grouped = Simulation> {
    * How the members differ, which determines how they are compared:
    * - `strategies`: they differ only in their strategy. Shown as a ranking.
    * - `faults`: they are the same simulation with and without faults. Shown as a ranking.
-   * - `settings`: they differ in any other way, or they are timed. Shown as the answer of a comparison.
+   * - `settings`: they differ in any other way, are timed, or are too many to rank run by run. Shown as the answer of a
+   *   comparison.
    */
   readonly differ: 'strategies' | 'faults' | 'settings';
   /** The graphs that all members share. */
@@ -52,7 +53,7 @@ export function groupSimulations<T extends Grouped>(
   const strategies = groupBy((simulation) => toSettingsKey(simulation, STRATEGY_FIELDS)).map(
     (members) =>
       newest(members)
-        .slice(0, MAX_RANKED)
+        .slice(0, MAX_SELECTED)
         .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
   );
   // Simulations from the same command or study share a timestamp. They form a group regardless of the fields in which
@@ -78,7 +79,10 @@ export function groupSimulations<T extends Grouped>(
     .filter((members, at, all) => !all.slice(0, at).some((other) => isSubset(members, other)));
   const groups = [
     ...sweeps.map((members) => toFaultsGroup(members) ?? { differ: 'settings' as const, members }),
-    ...strategies.map((members) => ({ differ: 'strategies' as const, members })),
+    ...strategies.map((members) => ({
+      differ: members.length > MAX_RANKED ? ('settings' as const) : ('strategies' as const),
+      members,
+    })),
   ];
   return groups
     .filter(({ members }) => members.length > 1)
