@@ -4,8 +4,8 @@ import { visibleLine } from '../../base/text/index.ts';
 import { MANY_ROWS } from '../answer/arrange.ts';
 import { captionText } from '../answer/caption.ts';
 import { capitalized, percentText } from '../answer/format.ts';
-import { rankingObjections } from '../compare/answers/ranking.ts';
-import { combinationKey, isPlain } from '../compare/combination.ts';
+import { describeLeftOut, listLeftOut, rankingObjections } from '../compare/answers/ranking.ts';
+import { isPlain } from '../compare/combination.ts';
 import { rankedStatistic } from '../compare/compared-graph.ts';
 import { distinguish } from '../compare/distinguish/distinguish.ts';
 import {
@@ -18,7 +18,6 @@ import { settingSentences, settingsLine } from '../compare/distinguish/settings.
 import {
   type ComparedGraph,
   type ComparedRow,
-  type ComparedSeries,
   type Comparison,
   splitByKind,
 } from '../compare/index.ts';
@@ -205,30 +204,6 @@ function captioned(
     notes: rankingObjections({ graphs }).map((text) => render(text, spell)),
   };
   return drawings.flatMap((drawing) => (drawing ? createFigure(drawing, runs) : []));
-}
-
-/** Returns a row for each combination that ran on some graph of a series, but is not part of the series. */
-function listLeftOut({ graphs }: Comparison, series: ComparedSeries): ComparedRow[] {
-  const included = new Set(series.rows.map(combinationKey));
-  const rows = series.graphs.flatMap((index) => graphs[index].rows);
-  return [...Map.groupBy(rows, combinationKey)].flatMap(([key, [row]]) =>
-    included.has(key) ? [] : row,
-  );
-}
-
-/** Returns a sentence that names the rows that a series leaves out, or false if it has all. */
-export function describeLeftOut(
-  comparison: Comparison,
-  series: ComparedSeries,
-  { rowName, seriesName }: Names,
-): string | false {
-  const names = listLeftOut(comparison, series).map((row) =>
-    rowName({ ...row, folder: undefined }),
-  );
-  return (
-    names.length > 0 &&
-    `The comparison over ${seriesName(series)} leaves out what lacks a speed-up on at least one of them: ${names.join(', ')}.`
-  );
 }
 
 /**

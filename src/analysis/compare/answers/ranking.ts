@@ -25,6 +25,7 @@ import {
   SAME_RUNS,
   textCell,
 } from '../../answer/format.ts';
+import { combinationKey } from '../combination.ts';
 import { type ComparedGraph, type ComparedRow, rankedStatistic } from '../compared-graph.ts';
 import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
@@ -226,7 +227,8 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
 }
 
 /** Returns notes on the limitations of the ranks and speed-ups in a ranking. */
-export function rankingNotes({ graphs, series, baseline }: Comparison, names: Names): Note[] {
+export function rankingNotes(comparison: Comparison, names: Names): Note[] {
+  const { graphs, series, baseline } = comparison;
   const notesPerTable = graphs.flatMap(({ rows }, index) => {
     const place = names.graphName(index);
     const about = (predicate: (row: ComparedRow) => unknown, text: string) => {
@@ -276,30 +278,33 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
     ),
     ...warnings(
       'series',
-      ...series.map((over) => describeGaps(over, graphs, names)),
+      ...series.map((over) => describeLeftOut(comparison, over, names)),
       series.length > 0 &&
         `Intervals for results across graphs need at least ${MIN_VALUES_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
     ),
   ];
 }
 
-/** Names the rows that a table over several graphs leaves out, because they have no runs on some of the graphs. */
-function describeGaps(
+/** Returns a row for each combination that ran on some graph of a series, but is not part of the series. */
+export function listLeftOut({ graphs }: Comparison, series: ComparedSeries): ComparedRow[] {
+  const included = new Set(series.rows.map(combinationKey));
+  const rows = series.graphs.flatMap((index) => graphs[index].rows);
+  return [...Map.groupBy(rows, combinationKey)].flatMap(([key, [row]]) =>
+    included.has(key) ? [] : row,
+  );
+}
+
+/** Returns a sentence that names the rows that a series leaves out, or false if it has all. */
+export function describeLeftOut(
+  comparison: Comparison,
   series: ComparedSeries,
-  graphs: readonly ComparedGraph[],
-  names: Names,
+  { rowName, seriesName }: Names,
 ): string | false {
-  const namesIn = (index: number) =>
-    graphs[index].rows.map((row) => names.rowName({ ...row, folder: undefined }));
-  const all = [...new Set(series.graphs.flatMap(namesIn))];
-  const gaps = series.graphs
-    .map((index) => ({ graph: graphs[index].conditions.graph, present: namesIn(index) }))
-    .filter(({ present }) => all.some((name) => !present.includes(name)));
-  const missing = all.filter((name) => gaps.some(({ present }) => !present.includes(name)));
-  const where =
-    gaps.length === 1 ? gaps[0].graph : `some of ${listText(gaps.map(({ graph }) => graph))}`;
+  const names = listLeftOut(comparison, series).map((row) =>
+    rowName({ ...row, folder: undefined }),
+  );
   return (
-    missing.length > 0 &&
-    `The table for ${names.seriesName(series)} leaves out what did not run on all of them: ${listText(missing)} ${missing.length === 1 ? 'has' : 'have'} no runs on ${where}.`
+    names.length > 0 &&
+    `The comparison over ${seriesName(series)} leaves out what lacks a speed-up on at least one of them: ${names.join(', ')}.`
   );
 }

@@ -5,7 +5,6 @@ import { listText, rangeText } from '../../answer/format.ts';
 import type { Choice } from '../../compare/choice/choice.ts';
 import { assumesNoOutliers } from '../../compare/choice/requirement.ts';
 import { rankedStatistic } from '../../compare/compared-graph.ts';
-import { createNames } from '../../compare/distinguish/names.ts';
 import { pick } from '../../compare/distinguish/variables.ts';
 import type { Estimate } from '../../compare/estimate.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
@@ -17,7 +16,7 @@ import type { Trend } from '../../compare/trend/trend.ts';
 import { pointsIn } from '../../compare/trend/trend.ts';
 import { hostSentences, isPredicted } from '../../live/answer.ts';
 import type { LiveSummary } from '../../live/index.ts';
-import { describeLeftOut, describeSetting } from '../figures.ts';
+import { describeSetting } from '../figures.ts';
 import { describeEnds, describeTimedModel } from './timed-model.ts';
 
 /** Describes how the numbers were computed, for the methods section of a paper. Mentions only tests that were used. */
@@ -194,13 +193,11 @@ function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
  */
 export function rankingMethods(comparison: Comparison): string {
   const { graphs, series } = comparison;
-  const names = createNames(comparison);
   return paragraph([
     graphs.some(({ rows }) => rows.some(({ runs }) => runs >= MIN_VALUES_FOR_INTERVAL)) &&
       `95 % confidence intervals of means are ${INTERVALS.mean}.`,
     ...comparedText(comparison),
     ...(series.length === 0 ? [] : overGraphsText(series)),
-    ...series.map((graphSeries) => describeLeftOut(comparison, graphSeries, names)),
   ]);
 }
 

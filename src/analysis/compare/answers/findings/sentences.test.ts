@@ -233,7 +233,10 @@ test('a row that lacks a graph meets no limit, and is not compared over all grap
       headlineOf(compare(samples))[0],
       /^Over 6 graphs, among the rows with a comparable value, memory is fastest/,
     );
-    assert.match(saidOf(compare(samples)), 'hubs has no runs on f');
+    assert.match(
+      saidOf(compare(samples)),
+      'leaves out what lacks a speed-up on at least one of them: hubs.',
+    );
   }
 });
 
