@@ -3,4 +3,5 @@ graphs: ../karate.yaml
 algorithm: [default, default_complex_memory, betweenness_weighted]
 weightingParamA: 0
 schedule: [ascending, shuffled]
-repetitions: 30
+redraw: run
+repetitions: 100

@@ -86,7 +86,7 @@ export function compareCommand(done: (code: number) => void): Command {
     .examples(
       'gossip compare results --baseline default',
       'gossip compare results --outcome rounds:p90 --by loss --figures figures',
-      'gossip compare graph.txt --algorithm default,default_memory --report report.html',
+      'gossip compare graph.txt --algorithm all --report report.html',
     )
     .shortHelp({
       flags: { ...SIMULATION_FLAGS, ...COMPARISON_FLAGS },

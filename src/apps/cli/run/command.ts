@@ -59,7 +59,7 @@ export function runCommand(done: (code: number) => void): Command {
     )
     .examples(
       '# Which strategy spreads a rumor fastest on this graph?',
-      'gossip run graph.txt --start source --algorithm default,default_memory',
+      'gossip run graph.txt --start source --algorithm all',
       '# How does message loss slow down a broadcast?',
       'gossip run --nodes 200 --protocol gossipsub --loss 0,0.05,0.1',
       '# How soon is a crash detected?',
