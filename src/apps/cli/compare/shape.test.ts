@@ -26,7 +26,7 @@ test('run and compare say whether a graceful leave helps, above a table that sta
       );
       assert.is(
         parts[0],
-        'With leaves, no running node was declared dead; without leaves, 0.8 were per rollout.',
+        'With leaves, no running node was declared dead, but without leaves, 0.8 were per rollout.',
       );
       assert.match(
         tablesIn(parts)[0],
