@@ -131,9 +131,9 @@ export function summaryRows(
       members.set(`${folder} ${execution} ${conditions.graph}`, { ...member, comparisons });
     }
   }
-  const rivals = [
-    ...Map.groupBy(samples, ({ folder, execution }) => `${folder} ${execution}`).values(),
-  ];
+  const executions = Map.groupBy(samples, ({ folder, execution }) => `${folder} ${execution}`);
+  const objections = findMissingGraphs([...executions.values()]);
+  const gaps = new Map(Array.from(executions.keys(), (key, index) => [key, objections[index]]));
   return simulations.flatMap(({ plan }) =>
     plan.executions.flatMap((_, index) => {
       const graphMembers = plan.graphs.map(
@@ -143,7 +143,7 @@ export function summaryRows(
       if (rows.length < 2) return rows;
       const graphSamples = graphMembers.map(({ sample }) => sample);
       const overGraphs = createAllGraphsRow(rows, graphSamples, graphMembers[0].comparisons);
-      const objection = findMissingGraphs(graphSamples, rivals);
+      const objection = gaps.get(`${plan.folder} ${index + 1}`);
       return [...rows, objection ? { ...overGraphs, ...NOT_COMPARABLE, objection } : overGraphs];
     }),
   );

@@ -31,7 +31,7 @@ import type { Objection } from '../support/claim.ts';
 import { objectionSentences } from '../support/texts.ts';
 import type { TimedRow } from '../timed-rows.ts';
 import { columnNotes } from './columns.ts';
-import { answerWith } from './findings/finding.ts';
+import { answerWith, FAILURE_WEIGHTS } from './findings/finding.ts';
 import { listFindings } from './findings/list.ts';
 import { wordFindings } from './findings/sentences.ts';
 import { BASELINE_CELL } from './ranking.ts';
@@ -85,8 +85,9 @@ function summarize<Row extends Line>(
   const baselineNames = [...new Set(baselines.map((row) => baselineText(row, design)))];
   const baseline = joinWithOr(baselineNames);
   const speedUps = isCompared ? [speedUpColumn(speed, baseline)] : [];
+  const rowsBySample = new Map(samples.map((sample, index) => [sample, rows[index]]));
   function relate(sample: Sample) {
-    const { isBaseline, speedUp } = rows[samples.indexOf(sample)];
+    const { isBaseline, speedUp } = rowsBySample.get(sample)!;
     return { isBaseline, ...(isCompared && speedUp && { speedUp: { ...speedUp, baseline } }) };
   }
   const [first] = rows;
@@ -104,7 +105,7 @@ function summarize<Row extends Line>(
             ),
           )
         : wordFindings(listFindings(design, { relate }), samples).filter(
-            ({ level }) => objections.length === 0 || level === 'warning',
+            ({ weight }) => objections.length === 0 || FAILURE_WEIGHTS.includes(weight),
           ),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),

@@ -259,13 +259,14 @@ function evaluateCandidates(
       const { subject } = requirement.statistic;
       return subject === 'reach' || (subject === 'delivery share' && !isUpper(requirement));
     });
-  const tested = parts.map((part) => {
+  const missingGraphs = findMissingGraphs(parts.map(samplesIn));
+  const tested = parts.map((part, index) => {
     const samples = samplesIn(part);
     const checks = requirements.map((requirement) => ({
       ...estimate(samples, requirement.statistic),
       ...evaluateRequirement(samples, requirement, level, acceptsMisses),
     }));
-    const objection = findMissingGraphs(samples, parts.map(samplesIn));
+    const objection = missingGraphs[index];
     const gaps: Judgment[] = objection
       ? [{ verdict: 'undecided', runsToDecide: null, isPromising: false, objection }]
       : [];

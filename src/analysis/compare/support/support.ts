@@ -56,9 +56,10 @@ export function findObjections(
   candidates: readonly (readonly Experiment[])[],
   claim: Claim,
 ): (Objection | null)[] {
+  const gaps = findMissingGraphs(candidates);
   const individualObjections = candidates.map(
-    (candidate) =>
-      findMissingGraphs(candidate, candidates) ??
+    (candidate, index) =>
+      gaps[index] ??
       findObjection(candidate, claim) ??
       findMissingPayload(candidate[0], claim, candidates.flat()),
   );
@@ -79,26 +80,30 @@ export function findObjections(
 }
 
 /**
- * Objects if a candidate pools only some of the graphs that another one does, as when its algorithm does not apply to
- * the rest. It might look good only because it skipped the hard ones.
+ * Objects to each candidate that pools only some of the graphs that another one does, as when its algorithm does not
+ * apply to the rest. It might look good only because it skipped the hard ones.
  */
 export function findMissingGraphs(
-  candidate: readonly Experiment[],
   candidates: readonly (readonly Experiment[])[],
-): Objection | null {
-  const own = new Set(candidate.map(({ conditions }) => conditions.sha256));
-  for (const other of candidates) {
-    if (other.length <= own.size) continue;
-    const graphs = new Map(other.map(({ conditions }) => [conditions.sha256, conditions.graph]));
-    if (graphs.size <= own.size || !own.isSubsetOf(graphs)) continue;
-    const missing = [...graphs].flatMap(([hash, name]) => (own.has(hash) ? [] : name!));
+): (Objection | null)[] {
+  const all = candidates.map(
+    (candidate) =>
+      new Map(candidate.map(({ conditions }) => [conditions.sha256, conditions.graph!])),
+  );
+  const distinct = [...new Map(all.map((graphs) => [[...graphs.keys()].join(), graphs])).values()];
+  const pooled = distinct.filter(({ size }) => size > 1);
+  return all.map((own) => {
+    const more = pooled.find(
+      (graphs) => graphs.size > own.size && [...own.keys()].every((hash) => graphs.has(hash)),
+    );
+    if (more === undefined) return null;
+    const missing = [...more].flatMap(([hash, name]) => (own.has(hash) ? [] : name));
     return {
       reason: 'not-applicable',
       problem: `it has no runs on ${listText(missing)}`,
       fix: 'compare only the graphs on which all rows have runs',
     };
-  }
-  return null;
+  });
 }
 
 function findLateness({ timedKind, runs }: Experiment): Objection | null {

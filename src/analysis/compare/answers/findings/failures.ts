@@ -46,6 +46,7 @@ export function findFailures(
   const isMean = samples.every(({ settings }) => settings.aggregate === 'mean');
   // The share of the crashes or leaves that became known says more than the number of runs that missed one.
   const hasShare = ['detection', 'leaves'].includes(statistic.subject);
+  const isRollout = isAboutRollouts(samples);
   const isAboutReach = statistic.subject === 'reach';
   return [
     ...(hasShare ? [] : findUnfinished(sides, statistic, true)),
@@ -55,11 +56,12 @@ export function findFailures(
       : toFailure(rank('residue') ?? rank('reached', isMean ? RIGHT_MEAN : {}))),
     ...toFailure(rank('largest_part')),
     ...toFailure(rank('false_deaths')),
-    ...(isAboutRollouts(samples)
+    ...(isRollout
       ? findNoticedRestarts(rank('mistaken_leaves'), rank('detected', NOTICED_RESTARTS), worst)
       : [...toFailure(rank('mistaken_leaves')), ...toFailure(rank('detected'))]),
     ...(statistic.name === 'agreed_ms' ? [] : findDisagreement(sides)),
-    ...toFailure(rank('leaves_known')),
+    // In a rollout, a node may well be back before all know that it left.
+    ...(isRollout ? [] : toFailure(rank('leaves_known'))),
   ].sort((a, b) => byWeight(a, b) || Number(b.isUnequal) - Number(a.isUnequal));
 }
 

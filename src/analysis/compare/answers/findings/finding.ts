@@ -31,6 +31,9 @@ const WEIGHTS = [
 
 export type Weight = (typeof WEIGHTS)[number];
 
+/** The weights that failures can have. */
+export const FAILURE_WEIGHTS: readonly Weight[] = ['decisive', 'failure', 'doubt'];
+
 /** A sentence that may go into the headline. */
 export interface Conclusion extends DraftNote {
   readonly weight: Weight;

@@ -158,7 +158,7 @@ function findManyGraphs({ variables }: Design): Variable | undefined {
 }
 
 /** Describes the cases that these variables tell apart. */
-export function describeCases(variables: readonly Variable[], count: number): Cases {
+function describeCases(variables: readonly Variable[], count: number): Cases {
   const [first, ...others] = variables;
   if (others.length === 0 && first?.name === 'graph')
     return { count, preposition: 'on', noun: 'graphs' };

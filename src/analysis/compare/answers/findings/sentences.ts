@@ -13,15 +13,16 @@ import { levelText } from '../../distinguish/variables.ts';
 import { estimate } from '../../estimate.ts';
 import type { Sample } from '../../samples.ts';
 import { defaultStatistic, type Statistic } from '../../statistic.ts';
-import type {
-  Cases,
-  Conclusion,
-  Failure,
-  Finding,
-  Lead,
-  Price,
-  Traffic,
-  Unfinished,
+import {
+  type Cases,
+  type Conclusion,
+  FAILURE_WEIGHTS,
+  type Failure,
+  type Finding,
+  type Lead,
+  type Price,
+  type Traffic,
+  type Unfinished,
 } from './finding.ts';
 import { listLeaders, MAX_LISTED } from './leads.ts';
 import {
@@ -48,7 +49,7 @@ const MAX_LIST_WORDS = 14;
 export function wordFindings(all: readonly Finding[], samples: readonly Sample[]): Conclusion[] {
   return all.map((finding) => {
     const { kind, weight } = finding;
-    const isWarning = ['decisive', 'failure', 'doubt', 'cost'].includes(weight) || kind === 'price';
+    const isWarning = FAILURE_WEIGHTS.includes(weight) || weight === 'cost' || kind === 'price';
     const scope = weight === 'answer' && kind !== 'unknown' ? describeScope(samples) : '';
     const statistic = statisticOf(finding);
     const cost = 'cost' in finding && finding.cost ? `${describeTraffic(finding.cost)}; ` : '';
@@ -160,7 +161,8 @@ function nameCases(some: readonly { readonly place: string }[], cases: Cases): s
 
 function describeLead(lead: Lead): string {
   const { names, standings, cases } = lead;
-  const [{ statistic, neededRuns, ranked }] = standings;
+  const [{ statistic, ranked }] = standings;
+  const neededRuns = Math.max(...new Set(standings.map((one) => one.neededRuns)));
   const noun = nameStatistic(standings[0]);
   const facts = describeLeaders(lead);
   if (standings.every((one) => one.ranked.length === 1))
@@ -243,9 +245,8 @@ function describeRange(standings: Standings): string {
     return `in these ${statistic.kind === 'maximum' ? '' : 'few '}runs, ${subject} ${ends}`;
   if (!isSignificant(standings)) return `${subject} ${ends}, ${describeDoubt(standings)}`;
   if (equals.length > 1) return `${subject} is ${best.text} ${where}, but ${state(worst)}`;
-  const steps = sides.flatMap(({ position }) =>
-    ranked.filter((entry) => entry.position === position),
-  );
+  const byName = new Map(ranked.map((entry) => [entry.name, entry]));
+  const steps = sides.flatMap(({ name }) => byName.get(name) ?? []);
   const direction = findDirection(steps);
   if (direction)
     return `${subject} ${direction} from ${state(steps[0])} to ${state(steps.at(-1)!)}`;

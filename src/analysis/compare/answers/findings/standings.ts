@@ -73,8 +73,8 @@ export interface Standings {
 
 /** Values differ greatly if one is at least this multiple of the other. */
 export const GREAT_RATIO = 1.5;
-/** Only the best entries try to beat the others, because a large sweep cannot afford to test all pairs. */
-const MAX_CHALLENGERS = 30;
+/** With more entries, each is tested only against the best, because a large sweep cannot afford all pairs. */
+const MAX_PAIRED_ENTRIES = 30;
 
 /** Checks whether all sides have a comparable value. */
 export const isComplete = ({ ranked, sides }: Standings): boolean => ranked.length === sides.length;
@@ -167,10 +167,11 @@ export function rankRecorded(...[sides, statistic, options]: Parameters<typeof r
 /** Completes standings with their leaders. */
 export function withLeaders(standings: Omit<Standings, 'leaders'>): Standings {
   const { ranked, neededRuns, beats } = standings;
+  const challengers = ranked.length > MAX_PAIRED_ENTRIES ? 1 : ranked.length;
   const isUnbeaten = (entry: Entry, index: number) =>
     neededRuns > 0
       ? entry.value === ranked[0].value
-      : !ranked.slice(0, Math.min(index, MAX_CHALLENGERS)).some((better) => beats(better, entry));
+      : !ranked.slice(0, Math.min(index, challengers)).some((better) => beats(better, entry));
   return { ...standings, leaders: ranked.filter(isUnbeaten) };
 }
 

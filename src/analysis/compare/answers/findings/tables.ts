@@ -94,7 +94,7 @@ function readTable(comparison: Comparison, index: number, names: Names): Standin
   });
   if (ranked.length === 0) return null;
   const level = bonferroniLevel(table.comparisons);
-  const standings = withLeaders({
+  const standings: Omit<Standings, 'leaders'> = {
     place,
     statistic,
     per: 'node and hour',
@@ -103,8 +103,8 @@ function readTable(comparison: Comparison, index: number, names: Names): Standin
     neededRuns: isTested || ranked.length === 1 ? 0 : MIN_VALUES_FOR_INTERVAL,
     beats: ({ samples: [first] }, { samples: [other] }, cases = 1) =>
       differsInTable(first, other, OUTCOME[table.rankedBy], level / cases),
-  });
-  if (!isTested) return standings;
+  };
+  if (!isTested) return withLeaders(standings);
   const fastest = samplesOf(table.fastest.map((at) => sides[at]));
   return { ...standings, leaders: ranked.filter(({ samples }) => fastest.includes(samples[0])) };
 }
@@ -128,14 +128,15 @@ function readSeries(
   }));
   const level = bonferroniLevel(series.comparisons);
   const rowOf = ({ name }: Side) => series.rows[ranked.findIndex((entry) => entry.name === name)];
-  return withLeaders({
+  return {
     place: `over ${names.seriesName(series)}`,
     statistic: rankedStatistic(graphs[series.graphs[0]]),
     per: 'node and hour',
     sides: sides.map((side) => ranked.find(({ name }) => name === side.name) ?? side),
     ranked,
+    leaders: ranked.filter((entry) => rowOf(entry).ranks!.first === 1),
     neededRuns: 0,
     beats: (first, other, cases = 1) =>
       differsOverGraphs(rowOf(first).ratios, rowOf(other).ratios, level / cases),
-  });
+  };
 }
