@@ -14,8 +14,8 @@ import { wrap } from './format.ts';
 
 /** Columns whose `priority` is greater than this are omitted, unless a dense table has room for them. */
 const LOWEST_PRIORITY = 2;
-/** Column labels with more characters than this are wrapped. */
-const MAX_LABEL_LENGTH = 14;
+/** Column labels with more characters than this are wrapped. A dense table needs the room for its names. */
+const MAX_LABEL_LENGTH = { plain: 14, dense: 9 };
 /** The characters in a line of small print, and its lines below a caption, on a page of the class `article`. */
 const PAGE = { width: 88, lines: 54 };
 /** In a dense table, the longest names get at least this many characters. Longer ones may take several lines. */
@@ -81,7 +81,7 @@ function fitToPage(table: Table): SetTable {
  */
 function findWrappedColumn({ columns, rows }: Table) {
   const widths = columns.map((column, index) => {
-    const lines = [...headLines(column), ...rows.map((cells) => cells[index].text)];
+    const lines = [...headLines(column, true), ...rows.map((cells) => cells[index].text)];
     return Math.max(...lines.map(({ length }) => length));
   });
   const textWidths = widths.map((width, index) => (columns[index].type === 'number' ? 0 : width));
@@ -128,7 +128,7 @@ function floatText(table: SetTable, caption: Caption, notes: readonly string[]):
     `  ${latexCaption(caption)}\\smallskip`,
     `  \\begin{tabularx}{\\linewidth}{${columnKinds(table).join('')}}`,
     String.raw`  \toprule`,
-    line(columns.map(headText)),
+    line(columns.map((column) => headText(column, isDense))),
     String.raw`  \midrule`,
     ...rows.map((cells) => line(cells.map(renderCell))),
     String.raw`  \bottomrule`,
@@ -151,13 +151,14 @@ function columnKinds(table: SetTable): string[] {
   });
 }
 
-function headLines({ label, hint, type }: Column): string[] {
-  const words = type === 'number' ? wrap(label, MAX_LABEL_LENGTH) : [label];
+function headLines({ label, hint, type }: Column, isDense: boolean): string[] {
+  const words =
+    type === 'number' ? wrap(label, MAX_LABEL_LENGTH[isDense ? 'dense' : 'plain']) : [label];
   return [...words, ...(hint === undefined ? [] : [`(${hint})`])];
 }
 
-function headText(column: Column): string {
-  const lines = headLines(column).map(escaped);
+function headText(column: Column, isDense: boolean): string {
+  const lines = headLines(column, isDense).map(escaped);
   return lines.length === 1 ? lines[0] : `\\shortstack[r]{${lines.join('\\\\{}')}}`;
 }
 

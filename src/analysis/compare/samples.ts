@@ -62,6 +62,11 @@ export interface Sample extends Combination {
 /** A sample without its runs. */
 export type DescribedSample = Omit<Sample, 'runs'>;
 
+/** Checks whether all runs of a sample share one random draw of their start values or sources, which its seed decides. */
+export function hasOneRandomStart({ settings: { start, source, redraw } }: Sample): boolean {
+  return redraw === 'graph' && (start === 'random' || source === 'random');
+}
+
 /** The data needed to build samples from a stored or just completed simulation. */
 export interface SampledSimulation {
   readonly folder: string;

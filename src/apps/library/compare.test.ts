@@ -68,7 +68,7 @@ test('takes lists of settings and faults, and chooses as the command does', asyn
   assertPrinted(answer, text);
   assert.match(
     answer.headline[0],
-    /^With 95 % confidence, \w+ meets p99_ms<=2000 \(as a mean over items\) in both values of loss/,
+    /^With 95 % confidence, \w+ meets p99_ms<=2000 \(as a mean over items\) for both values of loss/,
   );
   assert.equal(
     cellsOf(answer.tables[0], 'bytes_per_item').map(({ value }) => value),

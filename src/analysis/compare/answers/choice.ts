@@ -44,6 +44,7 @@ import { objectionSentences } from '../support/texts.ts';
 import { findFailures } from './findings/failures.ts';
 import { answerWith, type Failure } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
+import { describeCases } from './findings/list.ts';
 import { describeScope, describeWorstCase } from './findings/sentences.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
@@ -135,18 +136,36 @@ function provisoTexts(choice: Choice): Message[] {
 function decisions(choice: Choice): DraftNote[] {
   const { cases, overall, ofCases } = choice;
   if (cases.length === 1) return decide(choice, cases[0].candidates, '');
-  const kinds = `${ofCases.length > 1 ? 'cases' : 'values'} of ${listText(ofCases.map(({ label }) => label))}`;
+  const { preposition, noun } =
+    ofCases.length > 1
+      ? { preposition: 'in', noun: `cases of ${listText(ofCases.map(({ label }) => label))}` }
+      : describeCases(ofCases, cases.length);
   const isCrossed = cases.every(({ candidates }) =>
     overall.every(({ name }) => candidates.some((candidate) => candidate.name === name)),
   );
   const count = cases.length === 2 ? 'both' : `all ${cases.length}`;
-  const all = isCrossed ? `${count} ${kinds}` : `all ${kinds} that it ran with`;
+  const where = ` ${preposition} ${isCrossed ? `${count} ${noun}` : `all ${noun} that it ran with`}`;
+  const absent = listAbsent(choice);
   return [
     ...(overall.length === 0
-      ? findings('choice', `No combination ran in ${all}.`)
-      : decide(choice, overall, all)),
+      ? findings('choice', `No combination ran${where}.`)
+      : decide(choice, overall, where)),
+    ...warnings(
+      'missing',
+      overall.length > 0 &&
+        absent.length > 0 &&
+        `Since ${listText(absent)} did not run ${preposition} ${count} ${noun}, ${absent.length === 1 ? 'it' : 'they'} cannot qualify.`,
+    ),
     ...describeEachCase(choice),
   ];
+}
+
+/** Returns the names of the combinations that did not run in all cases. */
+function listAbsent(choice: Choice): string[] {
+  const { cases, overall } = choice;
+  const all = cases.length > 1 ? cases.flatMap(({ candidates }) => candidates) : [];
+  const absent = all.filter(({ name }) => !overall.some((other) => other.name === name));
+  return [...new Set(absent.map((candidate) => formatCandidateName(choice, candidate)))];
 }
 
 const scopeOf = ({ cases }: Choice) =>
@@ -206,10 +225,9 @@ function meetsText(choice: Choice, meeting: readonly Alternative[], where: strin
 function decide(
   choice: Choice,
   all: readonly (Alternative | Candidate)[],
-  cases: string,
+  where: string,
 ): DraftNote[] {
   const { requirements, cost } = choice;
-  const where = cases && ` in ${cases}`;
   const chosen = all.find(({ isChosen }) => isChosen);
   if (chosen === undefined) return describeNoChoice(choice, all, where);
   const name = (alternative: Alternative) => formatCandidateName(choice, alternative);
@@ -217,7 +235,7 @@ function decide(
   if (value === null && requirements.length === 0)
     return findings('choice', `No combination has a known ${cost.label}${where}.`);
   const amount = () =>
-    'checks' in chosen ? bareText(chosen.cost, cost) : `${formatValue(value!, cost)} on average`;
+    'checks' in chosen ? bareText(chosen.cost, cost) : formatValue(value!, cost);
   const rivals = all.filter((other) => 'isRival' in other && other.isRival).map(name);
   const isDisputed = ({ objection }: Alternative) => objection !== undefined;
   const lowest = `the lowest ${all.some((other) => other.verdict === 'meets' && isDisputed(other)) ? 'comparable ' : ''}${cost.label}`;
@@ -237,7 +255,7 @@ function decide(
     ...findings(
       'choice',
       requirements.length === 0
-        ? msg`Without requirements, ${name(chosen)} has ${lowest}${cases && ` over ${cases}`}: ${amount()}${scopeOf(choice)}.`
+        ? msg`Without requirements, ${name(chosen)} has ${lowest}${where && `, on average${where}`}: ${amount()}${scopeOf(choice)}.`
         : msg`${meetsText(choice, [chosen], where)}${price}${scopeOf(choice)}.`,
     ),
     ...describeFailures(choice, chosen),
@@ -277,14 +295,13 @@ function describeNoChoice(
   const more = open.some(({ runsToDecide }) => runsToDecide !== null)
     ? ': more runs are needed'
     : '';
-  const none = msg`No ${all.length < given.length ? 'other ' : ''}combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}${scopeOf(choice)}.`;
-  return [
-    ...findings('choice', none),
-    ...warnings('nearest', nearestText(choice, all, given.length === 1)),
-  ];
+  const isCertain = open.length === 0 && listAbsent(choice).length === 0;
+  const none = msg`No ${all.length < given.length ? 'other ' : ''}combination ${isCertain ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}${scopeOf(choice)}.`;
+  return [...findings('choice', none), ...warnings('nearest', nearestText(choice, all))];
 }
 
-function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boolean): Message {
+function nearestText(choice: Choice, all: readonly Alternative[]): Message {
+  const isAlone = choice.ofCandidates.length === 0;
   const promising = listUndecided(all).find(({ shortfall }) => shortfall === 0);
   if (promising !== undefined) {
     const which = isAlone
@@ -404,6 +421,7 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternati
 /** States which combination is chosen in each case. */
 function describeEachCase(choice: Choice): DraftNote[] {
   const { cases, overall, ofCases } = choice;
+  if (choice.ofCandidates.length === 0) return [];
   if (cases.every(({ candidates }) => candidates.every(({ objection }) => objection))) return [];
   const nameIn = (all: readonly Alternative[]) => {
     const chosen = all.find(({ isChosen }) => isChosen);
@@ -479,12 +497,12 @@ function choiceTable(choice: Choice): Table {
       ...values(statistic, text, (row) => row.checks[at]),
       id: text,
     })),
-    ...(requirements.length === 0 ? [] : [VERDICT]),
+    ...(requirements.length === 0 ? [] : [verdictColumn(choice)]),
   ];
   const limits = requirements.map(({ text }) => text);
   return {
     ...createTable(`Combinations by ${cost.label} (95 % CI)`, columns, rows),
-    deciding: limits.length === 0 ? [cost.name] : [VERDICT.id, ...limits, cost.name],
+    deciding: limits.length === 0 ? [cost.name] : ['verdict', ...limits, cost.name],
   };
 }
 
@@ -516,19 +534,21 @@ function shareColumns({ cases, outcome, requirements }: Choice): ColumnSpec<Cand
   ].filter(({ id }) => !asked.includes(id));
 }
 
-const VERDICT: ColumnSpec<Candidate> = {
+const verdictColumn = ({ cases, ofCandidates }: Choice): ColumnSpec<Candidate> => ({
   id: 'verdict',
   label: 'verdict',
   type: 'text',
   priority: 1,
   cell({ isChosen, verdict, runsToDecide, objection }) {
-    if (isChosen) return textCell('chosen');
+    // If only the conditions vary, "chosen" would read as a choice among them.
+    const hasChoice = cases.length === 1 || ofCandidates.length > 0;
+    if (isChosen) return { ...textCell(hasChoice ? 'chosen' : 'meets'), value: 'chosen' };
     if (objection && verdict === 'undecided') return textCell('no verdict');
     const effort =
       runsToDecide === null ? [] : [`needs ${formatApproximateCount(runsToDecide)} runs`];
     return { ...textCell(verdict, effort), value: verdict };
   },
-};
+});
 
 /** Returns notes that explain the numbers and verdicts of a choice, and the assumptions behind them. */
 function choiceNotes(choice: Choice): DraftNote[] {

@@ -123,7 +123,7 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): D
     ...explanations(
       'communities',
       rows.some(({ inputs }) => inputs?.hasDetectedCommunities) &&
-        'The communities come from one draw of the Louvain method, which all runs on a graph share. Another seed can find other communities, and the intervals do not cover that.',
+        'Communities come from one draw of the Louvain method per graph; the intervals do not cover other draws.',
     ),
   ];
 }

@@ -124,7 +124,7 @@ test('chooses for each fault, and for all of them', () => {
   );
   assert.is(
     answer(samples, 'rounds<=20'),
-    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages of those shown to qualify.\nThe choice for each individual case: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
+    'With 95 % confidence, fan-out 2 meets rounds<=20 for both values of loss, with the lowest mean messages of those shown to qualify.\nThe choice for each individual case: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
   );
 });
 

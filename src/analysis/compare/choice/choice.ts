@@ -14,6 +14,7 @@ import {
   samplesIn,
   splitBy,
   type Variable,
+  withoutReplicates,
 } from '../distinguish/variables.ts';
 import { type Estimate, estimate } from '../estimate.ts';
 import { kindOf } from '../kinds/index.ts';
@@ -224,7 +225,7 @@ export function computeChoice(
     ...question,
     ofCases,
     cases,
-    overall: cases.length > 1 ? combineCases(cases, ofCases, cost) : [],
+    overall: cases.length > 1 ? combineCases(cases, withoutReplicates(design), cost) : [],
     isDetailed: request.details === true,
     setting: [
       ...settingSentences(design),
@@ -386,13 +387,12 @@ function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objectio
   return sorted.map((alternative) => ({ ...alternative, isChosen: alternative === chosen }));
 }
 
+/** @param required the variables for whose values a combination must have run. Each command may have drawn its own seed. */
 function combineCases(
   cases: readonly ChoiceCase[],
-  ofCases: readonly Variable[],
+  required: readonly Variable[],
   statistic: Statistic,
 ): Alternative[] {
-  // Each command may have drawn its own seed, so a combination need not have run with the seeds of the others.
-  const required = ofCases.filter(({ isReplicate }) => !isReplicate);
   const countConditions = (some: readonly ChoiceCase[]) =>
     new Set(some.map(({ levels }) => JSON.stringify(pick(levels, required)))).size;
   const isEverywhere = (perCase: readonly Candidate[]) =>

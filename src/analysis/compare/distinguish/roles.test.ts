@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { defaultValues } from '../../../model/setting-values.ts';
-import { headlineOf, summaryOf } from '../answer.fixture.ts';
+import { headlineOf, saidOf, summaryOf } from '../answer.fixture.ts';
 import { judgeComparison } from '../comparison.ts';
 import { compare } from '../index.ts';
-import { timed } from '../sample.fixture.ts';
+import { sampleOf, timed } from '../sample.fixture.ts';
 import { roleOfColumn } from './roles.ts';
 
 const LIMIT = { require: ['mean_ms<=200'] };
@@ -76,9 +76,49 @@ test('a combination need not have run with the seeds of other commands', () => {
   assert.is(judgeComparison(comparison), 'meets');
   assert.match(
     headlineOf(comparison)[0],
-    'quick meets mean_ms<=200 in all values of seed that it ran with',
+    'quick meets mean_ms<=200 with all seeds that it ran with',
   );
   assert.is(compare(samples).graphs.length, 1);
+});
+
+test('seeds that fix the start are neither pooled nor optional', () => {
+  const started = (seed, protocol, time) =>
+    withSeed(seed, timed(protocol, { time, start: 'random', redraw: 'graph' }));
+  const partial = compare(
+    [started(1, 'a', 400), started(2, 'a', 400), started(2, 'b', 100)],
+    LIMIT,
+  );
+  assert.is(judgeComparison(partial), 'undecided');
+  assert.match(saidOf(partial), 'Since b did not run with both seeds, it cannot qualify.');
+
+  const reversed = [
+    started(1, 'a', 100),
+    started(1, 'b', 400),
+    started(2, 'a', 200),
+    started(2, 'b', 100),
+  ];
+  const [first, second] = summaryOf(reversed).headline;
+  assert.match(first, /^With seed 1, a is fastest/);
+  assert.match(second, /^With seed 2, b is fastest/);
+
+  const settings = { start: 'random', redraw: 'graph' };
+  const apart = [
+    [6, 'default', 3],
+    [3, 'other', 5],
+  ].map(([seed, algorithm, rounds]) => {
+    const sample = sampleOf(
+      algorithm,
+      [1, 2, 1, 2, 1, 2].map((more) => rounds + more),
+      { seed, settings },
+    );
+    return {
+      ...sample,
+      conditions: { ...sample.conditions, fields: { 'seed of the start': `${seed}` } },
+    };
+  });
+  const headline = headlineOf(compare(apart));
+  assert.not.match(headline.join(), 'fastest');
+  assert.match(headline[1], 'different seeds and so different starts');
 });
 
 test('no headline ranks seeds', () => {

@@ -66,7 +66,9 @@ export function settingsLine(design: Design, runs: readonly number[]): string {
     },
   );
   const count = rangeText(runs);
-  const seeds = [...new Set(placed.flatMap(({ sample }) => sample.seed ?? []))];
+  const seeds = [...new Set(placed.flatMap(({ sample }) => sample.seed ?? []))].sort(
+    (a, b) => a - b,
+  );
   return `${[
     graphs.length > 3 ? `${graphs.length} graphs` : listText(graphs.map(({ graph }) => graph)),
     ...parts,

@@ -7,7 +7,7 @@ import { splitCamelCase } from '../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
-import type { Sample } from '../samples.ts';
+import { hasOneRandomStart, type Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 
 /** A value of a variable. */
@@ -136,6 +136,17 @@ export function splitRoles({ variables }: Design, by: Variable | null) {
     (variable) => variable.role === 'compared' && !(variable === by && by.isNumeric),
   );
   return { compared, ofPlaces: variables.filter((variable) => !compared.includes(variable)) };
+}
+
+/**
+ * Returns the variables without the replicates whose runs are interchangeable. Those of different seeds are not if each
+ * seed fixes another start.
+ */
+export function withoutReplicates({ variables, placed }: Design): Variable[] {
+  const fixesStart = placed.some(({ sample }) => hasOneRandomStart(sample));
+  return variables.filter(
+    ({ isReplicate, name }) => !isReplicate || (fixesStart && name.endsWith('seed')),
+  );
 }
 
 /** Returns a comparator that sorts by the level order of the given variables. Earlier variables take precedence. */

@@ -57,7 +57,7 @@ export function disputePoints(
 }
 
 /** Returns caption sentences on what makes the points of a trend hard to compare. */
-export function trendCaveats(design: Design, statistic: Statistic, by: Variable | null): Message[] {
+export function trendCaveats(design: Design, statistic: Statistic): Message[] {
   const { variables, placed } = design;
   const samples = placed.map(({ sample }) => sample);
   const texts: Message[] = [];
@@ -112,14 +112,5 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   );
   if (isUneven)
     texts.push('Within a graph family, not all points were measured on the same graphs.');
-  const startSeed = ({ conditions }: Sample) => conditions.fields['seed of the start'] ?? [];
-  if (
-    !variables.some(({ name }) => name === 'seed') &&
-    new Set(samples.flatMap(startSeed)).size > 1
-  ) {
-    texts.push(
-      `The simulations have different seeds, so their start values differ${by === null ? '' : `, which may look like an effect of ${by.label}`}.`,
-    );
-  }
   return texts;
 }

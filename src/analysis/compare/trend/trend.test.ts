@@ -172,7 +172,7 @@ test('lets protocols on the axis compete, and names the only one that finishes',
   const stopped = sample({ protocol: 'push', faults: { loss: 0.3 } }, [...ROUNDS, 0]);
   assert.match(
     conclusionsOf(compare(LOSS.with(2, stopped))).join(' '),
-    /^With push \(loss 0\.3\), 1 of \d+ runs did not converge\. .*With loss 0\.3, only pull has a comparable/,
+    /^With push \(loss 0\.3\), 1 of \d+ runs did not converge\. For both values of loss, among the rows with a comparable value, pull is fastest/,
   );
 });
 

@@ -211,7 +211,7 @@ export function computeTrend(
     conclusions,
     tests: [...tests],
     setting: settingSentences(design),
-    problems: [...notes, ...trendCaveats(design, statistic, by)],
+    problems: [...notes, ...trendCaveats(design, statistic)],
   };
 }
 

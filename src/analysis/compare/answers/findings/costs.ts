@@ -89,19 +89,20 @@ function findTieBreakers(main: Standings): Standings[] {
 const isGlobal = ({ samples }: Side) => samples[0].knows === 'the whole graph';
 const isLocal = (side: Side) => side.samples[0].knows !== null && !isGlobal(side);
 
-/** Returns what the leaders ask of the nodes, if the sides are algorithms in rounds and that tells them apart. */
+/** Returns what the leaders ask of the nodes, if the sides are algorithms and that tells them apart. */
 export function findPrice(lead: Lead, all: readonly Standings[]): Finding[] {
   const sides = lead.standings.flatMap((standings) => standings.sides);
   const samples = samplesOf(sides);
   const algorithms = new Set(samples.map(({ algorithm }) => algorithm));
-  if (kindOf(samples[0]).name !== 'rounds' || algorithms.size < 2) return [];
+  if (algorithms.size < 2) return [];
   const leaders = listLeaders(lead);
   const baselines = sides.filter(
     ({ isBaseline, name }) => isBaseline && !lead.names.includes(name),
   );
   // If the baseline keeps up without knowing the graph, there is nothing to pay for.
   const isFree = leaders.some((entry) => entry.isBaseline && isLocal(entry));
-  if (isFree || (baselines.length === 0 && !sides.some(isGlobal))) return [];
+  const hasLoad = baselines.length > 0 && samples[0].runs[0].max_load !== undefined;
+  if (isFree || !(hasLoad || sides.some(isGlobal))) return [];
   const local = all.flatMap((standings) => {
     const ranked = standings.ranked.filter(isLocal);
     const sides = standings.sides.filter(isLocal);

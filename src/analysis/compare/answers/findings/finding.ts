@@ -132,6 +132,8 @@ export type Finding = { readonly weight: Weight } & (
   | { readonly kind: 'replicates'; readonly noun: string; readonly standings: Standings }
   /** All runs delivered everything despite their faults. */
   | { readonly kind: 'intact' }
+  /** The rows have different seeds, each of which fixes another start. */
+  | { readonly kind: 'starts' }
   /** No side has a comparable value. */
   | { readonly kind: 'unknown'; readonly statistic: Statistic }
 );

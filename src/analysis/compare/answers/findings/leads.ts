@@ -28,8 +28,11 @@ export function findLeads(all: readonly Standings[], cases: Cases): (Finding & L
         isFirm && all.length === cases.count && others.length > 0 && others.every(isFullTie),
     };
   }).sort((a, b) => byWeight(a, b) || b.standings.length - a.standings.length);
-  // A headline has room for two sets of leaders, and needs both only if they set a firm difference apart.
-  const isListed = leads.length <= (leads[0]?.weight === 'difference' ? 2 : 1);
+  // A headline has room for two sets of leaders. Any others are summed up by the side that they have in common.
+  const isListed =
+    leads.length <= 1 ||
+    leads[0].isTieElsewhere ||
+    (leads.length === 2 && leads[1].weight === 'difference');
   const common = isListed ? null : findCommonLead(all, cases);
   if (common === null)
     return leads

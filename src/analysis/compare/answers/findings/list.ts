@@ -13,10 +13,11 @@ import {
   splitBy,
   splitRoles,
   type Variable,
+  withoutReplicates,
 } from '../../distinguish/variables.ts';
 import { defaultOutcome } from '../../kinds/index.ts';
 import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
-import type { Sample } from '../../samples.ts';
+import { hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, parseStatistic, type Statistic } from '../../statistic.ts';
 import { findCosts, findPrice } from './costs.ts';
 import { findFailures } from './failures.ts';
@@ -31,6 +32,7 @@ import {
   rankSides,
   type Side,
   type Standings,
+  samplesOf,
 } from './standings.ts';
 
 /** The sides that compete, and how they stand. */
@@ -63,7 +65,10 @@ export function completeFindings(main: readonly Finding[], contest: Contest): Fi
     ? [{ ...gravest, weight: isDecisive ? 'decisive' : gravest.weight, ...(isShared && { cost }) }]
     : [];
   const found: Finding[] = [
-    ...(main.length > 0 ? main : [{ kind: 'unknown', weight: 'answer', statistic } as const]),
+    ...(main.at(0)?.weight === 'answer'
+      ? []
+      : [{ kind: 'unknown', weight: 'answer', statistic } as const]),
+    ...main,
     ...failure,
     ...others.map((other) => ({ ...other, weight: 'detail' }) as const),
     ...(isShared ? [] : costs),
@@ -97,9 +102,7 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
 
   // Replicates are pooled. So are many graphs, because a difference that none of them shows can be clear over all.
   const graph = axis ? undefined : findManyGraphs(given);
-  const variables = given.variables.filter(
-    (variable) => !variable.isReplicate && variable !== graph,
-  );
+  const variables = withoutReplicates(given).filter((variable) => variable !== graph);
   const design = { ...given, variables };
   const pooled = graph && nameGraphs(design.placed);
   const { compared, ofPlaces } = splitRoles(design, axis?.by ?? null);
@@ -110,7 +113,8 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
     sides: listSides({ placed, variables: compared }).map(withBaseline),
   }));
   const contested = places.filter(
-    ({ sides }) => sides.length > 1 && statistic.lessIsBetter !== null,
+    ({ sides }) =>
+      sides.length > 1 && statistic.lessIsBetter !== null && !haveDifferentStarts(sides),
   );
   // The steps of a single setting are described, whereas algorithms and combinations are ranked.
   const isRanked =
@@ -125,7 +129,15 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
     ? findLeadsWithPrice(standings, cases)
     : standings.map((one) => ({ kind: 'range', weight: 'answer', standings: one }));
   const effects = main.length === 0 ? [] : findEffect(design, main[0], question);
-  return completeFindings(main.toSpliced(1, 0, ...effects), { statistic, rows, standings, cases });
+  const found = main.toSpliced(1, 0, ...effects);
+  if (haveDifferentStarts(rows) && !variables.some(({ isReplicate }) => isReplicate))
+    found.push({ kind: 'starts', weight: 'restriction' });
+  return completeFindings(found, { statistic, rows, standings, cases });
+}
+
+function haveDifferentStarts(sides: readonly Side[]): boolean {
+  const drawn = samplesOf(sides).filter(hasOneRandomStart);
+  return drawn.some(({ seed }) => seed !== drawn[0].seed);
 }
 
 /** Returns the statistic that answers the question behind these samples, if the user named none. */
@@ -141,7 +153,7 @@ function describeReplicates(rows: Side[], statistic: Statistic, noun: string): F
   const main: Finding[] = standings
     ? [{ kind: 'replicates', weight: 'answer', noun, standings }]
     : [];
-  const pooled = { name: '', phrase: '', samples: rows.flatMap(({ samples }) => samples) };
+  const pooled = { name: '', phrase: '', samples: samplesOf(rows) };
   const cases = describeCases([], 1);
   return completeFindings(main, { statistic, rows: [pooled], standings: [], cases });
 }
@@ -158,10 +170,12 @@ function findManyGraphs({ variables }: Design): Variable | undefined {
 }
 
 /** Describes the cases that these variables tell apart. */
-function describeCases(variables: readonly Variable[], count: number): Cases {
+export function describeCases(variables: readonly Variable[], count: number): Cases {
   const [first, ...others] = variables;
   if (others.length === 0 && first?.name === 'graph')
     return { count, preposition: 'on', noun: 'graphs' };
+  if (others.length === 0 && first?.name === 'seed')
+    return { count, preposition: 'with', noun: 'seeds' };
   if (others.length === 0 && first?.isNetworkSize)
     return { count, preposition: 'at', noun: 'sizes' };
   const labels = listText(variables.map(({ label }) => label));
@@ -201,10 +215,13 @@ function findEffect(design: Design, answer: Finding, { axis, per }: DesignQuesti
   if (ofPlaces.length > 0 && compared.length > 0 && (variables.length === 2 || axis?.isNamed)) {
     const hasOneWinner =
       answer.kind === 'lead' && answer.names.length === 1 && all.length === answer.cases.count;
-    const standings = hasOneWinner && vary(axis?.by ?? ofPlaces[0]);
+    const condition = axis?.by ?? ofPlaces[0];
+    const standings = hasOneWinner && !condition.isReplicate && vary(condition);
     return standings ? [{ kind: 'range', weight: 'description', standings }] : [];
   }
+  // Neither a graph's name nor a seed is a setting.
   const [greatest] = variables
+    .filter(({ role, isNumeric, isReplicate }) => !isReplicate && (role !== 'graph' || isNumeric))
     .flatMap((variable) => {
       const standings = vary(variable);
       return standings && isSignificant(standings) ? { label: variable.label, standings } : [];

@@ -107,7 +107,7 @@ test('a ranking of algorithms gives the leaders, their speed-up, their load and 
   );
   assert.match(
     price,
-    /^With the leaders, the busiest node has 9\.0 exchanges per round \(3\.0 with default\), and each node must know the whole graph; without knowledge of the whole graph, popular is fastest: 24\.00 rounds, 1\.50 \(/,
+    /^With the leaders, the busiest node has 9\.0 exchanges per round \(3\.0 with default\), and each node must know the whole graph; without that knowledge, popular is fastest: 24\.00 rounds, 1\.50 \(/,
   );
 });
 

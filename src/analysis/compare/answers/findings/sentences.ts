@@ -11,7 +11,7 @@ import {
 } from '../../../answer/format.ts';
 import { levelText } from '../../distinguish/variables.ts';
 import { estimate } from '../../estimate.ts';
-import type { Sample } from '../../samples.ts';
+import { hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, type Statistic } from '../../statistic.ts';
 import {
   type Cases,
@@ -49,7 +49,11 @@ const MAX_LIST_WORDS = 14;
 export function wordFindings(all: readonly Finding[], samples: readonly Sample[]): Conclusion[] {
   return all.map((finding) => {
     const { kind, weight } = finding;
-    const isWarning = FAILURE_WEIGHTS.includes(weight) || weight === 'cost' || kind === 'price';
+    const isWarning =
+      FAILURE_WEIGHTS.includes(weight) ||
+      weight === 'cost' ||
+      kind === 'price' ||
+      kind === 'starts';
     const scope = weight === 'answer' && kind !== 'unknown' ? describeScope(samples) : '';
     const statistic = statisticOf(finding);
     const cost = 'cost' in finding && finding.cost ? `${describeTraffic(finding.cost)}; ` : '';
@@ -68,6 +72,7 @@ const NOTE_IDS: Partial<Record<Finding['kind'], string>> = {
   traffic: 'bytes',
   price: 'knowledge',
   intact: 'delivery',
+  starts: 'trend',
 };
 
 /** Returns the statistic that a finding is about. */
@@ -81,10 +86,7 @@ function statisticOf(finding: Finding): Statistic | undefined {
  * can have another winner, however small the p-value is.
  */
 export function describeScope(samples: readonly Sample[]): Message {
-  const drawn = samples.filter(
-    ({ settings: { start, source, redraw } }) =>
-      redraw === 'graph' && (start === 'random' || source === 'random'),
-  );
+  const drawn = samples.filter(hasOneRandomStart);
   if (drawn.length === 0) return '';
   const varies = (read: (sample: Sample) => unknown) => new Set(drawn.map(read)).size > 1;
   const units = [
@@ -114,12 +116,14 @@ function describeFinding(finding: Finding | Failure): string {
       return describePrice(finding);
     case 'effect': {
       const { standings, label } = finding;
-      return `near the best row, ${label} matters most: ${state(standings.ranked[0])}, but ${state(worstOf(standings))}`;
+      return `near the best row, ${label} matters most: ${standings.statistic.dimension === 'rounds' ? 'the rounds are ' : ''}${state(standings.ranked[0])}, but ${state(worstOf(standings))}`;
     }
     case 'replicates': {
       const { standings, noun } = finding;
       return `over ${standings.ranked.length} ${noun}, the ${nameStatistic(standings)} is ${formatEnds(standings.ranked)}`;
     }
+    case 'starts':
+      return 'the rows have different seeds and so different starts, which alone can make one faster';
     case 'intact':
       return 'all deliver 100 %';
     case 'unknown':
@@ -159,7 +163,8 @@ function nameCases(some: readonly { readonly place: string }[], cases: Cases): s
   return `${preposition} ${some.length} of ${count} ${noun}`;
 }
 
-function describeLead(lead: Lead): string {
+/** @param isBrief whether to leave out that a tie has no significant difference */
+function describeLead(lead: Lead, isBrief = false): string {
   const { names, standings, cases } = lead;
   const [{ statistic, ranked }] = standings;
   const neededRuns = Math.max(...new Set(standings.map((one) => one.neededRuns)));
@@ -179,14 +184,14 @@ function describeLead(lead: Lead): string {
   if (standings.some(({ leaders }) => leaders.length > names.length)) {
     const won = standings.filter(({ leaders }) => leaders.length === 1);
     const alone = won.length > 0 ? `, and it leads alone ${nameCases(won, cases)}` : '';
-    return `${each} or is not significantly behind${alone}${facts}`;
+    return `${each} or is not significantly behind${facts}${alone}`;
   }
   if (neededRuns === Infinity) return `${each} in these runs${facts}`;
   if (neededRuns > 0)
     return `${each} in these runs${facts}, but a significance test needs at least ${neededRuns} runs`;
   if (names.length === 1)
     return `${each}${facts}${lead.isTieElsewhere ? ', with no significant difference elsewhere' : ''}`;
-  const tie = names.length === ranked.length ? ', with no significant difference' : '';
+  const tie = names.length === ranked.length && !isBrief ? ', with no significant difference' : '';
   return `${among}${who} may each ${isSpeed ? 'be the fastest' : `have ${best}`}${facts}${tie}`;
 }
 
@@ -240,7 +245,7 @@ function describeRange(standings: Standings): string {
   const subject = isComplete(standings) || isPair ? noun : `where it is comparable, ${noun}`;
   const ends = isPair
     ? `is ${state(best)} and ${state(worst)}`
-    : `ranges from ${best.text} ${where} to ${state(worst)}`;
+    : `ranges from ${best.text} ${equals.length > 1 ? `(${where})` : where} to ${state(worst)}`;
   if (neededRuns > 0)
     return `in these ${statistic.kind === 'maximum' ? '' : 'few '}runs, ${subject} ${ends}`;
   if (!isSignificant(standings)) return `${subject} ${ends}, ${describeDoubt(standings)}`;
@@ -329,7 +334,7 @@ function describePrice({ leaders, baselines, local }: Price): string {
     `${names.length === 1 ? leaders[0].phrase : 'with the leaders'}, ${facts.join(', and ')}`;
   const alternative =
     local &&
-    `without knowledge of the whole graph, ${within(local.cases.count > 1 ? nameCases(local.standings, local.cases) : '', describeLead(local))}`;
+    `without ${others.length === 0 ? 'that knowledge' : 'knowledge of the whole graph'}, ${within(local.cases.count > 1 ? nameCases(local.standings, local.cases) : '', describeLead(local, true))}`;
   return [price, alternative].filter(Boolean).join('; ');
 }
 
