@@ -36,7 +36,7 @@ export function loadEdgeAttributes(
         msg`${needs}, but ${describeAvailableAttributes(source, name)}`,
         FIELD,
       );
-    refuseAddedEdges(simulated, needs, FIELD);
+    refuseAddedEdges(simulated, needs);
     const { values, summed } = valuesByEntry(source.graph, listedEdges, name);
     const missing = values.findIndex(Number.isNaN);
     if (missing !== -1) {
@@ -64,16 +64,12 @@ export function loadEdgeAttributes(
  *
  * @param needs the start of the message, which says what needs which value on each edge
  */
-export function refuseAddedEdges(
-  { source, connection }: SimulatedGraph,
-  needs: Message,
-  field = { field: 'spec.connect' },
-): void {
+export function refuseAddedEdges({ source, connection }: SimulatedGraph, needs: Message): void {
   if (!connection?.addedEdges) return;
   throw graphError(
     source.file,
     msg`${needs}, but the edges added to join the components of ${source.name} have none: simulate one component with ${setting({ connect: 'largest' })}, or add connecting edges with such a value to the file`,
-    field,
+    { field: 'spec.connect' },
   );
 }
 

@@ -32,6 +32,9 @@ type MismatchFinder = (
   plan: () => Promise<SimulationPlan>,
 ) => Promise<GossipError | null>;
 
+/** The fields of the errors about a missing attribute. Edges that join components have none. */
+const ATTRIBUTE_FIELDS: readonly unknown[] = ['spec.algorithm', 'spec.connect'];
+
 /** Returns what a strategy reads that some graphs lack. */
 function listNeeds({ measures, attributes = [], edgeAttributes = [] }: Strategy) {
   const scores = measures.filter((measure): measure is keyof typeof SCORE_NAMES =>
@@ -62,7 +65,8 @@ export function createMismatchFinder(eigenvector: (graph: Graph) => Scores): Mis
     } catch (error) {
       if (!(error instanceof GossipError)) throw error;
       // Any other problem is left for the real plan to report.
-      const lacksAttribute = error.reason === 'InvalidGraph' && error.field === 'spec.algorithm';
+      const lacksAttribute =
+        error.reason === 'InvalidGraph' && ATTRIBUTE_FIELDS.includes(error.field);
       return planned !== undefined || lacksAttribute ? error : null;
     }
   };
