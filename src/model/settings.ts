@@ -409,7 +409,7 @@ export const SETTINGS = {
     schema: z.enum(['graph', 'run']).default('graph'),
     help: 'draw random start values and sources once per graph, or again for each run; use "run" to compare over many starts',
     defaultText:
-      '"graph"; "run" with the algorithm "all", and in a timed simulation without a graph file',
+      '"graph"; "run" with the algorithm "all", and for a timed rumor without a graph file',
     role: 'condition',
     modes: TURNS,
     flag: 'when',
