@@ -45,9 +45,8 @@ try {
     (text) => /(\S+) rounds$/.exec(text)?.[1] ?? [],
   );
   assert.equal(means.length, 2);
-  const shown = [...printed.matchAll(/ (\d+\.\d+) \(\d+\.\d+ to /g)].map(([, mean]) =>
-    Number(mean),
-  );
+  // The mean is the second cell of a row; the speed-up has an interval too.
+  const shown = [...printed.matchAll(/^\S+ {2,}(\d+\.\d+) \(/gm)].map(([, mean]) => Number(mean));
   for (const [side, mean] of means.entries()) {
     // The page rounds to one decimal, and the terminal to two.
     assert.ok(Math.abs(Number(mean) - shown[side]) <= 0.0551, `${mean} in ${printed}`);
