@@ -36,7 +36,7 @@ export async function trend(stage: Stage): Promise<string[]> {
     return [
       ...(await inTab(stage, served.url, async (tab) => {
         const { page } = tab;
-        await page.getByText(/the mean number of rounds/).waitFor();
+        await page.getByText(/push-pull \(fan-out 3\) is fastest/).waitFor();
         const wrong = await auditPage(tab, 'sweep');
         wrong.push(...(await opens(page, results)));
         await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
