@@ -27,16 +27,15 @@ export function concludeRanking(comparison: Comparison, names: Names): Conclusio
   const { graphs } = comparison;
   const contested = [...graphs.keys()].filter((index) => graphs[index].rows.length > 1);
   if (contested.length === 0) return [];
-  const readTables = (indices: readonly number[]) =>
-    indices.flatMap((index) => readTable(comparison, index, names) ?? []);
-  const tables = readTables(contested);
+  const byIndex = new Map(contested.map((index) => [index, readTable(comparison, index, names)]));
+  const tables = [...byIndex.values()].filter((table) => table !== null);
   const cases = describeTables(graphs);
   // A series with ranks speaks for its tables. Each of its graphs has its own start, so its test covers the starts too.
   const series = comparison.series.filter(({ rows }) => rows[0].ranks !== null);
   const others = contested.filter((index) => !series.some((over) => over.graphs.includes(index)));
   const standings = [
     ...series.map((over) => readSeries(over, comparison, names)),
-    ...readTables(others),
+    ...others.flatMap((index) => byIndex.get(index) ?? []),
   ];
   const count = series.length + others.length;
   const leadCases = series.length === 0 ? cases : { count, preposition: 'in', noun: 'cases' };
