@@ -9,8 +9,8 @@
  *
  * There are four kinds of question: the summary (summary-rows.ts, timed-rows.ts), the ranking (groups.ts,
  * comparison.ts), the trend (trend/) and the choice (choice/). support/ raises an objection to any conclusion that the
- * runs do not support. answers/ turns each result into findings and an `Answer`, and json.ts, csv.ts and message.ts turn it into
- * machine-readable output.
+ * runs do not support. answers/ turns each result into findings and an `Answer`, and json.ts, csv.ts and
+ * message.ts turn it into machine-readable output.
  */
 
 export { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';

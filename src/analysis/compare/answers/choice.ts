@@ -45,7 +45,7 @@ import { findFailures } from './findings/failures.ts';
 import { answerWith, type Failure } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { describeCases } from './findings/list.ts';
-import { describeScope, describeWorstCase } from './findings/sentences.ts';
+import { describeScope, describeWorstCase, nameAllCases } from './findings/sentences.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
 
@@ -143,8 +143,8 @@ function decisions(choice: Choice): DraftNote[] {
   const isCrossed = cases.every(({ candidates }) =>
     overall.every(({ name }) => candidates.some((candidate) => candidate.name === name)),
   );
-  const count = cases.length === 2 ? 'both' : `all ${cases.length}`;
-  const where = ` ${preposition} ${isCrossed ? `${count} ${noun}` : `all ${noun} that it ran with`}`;
+  const everywhere = nameAllCases({ count: cases.length, preposition, noun });
+  const where = isCrossed ? ` ${everywhere}` : ` ${preposition} all ${noun} that it ran with`;
   const absent = listAbsent(choice);
   return [
     ...(overall.length === 0
@@ -154,7 +154,7 @@ function decisions(choice: Choice): DraftNote[] {
       'missing',
       overall.length > 0 &&
         absent.length > 0 &&
-        `Since ${listText(absent)} did not run ${preposition} ${count} ${noun}, ${absent.length === 1 ? 'it' : 'they'} cannot qualify.`,
+        `Since ${listText(absent)} did not run ${everywhere}, ${absent.length === 1 ? 'it' : 'they'} cannot qualify.`,
     ),
     ...describeEachCase(choice),
   ];

@@ -152,12 +152,16 @@ function nameStatistic({ statistic: { noun, kind }, per }: Standings): string {
   return kind === 'rate' ? `${noun} per ${per}` : noun;
 }
 
+/** Names all cases together, such as "on both graphs". */
+export function nameAllCases({ count, preposition, noun }: Cases): string {
+  return `${preposition} ${count === 2 ? 'both' : `all ${count}`} ${noun}`;
+}
+
 /** Names some of the cases: all together, one by one, or by their number. */
 function nameCases(some: readonly { readonly place: string }[], cases: Cases): string {
   const { count, preposition, noun } = cases;
   const places = some.map(({ place }) => place);
-  if (count > 1 && some.length === count)
-    return `${preposition} ${count === 2 ? 'both' : `all ${count}`} ${noun}`;
+  if (count > 1 && some.length === count) return nameAllCases(cases);
   if (some.length === 1 || (some.length <= MAX_LISTED && isShort(places)))
     return places.join(' and ');
   return `${preposition} ${some.length} of ${count} ${noun}`;
