@@ -118,6 +118,9 @@ function isFile(file: string): boolean {
   }
 }
 
+/** Makes the URLs of isolated modules distinct. */
+let isolatedLoads = 0;
+
 /**
  * Loads and executes a plugin file (.ts, .js, .mjs or .wasm). A script's default export is returned unchanged, as `code`.
  *
@@ -128,7 +131,7 @@ function isFile(file: string): boolean {
  * default export. For an invalid export, the message names the first invalid field
  */
 export async function loadPluginFile<Code>(
-  { noun, shape, fromWasm, fromExecutable }: PluginKind<Code, unknown>,
+  { noun, shape, isIsolated, fromWasm, fromExecutable }: PluginKind<Code, unknown>,
   file: string,
   expected?: ExpectedCode,
   isExecutable = false,
@@ -145,7 +148,7 @@ export async function loadPluginFile<Code>(
   async function run(): Promise<Readonly<Record<string, unknown>>> {
     if (isExecutable) return { default: await fromExecutable!(file) };
     if (isModule) return { default: await fromWasm(sources.entry.bytes) };
-    return importCode(sources, fingerprint(hashes)!);
+    return importCode(sources, `${fingerprint(hashes)}${isIsolated ? `_${++isolatedLoads}` : ''}`);
   }
   const module = await withDefaultSignals(run).catch((cause) => {
     throw inputError(
@@ -200,7 +203,7 @@ function getIssueMessage(issue: z.core.$ZodIssue): string {
  * registered only if the code has imports, because a registered hook keeps Deno from exiting if the module awaits
  * forever.
  *
- * @param version the fingerprint of the code
+ * @param version the fingerprint of the code, or any other word that is to have its own module instances
  */
 export async function importCode(
   { entry, imports, needsProvided }: Sources,

@@ -26,6 +26,8 @@ export interface PluginKind<Code, Builtin = Code> {
    * suggestions in error messages.
    */
   readonly meant?: ReadonlyMap<string, string>;
+  /** Whether each load runs the files of a custom plugin again, so that it shares no module state with another. */
+  readonly isIsolated?: boolean;
   /** The schema of a custom plugin. Its error messages begin with "it must". */
   readonly shape: z.ZodType;
   /** Creates a plugin from a WebAssembly module. If this is absent, .wasm files are not plugins of this kind. */

@@ -1,5 +1,5 @@
 import { type Agent, request } from 'node:http';
-import { openStrategies } from '../../simulation/plugins/index.ts';
+import { openIsolatedStrategies } from '../../simulation/plugins/index.ts';
 import { createAgent } from '../http/agent.ts';
 import { metricsText } from '../telemetry/metrics.ts';
 import type { ClientCredentials } from '../tls/credentials.ts';
@@ -18,7 +18,7 @@ export function createNodePlatform(credentials?: ClientCredentials): Platform {
     createTransport: createTcpTransport,
     postExchange: createPost(credentials),
     openStrategies: ({ strategyDirectory }) =>
-      openStrategies(strategyDirectory ? [strategyDirectory] : []),
+      openIsolatedStrategies(strategyDirectory ? [strategyDirectory] : []),
     formatMetrics: metricsText,
   };
 }

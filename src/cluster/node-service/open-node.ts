@@ -88,7 +88,6 @@ function createDefaultTransport(settings: NodeSettings, platform: Platform): Pee
   if (settings.peerToken !== undefined)
     settings.log(
       `the TCP port accepts exchanges without ${nameOption('peerToken')}: if no neighbor uses that port, remove ${nameOption('peerPort')}`,
-      { node: settings.name },
     );
   return createTransport(settings);
 }

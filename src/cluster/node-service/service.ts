@@ -33,7 +33,7 @@ export async function createService(
       await (settings.onStop ?? close)();
     } catch (error) {
       // Nobody awaits this, and an unhandled rejection would end the caller's process.
-      settings.log('the node failed to stop', { node: settings.name, problem: `${error}` });
+      settings.log('the node failed to stop', { problem: `${error}` });
     }
   }
 

@@ -30,13 +30,15 @@ export interface NodeSettings
  */
 export function resolveOptions(given: NodeServiceOptions): NodeSettings {
   const options = validateOptions(given ?? {});
+  const { name, log = jsonLog } = options;
   return {
     ...options,
     neighbors: options.neighbors.map((text) => parseNamedAddress(text)!),
     algorithm: options.algorithm ?? 'default',
     repetitions: options.repetitions ?? DEFAULT_REPETITIONS,
-    index: options.index ?? parseIndex(options.name) ?? 0,
-    log: options.log ?? jsonLog,
+    index: options.index ?? parseIndex(name) ?? 0,
+    // Several nodes may share a process, and so a log.
+    log: (message, fields) => log(message, { node: name, ...fields }),
     nameOption: options.nameOption ?? String,
   };
 }

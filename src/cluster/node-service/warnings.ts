@@ -16,6 +16,7 @@ export function* findNearMisses(
   known: readonly string[],
 ): Generator<string> {
   for (const name of listNames(environment)) {
+    if (known.includes(name)) continue;
     const upper = name.toUpperCase();
     const meant = nearest(upper, known);
     if (meant === null || environment[meant] !== undefined || !isTypo(upper, meant)) continue;

@@ -75,7 +75,6 @@ export async function loadWeights(
   if (algorithm.parameters.favor !== undefined && parameters.favor === undefined) {
     log(
       `${nameOption('parameters.favor')} is not set, so the parameter "factor" favors partners inside the community; to favor partners outside it, as the originally published runs did, set it to outside`,
-      { node: settings.name },
     );
   }
   const degree = neighbors.length;

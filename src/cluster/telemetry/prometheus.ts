@@ -17,11 +17,17 @@ export interface Metric {
   readonly read: () => number | Iterable<readonly [Labels, number]>;
 }
 
+/**
+ * The standard metrics of this process, which all its registries share. Their timers and observers never end, so a set
+ * for each registry would outlive a node service that stops.
+ */
+const processRegistry = new Registry();
+collectDefaultMetrics({ register: processRegistry });
+
 /** Creates a registry with the given metrics and the standard process metrics. `labels` are added to every metric. */
 export function createRegistry(metrics: readonly Metric[], labels: Labels = {}): Registry {
-  const registry = new Registry();
+  const registry = Registry.merge([processRegistry]);
   registry.setDefaultLabels(labels);
-  collectDefaultMetrics({ register: registry });
   for (const { name, help, type, labels: labelNames = [], read } of metrics) {
     const samples = () => {
       const value = read();

@@ -61,6 +61,12 @@ export function openStrategies(
   return createStrategies(openRegistry(STRATEGY_FILE, directories, fileOfBuiltin), protocols);
 }
 
+/** Like `openStrategies`, but each load of a custom strategy has its own module state. */
+export function openIsolatedStrategies(directories: readonly string[]): Strategies {
+  const kind = { ...STRATEGY_FILE, isIsolated: true };
+  return createStrategies(openRegistry(kind, directories, fileOfBuiltin));
+}
+
 /** The folders with custom code that the user running this process has specified. */
 export interface CodeFolders {
   readonly strategies: readonly string[];

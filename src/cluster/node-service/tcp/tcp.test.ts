@@ -98,7 +98,7 @@ testInTime(
       await withNode({ ALGORITHM, PRIOR_PARTNER_FACTOR: '0.5' }, {}, async (node, _, lines) => {
         assert.is(await sendRaw(node.peerPort, 'stranger:9'), 'sim-g0-n5:9');
         assert.match(lines.at(-1)?.message ?? '', 'not in NEIGHBORS');
-        assert.equal(lines.at(-1)?.fields, { partner: 'stranger' });
+        assert.equal(lines.at(-1)?.fields, { node: 'sim-g0-n5', partner: 'stranger' });
       });
     }
   },
