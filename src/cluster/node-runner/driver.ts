@@ -8,8 +8,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError } from '../../base/errors/index.ts';
-import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import type { ConfigureNodeRequestSchema, NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import { quoted } from '../../base/text/index.ts';
 import {
   executeRun,
@@ -32,8 +33,10 @@ export interface NodeSetup extends RunSettings {
     readonly graphHash: string;
     readonly isUniform?: boolean;
   };
-  /** Throws if the nodes, which were just configured, do not fit the runs. */
-  verify?(states: readonly NodeState[]): void;
+  /** Returns the start values of a repetition. Absent if each node keeps its own in all runs. */
+  redraw?(repetition: number): Float64Array;
+  /** Throws if the nodes, which were just configured for a repetition, do not fit it. */
+  verify?(states: readonly NodeState[], repetition: number): void;
 }
 
 /** How a driver reaches its nodes. */
@@ -65,8 +68,8 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
   let nodes: readonly DrivenNode[] = [];
   /** The ids that are no sign of a later runner: ours, none, and those that the nodes had before. */
   let knownIds: ReadonlySet<string | undefined>;
-  /** The states after the first configuration. */
-  let firstStates: readonly NodeState[];
+  /** The states after the latest configuration. */
+  let startStates: readonly NodeState[];
   /** The run that Reset would begin; null if that is unknown. */
   let next: { readonly setup: NodeSetup; readonly run: number } | null = null;
 
@@ -86,18 +89,27 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
     return states;
   }
 
-  async function configure(setup: NodeSetup, run: number): Promise<void> {
+  async function configure(setup: NodeSetup, run: number, repetition: number): Promise<void> {
     const before = await inspect(nodes);
     knownIds ??= new Set([runnerId, '', undefined, ...before.map((state) => state.runnerId)]);
     rejectOtherRunner(before);
-    await Promise.all(nodes.map((node, index) => configureNode(node, index, setup, run, runnerId)));
+    const { repetitions, draws } = setup;
+    const values = setup.redraw?.(repetition);
+    const shared = { repetitions, skippedRuns: run, runnerId, ...draws };
+    await Promise.all(
+      nodes.map((node, index) =>
+        configureNode(node, { ...shared, ...(draws && { index }), value: values?.[index] }),
+      ),
+    );
     const states = await inspectRun(setup, run);
     // An exchange would have changed the values and weights that are compared next.
     if (states.some(({ participations }) => participations > 0))
       throw new GossipError('failed', 'another runner or client is calling the nodes');
-    firstStates ??= states;
-    for (const [index, state] of states.entries()) rejectOtherSettings(firstStates[index], state);
-    setup.verify?.(states);
+    startStates ??= states;
+    for (const [index, state] of states.entries())
+      rejectOtherSettings({ ...startStates[index], ...(values && { value: state.value }) }, state);
+    setup.verify?.(states, repetition);
+    startStates = states;
   }
 
   async function check(setup: NodeSetup, run: number): Promise<NodeState[]> {
@@ -110,12 +122,13 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
   return (setup, { execution, repetition }, onRound) =>
     retryRun(repetition, settings, signal, async (failures) => {
       const run = (execution - 1) * setup.repetitions + repetition - 1;
-      const isNext = next?.setup === setup && next.run === run;
+      // Reset would restore the start values of the last run.
+      const canReset = next?.setup === setup && next.run === run && setup.redraw === undefined;
       if (failures > 0) await sleep(failures * BACKOFF_MS, undefined, { signal });
       if (next === null) nodes = await connect();
       next = null;
-      await (isNext ? reset(nodes) : configure(setup, run));
-      const group = createNodeGroup(nodes, firstStates, () => check(setup, run));
+      await (canReset ? reset(nodes) : configure(setup, run, repetition));
+      const group = createNodeGroup(nodes, startStates, () => check(setup, run));
       const result = await executeRun(group, setup, repetition, signal, onRound);
       next = { setup, run: run + 1 };
       return { ...result, counts: { ...result.counts, useful: group.useful } };
@@ -135,21 +148,13 @@ export function isOlder({ state }: DrivenNode): boolean {
 
 async function configureNode(
   node: DrivenNode,
-  index: number,
-  { repetitions, draws }: NodeSetup,
-  skippedRuns: number,
-  runnerId: string,
+  request: MessageInitShape<typeof ConfigureNodeRequestSchema> & { readonly skippedRuns: number },
 ): Promise<void> {
   const { client, state } = node;
   if (state === null) return;
   if (!isOlder(node)) client.openStream();
-  await client.configureNode({
-    repetitions,
-    skippedRuns,
-    runnerId,
-    ...(draws && { ...draws, index }),
-  });
-  if (isOlder(node)) for (let run = 0; run < skippedRuns; run++) await client.reset({});
+  await client.configureNode(request);
+  if (isOlder(node)) for (let run = 0; run < request.skippedRuns; run++) await client.reset({});
 }
 
 async function reset(nodes: readonly DrivenNode[]): Promise<void> {

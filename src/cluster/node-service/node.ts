@@ -17,7 +17,7 @@ import type { NodeWeights } from './weights.ts';
 
 /** The settings that a runner may change when it begins a simulation. */
 export interface SimulationSettings
-  extends Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index'> {
+  extends Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index' | 'value'> {
   /** Identifies the runner. */
   readonly runnerId?: string;
   /** The number of runs to skip. Default: 0. */
@@ -133,7 +133,7 @@ export function createNode(
     const graphWords = given.graphHash ? wordsOfHash(hexToBytes(given.graphHash)) : [];
     simulation = { seed: given.seed ?? seed, graphWords };
     const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
-    first = settings.value ?? integer(k0, k1, given.index, RANDOM_START_MAXIMUM + 1);
+    first = given.value ?? settings.value ?? integer(k0, k1, given.index, RANDOM_START_MAXIMUM + 1);
     const position = locateRun(given.skippedRuns ?? 0, given.repetitions, executions.length);
     beginExecution(position.execution - 1, position.repetition);
   }
@@ -218,7 +218,6 @@ export function createNode(
       if (repetition === current.repetitions && executions.length > 1)
         log(
           'Reset was called after the last run: running the last combination of parameters again',
-          { node: name },
         );
       beginRun(repetition + 1);
     },

@@ -155,7 +155,7 @@ function implementConfigureNode({
       index: request.index ?? settings.index,
     };
     const runnerId = request.runnerId || crypto.randomUUID();
-    const { skippedRuns, isUniform } = request;
+    const { skippedRuns, isUniform, value } = request;
     const problems = [...findProblems({ name, neighbors: [neighbors[0].name], ...simulation })];
     if (runnerId.length > MAX_RUNNER_ID_LENGTH)
       problems.push(
@@ -165,7 +165,7 @@ function implementConfigureNode({
       problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
     if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
     await controller.configure(
-      { ...simulation, runnerId, skippedRuns, isUniform },
+      { ...simulation, runnerId, skippedRuns, isUniform, value },
       () => signal.aborted,
     );
     return {};

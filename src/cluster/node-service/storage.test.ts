@@ -46,7 +46,13 @@ const inspect = async (node) => (await call(node, 'v1.NodeService/InspectNode'))
 test('a node that is replaced after every call acts like one that keeps running', async () => {
   const exchange = fc.record({ name: fc.constantFrom('b', 'x'), value: fc.nat(100) });
   const simulation = fc.record(
-    { runnerId: fc.constant('r'), seed: fc.nat(), skippedRuns: fc.nat(5), index: fc.nat(5) },
+    {
+      runnerId: fc.constant('r'),
+      seed: fc.nat(),
+      skippedRuns: fc.nat(5),
+      index: fc.nat(5),
+      value: fc.nat(100),
+    },
     { requiredKeys: ['runnerId'] },
   );
   const step = fc.oneof(
@@ -81,6 +87,14 @@ test('continues from version 1, also with other addresses and tokens', async () 
   await call(node, 'Gossip/Reset');
   assert.is((await inspect(node)).value, history[0], 'it keeps the seed that it drew');
   assert.not.match(storage.text, 'SECRET');
+});
+
+test('continues from version 1 with the start value of its runner', async () => {
+  const text = readFileSync('testing/saved-nodes/version-1-value.json', 'utf8');
+  const node = await start(createStorage(text));
+  assert.equal((await inspect(node)).history, [77, 20]);
+  await call(node, 'Gossip/Reset');
+  assert.equal((await inspect(node)).history, [77]);
 });
 
 test('starts over with other settings, and says which', async () => {

@@ -27,6 +27,7 @@ const SAVED = z.object({
       runnerId: z.string().optional(),
       skippedRuns: count.optional(),
       isUniform: z.boolean().optional(),
+      value: z.int32().optional(),
     }),
     execution: ordinal,
     repetition: ordinal,
@@ -81,7 +82,7 @@ export async function openNodeStorage(
     } catch (error) {
       // It is now unknown what the storage holds.
       stored = null;
-      log('storage.save failed', { node: name, problem: `${error}` });
+      log('storage.save failed', { problem: `${error}` });
       return false;
     }
   };
@@ -129,10 +130,7 @@ function readState(
     .map(([option]) => nameOption(option));
   if (changed.length > 0) {
     // An error would leave a redeployed node unusable. Its runner notices the restart.
-    log('the saved state belongs to other settings, so the node starts over', {
-      node: name,
-      changed,
-    });
+    log('the saved state belongs to other settings, so the node starts over', { changed });
     return undefined;
   }
   const { node } = saved;

@@ -112,5 +112,6 @@ function inspectNode({
     seed: seed === undefined ? undefined : BigInt(seed),
     runnerId: node.runnerId(),
     settingsHash,
+    acceptsValue: true,
   };
 }
