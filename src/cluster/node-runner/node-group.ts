@@ -46,7 +46,7 @@ export function createNodeGroup(
   let useful = 0;
 
   /** Calls all nodes concurrently. Errors are prefixed with the current round. */
-  const all = <T>(call: (node: NodeClient) => Promise<T>) =>
+  const all = <T>(call: (node: NodeClient, index: number) => Promise<T>) =>
     inRound(() => Promise.all(nodes.map(call)));
 
   async function inRound<T>(call: () => Promise<T>): Promise<T> {
@@ -82,14 +82,15 @@ export function createNodeGroup(
 
   /** Returns each node's start value and its value after each exchange. The state of a node has a short history. */
   async function readHistories(): Promise<number[][]> {
-    if (areCheckable) {
-      const states = await inRound(check);
-      if (states.every(({ history, participations }) => history.length > participations))
-        return states.map(({ history }) => history);
-    }
-    const responses = await all((node) => node.history({}));
-    await inRound(check);
-    return responses.map(({ valueEntries }) => valueEntries.map(({ value }) => value));
+    const states = areCheckable ? await inRound(check) : [];
+    const shown = states.map(({ history, participations }) =>
+      history.length > participations ? history : null,
+    );
+    const histories = await all(async (node, index) => {
+      return shown[index] ?? (await node.history({})).valueEntries.map(({ value }) => value);
+    });
+    if (!areCheckable || shown.includes(null)) await inRound(check);
+    return histories;
   }
 
   return {
