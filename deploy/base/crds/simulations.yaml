@@ -76,8 +76,8 @@ spec:
                 - rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                   message: 'live runs execute on hosts, not on workers or node services: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   fieldPath: .live
-                - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
-                  message: 'it is valid only with "deployment: hosts"'
+                - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment != 'memory'"
+                  message: 'it is valid only with "deployment: hosts" or "deployment: node-services"'
                   fieldPath: .nodesPerHost
                 - rule: "!has(self.tls) || !has(self.deployment) || self.deployment != 'memory'"
                   message: 'it is valid only with "deployment: hosts" or "deployment: node-services"'
@@ -86,7 +86,7 @@ spec:
                   message: 'it is valid only with "deployment: node-services"'
                   fieldPath: .keep
                 - rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
-                  message: 'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead'
+                  message: 'it is valid only with "deployment: memory"; for hosts and node services, set nodesPerHost instead'
                   fieldPath: .parallelism
                 - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm.lowerAscii().replace('_', '').replace('-', '') in ["default","baseline","defaultmemory","baselinememory","defaultcomplexmemory","baselinecomplexmemory","weightedfactor","weightedfactormemory","weightedfactorcomplexmemory","communityprobabilities","communityprobabilitiesmemory","communityprobabilitiescomplexmemory","betweennessweighted","betweennessweightedmemory","betweennessweightedcomplexmemory","eigenvectorweighted","eigenvectorweightedmemory","eigenvectorweightedcomplexmemory","hubscoreweighted","hubscoreweightedmemory","hubscoreweightedcomplexmemory","betweennesscommunityprobabilities","betweennesscommunityprobabilitiesmemory","betweennesscommunityprobabilitiescomplexmemory","eigenvectorcommunityprobabilities","eigenvectorcommunityprobabilitiesmemory","eigenvectorcommunityprobabilitiescomplexmemory","hubscorecommunityprobabilities","hubscorecommunityprobabilitiesmemory","hubscorecommunityprobabilitiescomplexmemory","communitybased","communitylabelpropagation","communitylabelpropagationmemory","communitylabelpropagationcomplexmemory","edgeweighted","edgeweightedmemory","edgeweightedcomplexmemory"]
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. A Simulation has one algorithm: to run all, use gossip run --algorithm all --on kubernetes. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
@@ -1827,7 +1827,7 @@ spec:
                     type: string
                     maxLength: 1000
                 deployment:
-                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node is a pod that serves gossip.Gossip, or a process outside a cluster (default: hosts)'
+                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node serves gossip.Gossip, in a pod or, outside a cluster, in a process (default: hosts)'
                   type: string
                   enum:
                     - hosts
@@ -1840,7 +1840,7 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most 100 pods)"
+                  description: "with deployment: hosts or node-services, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most 100 pods)"
                   type: integer
                   minimum: 1
                   maximum: 10000000
@@ -2133,13 +2133,18 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                       description: total number
+                skippedGraphs:
+                  description: number of graphs whose runs were all stored already, so that nothing ran on their hosts or node services
+                  type: integer
+                  minimum: 0
+                  maximum: 9007199254740991
                 lateRuns:
                   description: for a completed live Simulation, the number of runs whose hosts could not keep up with real time
                   type: integer
                   minimum: 0
                   maximum: 9007199254740991
                 hosts:
-                  description: number of ready hosts, node services or workers of the current graph
+                  description: number of ready pods with hosts, node services or workers of the current graph
                   type: object
                   required:
                     - ready

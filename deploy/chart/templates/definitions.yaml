@@ -578,7 +578,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 deployment:
-                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node is a pod that serves gossip.Gossip, or a process outside a cluster (default: hosts)'
+                  description: 'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node serves gossip.Gossip, in a pod or, outside a cluster, in a process (default: hosts)'
                   enum:
                     - hosts
                     - memory
@@ -1874,7 +1874,7 @@ spec:
                   minimum: 2
                   type: integer
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most 100 pods)"
+                  description: "with deployment: hosts or node-services, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most 100 pods)"
                   maximum: 10000000
                   minimum: 1
                   type: integer
@@ -2262,8 +2262,8 @@ spec:
                   message: 'live runs execute on hosts, not on workers or node services: remove the fields "deployment" and "parallelism", or remove the field "live"'
                   rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .nodesPerHost
-                  message: 'it is valid only with "deployment: hosts"'
-                  rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
+                  message: 'it is valid only with "deployment: hosts" or "deployment: node-services"'
+                  rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment != 'memory'"
                 - fieldPath: .tls
                   message: 'it is valid only with "deployment: hosts" or "deployment: node-services"'
                   rule: "!has(self.tls) || !has(self.deployment) || self.deployment != 'memory'"
@@ -2271,7 +2271,7 @@ spec:
                   message: 'it is valid only with "deployment: node-services"'
                   rule: "!has(self.keep) || (has(self.deployment) && self.deployment == 'node-services')"
                 - fieldPath: .parallelism
-                  message: 'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead'
+                  message: 'it is valid only with "deployment: memory"; for hosts and node services, set nodesPerHost instead'
                   rule: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')"
                 - fieldPath: .algorithm
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. A Simulation has one algorithm: to run all, use gossip run --algorithm all --on kubernetes. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
@@ -2584,7 +2584,7 @@ spec:
                     - total
                   type: object
                 hosts:
-                  description: number of ready hosts, node services or workers of the current graph
+                  description: number of ready pods with hosts, node services or workers of the current graph
                   properties:
                     ready:
                       description: number ready
@@ -2688,6 +2688,11 @@ spec:
                   type: object
                 seed:
                   description: "seed of the runs: taken from the spec, or chosen at random if the spec sets no seed"
+                  maximum: 9007199254740991
+                  minimum: 0
+                  type: integer
+                skippedGraphs:
+                  description: number of graphs whose runs were all stored already, so that nothing ran on their hosts or node services
                   maximum: 9007199254740991
                   minimum: 0
                   type: integer

@@ -9,6 +9,14 @@ export interface Difference {
   readonly repeated: string;
 }
 
+/** Describes a difference. `verb` says how the second version was obtained. */
+export function formatDifference(
+  { key, where, stored, repeated }: Difference,
+  verb = 'repeated',
+): string {
+  return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, ${verb} ${repeated}`;
+}
+
 /** Node values by round: either all values (a history) or only the changed values. */
 type Rounds = readonly {
   readonly round: number;

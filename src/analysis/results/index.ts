@@ -3,13 +3,13 @@
  * runs, and runs-table.ts joins the runs into one table. `repeatRuns` verifies runs by repeating them, and archive/
  * packs and unpacks simulations.
  */
-export { type Difference, matchesStored, parseRounds } from './difference.ts';
+export { type Difference, formatDifference, matchesStored, parseRounds } from './difference.ts';
 export { collectFields, formatFields } from './fields.ts';
 export { loadManifestGraph, loadManifestGraphs } from './graphs.ts';
 export { openResults, type ResultsLocation } from './location.ts';
 export { rebuildGraph, summarizedGraph } from './rebuilt-graph.ts';
 export { type RebuildOptions, rebuildSimulation } from './rebuilt-simulation.ts';
-export { repeatRuns } from './repeat-runs.ts';
+export { compareLastRun, repeatRuns } from './repeat-runs.ts';
 export { readRecords, readRows } from './rows.ts';
 export { csvLines, jsonLines, type RunsTable, runsTable, withMeasures } from './runs-table.ts';
 export { drawSample } from './sample.ts';

@@ -19,8 +19,10 @@ import {
   rulesOf,
   runsPerBlockOf,
 } from '../../simulation/manifests/index.ts';
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import { partOfAllRuns, type SimulationPlan } from '../../simulation/plan/index.ts';
 import { LATEST_RULES, listPossibleConfigurations } from '../../simulation/plan/rules.ts';
+import { recordedExecution } from '../../simulation/record/recorded-execution.ts';
+import { findRunKey } from '../../simulation/record/recorder.ts';
 import { evaluateStoredTrace } from '../../simulation/run/live.ts';
 import {
   type Content,
@@ -96,8 +98,7 @@ async function createComparer(
     );
   }
   const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
-  const compareRun = runsPerBlockOf(manifest) === null ? compareObjects : compareLines;
-  const compare = compareRun(storage, { plan, manifest, signal, notice });
+  const compare = createCompareRun(storage, { plan, manifest, signal, notice });
   const compareRow = await createCompareRow(storage, manifest, folder);
 
   return async (run) => {
@@ -126,6 +127,24 @@ async function createComparer(
   };
 }
 
+/** Compares the stored last run of a simulation with a repetition of it. Returns the first difference, or null. */
+export async function compareLastRun(
+  storage: Storage,
+  comparison: Comparison,
+  outcome: CompletedRun,
+): Promise<Difference | null> {
+  const { plan, manifest } = comparison;
+  const graph = plan.graphs.length - 1;
+  const recorded = recordedExecution(plan, manifest, graph, plan.executions.length);
+  const place = { ...recorded.place, run: plan.spec.repetitions };
+  const run = { ...place, key: findRunKey(place, runsPerBlockOf(manifest)) };
+  const compareRow = await createCompareRow(storage, manifest, plan.folder);
+  return (
+    (await createCompareRun(storage, comparison)(run, graph, recorded, outcome)) ??
+    compareRow(partOfAllRuns(plan).end, rowOfRecord(createRunRecord(recorded, run.run, outcome)))
+  );
+}
+
 function asInputError(error: unknown): GossipError {
   if (error instanceof GossipError && error.code === 'input') return error;
   throw error;
@@ -140,7 +159,7 @@ function unplanned({ key }: StoredRun): Difference {
  * null if there is none.
  */
 type CompareRun = (
-  run: StoredRun,
+  run: Pick<StoredRun, 'key' | 'execution' | 'run'>,
   /** The graph's index in the plan. */
   graph: number,
   recorded: RecordedExecution,
@@ -152,6 +171,11 @@ interface Comparison {
   readonly manifest: Manifest;
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;
+}
+
+function createCompareRun(storage: Storage, comparison: Comparison): CompareRun {
+  const create = runsPerBlockOf(comparison.manifest) === null ? compareObjects : compareLines;
+  return create(storage, comparison);
 }
 
 /** Creates the comparison function for runs that are each stored in their own objects, not in blocks. */

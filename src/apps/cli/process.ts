@@ -20,6 +20,11 @@ export function runProcess(main: (args: readonly string[]) => Promise<number>): 
   });
   // A closed standard error must not stop the command or change its exit code.
   process.stderr.on('error', () => {});
+  // A terminal without a size, as under `script` or `docker exec`, reports a width of 0. Treat that as unknown.
+  for (const stream of [process.stdout, process.stderr]) {
+    if (stream.columns === 0)
+      Object.defineProperty(stream, 'columns', { value: undefined, writable: true });
+  }
 
   process.on('uncaughtException', (error) => {
     const explained = explainUncaught(error);

@@ -1,15 +1,17 @@
 /** Node services as a deployment of the ordinary plan. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import { excerpt, quoted } from '../../base/text/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { computeRunStart } from '../../model/node/progress.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import type {
   Executor,
   MeasuredPlanGraph,
   RunSetup,
 } from '../../simulation/run/executors/executor.ts';
+import type { OnStarting } from '../../simulation/run/run-options.ts';
 import { type ConnectedNode, closeAll } from '../node-service/client.ts';
 import type { RetrySettings } from '../processes/retry.ts';
 import { createNodeDriver, type NodeDriver, type NodeSetup } from './driver.ts';
@@ -26,7 +28,11 @@ export interface NodeProvider {
 }
 
 /** Creates an executor whose nodes are node services. The caller closes the provider, so the nodes can outlast it. */
-export function createNodeExecutor(provider: NodeProvider, retry: RetrySettings): Executor {
+export function createNodeExecutor(
+  provider: NodeProvider,
+  retry: RetrySettings,
+  onStarting?: OnStarting,
+): Executor {
   const abort = new AbortController();
   const { signal } = abort;
   let nodes: readonly ConnectedNode[] = [];
@@ -51,7 +57,15 @@ export function createNodeExecutor(provider: NodeProvider, retry: RetrySettings)
       last = setup;
       isRunning = true;
       try {
-        return await drive(nodeSetup, { execution: origin.execution, repetition }, onRound);
+        return await drive(
+          nodeSetup,
+          { execution: origin.execution, repetition },
+          (round, ...rest) => {
+            // The start includes the first configuration of the nodes.
+            if (round === 0) onStarting?.(null);
+            onRound?.(round, ...rest);
+          },
+        );
       } finally {
         isRunning = false;
       }
@@ -64,6 +78,15 @@ export function createNodeExecutor(provider: NodeProvider, retry: RetrySettings)
   };
 }
 
+/** Throws GossipError `input` if a node is too old for a plan. */
+export function rejectOlderNodes(plan: SimulationPlan, nodes: readonly ConnectedNode[]): void {
+  const older = nodes.find(({ state }) => !state.acceptsValue);
+  if (plan.spec.redraw !== 'run' || older === undefined) return;
+  throw inputError(
+    msg`the node ${quoted(older.state.name)} at ${older.address} is too old to take a new start value for each run: update Gossip on that node, or set ${setting({ redraw: 'graph' })}`,
+  );
+}
+
 function toNodeSetup(setup: RunSetup): NodeSetup {
   const { plan, graph } = setup.origin!;
   return {
@@ -74,15 +97,22 @@ function toNodeSetup(setup: RunSetup): NodeSetup {
       graphHash: bytesToHex(contentHash(graph.source.graph)),
       isUniform: setup.host.weights === null,
     },
-    verify: (states) => verifyNodes(states, setup),
+    ...(setup.host.redraw === 'run' && {
+      redraw: (repetition: number) => computeRunStart(setup.host, repetition).values,
+    }),
+    verify: (states, repetition) => verifyNodes(states, setup, repetition),
   };
 }
 
 /** The manifest promises the runs of the plan, so the nodes must have everything that determines these runs. */
-function verifyNodes(states: readonly NodeState[], { host, origin }: RunSetup): void {
+function verifyNodes(
+  states: readonly NodeState[],
+  { host, origin }: RunSetup,
+  repetition: number,
+): void {
   const { plan, execution } = origin!;
   const { offsets, neighbors } = host.graph;
-  const { values } = computeRunStart(host, 1);
+  const { values } = computeRunStart(host, repetition);
   const show = (value: unknown): string => excerpt(JSON.stringify(value));
   for (const [node, state] of states.entries()) {
     const row = [...neighbors.subarray(offsets[node], offsets[node + 1])];

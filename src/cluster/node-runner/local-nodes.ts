@@ -1,16 +1,20 @@
 import { dirname } from 'node:path';
 import pLimit from 'p-limit';
 import { msg, setting } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
+import type { Packing } from '../../simulation/estimate/packing.ts';
+import { describeNodeServices } from '../../simulation/plan/node-services.ts';
 import type { MeasuredPlanGraph } from '../../simulation/run/executors/executor.ts';
+import type { RunOptions } from '../../simulation/run/run-options.ts';
 import { allOrClose, type ConnectedNode, closeAll } from '../node-service/client.ts';
-import { NODE_VARIABLES } from '../node-service/variables.ts';
+import { NODE_VARIABLES, type Variables } from '../node-service/variables.ts';
 import { type ChildKind, type Children, startChildren } from '../processes/children.ts';
 import { findFreePorts } from '../transport/free-ports.ts';
 import { connectToPlanned } from './connect.ts';
 import type { NodeProvider } from './executor.ts';
-import { createNodeVariables } from './node-variables.ts';
+import { createNodeVariables, groupByHost } from './node-variables.ts';
 
-/** Node services as child processes, which listen on 127.0.0.1 and require a random token. */
+/** Node services in child processes, which listen on 127.0.0.1 and require a random token. */
 export interface LocalNodes extends NodeProvider {
   /** Returns the nodes of the last call of `connect`, their token, and what they run. */
   current(): {
@@ -18,55 +22,102 @@ export interface LocalNodes extends NodeProvider {
     readonly token: string;
     readonly origin: MeasuredPlanGraph;
   };
+  /** Says how many nodes in how many processes it has provided. */
+  describe(): string;
 }
 
 const HOST = '127.0.0.1';
-/** A node loads its handlers at the first call. If all did so at once, the calls could miss their deadline. */
+/** A process loads its handlers at the first call. If all did so at once, the calls could miss their deadline. */
 const CONCURRENT_CONNECTIONS = 8;
 
-/** Creates a provider that starts new processes for each graph, and after each failure. */
-export function createLocalNodes(): LocalNodes {
-  // A variable of the user's shell, such as RANDOM_INITIALIZATION, must not change the nodes.
-  const inherited = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !Object.hasOwn(NODE_VARIABLES.shape, name)),
-  );
-  // The nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
-  delete inherited.NODE_COMPILE_CACHE;
+/** Creates a provider whose processes serve one graph after the other. It replaces them only after a failure. */
+export function createLocalNodes(
+  { processes, nodesPerHost, note }: Packing,
+  { notice, onStarting }: Pick<RunOptions, 'notice' | 'onStarting'>,
+): LocalNodes {
+  const kind = describeChildren();
+  const nodeCounts: number[] = [];
   let started: Children | undefined;
-  let latest: MeasuredPlanGraph;
+  let latest: MeasuredPlanGraph | undefined;
   let nodes: readonly ConnectedNode[] = [];
 
   async function close(): Promise<void> {
     closeAll(nodes);
     await started?.kill();
+    started = undefined;
+  }
+
+  /** Shows the progress of a part of the start, and returns a function that counts one more. */
+  function count(total: number, state: string): () => void {
+    let done = 0;
+    const show = (): void => onStarting?.(`starting nodes: ${done++} of ${total} ${state}`);
+    show();
+    return show;
+  }
+
+  /** Replaces the nodes of all processes. */
+  async function serve(variables: readonly Variables[], signal: AbortSignal): Promise<string> {
+    started ??= await startChildren(processes, kind, {
+      signal,
+      onStart: count(processes, 'processes are up'),
+    });
+    const { children, token, kill } = started;
+    onStarting?.(`starting ${formatCount(variables.length, 'node')}`);
+    const shares = groupByHost(variables, nodesPerHost);
+    const starts = children.map(({ tell }, index) => tell(JSON.stringify(shares[index] ?? [])));
+    signal.addEventListener('abort', kill);
+    try {
+      await Promise.all(starts);
+    } finally {
+      signal.removeEventListener('abort', kill);
+    }
+    return token;
   }
 
   return {
     async connect(origin, signal) {
-      await close();
+      const hasFailed = origin.plan === latest?.plan && origin.graph === latest.graph;
+      if (hasFailed) await close();
+      else closeAll(nodes);
+      if (latest === undefined && note !== undefined) notice(note);
       latest = origin;
       const { nodeCount } = origin.graph.source.graph;
+      nodeCounts.push(nodeCount);
       const ports = await findFreePorts(2 * nodeCount);
       const addresses = ports
         .slice(0, nodeCount)
         .map((port, node) => ({ host: HOST, port, peerPort: ports[nodeCount + node] }));
       const variables = createNodeVariables(origin, addresses, dirname(origin.plan.algorithm.file));
-      const kind: ChildKind = {
-        command: 'node',
-        advice: msg`use ${setting({ deployment: 'memory' })}`,
-        environmentOf: (node) => ({ ...inherited, ...variables[node], REQUIRE_TOKEN: 'True' }),
-      };
-      started = await startChildren(nodeCount, kind, { signal });
-      const { token } = started;
+      signal.throwIfAborted();
+      const token = await serve(variables, signal);
+      const onConnect = count(nodeCount, 'answer');
       const limit = pLimit(CONCURRENT_CONNECTIONS);
       nodes = await allOrClose(
         variables.map(({ HOSTNAME }, node) =>
-          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, { token }, signal),
+          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, { token }, signal).finally(
+            onConnect,
+          ),
         ),
       );
       return nodes;
     },
     close,
-    current: () => ({ nodes, token: started!.token, origin: latest }),
+    describe: () => describeNodeServices(nodeCounts, nodesPerHost, 'process'),
+    current: () => ({ nodes, token: started!.token, origin: latest! }),
+  };
+}
+
+function describeChildren(): ChildKind {
+  // A variable of the user's shell, such as ALGORITHM, is meant for other nodes.
+  const inherited = Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !Object.hasOwn(NODE_VARIABLES.shape, name)),
+  );
+  // The nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
+  delete inherited.NODE_COMPILE_CACHE;
+  return {
+    command: 'node',
+    advice: msg`use ${setting({ deployment: 'memory' })}`,
+    args: ['--variables', '-'],
+    environment: { ...inherited, REQUIRE_TOKEN: 'True' },
   };
 }

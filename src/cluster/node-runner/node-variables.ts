@@ -80,6 +80,13 @@ export function createNodeVariables(
   });
 }
 
+/** Divides the variables of a graph's nodes among the processes or pods that hold them. */
+export function groupByHost(variables: readonly Variables[], nodesPerHost: number): Variables[][] {
+  return Array.from({ length: Math.ceil(variables.length / nodesPerHost) }, (_, host) =>
+    variables.slice(host * nodesPerHost, (host + 1) * nodesPerHost),
+  );
+}
+
 /**
  * Returns the HOSTNAME of each node. These are the labels if all are valid names. Otherwise, each has the letters and
  * digits of its label, and its index, as in Jean-Valjean-n11.

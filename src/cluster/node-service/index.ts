@@ -8,8 +8,9 @@
  *
  * open-node.ts assembles a node from node.ts (its state), weights.ts, storage.ts, controller.ts and the transports.
  * site.ts has its routes, and steps/ the handlers of a run. Two entries serve them: service.ts as a fetch handler, and
- * serve-node.ts with native gRPC. main.ts and deno-serve.ts are Deno's programs. Callers of nodes use find.ts and
- * client.ts.
+ * serve-node.ts with native gRPC. serve-nodes.ts runs several in one process. main.ts and deno-serve.ts are Deno's
+ * programs. Callers of nodes use find.ts and client.ts.
  */
 export { readNodeOptions } from './environment.ts';
-export { type ServedNode, serveNode } from './serve-node.ts';
+export { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
+export { type ServedNodes, serveNodes } from './serve-nodes.ts';

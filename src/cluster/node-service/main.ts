@@ -2,14 +2,14 @@
 import process from 'node:process';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { readNodeOptions } from './environment.ts';
-import { serveNode } from './serve-node.ts';
+import { serveNodes } from './serve-nodes.ts';
 
 try {
   // It ignores its arguments, but whoever asks for TLS must not get a server without it.
   if (process.argv.some((argument) => argument.startsWith('--tls-')))
     throw inputError('deno task serve has no flags: for TLS, use deno run -A bin/gossip.js node');
   const signaled = new Promise((resolve) => process.on('SIGINT', resolve).on('SIGTERM', resolve));
-  const node = await serveNode(readNodeOptions(process.env));
+  const node = await serveNodes([readNodeOptions(process.env)]);
   await Promise.race([node.stopped, signaled]);
   await node.stop();
   process.exit(0);

@@ -1,6 +1,5 @@
 import module from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withDefaultSignals } from '../../base/runtime/index.ts';
 import { rejectForeignPage } from '../http/gate/names.ts';
 import {
   createGate,
@@ -28,6 +27,9 @@ const STOP_DEADLINE = 8000;
  */
 const MIN_DRAIN_MS = 200;
 
+/** The options of a node, with the port for its callers. */
+export type ServeOptions = NodeServiceOptions & { readonly port: number };
+
 /** A node on its two ports. */
 export interface ServedNode {
   readonly controller: NodeController;
@@ -51,16 +53,15 @@ export interface ServedNode {
  * @throws GossipError `input` if the options are invalid, or if the node cannot listen on a port or address
  */
 export async function serveNode(
-  options: NodeServiceOptions & { readonly port: number },
+  options: ServeOptions,
   host?: string,
   credentials?: Credentials,
 ): Promise<ServedNode> {
   const settings = resolveOptions(options);
-  const { name, log } = settings;
+  const { log } = settings;
   const ca = credentials?.ca;
   const platform = createNodePlatform(ca === undefined ? undefined : { ...credentials, ca });
-  // A custom strategy may never return.
-  const opened = await withDefaultSignals(() => openNode(settings, platform));
+  const opened = await openNode(settings, platform);
   const address = { host: host ?? findCallerHost(settings), port: options.port };
   // A foreign page knows no token, and a browser rejects a certificate for another name.
   const trustsLoopback =
@@ -81,7 +82,7 @@ export async function serveNode(
     ]);
     await opened.listener.close();
     await web.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
-    log('stopped', { node: name });
+    log('stopped');
   }
 
   /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
@@ -115,7 +116,6 @@ export async function serveNode(
   }
   const ports = { port: web.port, peerPort: opened.listener.port ?? 0 };
   log('listening', {
-    node: name,
     ...ports,
     algorithm: opened.settings.algorithm,
     neighbors: settings.neighbors.length,

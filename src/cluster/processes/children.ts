@@ -16,8 +16,7 @@ export interface ChildKind {
   readonly advice: Message;
   /** Further arguments of the command. */
   readonly args?: readonly string[];
-  /** Returns the environment of the child with a zero-based index. */
-  environmentOf(index: number): NodeJS.ProcessEnv;
+  readonly environment: NodeJS.ProcessEnv;
 }
 
 /** How to start children. */
@@ -31,6 +30,8 @@ export interface ChildOptions {
   readonly startDeadline?: number;
   /** Aborting this signal during the start kills all processes. */
   readonly signal?: AbortSignal;
+  /** Called for each process that has started. */
+  readonly onStart?: () => void;
 }
 
 /** Where a process listens for its runner and for its peers. */
@@ -45,6 +46,8 @@ interface Child extends Ports {
   readonly pid: number;
   /** Describes how it ended, or returns null while it is running. */
   fate(): Message | null;
+  /** Writes a line to its standard input, and waits until it prints its ports again. It fails as a start does. */
+  tell(line: string): Promise<unknown>;
 }
 
 /** Children that have started. */
@@ -74,10 +77,11 @@ const STDERR_TAIL_LENGTH = 10_000;
 export async function startChildren(
   count: number,
   kind: ChildKind,
-  { commandOf = defaultCommand, startDeadline = START_DEADLINE, signal }: ChildOptions,
+  { commandOf = defaultCommand, startDeadline = START_DEADLINE, signal, onStart }: ChildOptions,
 ): Promise<Children> {
   const token = randomBytes(24).toString('base64url');
   const args = [kind.command, '--with-parent', '--host', '127.0.0.1', ...(kind.args ?? [])];
+  const env = { ...kind.environment, GOSSIP_TOKEN: token };
   const spawned: ChildProcess[] = [];
   const children: Child[] = [];
   let failed = false;
@@ -89,11 +93,11 @@ export async function startChildren(
     while (spawned.length < count && !failed && !signal?.aborted) {
       const index = spawned.length;
       const [program, ...leading] = commandOf(index);
-      const env = { ...kind.environmentOf(index), GOSSIP_TOKEN: token };
       const child = spawn(program, [...leading, ...args], { stdio: 'pipe', env });
       spawned.push(child);
-      const { fate, ports } = monitorChild(child, kind, startDeadline);
-      children[index] = { ...(await ports), pid: child.pid!, fate };
+      const { ports, ...monitored } = monitorChild(child, kind, startDeadline);
+      children[index] = { ...(await ports), pid: child.pid!, ...monitored };
+      onStart?.();
     }
   };
   try {
@@ -117,14 +121,15 @@ function defaultCommand(): string[] {
     : [process.execPath, program];
 }
 
-/**
- * Monitors a child process. The returned `ports` promise resolves once the process prints its ports. The returned
- * `fate` function describes how the process ended, or returns null while it is running.
- */
-function monitorChild(child: ChildProcess, { command, advice }: ChildKind, deadline: number) {
-  const { promise: ports, resolve, reject } = Promise.withResolvers<Ports>();
+/** Monitors a child process. The returned `ports` promise resolves once the process prints its ports. */
+function monitorChild(
+  child: ChildProcess,
+  { command, advice }: ChildKind,
+  deadline: number,
+): Pick<Child, 'fate' | 'tell'> & { readonly ports: Promise<Ports> } {
+  let pending: PromiseWithResolvers<Ports>;
   const fail = (what: Message) =>
-    reject(new GossipError('failed', msg`a ${command} process ${what}`));
+    pending.reject(new GossipError('failed', msg`a ${command} process ${what}`));
   let stderr = '';
   let describeExit: () => Message | null = () => null;
   child.once('error', (error) => {
@@ -146,23 +151,40 @@ function monitorChild(child: ChildProcess, { command, advice }: ChildKind, deadl
       const start = command === 'node' ? line.lastIndexOf('{"port":') : 0;
       if (start === -1) return;
       try {
-        resolve(JSON.parse(line.slice(start)));
+        pending.resolve(JSON.parse(line.slice(start)));
       } catch {
         fail(`printed ${JSON.stringify(line.slice(0, 200))} instead of its ports`);
       }
     });
   }
-  const timer = setTimeout(() => fail(`did not start within ${deadline} ms`), deadline);
-  const started = new AbortController();
-  void failIdle(child, started.signal, () =>
-    fail(msg`hung during startup: ${EXHAUSTION_HINT}, or ${advice}`),
-  );
-  const over = () => {
-    clearTimeout(timer);
-    started.abort();
+  // The event 'close' reports a process that can no longer read.
+  child.stdin?.on('error', () => {});
+
+  async function waitForPorts(): Promise<Ports> {
+    pending = Promise.withResolvers();
+    const fate = describeExit();
+    if (fate !== null) fail(fate);
+    const timer = setTimeout(() => fail(`did not start within ${deadline} ms`), deadline);
+    const started = new AbortController();
+    void failIdle(child, started.signal, () =>
+      fail(msg`hung during startup: ${EXHAUSTION_HINT}, or ${advice}`),
+    );
+    try {
+      return await pending.promise;
+    } finally {
+      clearTimeout(timer);
+      started.abort();
+    }
+  }
+
+  return {
+    ports: waitForPorts(),
+    fate: () => describeExit(),
+    tell(line) {
+      child.stdin!.write(`${line}\n`);
+      return waitForPorts();
+    },
   };
-  ports.then(over, over);
-  return { fate: () => describeExit(), ports };
 }
 
 /** Calls `fail` if a starting process uses no CPU time for `IDLE_TIMEOUT_MS` milliseconds. */

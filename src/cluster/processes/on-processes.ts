@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { readOpenFileLimit } from '../../base/runtime/open-files.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import {
   processesFor,
@@ -13,10 +14,11 @@ import type { ProcessSettings } from './process-executor.ts';
 export function onProcesses(settings: ProcessSettings): RemoteExecutors {
   return {
     refuse: (plans) => validatePlansForProcesses(plans, settings),
-    async createExecutor() {
+    idleText: settings.start ? 'nothing ran on the hosts' : 'no host was started',
+    async createExecutor(onStarting) {
       // Imported lazily, because loading the host client takes longer than many in-memory simulations take to run.
       const { createProcessExecutor } = await import('./process-executor.ts');
-      return createProcessExecutor(settings);
+      return createProcessExecutor(settings, onStarting);
     },
   };
 }
@@ -85,8 +87,7 @@ const RESERVED_FILES = 20;
  */
 export function checkOpenFileLimit(processes: number): void {
   if (process.platform !== 'linux') return;
-  const limits = readFileSync('/proc/self/limits', 'utf8');
-  const limit = Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Number.POSITIVE_INFINITY);
+  const limit = readOpenFileLimit();
   const needed = readdirSync('/proc/self/fd').length + RESERVED_FILES + FILES_PER_CHILD * processes;
   if (needed <= limit) return;
   throw inputError(

@@ -8,6 +8,7 @@ import {
 import { executeRun } from '../../simulation/run/executors/execute-run.ts';
 import type { Executor, RunSetup } from '../../simulation/run/executors/executor.ts';
 import type { RunResult, RunTiming } from '../../simulation/run/executors/tally.ts';
+import type { OnStarting } from '../../simulation/run/run-options.ts';
 import type { LiveRun } from './live-run.ts';
 import { type Processes, startProcesses } from './processes.ts';
 import { createRemoteHosts, type HostsInProcesses } from './remote-host.ts';
@@ -58,7 +59,10 @@ interface Deployment {
  * runs concurrently. If a host dies or stops responding, the runs in progress are restarted from their seeds on new
  * processes. When the retries are exhausted, the last error is thrown.
  */
-export function createProcessExecutor(settings: ProcessSettings): Executor {
+export function createProcessExecutor(
+  settings: ProcessSettings,
+  onStarting?: OnStarting,
+): Executor {
   const { hostArguments } = settings;
   const { start = (count, signal) => startProcesses(count, { signal, hostArguments }) } = settings;
   const abort = new AbortController();
@@ -73,7 +77,9 @@ export function createProcessExecutor(settings: ProcessSettings): Executor {
   }
 
   async function deploy(count: number): Promise<Deployment> {
+    onStarting?.('waiting for the hosts');
     const processes = await start(count, abort.signal);
+    onStarting?.(null);
     if (abort.signal.aborted) await processes.kill();
     abort.signal.throwIfAborted();
     const { nodesPerHost, livenessTimeoutMs, runsAhead } = settings;

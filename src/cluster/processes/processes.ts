@@ -37,7 +37,7 @@ export async function startProcesses(
     command: 'host',
     advice: msg`use fewer processes (${setting('processes')})`,
     args: ['--port', '0', '--peer-port', '0', ...hostArguments],
-    environmentOf: () => process.env,
+    environment: process.env,
   };
   const { children, token, kill } = await startChildren(count, kind, options);
   const remotes = children.map(({ port, peerAddress, pid, fate }) => ({

@@ -1,9 +1,9 @@
-import { type Message, msg } from '../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { clusterNeeds, findLargestSizes } from './cluster.ts';
-import { type Machine, podsThatFit, suggestHosts, usableMachines } from './fit.ts';
+import { type Machine, podsThatFit, usableMachines } from './fit.ts';
 import { countText } from './format.ts';
 import type { SimulationSizes } from './sizes.ts';
 
@@ -80,7 +80,7 @@ function suggestNodesPerHost(
       nodesPerHost,
     });
     if (podsThatFit(machines, holders, runner) >= holders.count)
-      return suggestHosts(deployment, nodesPerHost);
+      return msg`set ${setting({ nodesPerHost })}`;
     if (nodesPerHost === nodes) return 'it cannot run there';
     nodesPerHost = Math.min(nodes, Math.ceil(nodesPerHost * GROWTH));
   }

@@ -74,13 +74,13 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
     : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
-  const special = hasNodeServices(deployment) ? nodeServiceResources() : live?.host;
+  const special = hasNodeServices(deployment) ? nodeServiceResources(largest, nodesPerHost) : live;
   const estimated = onHosts
-    ? (special ?? hostResources(largest, nodesPerHost))
+    ? (special?.host ?? hostResources(largest, nodesPerHost))
     : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views, isModule);
   const holders = { count, ...mergeResources(estimated, pod?.resources) };
   const runner = onHosts
-    ? { count: 1, ...(live?.runner ?? runnerResources(largest, count)) }
+    ? { count: 1, ...(special?.runner ?? runnerResources(largest, count)) }
     : null;
   const all = runner === null ? [holders] : [holders, runner];
   const pods = all.reduce((sum, { count }) => sum + count, 0);

@@ -2,7 +2,7 @@ import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
-import { hasNodeServices, podNoun } from '../requests/deployment.ts';
+import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import type { ClusterNeeds, Pods } from './cluster.ts';
 import { bytesText, coresText } from './format.ts';
@@ -114,7 +114,7 @@ function computeNeed(
   const suggestFewerPods = (maxPods: number) => {
     if (maxPods - others < 1) return 'it cannot run there';
     if (runner === null) return msg`set ${setting({ parallelism: maxPods })} or less`;
-    return msg`${suggestHosts(deployment, Math.ceil(nodes / (maxPods - others)))} or more`;
+    return msg`set ${setting({ nodesPerHost: Math.ceil(nodes / (maxPods - others)) })} or more`;
   };
   const counted = (amount: number, noun: string, instead?: Need['instead']): Need => ({
     amount,
@@ -161,12 +161,6 @@ function computeNeed(
     default:
       return null;
   }
-}
-
-/** Advises to put this many nodes into each pod, which only hosts can do. */
-export function suggestHosts(deployment: DeploymentSpec, nodesPerHost: number): Message {
-  const hosts = hasNodeServices(deployment) ? msg`${setting({ deployment: 'hosts' })} and ` : '';
-  return msg`set ${hosts}${setting({ nodesPerHost })}`;
 }
 
 function memoryText(bytes: number): string {

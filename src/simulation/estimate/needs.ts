@@ -6,11 +6,17 @@ import { hasNodeServices } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
 import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './cluster.ts';
 import { checkClusterCapacity } from './cluster-capacity.ts';
-import { NODE_SERVICE } from './costs.ts';
 import { findLimitViolations, type Limits } from './fit.ts';
 import { bytesText } from './format.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
-import { hostBytes, memoryBytes, runnerBytes, timedBytes } from './pods.ts';
+import {
+  hostBytes,
+  memoryBytes,
+  nodeProcessesBytes,
+  nodeRunnerBytes,
+  runnerBytes,
+  timedBytes,
+} from './pods.ts';
 import { estimateResults, type ResultsNeeds } from './results.ts';
 import { modelRounds, type RoundsEstimate } from './rounds.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
@@ -225,11 +231,11 @@ function onProcesses(
   const processes = Math.max(...shares.map((share) => share.processes));
   const largest = findLargestSizes(sizes.graphs);
   const nodesEach = Math.ceil(largest.nodes / processes);
-  const memory =
-    runnerBytes(largest, processes) +
-    processes *
-      (target.areNodeServices ? NODE_SERVICE.processBytes : hostBytes(largest, nodesEach)) +
-    externalBytes(sizes);
+  const memory = target.areNodeServices
+    ? nodeRunnerBytes(largest) + nodeProcessesBytes(largest, processes)
+    : runnerBytes(largest, processes) +
+      processes * hostBytes(largest, nodesEach) +
+      externalBytes(sizes);
   return { processes, memory, time: timeOnProcesses(sizes, byGraph, shares, target.cores) };
 }
 

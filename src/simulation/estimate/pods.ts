@@ -72,13 +72,40 @@ function moduleBytes(nodes: number): number {
  */
 export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
   const localNodes = Math.min(nodesPerHost, graph.nodes);
-  const cpu = Math.min(MAX_HOST_CPU, HOST_CPU + (localNodes - 1) * NODE_CPU);
-  return createResources(cpu, hostBytes(graph, localNodes));
+  return createResources(hostCpu(localNodes), hostBytes(graph, localNodes));
 }
 
-/** Returns the resources of the pod of a node service, which knows only its neighbors. */
-export function nodeServiceResources(): PodResources {
-  return createResources(HOST_CPU, NODE_SERVICE.podBytes);
+/** Returns the resources of each pod with node services, and of their runner. */
+export function nodeServiceResources(
+  graph: PodGraph,
+  nodesPerHost = 1,
+): { readonly host: PodResources; readonly runner: PodResources } {
+  const localNodes = Math.min(nodesPerHost, graph.nodes);
+  const bytes = NODE_SERVICE.podBytes + packedBytes(graph, localNodes - 1);
+  return {
+    host: createResources(hostCpu(localNodes), bytes),
+    runner: createResources(RUNNER_CPU, nodeRunnerBytes(graph)),
+  };
+}
+
+/** Returns the memory of the local processes that share the node services of a graph, in bytes. */
+export function nodeProcessesBytes(graph: PodGraph, processes: number): number {
+  return processes * NODE_SERVICE.processBytes + packedBytes(graph, graph.nodes - processes);
+}
+
+/** Returns the memory of the runner of a graph's node services, in bytes. */
+export function nodeRunnerBytes(graph: PodGraph): number {
+  return runnerBytes(graph, 1) + graph.nodes * NODE_SERVICE.clientBytes;
+}
+
+/** Returns the memory of nodes that join the process of another, in bytes. */
+function packedBytes({ nodes, edges }: PodGraph, count: number): number {
+  const degree = Math.min((2 * edges) / nodes, NODE_SERVICE.maxNeighbors);
+  return count * (NODE_SERVICE.nodeBytes + degree * NODE_SERVICE.neighborBytes);
+}
+
+function hostCpu(localNodes: number): number {
+  return Math.min(MAX_HOST_CPU, HOST_CPU + (localNodes - 1) * NODE_CPU);
 }
 
 /** Returns the resources of a runner pod for this number of hosts. */

@@ -91,8 +91,11 @@ export function timeOnProcesses(
   cores: number,
 ): TimeNeeds {
   let starting = START_PROGRAM;
+  // The processes of node services serve all graphs.
+  if (shares[0].areNodeServices)
+    starting += Math.max(...shares.map(({ processes }) => processes)) * NODE_SERVICE.start;
   for (const [index, { processes, areNodeServices }] of shares.entries()) {
-    if (areNodeServices) starting += processes * NODE_SERVICE.start;
+    if (areNodeServices) starting += sizes.graphs[index].nodes * NODE_SERVICE.startNode;
     // The hosts of the previous graph are reused if this graph needs the same number of processes.
     else if (processes !== shares[index - 1]?.processes) starting += processes * START_HOST;
   }

@@ -34,7 +34,13 @@ const assignment = z.strictObject({
       /** How long the hosts may take to start, in seconds. */
       startDeadlineSeconds: z.int().min(1),
       /** Present if the pods are node services instead of hosts. `isKept` says whether they outlast the runner. */
-      nodeServices: z.strictObject({ isKept: z.boolean() }).optional(),
+      nodeServices: z
+        .strictObject({
+          isKept: z.boolean(),
+          /** The number of nodes that the pods were made for. Default: one for each pod. */
+          nodes: z.int().min(1).optional(),
+        })
+        .optional(),
     }),
     /**
      * Workers divide the runs of all graphs among themselves. Each worker reads its own index from the environment

@@ -6,9 +6,8 @@ import { computeRunStart } from '../../model/node/progress.ts';
 import { resolveDefault, type SettingName, settingsWhere } from '../../model/settings.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from './plan.ts';
 
-/** The most node services that one machine runs, and the most that a graph may have anywhere. */
-export const MAX_LOCAL_NODE_SERVICES = 100;
-export const MAX_NODE_SERVICES = 1000;
+/** The most node services that a graph may have. */
+const MAX_NODE_SERVICES = 1000;
 
 /** The settings that may have any value, besides the strategy and its parameters. All others must have their default. */
 const SUPPORTED: readonly SettingName[] = [
@@ -21,6 +20,7 @@ const SUPPORTED: readonly SettingName[] = [
   'start',
   'source',
   'sources',
+  'redraw',
   'communities',
   'seed',
   'maxRounds',
@@ -37,11 +37,11 @@ const IN_MEMORY = msg`simulate it with ${setting({ deployment: 'memory' })}`;
  *
  * @throws GossipError `input` that names the alternative
  */
-export function validateForNodeServices(plan: SimulationPlan, maxNodes: number): void {
+export function validateForNodeServices(plan: SimulationPlan): void {
   const [problem] = findProblems(plan);
   if (problem !== undefined) throw inputError(msg`${plan.name}: ${problem}`);
   for (const { source } of plan.graphs)
-    rejectTooManyNodeServices(source.name, source.graph.nodeCount, maxNodes);
+    rejectTooManyNodeServices(source.name, source.graph.nodeCount);
 }
 
 /** Validates plans for one set of node services, and returns their only graph. Throws GossipError `input`. */
@@ -56,20 +56,31 @@ export function requireOneGraph(plans: readonly SimulationPlan[]): PlannedGraph 
       `a set of node services runs one simulation on one graph, but there are ${given}: give one graph, and list several values only for the parameters of the algorithm. To run all in turn, use gossip run --deployment node-services`,
     );
   }
-  validateForNodeServices(plan, MAX_NODE_SERVICES);
+  validateForNodeServices(plan);
   return plan.graphs[0];
 }
 
-/** Throws GossipError `input` if a graph has more than `maxNodes` nodes. */
-export function rejectTooManyNodeServices(graph: string, nodes: number, maxNodes: number): void {
-  if (nodes <= maxNodes) return;
-  const where = maxNodes < MAX_NODE_SERVICES ? ' on this machine' : '';
+/** Throws GossipError `input` if a graph has too many nodes. */
+export function rejectTooManyNodeServices(graph: string, nodes: number): void {
+  if (nodes <= MAX_NODE_SERVICES) return;
   throw inputError(
-    msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but at most ${formatCount(maxNodes, 'node service')} can run${where}: ${IN_MEMORY}, which gives the same results`,
+    msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but at most ${formatCount(MAX_NODE_SERVICES, 'node service')} can run: ${IN_MEMORY}, which gives the same results`,
   );
 }
 
-/** Returns the start values of a graph's nodes, which are the same in all runs on node services. */
+/** Says how the nodes of some graphs are packed, as in "34 node services in 2 pods". */
+export function describeNodeServices(
+  nodeCounts: readonly number[],
+  nodesPerHost: number,
+  holder: 'process' | 'pod',
+): string {
+  const nodes = Math.max(...nodeCounts);
+  const holders = Math.ceil(nodes / nodesPerHost);
+  const bound = nodeCounts.some((count) => count < nodes) ? 'up to ' : '';
+  return `${bound}${formatCount(nodes, 'node service')} in ${formatCount(holders, holder, holder === 'pod' ? 'pods' : 'processes')}`;
+}
+
+/** Returns the start values of a graph's nodes in the first run. Those that are drawn again are small integers. */
 export function computeStartValues(plan: SimulationPlan, graph: PlannedGraph): Float64Array {
   return computeRunStart({ ...plannedSetup(plan, graph), behavior: undefined }, 1).values;
 }
@@ -85,9 +96,7 @@ function* findProblems(plan: SimulationPlan): Generator<Message> {
     // Several settings imply a latency, and each kind of fault has its own flag.
     const given = typeof value === 'object' ? setting(name) : setting({ [name]: value });
     const lacking = name === 'latency' ? 'timed simulations' : name === 'faults' ? 'faults' : given;
-    yield name === 'redraw'
-      ? msg`node services do not support ${given}, which is the default with ${setting({ algorithm: 'all' })}: set ${setting({ redraw: 'graph' })}, or ${IN_MEMORY}`
-      : msg`node services do not support ${lacking}: ${IN_MEMORY}`;
+    yield msg`node services do not support ${lacking}: ${IN_MEMORY}`;
   }
   const { learning, attributes = [], edgeAttributes = [] } = algorithm.strategy;
   if (learning !== undefined)

@@ -112,7 +112,7 @@ export function createBlockRecorder(
   return {
     async finished(run) {
       const place = placeOf(run);
-      const key = blockKey(blockOfRun(place, size));
+      const key = findRunKey(place, size);
       const rows = read.get(key) ?? readStoredRows(storage, place, size, recorded.form);
       read.set(key, rows);
       const [oldest] = read.keys();
@@ -147,6 +147,11 @@ function blockOfRun(place: RunPlace, size: number): RunBlock {
   );
 }
 
+/** Returns the key of the object with a run's row. `size` is as for `readStoredRows`. */
+export function findRunKey(place: RunPlace, size: number | null): string {
+  return size === null ? runKey(place) : blockKey(blockOfRun(place, size));
+}
+
 /**
  * Reads the rows of the object that stores a run. Returns an empty list if the object does not exist.
  *
@@ -160,13 +165,14 @@ export async function readStoredRows(
   size: number | null,
   form?: RowForm,
 ): Promise<readonly RunRow[]> {
-  const block = size === null ? null : blockOfRun(place, size);
-  const key = block === null ? runKey(place) : blockKey(block);
+  const key = findRunKey(place, size);
   const bytes = await storage.get(key);
   if (bytes === null) return [];
   const where = `${storage.describe()}/${key}`;
-  if (block === null) return [parseRunObject(bytes, where, place)];
-  return parseBlock(bytes, block, place.repetitions, where, form).map(rowOfRecord);
+  if (size === null) return [parseRunObject(bytes, where, place)];
+  return parseBlock(bytes, blockOfRun(place, size), place.repetitions, where, form).map(
+    rowOfRecord,
+  );
 }
 
 /** Reads the row of a run; null if it is not stored. Throws like readStoredRows. */

@@ -144,7 +144,7 @@ export const deploymentSpec = z.strictObject({
     .enum(DEPLOYMENTS)
     .optional()
     .describe(
-      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node is a pod that serves gossip.Gossip, or a process outside a cluster (default: hosts)',
+      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node serves gossip.Gossip, in a pod or, outside a cluster, in a process (default: hosts)',
     ),
   keep: amountIn('duration', KEEP_RANGE)
     .optional()
@@ -157,7 +157,7 @@ export const deploymentSpec = z.strictObject({
     .max(10_000_000)
     .optional()
     .describe(
-      `with deployment: hosts, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most ${MAX_LIVE_HOSTS} pods)`,
+      `with deployment: hosts or node-services, number of nodes per pod (default: 1; for live runs, the smallest number that fits all nodes into at most ${MAX_LIVE_HOSTS} pods)`,
     ),
   parallelism: z
     .int()
@@ -220,8 +220,12 @@ export function hasNodeServices({ deployment }: Pick<DeploymentSpec, 'deployment
 }
 
 /** Returns what messages call a pod that holds nodes. */
-export function podNoun({ deployment = 'hosts' }: Pick<DeploymentSpec, 'deployment'>): string {
-  return { hosts: 'host', memory: 'worker', 'node-services': 'node service' }[deployment];
+export function podNoun({
+  deployment = 'hosts',
+  nodesPerHost = 1,
+}: Pick<DeploymentSpec, 'deployment' | 'nodesPerHost'>): string {
+  const nodeService = nodesPerHost === 1 ? 'node service' : 'node service pod';
+  return { hosts: 'host', memory: 'worker', 'node-services': nodeService }[deployment];
 }
 
 /**
@@ -274,10 +278,9 @@ export const deploymentRules: readonly Rule<
   },
   {
     field: 'nodesPerHost',
-    message: 'it is valid only with "deployment: hosts"',
-    holds: ({ nodesPerHost, deployment = 'hosts' }) =>
-      nodesPerHost === undefined || deployment === 'hosts',
-    cel: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'",
+    message: 'it is valid only with "deployment: hosts" or "deployment: node-services"',
+    holds: ({ nodesPerHost, deployment }) => nodesPerHost === undefined || deployment !== 'memory',
+    cel: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment != 'memory'",
   },
   {
     field: 'tls',
@@ -294,7 +297,7 @@ export const deploymentRules: readonly Rule<
   {
     field: 'parallelism',
     message:
-      'it is valid only with "deployment: memory"; with "deployment: hosts", set nodesPerHost instead',
+      'it is valid only with "deployment: memory"; for hosts and node services, set nodesPerHost instead',
     holds: ({ parallelism, deployment }) => parallelism === undefined || deployment === 'memory',
     cel: "!has(self.parallelism) || (has(self.deployment) && self.deployment == 'memory')",
   },

@@ -13,10 +13,18 @@ export interface RemoteExecutors {
    * Throws GossipError `input` for plans that these hosts cannot execute. Called before anything is started or written.
    */
   refuse(plans: readonly SimulationPlan[]): void;
-  createExecutor(): Promise<Executor>;
-  /** Whether users inspect the nodes afterward. If all runs are stored already, the last one is then repeated. */
-  readonly isKept?: boolean;
+  createExecutor(onStarting?: OnStarting): Promise<Executor>;
+  /** Tells users that these executors were not used, as in "no host was started". */
+  readonly idleText: string;
+  /**
+   * Whether the nodes must run even if all runs are stored already. The last run of each simulation is then repeated,
+   * and no stored object is replaced.
+   */
+  readonly mustRun?: boolean;
 }
+
+/** Receives the progress of hosts or nodes that start, for users. Null means that the runs begin or continue. */
+export type OnStarting = (progress: string | null) => void;
 
 /** Options that all runs of a command share. */
 export interface RunOptions {
@@ -63,6 +71,7 @@ export interface RunOptions {
   readonly describeRepeat?: (place: RunPlace) => string | null;
   /** Called once the graph measures, such as betweenness, have been computed for all graphs. */
   readonly onMeasured?: () => void;
+  readonly onStarting?: OnStarting;
   /** Called when a run begins, and returns a listener for its rounds. Not called for runs in worker threads. */
   readonly watch?: (setup: RecordingSetup, place: RunPlace) => OnRound;
 }

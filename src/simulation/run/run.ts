@@ -14,6 +14,7 @@ import { declaredCost } from '../estimate/protocol-cost.ts';
 import { threadsThatFit } from '../estimate/threads.ts';
 import { computeViewSizes, estimateRunHeap, fewerThreadsText } from '../estimate/views.ts';
 import {
+  claim,
   createManifest,
   isSameSimulation,
   type Manifest,
@@ -58,6 +59,14 @@ export interface FinishedSimulation {
 /** A finished simulation with its manifest, which describes its rows. */
 export interface CompletedSimulation extends FinishedSimulation {
   readonly manifest: Manifest;
+  /** Its last run, if that was repeated: see `RemoteExecutors.mustRun`. */
+  readonly repeated?: RepeatedRun;
+}
+
+/** The result of a repeated run, with the stored manifest, which has the time and the kind of history of the first. */
+interface RepeatedRun {
+  readonly manifest: Manifest;
+  readonly result: CompletedRun;
 }
 
 /**
@@ -85,7 +94,12 @@ export async function runSimulations(
   const isWorthSharing = threads > 1 && totalWork(plans, partOf) > MIN_WORK_FOR_THREADS;
   const useThreads = isHeapTight || needsStop || isWorthSharing;
   const executorCount = isHeapTight || isWorthSharing ? threads : 1;
-  const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
+  const finished: {
+    plan: SimulationPlan;
+    manifest: Manifest;
+    rows: RunRow[];
+    repeated?: RepeatedRun;
+  }[] = [];
   // New plans must adopt the `endsCutOff` setting of any results that are already stored. Plans that were built from
   // existing manifests already have the right setting.
   const isRepeated = (options.manifests?.length ?? 0) > 0;
@@ -171,8 +185,10 @@ export async function runSimulations(
     );
     await Promise.race([allFinished, writing.failed]);
     await writing.end();
-    if (options.processes?.isKept && !hasExecuted)
-      await repeatLastRun(finished.at(-1)!, executors[0], options);
+    if (options.processes?.mustRun && !hasExecuted) {
+      for (const simulation of finished)
+        simulation.repeated = await repeatLastRun(simulation, executors[0], options);
+    }
     options.signal.throwIfAborted();
   } catch (error) {
     options.signal.throwIfAborted();
@@ -205,13 +221,14 @@ function createWarningReporter(
 
 /** Executes the last run of a simulation without storing it. */
 async function repeatLastRun(
-  { plan, manifest }: CompletedSimulation,
+  { plan, manifest: wanted }: CompletedSimulation,
   executor: RecordingExecutor,
   options: RunOptions,
-): Promise<void> {
+): Promise<RepeatedRun> {
+  const manifest = await claim(options.storage, plan.folder, wanted);
   const [graph, execution] = [plan.graphs.length - 1, plan.executions.length - 1];
   const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options, false);
-  await executor.execute(setup, plan.spec.repetitions);
+  return { manifest, result: await executor.execute(setup, plan.spec.repetitions) };
 }
 
 /** Executes a timed task, which has one run. Adds the run's place to its error, and how to repeat the run. */
@@ -242,10 +259,10 @@ function executorSlots(executor: RecordingExecutor): RecordingExecutor[] {
 }
 
 async function openExecutor(
-  { processes }: RunOptions,
+  { processes, onStarting }: RunOptions,
   useThreads: boolean,
 ): Promise<RecordingExecutor> {
-  if (processes !== null) return recordRounds(await processes.createExecutor());
+  if (processes !== null) return recordRounds(await processes.createExecutor(onStarting));
   return useThreads ? createThreadExecutor() : recordRounds(createExecutor());
 }
 

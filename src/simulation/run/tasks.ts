@@ -67,14 +67,16 @@ interface ActiveSimulation {
  */
 export async function* generateTasks(
   finished: readonly { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[],
-  options: RunOptions,
+  given: RunOptions,
   threads: number,
 ): AsyncGenerator<Task> {
-  const { storage, notice, partOf = partOfAllRuns, partsOf } = options;
+  const { storage, notice, partOf = partOfAllRuns, partsOf } = given;
   for (const { plan, manifest: wanted, rows } of finished) {
     if (partsOf === undefined && sizeOfPart(partOf(plan)) === 0) continue;
     const manifest = await claim(storage, plan.folder, wanted);
-    await recordCode(storage, plan, manifest);
+    const mustKeep = manifest !== wanted && given.processes?.mustRun;
+    const options = mustKeep ? { ...given, storage: withoutReplacing(storage) } : given;
+    await recordCode(options.storage, plan, manifest);
     if (options.history !== null && options.history !== manifest.history) {
       notice(
         msg`${plan.name} was started with ${setting({ history: manifest.history })}, so that setting is kept for the remaining runs`,
@@ -94,6 +96,13 @@ export async function* generateTasks(
       yield* tasksOfPart(active, nextPart, options, threads);
     }
   }
+}
+
+function withoutReplacing(storage: Storage): Storage {
+  return {
+    ...storage,
+    put: (key, content, options) => storage.put(key, content, { ...options, ifAbsent: true }),
+  };
 }
 
 /**

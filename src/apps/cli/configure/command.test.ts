@@ -43,7 +43,7 @@ async function runFolder(folder, flags, changes = {}) {
   try {
     for (const file of readdirSync(folder).filter((name) => name.endsWith('.env'))) {
       const variables = {
-        ...(await readVariables(join(folder, file), {})),
+        ...(await readVariables(join(folder, file), {}))[0],
         ...(file === 'node-2.env' && changes),
       };
       nodes.unshift(await serveTestNode(variables, { transport, log() {} }));
@@ -175,7 +175,7 @@ test('a file of variables may have an empty value, and may be saved on Windows',
     for (const encoding of ['utf8', 'utf16le']) {
       const file = join(folder, encoding);
       writeFileSync(file, '\ufeffHOSTNAME=a\r\nCOMMUNITY_NEIGHBORS=\r\nSEED=1\r\n', encoding);
-      const { HOSTNAME, COMMUNITY_NEIGHBORS, SEED } = await readVariables(file, {});
+      const [{ HOSTNAME, COMMUNITY_NEIGHBORS, SEED }] = await readVariables(file, {});
       assert.equal([HOSTNAME, COMMUNITY_NEIGHBORS, SEED], ['a', '', '1']);
     }
   }));

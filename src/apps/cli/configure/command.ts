@@ -33,7 +33,7 @@ interface ConfigureFlags extends Omit<RunFlags, 'format' | 'jobs'> {
   readonly hostNames?: string;
 }
 
-/** The ports of the first node on 127.0.0.1. They are `MAX_NODE_SERVICES` apart. */
+/** The ports of the first node on 127.0.0.1. They are as far apart as a graph may have node services. */
 const FIRST_PORT = 8101;
 const FIRST_PEER_PORT = 9101;
 const DEFAULT_FOLDER = 'nodes';

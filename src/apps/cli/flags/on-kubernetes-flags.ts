@@ -1,10 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
-import {
-  MAX_NODE_SERVICES,
-  validateForNodeServices,
-} from '../../../simulation/plan/node-services.ts';
+import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
 import {
   DEPLOYMENTS,
   deploymentFor,
@@ -55,7 +52,7 @@ export function deploymentOptions(command: Command): Command {
     .addOption(
       createChoiceOption(
         '--deployment <how>',
-        '"node-services" starts a process or pod for each node, which serves gossip.Gossip; "memory" simulates whole runs in memory, on Kubernetes in worker pods; "hosts" spreads the nodes over host pods',
+        '"node-services" starts a server of gossip.Gossip for each node, by default in its own process or pod; "memory" simulates whole runs in memory, on Kubernetes in worker pods; "hosts" spreads the nodes over host pods',
         DEPLOYMENTS,
         'on Kubernetes, hosts, or memory for timed simulations',
       ),
@@ -132,9 +129,9 @@ export function rejectMismatchedFlags(deployment: DeploymentSpec, flags: Kuberne
       throw inputError('--keep requires --deployment node-services: add that, or remove --keep');
     return;
   }
-  const wrong = ['nodesPerHost', 'processes', 'runsAtOnce', 'parallelism'].find((flag) =>
-    Object.hasOwn(flags, flag),
-  );
+  if (Object.hasOwn(flags, 'processes'))
+    throw inputError('--processes does not apply to node services: use --nodes-per-host instead');
+  const wrong = ['runsAtOnce', 'parallelism'].find((flag) => Object.hasOwn(flags, flag));
   if (wrong !== undefined)
     throw inputError(
       `${toFlag(wrong)} does not apply to node services, each of which holds one node of one run: remove the flag`,
@@ -165,7 +162,7 @@ export function resolveDeployment(
     ...deploymentFlags(flags),
   });
   rejectMismatchedFlags(deployment, flags);
-  if (hasNodeServices(deployment)) validateForNodeServices(plan, MAX_NODE_SERVICES);
+  if (hasNodeServices(deployment)) validateForNodeServices(plan);
   else if (deployment.deployment !== 'memory') {
     rejectTimedOnHosts(
       plan,

@@ -4,6 +4,7 @@ import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { serveHost } from '../../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
+import type { ServedNodes, ServeOptions } from '../../../cluster/node-service/index.ts';
 import { findNearMisses } from '../../../cluster/node-service/warnings.ts';
 import { isLoopback, isOrigin } from '../../../cluster/transport/address.ts';
 import type { NodeCode } from '../../../model/setup.ts';
@@ -160,24 +161,30 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
       `${cause}, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
     );
   }
-  const { readNodeOptions, serveNode } = await import('../../../cluster/node-service/index.ts');
+  const { readNodeOptions, serveNodes } = await import('../../../cluster/node-service/index.ts');
   const { readServerCredentials } = await import('../../../cluster/tls/read-credentials.ts');
   const credentials = await readServerCredentials(flags);
-  let variables = process.env;
-  if (flags.variables !== undefined) {
-    const { readVariables } = await import('./variables.ts');
-    variables = await readVariables(flags.variables, flags, signal, credentials);
-  }
-  if (flags.insecure) variables = { ...variables, PEER_INSECURE: 'True' };
   const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
   const ignored = given.map(({ variable }) => variable);
-  const options = readNodeOptions(variables, jsonLog, ignored);
   const overrides = Object.fromEntries(given.map(({ key, option }) => [option, flags[key]]));
-  const nameOption = (name: string): string => {
-    const row = NODE_FLAGS.find(({ option }) => option === name);
-    return row ? `${row.variable} or ${row.flag}` : options.nameOption!(name);
-  };
-  return serveNode({ ...options, ...overrides, nameOption }, flags.host, credentials);
+
+  function toOptions(variables: NodeJS.ProcessEnv): ServeOptions {
+    const all = flags.insecure ? { ...variables, PEER_INSECURE: 'True' } : variables;
+    const options = readNodeOptions(all, jsonLog, ignored);
+    const nameOption = (name: string): string => {
+      const row = NODE_FLAGS.find(({ option }) => option === name);
+      return row ? `${row.variable} or ${row.flag}` : options.nameOption!(name);
+    };
+    return { ...options, ...overrides, nameOption };
+  }
+
+  const start = (nodes: readonly NodeJS.ProcessEnv[]): Promise<ServedNodes> =>
+    serveNodes(nodes.map(toOptions), flags.host, credentials, signal);
+  if (flags.variables === undefined) return start([process.env]);
+  if (flags.withParent && flags.variables === '-')
+    return (await import('./follow-parent.ts')).followParent(start);
+  const { readVariables } = await import('./variables.ts');
+  return start(await readVariables(flags.variables, flags, signal, credentials));
 }
 
 async function host(flags: NodeFlags): Promise<Server> {

@@ -15,22 +15,25 @@ timedTest(
     ];
     let requests = 0;
     const pages = {
-      '/variables': (request) => variablesPage(request, 'secret', requests++ === 0 ? null : nodes),
+      '/variables': (request) =>
+        variablesPage(request, 'secret', requests++ === 0 ? null : [nodes]),
     };
     const { port, close } = await servePages(pages, { host: '127.0.0.1', port: 0 });
-    const read = (node) =>
+    const read = (index, kind = 'node') =>
       readVariables(
-        `http://127.0.0.1:${port}/variables?node=${node}`,
+        `http://127.0.0.1:${port}/variables?${kind}=${index}`,
         {},
         new AbortController().signal,
       );
     try {
       process.env.GOSSIP_TOKEN = 'secret';
-      const { HOSTNAME, STRATEGY_DIR, REQUIRE_TOKEN } = await read(1);
+      const [{ HOSTNAME, STRATEGY_DIR, REQUIRE_TOKEN }] = await read(1);
       assert.equal(
         [HOSTNAME, STRATEGY_DIR, REQUIRE_TOKEN, requests],
         ['b', undefined, undefined, 2],
       );
+      assert.equal(await read(0, 'pod'), [...(await read(0)), ...(await read(1))]);
+      assert.match(await read(1, 'pod').catch(String), 'answers 404');
       assert.match(await read(2).catch(String), 'answers 404');
       process.env.GOSSIP_TOKEN = 'other';
       assert.match(await read(1).catch(String), 'answers 401');
@@ -49,7 +52,7 @@ timedTest('with TLS, a pod asks only a server that has the certificate of the ru
     const { port, close } = await servePages(pages, address, certificates[role]);
     return readVariables(`https://127.0.0.1:${port}`, {}, signal, certificates.host).finally(close);
   }
-  assert.is((await readFrom('runner', new AbortController().signal)).HOSTNAME, 'a');
+  assert.is((await readFrom('runner', new AbortController().signal))[0].HOSTNAME, 'a');
   assert.match(await readFrom('host', AbortSignal.timeout(500)).catch(String), 'AbortError');
 });
 

@@ -31,7 +31,8 @@ const POLL_INTERVAL_MS = 1000;
 const REQUEST_DEADLINE_MS = 10_000;
 
 /**
- * Reads the variables of a node from a file, or waits until a runner serves that file at a URL.
+ * Reads the variables of a node from a file, or waits until a runner serves that file at a URL. For a pod with several
+ * nodes, the runner serves a JSON list instead.
  *
  * @throws GossipError `input` if the file cannot be read, or if the runner refuses the request
  */
@@ -40,12 +41,12 @@ export async function readVariables(
   flags: TlsFlags,
   signal: AbortSignal,
   credentials?: Credentials,
-): Promise<NodeJS.ProcessEnv> {
+): Promise<NodeJS.ProcessEnv[]> {
   for (const warning of findNearMisses(process.env, OWN_VARIABLES)) jsonLog(warning);
   const own = Object.fromEntries(OWN_VARIABLES.map((name) => [name, process.env[name]]));
   const url = URL.parse(source);
   if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
-    return { ...own, ...parseEnv(await readText(source)) };
+    return [{ ...own, ...parseEnv(await readText(source)) }];
   const token = readSecret('GOSSIP_TOKEN', own.GOSSIP_TOKEN);
   guardToken({ token, addresses: [{ host: url.hostname, url: url.href }] }, flags, (warning) =>
     jsonLog(render(warning, spellFlag)),
@@ -55,8 +56,10 @@ export async function readVariables(
     // The nodes' certificate has the same host names as the runner's, so only the role identifies the runner.
     ...(credentials?.ca && { ca: credentials.ca, servername: ROLE_NAMES.runner }),
   };
-  // Nothing from the network decides which code is loaded, or who may call the node.
-  return { ...parseEnv(await download(url, options, signal)), ...own };
+  const body = await download(url, options, signal);
+  const nodes: object[] = body.startsWith('[{') ? JSON.parse(body) : [parseEnv(body)];
+  // Nothing from the network decides which code is loaded, or who may call the nodes.
+  return nodes.map((variables) => ({ ...variables, ...own }));
 }
 
 async function readText(file: string): Promise<string> {

@@ -27,7 +27,7 @@ import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run/command.ts';
-import { findNodeDeployment } from '../run/on-node-services.ts';
+import { findNodeDeployment, packLocalNodes } from '../run/on-node-services.ts';
 
 /** A simulation and where it will run. */
 export interface Planned {
@@ -61,8 +61,11 @@ export function resolveLocalPlacement(
   const plans = requests.map(({ plan }) => plan);
   resolveExecutors(requests, flags, () => {})?.refuse(plans);
   const local = { on: 'processes', cores: availableParallelism() } as const;
-  if (findNodeDeployment(requests, flags) !== null)
-    return { ...local, nodesPerHost: 1, processes: null, runsAtOnce: 1, areNodeServices: true };
+  const deployment = findNodeDeployment(requests, flags);
+  if (deployment !== null) {
+    const { nodesPerHost } = packLocalNodes(plans, deployment);
+    return { ...local, nodesPerHost, processes: null, runsAtOnce: 1, areNodeServices: true };
+  }
   const settings = resolveProcessSettings(plans, flags, () => {});
   if (settings === null) return { on: 'memory', jobs: flags.jobs };
   const { nodesPerHost, processes, runsAtOnce } = settings;

@@ -1,4 +1,5 @@
 import { formatCount } from '../../../base/text/index.ts';
+import { listPodPorts } from '../../../cluster/kubernetes/operator/objects/blueprint.ts';
 import {
   bytesText,
   coresText,
@@ -11,7 +12,7 @@ import {
   type SimulationSizes,
   secondsText,
 } from '../../../simulation/estimate/index.ts';
-import { podNoun } from '../../../simulation/requests/deployment.ts';
+import { type DeploymentSpec, podNoun } from '../../../simulation/requests/deployment.ts';
 import { plainTable } from '../terminal/table.ts';
 
 /** A row of the table. */
@@ -57,6 +58,7 @@ function holderLines(
   { cluster, processes, threads, memory, events }: Needs,
 ): Line[] {
   const { live } = sizes;
+  const nodes = Math.max(...sizes.graphs.map((graph) => graph.nodes));
   if (way.on === 'memory') {
     // For timed runs, the memory estimate is not an upper bound, because a protocol may keep any amount of state.
     const guess = hasUnknownQueues(sizes) ? 'or more' : 'rough guess';
@@ -67,15 +69,16 @@ function holderLines(
   }
   if (way.on === 'processes') {
     const share = way.areNodeServices
-      ? 'one node service per node'
+      ? `${formatCount(Math.min(way.nodesPerHost, nodes), 'node service')} per process`
       : `${formatCount(way.nodesPerHost, 'node')} per host`;
+    const [servers, server] = way.areNodeServices ? [nodes, 'node'] : [processes, 'process'];
     return [
       [
         'processes',
         countText(processes),
         `${live ? 'they share the nodes' : share}; plus the runner`,
       ],
-      ['addresses', countText(2 * processes), 'ports on this machine, two per process'],
+      ['addresses', countText(2 * servers), `ports on this machine, two per ${server}`],
       [
         'memory',
         bytesText(memory),
@@ -96,13 +99,21 @@ function holderLines(
     [
       'addresses',
       countText(pods),
-      runner === null ? 'one per pod' : `one per pod; ${noun} listen on ports 50051 and 50052`,
+      runner === null
+        ? 'one per pod'
+        : `one per pod; ${noun} listen on ${portsText(way.deployment, nodes)}`,
     ],
     ['CPU', coresText(requests.cpu), 'requested'],
     ['memory', bytesText(requests.memory), `requested${limitText}`],
     ['API objects', countText(sum(objects)), objectsText(objects)],
     ['in etcd', bytesText(bytes), `largest Graph ${bytesText(graphBytes)}; the limit is 1.4 MiB`],
   ];
+}
+
+function portsText(deployment: DeploymentSpec, nodes: number): string {
+  const { port, peerPort, count } = listPodPorts(deployment, nodes);
+  const range = (first: number) => (count === 1 ? `${first}` : `${first} to ${first + count - 1}`);
+  return `ports ${range(port)} and ${range(peerPort)}`;
 }
 
 const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {

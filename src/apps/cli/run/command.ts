@@ -114,7 +114,7 @@ export function runCommand(done: (code: number) => void): Command {
     }
     done(
       await runFromFlags(paths, flags, (requests, notice) =>
-        resolveExecutors(requests, flags, notice),
+        resolveExecutors(requests, flags, notice, !flags.resume),
       ),
     );
   });
@@ -133,7 +133,7 @@ export function whereOptions(command: Command): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'with --on processes or --on kubernetes, the number of nodes per host (default: 1, except that live runs divide the nodes among a limited number of hosts)',
+      'with --on processes or --on kubernetes, the number of nodes per host; with --deployment node-services, per process or pod (default: 1, except that live runs, and local node services that would not fit, share a limited number of processes)',
       integerFlag(1, 2 ** 32),
     )
     .option(
@@ -146,15 +146,24 @@ export function whereOptions(command: Command): Command {
   return kubernetesOptions(deploymentOptions(command));
 }
 
-/** Returns the hosts or node services that run simulations on this machine, or null to run them in memory. */
+/**
+ * Returns the hosts or node services that run simulations on this machine, or null to run them in memory.
+ *
+ * @param mustRun whether node services repeat runs if all are stored already
+ */
 export function resolveExecutors(
   requests: readonly SimulationRequest[],
   flags: WhereFlags & Pick<RunFlags, 'live'>,
   notice: (text: Message) => void,
+  mustRun = false,
 ): CommandExecutors | null {
   const deployment = findNodeDeployment(requests, flags);
   if (deployment !== null)
-    return onLocalNodeServices(deployment, { retries: flags.retries ?? DEFAULT_RETRIES, notice });
+    return onLocalNodeServices(
+      deployment,
+      { retries: flags.retries ?? DEFAULT_RETRIES, notice },
+      mustRun,
+    );
   const settings = resolveProcessSettings(
     requests.map(({ plan }) => plan),
     flags,
@@ -186,7 +195,7 @@ export function resolveProcessSettings(
     throw inputError(
       nodesPerHost === undefined
         ? '--processes, --runs-at-once and --retries require --on processes'
-        : '--nodes-per-host requires --on processes or --on kubernetes',
+        : '--nodes-per-host requires --on processes or --on kubernetes, or --deployment node-services',
     );
   }
   // For live runs, default to one process per core, because timers fire late if a process has to wait for a core. Use

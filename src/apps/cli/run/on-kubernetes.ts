@@ -7,7 +7,10 @@ import {
   openCluster,
   SIMULATION,
 } from '../../../cluster/kubernetes/api/index.ts';
-import { LATE_FIX } from '../../../cluster/kubernetes/operator/runner-messages.ts';
+import {
+  describeSkippedGraphs,
+  LATE_FIX,
+} from '../../../cluster/kubernetes/operator/runner-messages.ts';
 import {
   confirmLeaveRunning,
   deleteCommand,
@@ -27,6 +30,8 @@ import {
   withMeasurement,
   withSeed,
 } from '../../../simulation/plan/index.ts';
+import { describeNodeServices } from '../../../simulation/plan/node-services.ts';
+import { hasNodeServices } from '../../../simulation/requests/deployment.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import {
   openStorageToWrite,
@@ -109,6 +114,7 @@ export async function runOnKubernetes(
       verdictCode = (await print(finished, answer, storage)) ?? 0;
       if (complete.some(({ status }) => status.lateRuns))
         console.error(`gossip: to avoid late runs in a cluster, ${LATE_FIX}`);
+      printPods(complete);
       printResults(
         storage,
         finished.map(({ plan }) => plan),
@@ -131,9 +137,25 @@ export async function runOnKubernetes(
   }
 }
 
+/** Says which node services the Simulations ran on, and if nothing ran on the pods that one asked for. */
+function printPods(complete: readonly EndedSimulation[]): void {
+  const lines = new Set<string>();
+  for (const { name, deployment, status } of complete) {
+    const { accepted = [], skippedGraphs = 0 } = status;
+    if (skippedGraphs > 0)
+      console.error(
+        `gossip: ${name}: ${describeSkippedGraphs(skippedGraphs, accepted.length, deployment)}`,
+      );
+    if (!hasNodeServices(deployment) || skippedGraphs === accepted.length) continue;
+    const sizes = accepted.map(({ nodes }) => nodes);
+    lines.add(`Ran on ${describeNodeServices(sizes, deployment.nodesPerHost ?? 1, 'pod')}.`);
+  }
+  for (const line of lines) console.error(line);
+}
+
 /** Says how to reach a Simulation's node services, if they are kept. */
 function printKept(
-  { name, uid, status: { kept, accepted } }: EndedSimulation,
+  { name, uid, deployment, status: { kept, accepted } }: EndedSimulation,
   namespace: string,
   context?: string,
 ): void {
@@ -143,12 +165,11 @@ function printKept(
   );
   // The operator's commands lack the context, but show whether the pods have TLS.
   const isEncrypted = kept.commands.includes('--tls-ca');
-  for (const command of listPodAccessCommands(
-    { name, namespace, uid },
-    accepted,
+  for (const command of listPodAccessCommands({ name, namespace, uid }, accepted, {
+    ...deployment,
     isEncrypted,
     context,
-  ))
+  }))
     console.error(`  ${command}`);
 }
 

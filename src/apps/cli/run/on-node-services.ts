@@ -1,14 +1,13 @@
 /** `--deployment node-services` on this machine. */
+import { availableParallelism } from 'node:os';
 import { inputError } from '../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
+import { readOpenFileLimit } from '../../../base/runtime/open-files.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import type { RetrySettings } from '../../../cluster/processes/retry.ts';
-import { NODE_SERVICE } from '../../../simulation/estimate/costs.ts';
-import type { SimulationRequest } from '../../../simulation/plan/index.ts';
-import {
-  MAX_LOCAL_NODE_SERVICES,
-  validateForNodeServices,
-} from '../../../simulation/plan/node-services.ts';
+import { type Packing, packNodeServices } from '../../../simulation/estimate/packing.ts';
+import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
+import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
 import { type DeploymentSpec, hasNodeServices } from '../../../simulation/requests/deployment.ts';
 import {
   deploymentFlags,
@@ -42,26 +41,47 @@ export function findNodeDeployment(
   return hasNodeServices(last) ? last : null;
 }
 
-/** Returns the executors that start a process for each node. */
+/** Decides how the nodes of all plans share local processes. Throws GossipError `input` if they cannot run here. */
+export function packLocalNodes(
+  plans: readonly SimulationPlan[],
+  { nodesPerHost }: DeploymentSpec,
+): Packing {
+  for (const plan of plans) validateForNodeServices(plan);
+  const graphs = new Set(plans.flatMap(({ graphs }) => graphs.map(({ source }) => source.graph)));
+  return packNodeServices([...graphs], nodesPerHost, {
+    cores: availableParallelism(),
+    memory: getMemoryLimits().memory,
+    openFiles: readOpenFileLimit(),
+  });
+}
+
+/**
+ * Returns the executors that start node services on this machine.
+ *
+ * @param mustRun whether to repeat runs if all are stored already. Kept nodes always do
+ */
 export function onLocalNodeServices(
-  { keep }: DeploymentSpec,
+  deployment: DeploymentSpec,
   retry: RetrySettings,
+  mustRun: boolean,
 ): CommandExecutors {
+  const { keep } = deployment;
+  let packing: Packing;
   let provider: LocalNodes | undefined;
   return {
-    isKept: keep !== undefined,
+    mustRun: mustRun || keep !== undefined,
+    idleText: 'no node service was started',
     refuse(plans) {
-      const fitting = Math.floor(getMemoryLimits().memory / NODE_SERVICE.processBytes);
-      for (const plan of plans)
-        validateForNodeServices(plan, Math.min(fitting, MAX_LOCAL_NODE_SERVICES));
+      packing ??= packLocalNodes(plans, deployment);
     },
-    async createExecutor() {
+    async createExecutor(onStarting) {
       // The clients take longer to load than many simulations in memory take to run.
       const { createLocalNodes } = await import('../../../cluster/node-runner/local-nodes.ts');
       const { createNodeExecutor } = await import('../../../cluster/node-runner/executor.ts');
-      provider = createLocalNodes();
-      return createNodeExecutor(provider, retry);
+      provider = createLocalNodes(packing, { notice: retry.notice, onStarting });
+      return createNodeExecutor(provider, retry, onStarting);
     },
+    describe: () => provider!.describe(),
     async finish() {
       if (keep === undefined) return 0;
       const { keepNodes } = await import('./keep-nodes.ts');

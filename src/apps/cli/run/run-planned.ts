@@ -44,9 +44,12 @@ import {
   type SelectedRun,
   selectRun,
 } from './select-run.ts';
+import { checkRepeatedRuns, describeExecuted, describeSkipped } from './stored-runs.ts';
 
 /** The hosts or node services of a command. */
 export interface CommandExecutors extends RemoteExecutors {
+  /** Describes the node services that were used, as in "34 node services in 2 processes". */
+  describe?(): string;
   /** Called after the answer is printed. Returns the exit code. */
   finish?(): Promise<number>;
   /** Called at the end, even after a failure. */
@@ -137,6 +140,7 @@ export async function runPlanned(
     signal,
     step,
     move,
+    pause,
     end,
     countWith,
     ...runs
@@ -145,6 +149,7 @@ export async function runPlanned(
     const notice = withoutRepeats((text) => runs.notice(render(text, spell)));
     for (const { warnings } of plans) warnings.forEach(notice);
     warnOfSize(plans, flags, notice);
+    pause('preparing');
     processes = resolveExecutors(asked, notice);
     processes?.refuse(plans);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
@@ -184,27 +189,31 @@ export async function runPlanned(
       signal,
       notice,
       describeRepeat: (place) => describeRepeat(plans, place, flags),
+      onMeasured: () => pause(null),
+      onStarting: pause,
       onRun(_, wasExecuted) {
-        step();
+        step(wasExecuted);
         if (wasExecuted) countdown.step();
         else skipped++;
         if (countdown.sentence !== null) onProgress(0);
       },
     });
     if (failure !== null) throw failure;
+    await checkRepeatedRuns(simulations, storage, { signal, notice });
     end();
     for (const text of simulations.flatMap(({ manifest }) => describeOutdated(manifest) ?? []))
       notice(text);
     if (skipped > 0)
-      console.error(
-        `gossip: skipped ${skipped} of ${countRuns(plans)} runs, which were already finished`,
-      );
+      console.error(`gossip: ${describeSkipped(simulations, skipped, processes?.idleText)}`);
     // The advice that comes with the table is about measuring, and would mislead the reader of a check.
     if (!checked || flags.format !== 'table' || flags.explain) {
       const code = await print(simulations, { ...answer, check: checked?.result }, storage, signal);
       verdictCode ||= code ?? 0;
     }
     checked?.print();
+    const executed =
+      processes?.describe && describeExecuted(simulations, skipped, processes.describe);
+    if (executed) console.error(executed);
     printResults(storage, plans);
   }
 

@@ -12,7 +12,11 @@ import {
   findRunnerWarnings,
   readRunnerEnvironment,
 } from '../../../cluster/node-runner/environment.ts';
-import { createNodeExecutor, type NodeProvider } from '../../../cluster/node-runner/executor.ts';
+import {
+  createNodeExecutor,
+  type NodeProvider,
+  rejectOlderNodes,
+} from '../../../cluster/node-runner/executor.ts';
 import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runner/from-graph.ts';
 import { stopNodes } from '../../../cluster/node-runner/node-group.ts';
 import { runOnNodes } from '../../../cluster/node-runner/run.ts';
@@ -71,6 +75,10 @@ export async function runPlanOnNodeServices(
 ): Promise<number> {
   const { hosts = [], deployment, retries = DEFAULT_RETRIES } = flags;
   rejectMismatchedFlags({ deployment }, flags);
+  if (flags.nodesPerHost !== undefined)
+    throw inputError(
+      '--nodes-per-host does not apply to node services that are running already: remove the flag',
+    );
   const nodes = await findNodeServices(hosts, identity);
   const provider: NodeProvider = {
     connect: ({ graph }, signal) =>
@@ -79,7 +87,10 @@ export async function runPlanOnNodeServices(
   };
   try {
     const code = await runFromFlags(paths, flags, (_, notice) => ({
-      refuse: (plans) => void orderByGraph(requireOneGraph(plans).source.graph, nodes),
+      idleText: 'nothing ran on the node services',
+      refuse: (plans) =>
+        rejectOlderNodes(plans[0], orderByGraph(requireOneGraph(plans).source.graph, nodes)),
+      describe: () => formatCount(nodes.length, 'node service'),
       createExecutor: async () => createNodeExecutor(provider, { retries, notice }),
     }));
     if (code === 0 && flags.stop) (await stopNodes(nodes)).forEach(notice);
@@ -225,7 +236,7 @@ async function runAndPrint(
           timestamp: timestamp(new Date()),
           signal,
           notice,
-          onRun: step,
+          onRun: () => step(),
         };
         rows = await runOnNodes(simulation, nodes, options);
         if (flags.stop) (await stopNodes(nodes)).forEach(notice);

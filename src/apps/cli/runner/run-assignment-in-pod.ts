@@ -32,8 +32,10 @@ import {
   VARIABLES_PATH,
   VARIABLES_TLS_PORT,
 } from '../../../cluster/kubernetes/operator/names.ts';
-import { variablesPage } from '../../../cluster/kubernetes/runner/variables-page.ts';
-import type { Variables } from '../../../cluster/node-service/variables.ts';
+import {
+  type PodVariables,
+  variablesPage,
+} from '../../../cluster/kubernetes/runner/variables-page.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
@@ -101,7 +103,7 @@ async function openAndRun(
   { progress, log, signal, open }: PodContext,
 ): Promise<AssignmentResult> {
   const strategies = await openAssignedCode(assignment, flags);
-  let variables: readonly Variables[] | null = null;
+  let variables: PodVariables | null = null;
   const pages = await serveRunnerPages(progress, flags.port ?? PROGRESS_PORT, () => variables);
   open.push(() => pages.close());
   const tracing = await openTracing('gossip-runner', log);
@@ -214,7 +216,7 @@ function parseWorkerIndex(text = '0'): number {
 export function serveRunnerPages(
   progress: ProgressTracker,
   port: number,
-  readVariables: () => readonly Variables[] | null = () => null,
+  readVariables: () => PodVariables | null = () => null,
 ): Promise<ServedPages> {
   const metrics = metricsText(runnerMetrics(progress));
   const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);

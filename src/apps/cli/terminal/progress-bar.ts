@@ -1,17 +1,16 @@
-import cliProgress, { MultiBar, Presets } from 'cli-progress';
+import { MultiBar, Presets } from 'cli-progress';
 import { visible } from '../../../base/text/index.ts';
 import { indented } from './print.ts';
+import type { TerminalProgress } from './progress.ts';
+import { createProgressState } from './progress-state.ts';
 import { openTerminal } from './visible-output.ts';
 
 /** Creates a terminal progress bar that counts up to `total` runs and shows the remaining time. */
-export function createProgressBar(total: number) {
+export function createProgressBar(total: number): TerminalProgress {
   const bars = new MultiBar(
     {
       stream: openTerminal(),
-      format(options, params, payload) {
-        const format = `{bar} {finished} of {total} runs, ${payload.left ?? '{eta_formatted}'} left`;
-        return cliProgress.Format.Formatter({ ...options, format }, params, payload);
-      },
+      format: '{bar} {text}',
       clearOnComplete: true,
       // A hidden cursor would stay hidden if a signal terminated the process.
       hideCursor: false,
@@ -22,21 +21,21 @@ export function createProgressBar(total: number) {
     },
     Presets.shades_classic,
   );
-  const bar = bars.create(total, 0, { finished: 0 });
-  let finished = 0;
-  let begun = 0;
-  const show = () => bar.update(Math.min(total, finished + begun), { finished });
+  const state = createProgressState(total);
+  const bar = bars.create(total, 0, { text: state.describe() });
+
+  function withRedraw<Args extends unknown[]>(change: (...args: Args) => void) {
+    return (...args: Args): void => {
+      change(...args);
+      bar.update(state.value(), { text: state.describe() });
+    };
+  }
+
   return {
-    step() {
-      finished++;
-      show();
-    },
-    move(runs: number, left?: string) {
-      begun = runs;
-      bar.update({ left });
-      show();
-    },
-    say: (line: string) => bars.log(`${indented(visible(line))}\n`),
+    step: withRedraw(state.step),
+    pause: withRedraw(state.pause),
+    move: withRedraw(state.move),
+    say: (line) => bars.log(`${indented(visible(line))}\n`),
     stop: () => bars.stop(),
   };
 }

@@ -5,8 +5,10 @@ import { indented } from './print.ts';
 
 /** Shows progress on standard error while simulations run. */
 export interface TerminalProgress {
-  /** Counts one more finished run. */
-  step(): void;
+  /** Counts one more finished run. Only one that was executed (the default) tells how long the others will take. */
+  step(wasExecuted?: boolean): void;
+  /** Shows another activity in place of the remaining time, until it is called with null. Its time is not counted. */
+  pause(activity: string | null): void;
   /**
    * Updates the progress of the unfinished runs. `runs` is the sum of the completed fractions of these runs. For
    * example, it is 1 if two runs are each half finished.
@@ -25,20 +27,23 @@ export interface TerminalProgress {
  */
 export async function createProgress(total: number): Promise<TerminalProgress> {
   if (!process.stderr.isTTY)
-    return { step() {}, move() {}, say: (line) => console.error(indented(line)), stop() {} };
+    return {
+      step() {},
+      pause() {},
+      move() {},
+      say: (line) => console.error(indented(line)),
+      stop() {},
+    };
   // Imported lazily, so that commands in scripts start faster.
   const { createProgressBar } = await import('./progress-bar.ts');
   return createProgressBar(total);
 }
 
 /** Reports the progress of runs to the terminal. */
-export interface WatchedRuns {
+export interface WatchedRuns extends Pick<TerminalProgress, 'step' | 'pause' | 'move'> {
   /** Aborts when the user interrupts the runs. */
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;
-  /** Counts one more finished run. */
-  step(): void;
-  readonly move: TerminalProgress['move'];
   /** Sets how to count the stored runs after an early end. They include those that the command has not come to yet. */
   countWith(countStored: () => Promise<number>): void;
   /**
@@ -74,10 +79,11 @@ export async function watchRuns(
     await execute({
       signal,
       notice: (text) => progress.say(`gossip: ${render(text, spellFlag)}`),
-      step() {
+      step(wasExecuted) {
         finished++;
-        progress.step();
+        progress.step(wasExecuted);
       },
+      pause: progress.pause,
       move: progress.move,
       countWith(count) {
         countStored = count;

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import {
-  type Difference,
   drawSample,
   findSimulations,
   finishedRuns,
+  formatDifference,
   type ResultsLocation,
   repeatRuns,
   type StoredRun,
@@ -172,8 +172,4 @@ async function* findRepeatableRuns(
       `${formatCount(withoutManifest, 'simulation')} cannot be repeated: without a manifest, the seed is unknown`,
     );
   }
-}
-
-function formatDifference({ key, where, stored, repeated }: Difference, verb: string): string {
-  return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, ${verb} ${repeated}`;
 }

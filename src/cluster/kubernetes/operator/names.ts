@@ -93,9 +93,26 @@ export function findQueueName(labels: Labels = {}): string | null {
 export const HOST_PORT = 50051;
 export const PEER_PORT = 50052;
 
+/** The ports of a host, or of the first node service in a pod. Each further node adds 1 to both. */
+export interface PodPorts {
+  readonly port: number;
+  readonly peerPort: number;
+}
+
+/**
+ * The ranges of a pod with up to 1,000 node services. They are below the ports that Linux gives to connections, one of
+ * which could otherwise take a node's port.
+ */
+const PACKED_PORTS: PodPorts = { port: 20_000, peerPort: 21_000 };
+
+/** Returns the ports of the first node of a pod, which is also its only one by default. */
+export function nodeServicePorts(nodesPerHost = 1): PodPorts {
+  return nodesPerHost === 1 ? { port: HOST_PORT, peerPort: PEER_PORT } : PACKED_PORTS;
+}
+
 /** The host name of the runner of node services, within the domain of their Service. */
 export const RUNNER_HOSTNAME = 'runner';
-/** The path at which that runner serves the variables of the node whose index is in the query: `?node=3`. */
+/** The path at which that runner serves the variables of a node, as in `?node=3`, or of all nodes of a pod: `?pod=3`. */
 export const VARIABLES_PATH = '/variables';
 /** The port of that path with TLS. Without TLS, it is on `PROGRESS_PORT`. */
 export const VARIABLES_TLS_PORT = 8443;

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { type DeploymentSpec, hasNodeServices } from '../../../simulation/requests/deployment.ts';
 
 const count = z.int().min(0);
 const MAX_TEXT_LENGTH = 2000;
@@ -51,6 +52,7 @@ const ending = z.union([
     runs: count,
     cutOff: count.optional(),
     late: count.optional(),
+    idle: z.boolean().optional(),
   }),
 ]);
 
@@ -60,6 +62,17 @@ export type TerminationMessage = z.infer<typeof ending>;
 /** The suggested fix for late runs, in which overloaded hosts fell behind their clocks. */
 export const LATE_FIX =
   'give the hosts more CPU (raise spec.pod.resources.requests.cpu and set no CPU limit), put fewer nodes on each host (nodesPerHost), use dedicated machines (spec.pod.nodeSelector), or reduce the traffic';
+
+/** Says that the runners of some of a Simulation's graphs have found all their runs in the storage. */
+export function describeSkippedGraphs(
+  skipped: number,
+  total: number,
+  deployment: DeploymentSpec,
+): string {
+  const which = skipped < total ? ` on ${skipped} of ${total} graphs` : '';
+  const pods = hasNodeServices(deployment) ? 'node services' : 'hosts';
+  return `all runs${which} were already stored, so none of them ran on the ${pods}`;
+}
 
 /** Parses a pod's response from /progress. Returns null if the response is not valid progress. */
 export function parseProgress(text: string): JobProgress | null {

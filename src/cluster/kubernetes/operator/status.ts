@@ -86,6 +86,11 @@ export const simulationStatus = z.strictObject({
   completionTime: time.optional().describe('when the Simulation completed or failed'),
   graphs: z.strictObject(part).optional().describe('number of finished graphs'),
   runs: z.strictObject(part).optional().describe('number of finished runs, on all graphs'),
+  skippedGraphs: count
+    .optional()
+    .describe(
+      'number of graphs whose runs were all stored already, so that nothing ran on their hosts or node services',
+    ),
   lateRuns: count
     .optional()
     .describe(
@@ -94,7 +99,7 @@ export const simulationStatus = z.strictObject({
   hosts: z
     .strictObject({ ready: count.describe('number ready'), total: part.total })
     .optional()
-    .describe('number of ready hosts, node services or workers of the current graph'),
+    .describe('number of ready pods with hosts, node services or workers of the current graph'),
   kept: z
     .strictObject({
       until: time.describe('when the node services are removed'),

@@ -2,10 +2,10 @@ import type { Message } from '../../../base/errors/index.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { Identity } from '../../host/client/index.ts';
-import type { Variables } from '../../node-service/variables.ts';
 import type { ClusterHosts } from './cluster-hosts.ts';
 import type { ReadGraph } from './graphs.ts';
 import type { ProgressTracker } from './progress.ts';
+import type { PodVariables } from './variables-page.ts';
 
 /** The dependencies and settings needed to execute an assignment. */
 export interface AssignmentDependencies {
@@ -27,7 +27,7 @@ export interface AssignmentDependencies {
   readonly hostPort: number;
   readonly lookup: ClusterHosts['lookup'];
   /** Makes the variables of node services available to their pods. */
-  readonly serveVariables: (variables: readonly Variables[]) => void;
+  readonly serveVariables: (variables: PodVariables) => void;
   readonly progress: ProgressTracker;
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;

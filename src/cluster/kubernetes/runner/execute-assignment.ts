@@ -46,6 +46,8 @@ export interface AssignmentResult {
   readonly cutOff?: number;
   /** Number of live runs in which a host fell behind its clock. Absent until the simulation is complete. */
   readonly late?: number;
+  /** Present if all runs were stored already, so that nothing ran on the hosts or node services. */
+  readonly idle?: true;
 }
 
 const DEFAULT_LEASE_TIMEOUT_MS = 5000;
@@ -86,8 +88,9 @@ export async function executeAssignment(
   };
   const leases = createWorkerLeases(assignment, plan, { ...dependencies, signal }, onFound);
   let isComplete = false;
+  let hasExecuted = false;
   try {
-    await runSimulations([plan], {
+    const [{ repeated }] = await runSimulations([plan], {
       storage,
       // Compute the graph measures exactly, even if that takes long. The Simulation explicitly requested the algorithm
       // that needs them, and there is no user here to ask for confirmation.
@@ -102,7 +105,8 @@ export async function executeAssignment(
       partOf: () => part,
       partsOf: leases && ((_, size) => leases.parts(size)),
       onMeasured: () => progress.update({ measured: true }),
-      onRun(row) {
+      onRun(row, wasExecuted) {
+        hasExecuted ||= wasExecuted;
         const first = indexOfRun(plan, row);
         onFound({ first, end: first + 1 });
         if (row.is_late) notice(describeLateRun(row, plan));
@@ -113,7 +117,15 @@ export async function executeAssignment(
     const cutOff = plan.endsCutOff ? await countRunsWith('cut_off', storage, folder) : 0;
     const late = plan.spec.live ? await countRunsWith('is_late', storage, folder) : undefined;
     const runs = finished.now().ofShare;
-    return { folder, runs, ...(cutOff && { cutOff }), ...(late !== undefined && { late }) };
+    const idle = hosts !== null && !hasExecuted && repeated === undefined;
+    if (idle) notice(`all runs were already finished, so ${hosts.executors.idleText}`);
+    return {
+      folder,
+      runs,
+      ...(cutOff && { cutOff }),
+      ...(late !== undefined && { late }),
+      ...(idle && { idle }),
+    };
   } finally {
     failed.abort(new Error('the executor is closed'));
     await hosts?.end();

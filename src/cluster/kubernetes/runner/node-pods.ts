@@ -2,12 +2,12 @@ import pLimit from 'p-limit';
 import { inputError } from '../../../base/errors/index.ts';
 import type { Assignment } from '../../../simulation/manifests/index.ts';
 import {
-  MAX_NODE_SERVICES,
+  describeNodeServices,
   validateForNodeServices,
 } from '../../../simulation/plan/node-services.ts';
 import { connectToPlanned, waitForNode } from '../../node-runner/connect.ts';
 import { createNodeExecutor, type NodeProvider } from '../../node-runner/executor.ts';
-import { createNodeVariables } from '../../node-runner/node-variables.ts';
+import { createNodeVariables, groupByHost } from '../../node-runner/node-variables.ts';
 import {
   allOrClose,
   type ConnectedNode,
@@ -15,12 +15,12 @@ import {
   SHORT_DEADLINE,
 } from '../../node-service/client.ts';
 import { formatAddress } from '../../transport/address.ts';
-import { PEER_PORT } from '../operator/names.ts';
+import { nodeServicePorts } from '../operator/names.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { hostNames } from './dns.ts';
 import { type AssignedPods, RETRIES } from './hosts.ts';
 
-/** The number of pods to wait for concurrently. Pods start in the order of their indexes. */
+/** The number of nodes to wait for concurrently. Pods start in the order of their indexes. */
 const CONCURRENCY = 16;
 
 /**
@@ -30,39 +30,38 @@ const CONCURRENCY = 16;
 export function openNodePods(
   play: Extract<Assignment['play'], { on: 'hosts' }>,
   namespace: string,
-  {
-    identity,
-    domain,
-    hostPort: port,
-    lookup,
-    serveVariables,
-    progress,
-    notice,
-  }: AssignmentDependencies,
+  { identity, domain, lookup, serveVariables, progress, notice }: AssignmentDependencies,
 ): AssignedPods {
+  const { nodesPerHost } = play;
   let nodes: readonly ConnectedNode[] = [];
   progress.update({ hosts: play.hosts });
   const provider: NodeProvider = {
     async connect(origin, signal) {
       closeAll(nodes);
       const { name, graph } = origin.graph.source;
-      if (graph.nodeCount !== play.hosts) {
+      const { nodeCount } = graph;
+      const stated = play.nodeServices?.nodes ?? play.hosts;
+      if (nodeCount !== stated) {
         throw inputError(
-          `the simulated part of the graph ${name} has ${graph.nodeCount} nodes, but its Graph states ${play.hosts}, and each node needs its own pod: store a connected graph, and give its size in spec.source.nodes`,
+          `the simulated part of the graph ${name} has ${nodeCount} nodes, but its Graph states ${stated}, for which the pods were made: store a connected graph, and give its size in spec.source.nodes`,
         );
       }
       const names = hostNames({ ...play, namespace }, play.hosts, domain);
-      const variables = createNodeVariables(
-        origin,
-        names.map((host) => ({ host, port, peerPort: PEER_PORT })),
-      );
-      serveVariables(variables);
+      const { port, peerPort } = nodeServicePorts(nodesPerHost);
+      const addresses = Array.from({ length: nodeCount }, (_, node) => ({
+        host: names[Math.floor(node / nodesPerHost)],
+        port: port + (node % nodesPerHost),
+        peerPort: peerPort + (node % nodesPerHost),
+      }));
+      const variables = createNodeVariables(origin, addresses);
+      serveVariables(groupByHost(variables, nodesPerHost));
       const begin = performance.now();
-      let hostsReady = 0;
-      progress.update({ hostsReady });
+      let reached = 0;
+      progress.update({ hostsReady: 0 });
 
       async function reach(node: number): Promise<ConnectedNode> {
-        const address = formatAddress({ host: await lookup(names[node]), port });
+        const { host, port } = addresses[node];
+        const address = formatAddress({ host: await lookup(host), port });
         const connected = await connectToPlanned(
           variables[node].HOSTNAME,
           address,
@@ -70,17 +69,17 @@ export function openNodePods(
           signal,
           SHORT_DEADLINE,
         );
-        progress.update({ hostsReady: ++hostsReady });
+        progress.update({ hostsReady: Math.floor((++reached * play.hosts) / nodeCount) });
         return connected;
       }
 
       const limit = pLimit(CONCURRENCY);
       const end = begin + play.startDeadlineSeconds * 1000;
       nodes = await allOrClose(
-        names.map((_, node) => limit(() => waitForNode(() => reach(node), end, signal))),
+        addresses.map((_, node) => limit(() => waitForNode(() => reach(node), end, signal))),
       );
       notice(
-        `all ${nodes.length} node services are ready after ${((performance.now() - begin) / 1000).toFixed(1)} s`,
+        `all ${describeNodeServices([nodeCount], nodesPerHost, 'pod')} are ready after ${((performance.now() - begin) / 1000).toFixed(1)} s`,
       );
       return nodes;
     },
@@ -88,8 +87,9 @@ export function openNodePods(
   };
   return {
     executors: {
-      isKept: play.nodeServices?.isKept,
-      refuse: ([plan]) => validateForNodeServices(plan, MAX_NODE_SERVICES),
+      mustRun: play.nodeServices?.isKept,
+      idleText: 'no node service was started',
+      refuse: ([plan]) => validateForNodeServices(plan),
       createExecutor: async () => createNodeExecutor(provider, { retries: RETRIES, notice }),
     },
     end: provider.close,

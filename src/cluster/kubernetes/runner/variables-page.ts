@@ -4,19 +4,28 @@ import { formatVariables } from '../../node-runner/node-variables.ts';
 import type { Variables } from '../../node-service/variables.ts';
 import { TOKEN_HEADER, tokensMatch } from '../../transport/token.ts';
 
+/** The variables of node services, by pod. */
+export type PodVariables = readonly (readonly Variables[])[];
+
 /**
- * Answers a pod that asks for its file of variables.
+ * Answers a pod that asks for the variables of its nodes: as a file for one node, or as a JSON list for a pod.
  *
- * @param variables of all nodes; null until the runner has computed them
+ * @param variables of all nodes, by pod; null until the runner has computed them
  */
 export function variablesPage(
   { url = '', headers }: IncomingMessage,
   token: string,
-  variables: readonly Variables[] | null,
+  variables: PodVariables | null,
 ): Page {
   if (!tokensMatch(token, `${headers[TOKEN_HEADER] ?? ''}`))
     return textPage(`send the token in the header ${TOKEN_HEADER}\n`, 401);
   if (variables === null) return textPage('the runner has not computed them yet\n', 503);
-  const found = variables[Number(/\?node=(\d+)$/.exec(url)?.[1])];
+  const [, kind, index] = /\?(node|pod)=(\d+)$/.exec(url) ?? [];
+  if (kind === 'pod') {
+    const nodes = variables[Number(index)];
+    if (nodes === undefined) return textPage('there is no such pod\n', 404);
+    return { status: 200, type: 'application/json', body: JSON.stringify(nodes) };
+  }
+  const found = variables.flat()[Number(index)];
   return found ? textPage(formatVariables(found)) : textPage('there is no such node\n', 404);
 }

@@ -56,7 +56,7 @@ async function following(
     const said: string[] = [];
     const ended: EndedSimulation[] = [];
     let runs = 0;
-    const progress = { step: () => runs++, say: (line: string) => said.push(line), stop() {} };
+    const progress = { step: () => runs++, say: (line: string) => said.push(line), pause() {} };
     const over = follow(begun, cluster, 'n', { progress, signal, ended, silence });
     over.catch(() => {});
     const seen = async () => {

@@ -19,6 +19,8 @@ const OPERATOR_TIMEOUTS = { warning: 5000, longest: 30_000 };
 interface FollowProgress {
   /** Counts one more finished run. */
   step(): void;
+  /** Shows another activity in place of the remaining time, until it is called with null. */
+  pause(activity: string | null): void;
   say(line: string): void;
 }
 
@@ -88,6 +90,8 @@ export async function follow(
     followed.status = status;
     const how = readSimulationEnd(status);
     if (how !== null) end(one, status, how);
+    const isRunning = states.values().some(({ status }) => status.state === 'Running');
+    progress.pause(isRunning ? null : 'waiting for pods');
   }
 
   const watch = watchAll(cluster, SIMULATION, {

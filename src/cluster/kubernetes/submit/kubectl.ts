@@ -1,7 +1,7 @@
 import { shellWord } from '../../../base/text/index.ts';
 import { listAccessCommands } from '../../node-runner/access.ts';
 import type { Cluster } from '../api/index.ts';
-import { createObjectNames, HOST_PORT, JOB_INDEX, JOB_NAME } from '../operator/names.ts';
+import { createObjectNames, JOB_INDEX, JOB_NAME, nodeServicePorts } from '../operator/names.ts';
 
 /**
  * Returns the kubectl command that deletes the given objects. If the user chose a kubeconfig context, the command
@@ -19,19 +19,28 @@ export function deleteCommand(
 
 /** The local port that leads to the first node. */
 const FIRST_FORWARDED_PORT = 18101;
-/** Each forwarded pod needs a process of kubectl. */
-const MAX_FORWARDED_PODS = 100;
+/** Each node may need a process of kubectl, and its address must fit into the Simulation's status. */
+const MAX_FORWARDED_NODES = 100;
 
 /** Returns the commands, for a POSIX shell, that reach the kept node services of a Simulation's last graph. */
 export function listPodAccessCommands(
   simulation: { readonly name: string; readonly namespace: string; readonly uid: string },
   graphs: readonly { readonly nodes: number }[],
-  isEncrypted: boolean,
-  context?: string,
+  {
+    isEncrypted,
+    context,
+    nodesPerHost = 1,
+  }: { readonly isEncrypted: boolean; readonly context?: string; readonly nodesPerHost?: number },
 ): string[] {
   const { hosts, secret } = createObjectNames(simulation, graphs.length - 1);
   const { nodes } = graphs.at(-1)!;
-  const count = Math.min(nodes, MAX_FORWARDED_PODS);
+  const count = Math.min(nodes, MAX_FORWARDED_NODES);
+  const perPod = Math.min(nodesPerHost, count);
+  const { port } = nodeServicePorts(nodesPerHost);
+  const forwards =
+    perPod === 1
+      ? `$((${FIRST_FORWARDED_PORT} + i)):${port}`
+      : `$(for j in $(seq 0 ${perPod - 1}); do echo $((${FIRST_FORWARDED_PORT} + ${perPod} * i + j)):$((${port} + j)); done)`;
   const chosen = context === undefined ? [] : ['--context', context];
   const kubectl = ['kubectl', '-n', simulation.namespace, ...chosen].map(shellWord).join(' ');
   const addresses = Array.from(
@@ -50,9 +59,9 @@ export function listPodAccessCommands(
   return [
     ...(count < nodes ? [`# These commands reach the first ${count} of the ${nodes} nodes.`] : []),
     '# The port-forwards run in the background. To end all jobs of this shell: kill $(jobs -p)',
-    `for i in $(seq 0 ${count - 1}); do`,
+    `for i in $(seq 0 ${Math.ceil(count / perPod) - 1}); do`,
     `  pod=$(${kubectl} get pod -o name --field-selector status.phase=Running -l ${JOB_NAME}=${hosts},${JOB_INDEX}=$i)`,
-    `  ${kubectl} port-forward $pod $((${FIRST_FORWARDED_PORT} + i)):${HOST_PORT} >/dev/null &`,
+    `  ${kubectl} port-forward $pod ${forwards} >/dev/null &`,
     'done',
     `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null ${isEncrypted ? '--insecure https' : 'http'}://${addresses[0]}/healthz`,
     ...(isEncrypted ? saveKeys : []),

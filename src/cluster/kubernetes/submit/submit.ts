@@ -148,7 +148,7 @@ function followExisting(found: RawSimulation, { notice }: SubmitOptions): Parsed
   const { name, status } = parsed;
   notice(
     status.state === 'Complete'
-      ? msg`${name} already exists and is complete; use another ${setting('name')} to run it again`
+      ? msg`${name} already exists and is complete, so no pod is started; use another ${setting('name')} to run it again`
       : `${name} already exists; following it`,
   );
   return parsed;

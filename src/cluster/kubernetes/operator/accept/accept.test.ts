@@ -244,6 +244,11 @@ test('refuses what node services cannot run, without loading custom code', async
     (await accepted({ algorithm: 'mine' }, [graph('a')], [], nodes)).message,
     '3 node services',
   );
+  assert.match(
+    (await accepted({}, [graph('a')], [unlisted('big', 200)], { ...nodes, nodesPerHost: 50 }))
+      .message,
+    '4 node service pods',
+  );
   for (const [fields, stored, message] of [
     [
       { aggregate: 'mean' },
@@ -252,7 +257,7 @@ test('refuses what node services cannot run, without loading custom code', async
     ],
     [{ protocol: 'mine' }, [], 'do not support "protocol: mine"'],
     [{}, [unlisted('big', 1001)], 'at most 1,000 node services'],
-    [{}, [unlisted('big', 101)], 'set "deployment: hosts" and "nodesPerHost: 2"'],
+    [{}, [unlisted('big', 101)], 'set "nodesPerHost: 2"'],
   ]) {
     assert.match((await refused(fields, [graph('a')], stored, nodes)).message, message);
   }

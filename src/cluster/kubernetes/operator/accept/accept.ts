@@ -26,7 +26,6 @@ import {
   withSeed,
 } from '../../../../simulation/plan/index.ts';
 import {
-  MAX_NODE_SERVICES,
   rejectTooManyNodeServices,
   validateForNodeServices,
 } from '../../../../simulation/plan/node-services.ts';
@@ -100,12 +99,8 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
     : await planWithCustomProtocol(plannableSpec, request, strategies);
   if (hasNodeServices(deployment)) {
     // The plan has a stand-in for a custom protocol.
-    validateForNodeServices(
-      { ...plan, spec: { ...plan.spec, protocol: spec.protocol } },
-      MAX_NODE_SERVICES,
-    );
-    for (const { name, nodes } of unlisted)
-      rejectTooManyNodeServices(name, nodes, MAX_NODE_SERVICES);
+    validateForNodeServices({ ...plan, spec: { ...plan.spec, protocol: spec.protocol } });
+    for (const { name, nodes } of unlisted) rejectTooManyNodeServices(name, nodes);
   }
   if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(

@@ -183,7 +183,11 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
       let decision = self.decide({ ...more, lookups: given }, name);
       while (decision.lookup !== undefined) {
         const { lookup } = decision;
-        const known: Observation['lookups'] = { unscheduled: ALL_SCHEDULED, ...lookups };
+        const known: Observation['lookups'] = {
+          unscheduled: ALL_SCHEDULED,
+          ending: null,
+          ...lookups,
+        };
         if (!Object.hasOwn(known, lookup)) throw new Error(`nobody answers ${lookup}`);
         given[lookup] = known[lookup];
         decision = self.decide({ ...more, lookups: given }, name);

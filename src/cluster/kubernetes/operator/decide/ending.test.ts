@@ -99,4 +99,19 @@ for (const [what, end] of [
   });
 }
 
+test('says on how many graphs nothing ran, because their runs were stored', () => {
+  const all = started([3, 3, 3]);
+  for (const [graph, idle] of [true, undefined, true].entries()) {
+    all.setJob('runner', over('Complete'), { graph });
+    all.reconcile({ ending: { folder: 'f', runs: 1, idle } });
+    all.reconcile();
+  }
+  const { skippedGraphs, conditions } = all.get().status;
+  assert.is(skippedGraphs, 2);
+  assert.match(
+    conditions.find(({ type }) => type === 'Complete').message,
+    'all runs on 2 of 3 graphs were already stored, so none of them ran on the hosts',
+  );
+});
+
 test.run();

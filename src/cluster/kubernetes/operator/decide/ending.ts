@@ -14,8 +14,7 @@ import { createObjectNames } from '../names.ts';
 import { onHosts } from '../objects/blueprint.ts';
 import { isEncrypted } from '../objects/secret.ts';
 import type { Decision, Observation } from '../observation.ts';
-import { LATE_FIX, type RunnerProblem } from '../runner-messages.ts';
-import { isLive } from '../simulation.ts';
+import { describeSkippedGraphs, LATE_FIX, type RunnerProblem } from '../runner-messages.ts';
 import { NEXT_GRAPH, type SimulationStatus } from '../status.ts';
 import {
   createDecision,
@@ -32,10 +31,10 @@ export function ending(context: DecisionContext): Decision | null {
   const { observed, hosts, executor, noun } = context;
   const { ending, missing, crash } = observed.lookups;
   if (executor !== undefined && isComplete(executor)) {
-    // Only the pod's termination message has the numbers of cut-off runs and late runs. Look up that message if the
-    // Simulation can have such runs.
+    // Only the pod's termination message has the numbers of cut-off runs and late runs, and says whether the hosts were
+    // idle. Look up that message if the Simulation can have any of these.
     const isNeeded =
-      context.status.results === undefined || mayBeCutOff(observed) || isLive(observed.simulation);
+      context.onHosts || context.status.results === undefined || mayBeCutOff(observed);
     if (ending === undefined && isNeeded) return needsLookup('ending');
     return decideGraphDone(context);
   }
@@ -78,7 +77,11 @@ function decideGraphDone(context: DecisionContext): Decision {
     done: Math.round((runs.total * done) / graphs.total),
     total: runs.total,
   };
+  const { ending } = observed.lookups;
+  const isSkipped = ending && 'idle' in ending && ending.idle;
+  const skippedGraphs = isSkipped ? (status.skippedGraphs ?? 0) + 1 : status.skippedGraphs;
   const changes: Partial<SimulationStatus> = {
+    ...(skippedGraphs && { skippedGraphs }),
     graphs: { done, total: graphs.total },
     runs: runCounts,
     hosts: undefined,
@@ -96,12 +99,14 @@ function decideGraphDone(context: DecisionContext): Decision {
   const many = graphs.total === 1 ? 'a graph' : `${graphs.total} graphs`;
   const what = runCounts === undefined ? many : `${runCounts.total} runs on ${many}`;
   const where = changes.results === undefined ? '' : `; results in ${changes.results}`;
-  const { ending } = observed.lookups;
+  const skipped = skippedGraphs
+    ? `; ${describeSkippedGraphs(skippedGraphs, graphs.total, context.deployment)}`
+    : '';
   const cutOff = ending && 'cutOff' in ending ? ending.cutOff : 0;
   const note = cutOff && runCounts ? `; ${cutOffText(cutOff, runCounts.total)}` : '';
   const lateRuns = ending && 'late' in ending ? ending.late : undefined;
   const late = lateRuns ? `; ${describeLateRuns(lateRuns)}` : '';
-  const why = { reason: 'Complete', message: `completed ${what}${note}${late}${where}` };
+  const why = { reason: 'Complete', message: `completed ${what}${skipped}${note}${late}${where}` };
   const completionTime = observed.now.toISOString();
   const { keep } = context.deployment;
   const kept =
@@ -109,7 +114,7 @@ function decideGraphDone(context: DecisionContext): Decision {
       ? undefined
       : {
           until: new Date(observed.now.getTime() + microseconds(keep) / 1000).toISOString(),
-          commands: `${listPodAccessCommands(observed.simulation, status.accepted, isEncrypted(context)).join('\n')}\n`,
+          commands: `${listPodAccessCommands(observed.simulation, status.accepted, { ...context.deployment, isEncrypted: isEncrypted(context) }).join('\n')}\n`,
         };
   const over = buildStatus(observed, 'Complete', why, {
     ...changes,

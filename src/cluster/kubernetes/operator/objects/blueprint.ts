@@ -1,13 +1,18 @@
 import type { SimulationSpec } from '../../../../model/settings.ts';
 import type { PodResources } from '../../../../simulation/estimate/index.ts';
 import type { Assignment } from '../../../../simulation/manifests/assignment.ts';
-import { resolveNodesPerHost } from '../../../../simulation/requests/deployment.ts';
+import {
+  hasNodeServices,
+  resolveNodesPerHost,
+} from '../../../../simulation/requests/deployment.ts';
 import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import type { Metadata } from '../../api/index.ts';
 import {
   createObjectNames,
   LABELS,
   MANAGER,
+  nodeServicePorts,
+  type PodPorts,
   SEED_ANNOTATION,
   START_ANNOTATION,
   simulationLabel,
@@ -87,6 +92,15 @@ export function resolveDeployment(
 export function countPods(deployment: DeploymentSpec, nodes: number): number {
   if (!onHosts(deployment)) return deployment.parallelism ?? 1;
   return Math.ceil(nodes / (deployment.nodesPerHost ?? 1));
+}
+
+/** Returns the first ports of a pod with nodes, and how many of each kind it has. */
+export function listPodPorts(
+  deployment: DeploymentSpec,
+  nodes: number,
+): PodPorts & { readonly count: number } {
+  const servers = hasNodeServices(deployment) ? (deployment.nodesPerHost ?? 1) : 1;
+  return { ...nodeServicePorts(servers), count: Math.min(servers, nodes) };
 }
 
 /** Returns how long pods may take to start, in seconds. */

@@ -49,7 +49,9 @@ export function createBlueprint(
   const live = spec.live
     ? liveResources(size, deployment.nodesPerHost!, namedViews(spec), isModule)
     : null;
-  const special = hasNodeServices(deployment) ? nodeServiceResources() : live?.host;
+  const special = hasNodeServices(deployment)
+    ? nodeServiceResources(size, deployment.nodesPerHost)
+    : live;
   return {
     ...settings,
     simulation: { name, namespace, uid },
@@ -61,9 +63,9 @@ export function createBlueprint(
     graph,
     startTime,
     resources: onHosts(deployment)
-      ? (special ?? hostResources(size, deployment.nodesPerHost))
+      ? (special?.host ?? hostResources(size, deployment.nodesPerHost))
       : workerResources(size, keepsObjects(spec), namedViews(spec), isModule),
-    runnerResources: live?.runner ?? runnerResources(size, countPods(deployment, size.nodes)),
+    runnerResources: special?.runner ?? runnerResources(size, countPods(deployment, size.nodes)),
   };
 }
 

@@ -9,7 +9,7 @@ import {
   VARIABLES_PATH,
   VARIABLES_TLS_PORT,
 } from '../names.ts';
-import { type Blueprint, countPods, namesFor, startDeadlineOf } from './blueprint.ts';
+import { type Blueprint, countPods, listPodPorts, namesFor, startDeadlineOf } from './blueprint.ts';
 import {
   buildJob,
   type ContainerParts,
@@ -47,8 +47,9 @@ function nodeServiceCommand(blueprint: Blueprint, domain: string): Command {
   const runner = isEncrypted(blueprint)
     ? `https://${RUNNER_HOSTNAME}.${service}:${VARIABLES_TLS_PORT}`
     : `http://${RUNNER_HOSTNAME}.${service}:${PROGRESS_PORT}`;
+  const query = (blueprint.deployment.nodesPerHost ?? 1) === 1 ? 'node' : 'pod';
   return {
-    args: ['node', '--variables', `${runner}${VARIABLES_PATH}?node=$(JOB_COMPLETION_INDEX)`],
+    args: ['node', '--variables', `${runner}${VARIABLES_PATH}?${query}=$(JOB_COMPLETION_INDEX)`],
     env: [
       { name: 'REQUIRE_TOKEN', value: 'True' },
       ...(blueprint.deployment.strategies
@@ -59,18 +60,20 @@ function nodeServiceCommand(blueprint: Blueprint, domain: string): Command {
 }
 
 /**
- * Returns the Indexed Job that runs the hosts or node services. The pod with index k runs host k or node k. The pods
- * have a startup probe but no liveness probe, because a busy pod must not be killed and the runner already detects
- * unresponsive ones.
+ * Returns the Indexed Job that runs the hosts or node services. The pod with index k has the kth range of nodes. The
+ * pods have a startup probe but no liveness probe, because a busy pod must not be killed and the runner already detects
+ * unresponsive ones. The probe calls a pod's first node, which starts last.
  *
  * @param domain the cluster's DNS domain
  */
 export function hostsJob(blueprint: Blueprint, domain = DEFAULT_DOMAIN): Job {
   const names = namesFor(blueprint);
-  const hosts = countPods(blueprint.deployment, blueprint.graphs[blueprint.graph].nodes);
+  const { nodes } = blueprint.graphs[blueprint.graph];
+  const hosts = countPods(blueprint.deployment, nodes);
   const encrypted = isEncrypted(blueprint);
   const code = customCodeParts(blueprint.deployment);
   const credentials = { secretName: names.secret, items: credentialFiles(blueprint, 'host') };
+  const { port, peerPort } = listPodPorts(blueprint.deployment, nodes);
   const isNodeService = hasNodeServices(blueprint.deployment);
   const { args, env } = isNodeService ? nodeServiceCommand(blueprint, domain) : HOST_COMMAND;
   return buildJob(blueprint, names.hosts, {
@@ -98,15 +101,15 @@ export function hostsJob(blueprint: Blueprint, domain = DEFAULT_DOMAIN): Job {
           },
         ],
         ports: [
-          { name: 'grpc', containerPort: HOST_PORT },
-          { name: 'peers', containerPort: PEER_PORT },
+          { name: 'grpc', containerPort: port },
+          { name: 'peers', containerPort: peerPort },
         ],
         resources: mergeResources(blueprint.resources, blueprint.deployment.pod?.resources),
         startupProbe: {
           // The kubelet's gRPC probes do not support TLS.
           ...(encrypted
-            ? { httpGet: { path: '/healthz', port: HOST_PORT, scheme: 'HTTPS' } }
-            : { grpc: { port: HOST_PORT } }),
+            ? { httpGet: { path: '/healthz', port, scheme: 'HTTPS' } }
+            : { grpc: { port } }),
           timeoutSeconds: 5,
           periodSeconds: STARTUP_PERIOD,
           // Keep probing until the start deadline. If the hosts have not started by then, the operator removes all pods

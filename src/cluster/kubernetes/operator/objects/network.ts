@@ -1,9 +1,10 @@
 import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
 import type { NetworkPolicy, Service } from '../../api/index.ts';
-import { HOST_PORT, PEER_PORT, PROGRESS_PORT, VARIABLES_TLS_PORT } from '../names.ts';
+import { PROGRESS_PORT, VARIABLES_TLS_PORT } from '../names.ts';
 import {
   type Blueprint,
   createLabels,
+  listPodPorts,
   namesFor,
   onHosts,
   ownedMetadata,
@@ -22,6 +23,10 @@ const DNS_PORTS = [
  * even before a host is ready. Node services also find each other and their runner through it.
  */
 export function hostsService(blueprint: Blueprint): Service {
+  const { port, peerPort } = listPodPorts(
+    blueprint.deployment,
+    blueprint.graphs[blueprint.graph].nodes,
+  );
   return {
     apiVersion: 'v1',
     kind: 'Service',
@@ -33,8 +38,8 @@ export function hostsService(blueprint: Blueprint): Service {
         ? createLabels(blueprint)
         : podLabels(blueprint, 'host'),
       ports: [
-        { name: 'grpc', port: HOST_PORT },
-        { name: 'peers', port: PEER_PORT },
+        { name: 'grpc', port },
+        { name: 'peers', port: peerPort },
       ],
     },
   };
@@ -53,14 +58,20 @@ export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
   const pods = (component: 'host' | 'runner') => [
     { podSelector: { matchLabels: podLabels(blueprint, component) } },
   ];
-  const port = (number: number) => [{ protocol: 'TCP', port: number }];
+  const range = (port: number, count = 1) => [
+    { protocol: 'TCP', port, ...(count > 1 && { endPort: port + count - 1 }) },
+  ];
+  const { port, peerPort, count } = listPodPorts(
+    blueprint.deployment,
+    blueprint.graphs[blueprint.graph].nodes,
+  );
   const hosts = onHosts(blueprint.deployment);
   const nodes = hasNodeServices(blueprint.deployment);
   const variablesPort = isEncrypted(blueprint) ? VARIABLES_TLS_PORT : PROGRESS_PORT;
   const egress = [
-    { to: pods('host'), ports: port(PEER_PORT) },
+    { to: pods('host'), ports: range(peerPort, count) },
     // Hosts get IP addresses from the runner, so they need no DNS.
-    ...(nodes ? [{ to: pods('runner'), ports: port(variablesPort) }, { ports: DNS_PORTS }] : []),
+    ...(nodes ? [{ to: pods('runner'), ports: range(variablesPort) }, { ports: DNS_PORTS }] : []),
   ];
   return {
     apiVersion: 'networking.k8s.io/v1',
@@ -71,8 +82,8 @@ export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
       policyTypes: hosts ? ['Ingress', 'Egress'] : ['Ingress'],
       ingress: hosts
         ? [
-            { from: pods('runner'), ports: port(HOST_PORT) },
-            { from: pods('host'), ports: port(PEER_PORT) },
+            { from: pods('runner'), ports: range(port, count) },
+            { from: pods('host'), ports: range(peerPort, count) },
           ]
         : [],
       ...(hosts && { egress }),

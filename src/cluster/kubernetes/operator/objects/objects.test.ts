@@ -342,4 +342,22 @@ test('pods take a module from their image, and the assignment has its hash', () 
   assert.is(parseAssignment(text, 'x').moduleSha256, moduleSha256);
 });
 
+test('pods with several node services have ranges of ports, and get all their variables at once', () => {
+  const of = blueprint({ deployment: 'node-services', nodesPerHost: 10, tls: false });
+  const job = hostsJob(of);
+  const [{ args, startupProbe }] = podOf(job).containers;
+  assert.is(job.spec.completions, 5);
+  assert.match(args[2], /variables\?pod=\$\(JOB_COMPLETION_INDEX\)$/);
+  assert.equal(startupProbe.grpc, { port: 20_000 });
+  const ranges = (rules) => rules.map(({ ports: [{ port, endPort }] }) => [port, endPort]);
+  const { ingress, egress } = networkPolicy(of).spec;
+  assert.equal(ranges(ingress), [
+    [20_000, 20_009],
+    [21_000, 21_009],
+  ]);
+  assert.equal(ranges(egress)[0], [21_000, 21_009]);
+  const inOnePod = blueprint({ deployment: 'node-services', nodesPerHost: 1e6 });
+  assert.equal(ranges(networkPolicy(inOnePod).spec.ingress)[0], [20_000, 20_040]);
+});
+
 test.run();

@@ -66,7 +66,10 @@ export function buildAssignment(blueprint: Blueprint): Assignment {
         service: names.hosts,
         startDeadlineSeconds: startDeadlineOf(deployment),
         ...(hasNodeServices(deployment) && {
-          nodeServices: { isKept: deployment.keep !== undefined && graph === graphs.length - 1 },
+          nodeServices: {
+            isKept: deployment.keep !== undefined && graph === graphs.length - 1,
+            nodes: graphs[graph].nodes,
+          },
         }),
       }
     : { on: 'memory', workers: countPods(deployment, 0) };

@@ -1,0 +1,35 @@
+/** `gossip node --with-parent --variables -`, the process of a local runner's node services. */
+import { createInterface } from 'node:readline';
+import type { ServedNodes } from '../../../cluster/node-service/index.ts';
+
+/**
+ * Serves the nodes that the parent process asks for. Each line of standard input is a JSON list with the variables of
+ * nodes, which replace the current ones. Once they listen, it prints the port of the first, or 0 for an empty list.
+ * `stopped` rejects if nodes cannot start.
+ */
+export function followParent(
+  start: (nodes: readonly NodeJS.ProcessEnv[]) => Promise<ServedNodes>,
+): ServedNodes {
+  const { GOSSIP_TOKEN, REQUIRE_TOKEN } = process.env;
+  const stopped = Promise.withResolvers<unknown>();
+  let current: ServedNodes | undefined;
+
+  async function follow(): Promise<void> {
+    for await (const line of createInterface({ input: process.stdin })) {
+      const nodes: NodeJS.ProcessEnv[] = JSON.parse(line);
+      await current?.stop(0);
+      current = undefined;
+      if (nodes.length > 0)
+        current = await start(nodes.map((node) => ({ ...node, GOSSIP_TOKEN, REQUIRE_TOKEN })));
+      current?.stopped.then(stopped.resolve, stopped.reject);
+      console.log(JSON.stringify({ port: current?.port ?? 0 }));
+    }
+  }
+
+  follow().catch((error) => {
+    // An open input would keep the process alive, and its parent waiting.
+    process.stdin.removeAllListeners().destroy();
+    stopped.reject(error);
+  });
+  return { port: 0, stopped: stopped.promise, stop: async (deadline) => current?.stop(deadline) };
+}

@@ -1,0 +1,64 @@
+/** What a command tells users about the runs that it found in the storage, and those that it executed. */
+import { GossipError, type Message } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+
+/**
+ * Compares the runs that node services have repeated with the stored ones.
+ *
+ * @throws GossipError `failed` if one differs
+ */
+export async function checkRepeatedRuns(
+  simulations: readonly CompletedSimulation[],
+  storage: Storage,
+  options: { readonly signal: AbortSignal; readonly notice: (text: Message) => void },
+): Promise<void> {
+  for (const { plan, repeated } of simulations) {
+    if (repeated === undefined) continue;
+    const { compareLastRun, formatDifference } = await import('../../../analysis/results/index.ts');
+    const { manifest, result } = repeated;
+    const difference = await compareLastRun(storage, { plan, manifest, ...options }, result);
+    if (difference === null) continue;
+    throw new GossipError(
+      'failed',
+      `the node services repeated the last run of ${plan.name}, and it differs from the stored one: ${formatDifference(difference)}. Nothing was overwritten; gossip verify shows whether a simulation in memory differs too`,
+    );
+  }
+}
+
+/**
+ * Says how many runs were skipped, and what hosts or node services did if that was all of them.
+ *
+ * @param idleText see `RemoteExecutors`
+ */
+export function describeSkipped(
+  simulations: readonly CompletedSimulation[],
+  skipped: number,
+  idleText?: string,
+): string {
+  const total = countRuns(simulations.map(({ plan }) => plan));
+  const text = `skipped ${skipped} of ${total} runs, which were already finished`;
+  if (skipped < total || idleText === undefined) return text;
+  if (simulations[0].repeated === undefined) return `${text}, so ${idleText}`;
+  const which = simulations.length === 1 ? 'the last one' : 'the last one of each simulation';
+  return `${text}; the node services repeated ${which}, with the stored result`;
+}
+
+/**
+ * Returns the sentence that says which runs the node services have executed, or null if there are none.
+ *
+ * @param describeNodes see `CommandExecutors.describe`
+ */
+export function describeExecuted(
+  simulations: readonly CompletedSimulation[],
+  skipped: number,
+  describeNodes: () => string,
+): string | null {
+  const total = countRuns(simulations.map(({ plan }) => plan));
+  const repeated = simulations.filter(({ repeated }) => repeated !== undefined).length;
+  const executed = total - skipped + repeated;
+  if (executed === 0) return null;
+  const share = executed < total ? `${executed.toLocaleString('en')} of ` : '';
+  return `${repeated > 0 ? 'Repeated' : 'Ran'} ${share}${formatCount(total, 'run')} on ${describeNodes()}.`;
+}
