@@ -15,7 +15,7 @@ suite_bench-memory() {
   measure 'measures of graphs beside graphology-metrics' node bench/graphology-metrics.ts
 }
 
-suite bench-sockets long 55 'deno minio' 'exchanges over TCP, node services, silent connections, half an hour of runs'
+suite bench-sockets long 80 'deno minio data' 'exchanges over TCP, node services, silent connections, half an hour of runs'
 suite_bench-sockets() {
   measure 'sockets' npm run --silent bench -- --sockets
   measure 'node services and their runner' npm run --silent bench -- --node-services

@@ -8,6 +8,7 @@ import { readResources } from '../src/simulation/requests/index.ts';
 import { startMinio } from '../testing/minio.ts';
 import { type Program, startNodeGraph } from '../testing/node-graph.ts';
 import { readCpuTime, readPeakMemory } from '../testing/process-figures.ts';
+import { measureGnutella, measureKarate } from './local-nodes.ts';
 
 const ROOT = join(import.meta.dirname!, '..');
 const RUNS = 60;
@@ -24,7 +25,8 @@ const SMALL_GRAPH = graphFromEdges(
   Uint32Array.of(0, 0, 0, 1, 0, 3, 0, 4, 3, 4, 0, 2, 3, 6, 4, 5, 1, 3, 0, 7),
 );
 
-interface Sample {
+/** One measurement of a row. */
+export interface Sample {
   readonly figures: Readonly<Record<string, number>>;
   /** Must be the same in all samples. */
   readonly results?: string;
@@ -46,6 +48,13 @@ export const NODE_SERVICE_ROWS: Readonly<Record<string, (checkout: string) => Pr
     return measureJob(graphs[0].graph, onNode(checkout));
   },
   '12-nodes-deno': (checkout) => measureJob(SMALL_GRAPH, onDeno(checkout)),
+  karate: (checkout) => measureKarate(checkout, []),
+  // Another checkout is measured with its default, because it may be unable to pack nodes.
+  'karate-packed': (checkout) =>
+    measureKarate(checkout, checkout === ROOT ? ['--nodes-per-host', '34'] : []),
+  '1000-nodes': (checkout) => measureGnutella(checkout, 'default'),
+  '1000-nodes-memory': (checkout) =>
+    measureGnutella(checkout, 'betweenness_weighted_complex_memory'),
   calls: (checkout) => measureCalls(onNode(checkout)),
   'calls-deno': (checkout) => measureCalls(onDeno(checkout)),
   'calls-connect': (checkout) => measureCalls(onNode(checkout), 'http://'),

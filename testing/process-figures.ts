@@ -29,9 +29,26 @@ export function figuresOf(pid: number): Figures {
 
 /** Returns the CPU time of all threads of a process, in milliseconds, to the nearest 10. Throws as `figuresOf` does. */
 export function readCpuTime(pid: number): number {
-  const [, fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ');
-  const [user, system] = fields.split(' ').slice(11, 13).map(Number);
+  const [user, system] = readTicks(pid);
   return (user + system) * 10;
+}
+
+/** Returns the same for all descendants of this process that have ended. */
+export function readChildrenCpuTime(): number {
+  const [, , user, system] = readTicks(process.pid);
+  return (user + system) * 10;
+}
+
+function readTicks(pid: number): number[] {
+  const [, fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ');
+  return fields.split(' ').slice(11, 15).map(Number);
+}
+
+/** Returns only `Figures.memory`, which is quick even for a process with thousands of sockets. */
+export function readPss(pid: number): number {
+  return (
+    Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))![1]) * 1024
+  );
 }
 
 /** Returns the largest resident set that a process has had, in bytes. Throws as `figuresOf` does. */
