@@ -11,7 +11,7 @@ if (major < 22 || (major === 22 && minor < 18)) {
 Or run "npm run package" in a checkout and install the resulting tarball, which needs no scripts.`);
   process.exitCode = 2;
 } else {
-  if (isNodeService()) preferLittleMemory();
+  if (isNodeService() && !process.argv.includes('--packed')) preferLittleMemory();
   const {
     HOME,
     LOCALAPPDATA,
@@ -35,8 +35,9 @@ function isNodeService() {
 }
 
 /**
- * A node service computes little, and a machine runs dozens, so keep its heap small and skip V8's largest compiler. Call
- * this before enabling the compile cache, which has a folder for each set of flags. Deno ignores the flags.
+ * A node service computes little, and a machine runs dozens, so keep its heap small and skip V8's largest compiler. That
+ * would cost a process with many nodes a third more CPU time. Call this before enabling the compile cache, which has a
+ * folder for each set of flags. Deno ignores the flags.
  */
 function preferLittleMemory() {
   const v8 = process.getBuiltinModule('node:v8');

@@ -1,7 +1,7 @@
 import type { Http2ServerResponse } from 'node:http2';
-import { isEmptyCall, sendMessage } from './empty-calls.ts';
 import type { AdmittedHandler } from './gate/gate.ts';
 import type { HttpRequest } from './handler.ts';
+import { isEmptyCall, sendMessage } from './native-grpc.ts';
 import { healthPage } from './pages.ts';
 
 /** With an empty request, this method asks about the whole process. */

@@ -98,23 +98,18 @@ export async function waitForConnected<Node extends DrivenNode>(
 /**
  * Connects to a node that this runner's plan has configured.
  *
- * @param connectDeadline of the first call, in milliseconds
  * @throws GossipError if it does not answer, or if another server has the address
  */
 export async function connectToPlanned(
   name: string,
   address: string,
-  { token, credentials }: Identity,
-  signal: AbortSignal,
-  connectDeadline = CALL_DEADLINE,
+  settings: Identity & Pick<NodeCallSettings, 'connectDeadline' | 'isDirect' | 'signal'>,
 ): Promise<ConnectedNode> {
   const { client, state } = await connectToNode(address, {
     peerDescription: `the node ${quoted(name)} at ${address}`,
     deadline: CALL_DEADLINE,
-    connectDeadline,
-    credentials,
-    readToken: () => token,
-    signal,
+    readToken: () => settings.token,
+    ...settings,
   });
   if (state?.name === name) return { address, client, state };
   client.close();

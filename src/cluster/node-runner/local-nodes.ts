@@ -35,7 +35,7 @@ export function createLocalNodes(
   { processes, nodesPerHost, note }: Packing,
   { notice, onStarting }: Pick<RunOptions, 'notice' | 'onStarting'>,
 ): LocalNodes {
-  const kind = describeChildren();
+  const kind = describeChildren(nodesPerHost > 1);
   const nodeCounts: number[] = [];
   let started: Children | undefined;
   let latest: MeasuredPlanGraph | undefined;
@@ -94,9 +94,11 @@ export function createLocalNodes(
       const limit = pLimit(CONCURRENT_CONNECTIONS);
       nodes = await allOrClose(
         variables.map(({ HOSTNAME }, node) =>
-          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, { token }, signal).finally(
-            onConnect,
-          ),
+          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, {
+            token,
+            signal,
+            isDirect: true,
+          }).finally(onConnect),
         ),
       );
       return nodes;
@@ -107,17 +109,17 @@ export function createLocalNodes(
   };
 }
 
-function describeChildren(): ChildKind {
+function describeChildren(isPacked: boolean): ChildKind {
   // A variable of the user's shell, such as ALGORITHM, is meant for other nodes.
   const inherited = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !Object.hasOwn(NODE_VARIABLES.shape, name)),
   );
-  // The nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
+  // Single nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
   delete inherited.NODE_COMPILE_CACHE;
   return {
     command: 'node',
     advice: msg`use ${setting({ deployment: 'memory' })}`,
-    args: ['--variables', '-'],
+    args: ['--variables', '-', ...(isPacked ? ['--packed'] : [])],
     environment: { ...inherited, REQUIRE_TOKEN: 'True' },
   };
 }

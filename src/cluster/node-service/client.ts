@@ -55,6 +55,10 @@ export interface NodeCallSettings
   extends Pick<CallerSettings, 'peerDescription' | 'deadline' | 'credentials'> {
   /** The deadline of the first call, in milliseconds. Default: `deadline`. */
   readonly connectDeadline?: number;
+  /** The token to send at once, if the node is known to require it. */
+  readonly token?: string;
+  /** Whether no proxy can be between this process and the node, so that one stream may last. */
+  readonly isDirect?: boolean;
   /** Returns the token, or an empty string. It is called only if the node asks for one. */
   readonly readToken: () => string;
   /** The environment variable with the token, for messages. */
@@ -115,7 +119,10 @@ export async function connectToNode(
     }
   }
 
-  return connect(parseEndpoint(address).url === undefined ? createCaller : createConnectCaller);
+  return connect(
+    parseEndpoint(address).url === undefined ? createCaller : createConnectCaller,
+    settings.token,
+  );
 }
 
 /**
@@ -165,7 +172,7 @@ export function closeAll(nodes: readonly { readonly client: NodeClient }[]): voi
 /** A caller that may lack streams. */
 type NodeCaller = Caller | Pick<Caller, 'unary' | 'close'>;
 
-function createNodeClient(caller: NodeCaller, settings: CallerSettings): NodeClient {
+function createNodeClient(caller: NodeCaller, settings: NodeCallSettings): NodeClient {
   let steps: StepStream | undefined;
 
   function createCall(method: DescMethodUnary): Unary<DescMethodUnary> {
@@ -180,7 +187,8 @@ function createNodeClient(caller: NodeCaller, settings: CallerSettings): NodeCli
   return {
     ...Object.fromEntries(methods.map(([name, method]) => [name, createCall(method)])),
     openStream() {
-      if ('stream' in caller) steps ??= openStepStream(caller, settings);
+      if ('stream' in caller)
+        steps ??= openStepStream(caller, settings, settings.isDirect ? Infinity : undefined);
     },
     nextPartner: () => steps?.nextPartner() ?? '',
     close: caller.close,

@@ -2,6 +2,7 @@ import module from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { rejectForeignPage } from '../http/gate/names.ts';
 import {
+  type AdmittedHandler,
   createGate,
   type GateRules,
   type HttpHandler,
@@ -87,25 +88,37 @@ export async function serveNode(
 
   /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
   async function load(): Promise<HttpHandler> {
-    const { createNodeSite } = await import('./site.ts');
     const { withDirectCalls } = await import('./steps/direct-calls.ts');
-    const { createCors, nodeHandler } = await import('../http/connect/index.ts');
+    const { createCors } = await import('../http/connect/cors.ts');
     // Node writes its cache only at an orderly exit, and nodes are often killed.
     module.flushCompileCache?.();
-    const site = createNodeSite(opened, () => stop().then(stopped.resolve, stopped.reject));
+    const { allowOrigins = [], pathPrefix } = settings;
+    let connect: Promise<AdmittedHandler> | undefined;
+    const callConnect: AdmittedHandler = async (...call) => {
+      connect ??= loadConnect();
+      return (await connect)(...call);
+    };
     const rules: GateRules = {
-      cors: createCors(site.allowOrigins),
+      cors: createCors(allowOrigins),
       certified: ca !== undefined,
       methods: { '/gossip.v1.StepService/TakeSteps': 'stream' },
       peerPath: EXCHANGE_PATH,
       judge: (request) =>
-        (trustsLoopback && rejectForeignPage(request, site.allowOrigins)) || 'unauthenticated',
+        (trustsLoopback && rejectForeignPage(request, allowOrigins)) || 'unauthenticated',
     };
-    const gate = createGate(rules, withDirectCalls(opened, nodeHandler(site)));
+    const gate = createGate(rules, withDirectCalls(opened, callConnect));
     return (request, response) => {
-      request.url = removePathPrefix(request.url ?? '', site.pathPrefix);
+      request.url = removePathPrefix(request.url ?? '', pathPrefix);
       return gate(request, response);
     };
+  }
+
+  /** Most nodes get only the direct calls of a runner, and their routes would take more memory than all else. */
+  async function loadConnect(): Promise<AdmittedHandler> {
+    const { createNodeSite } = await import('./site.ts');
+    const { nodeHandler } = await import('../http/connect/index.ts');
+    module.flushCompileCache?.();
+    return nodeHandler(createNodeSite(opened, () => stop().then(stopped.resolve, stopped.reject)));
   }
 
   try {

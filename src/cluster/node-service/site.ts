@@ -4,7 +4,6 @@ import {
   ConnectError,
   type HandlerContext,
   type Interceptor,
-  type MethodImpl,
   type ServiceImpl,
 } from '@connectrpc/connect';
 import {
@@ -27,12 +26,9 @@ import type { Metric } from '../telemetry/metrics.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
 import type { NodeController } from './controller.ts';
 import type { OpenedNode } from './open-node.ts';
-import { findProblems, type NodeSettings } from './settings.ts';
+import type { NodeSettings } from './settings.ts';
+import { configureNode } from './steps/configure.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
-
-const MAX_RUNNER_ID_LENGTH = 100;
-/** Keeps the number of a repetition within the uint32 of `NodeState`. */
-const MAX_SKIPPED_RUNS = 2 ** 31;
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
@@ -78,7 +74,11 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
       if (!settings.storage) router.service(StepService, implementStepService(opened), options);
       router.rpc(Gossip.method.history, () => readHistory(controller), options);
       router.rpc(Gossip.method.stopApplication, stopApplication, options);
-      router.rpc(NodeService.method.configureNode, implementConfigureNode(opened), options);
+      router.rpc(
+        NodeService.method.configureNode,
+        (request, { signal }) => configureNode(opened, request, () => signal.aborted),
+        options,
+      );
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         interceptors,
@@ -139,36 +139,6 @@ function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof
 function readHistory({ node }: NodeController): MessageInitShape<typeof HistoryResponseSchema> {
   return {
     valueEntries: node.history().map((value, participations) => ({ participations, value })),
-  };
-}
-
-function implementConfigureNode({
-  controller,
-  settings,
-}: OpenedNode): MethodImpl<typeof NodeService.method.configureNode> {
-  const { name, neighbors } = settings;
-  return async (request, { signal }) => {
-    const simulation = {
-      repetitions: request.repetitions ?? settings.repetitions,
-      seed: request.seed === undefined ? settings.seed : Number(request.seed),
-      graphHash: request.graphHash ?? settings.graphHash,
-      index: request.index ?? settings.index,
-    };
-    const runnerId = request.runnerId || crypto.randomUUID();
-    const { skippedRuns, isUniform, value } = request;
-    const problems = [...findProblems({ name, neighbors: [neighbors[0].name], ...simulation })];
-    if (runnerId.length > MAX_RUNNER_ID_LENGTH)
-      problems.push(
-        `runnerId is too long: it must have at most ${MAX_RUNNER_ID_LENGTH} characters`,
-      );
-    if (skippedRuns > MAX_SKIPPED_RUNS)
-      problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
-    if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
-    await controller.configure(
-      { ...simulation, runnerId, skippedRuns, isUniform, value },
-      () => signal.aborted,
-    );
-    return {};
   };
 }
 

@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { inputError, render } from '../../../base/errors/index.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
@@ -76,6 +76,8 @@ export function nodeCommand(done: (code: number) => void): Command {
       '--variables <file>',
       "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, STRATEGY_DIR, ALLOW_ORIGINS and GOSSIP_PATH_PREFIX; a pod gives the URL of its runner",
     )
+    // bin/gossip.js reads it, before this code is loaded.
+    .addOption(new Option('--packed', 'prefer speed to a small heap').hideHelp())
     .examples('gossip node --variables nodes/node-0.env');
   return serverOptions(command).action(async (flags: NodeFlags) => {
     const isNodeService =

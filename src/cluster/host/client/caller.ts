@@ -89,7 +89,11 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
   const namesRole =
     usesTls(endpoint, settings.credentials) && (url === undefined || isIP(host) > 0);
   const channel = createChannelCredentials(endpoint, settings.credentials);
-  const client = new Client(formatAddress(endpoint), channel, {
+  // The default scheme would create a DNS resolver even for an address.
+  const scheme = isIP(host) === 4 ? 'ipv4:' : '';
+  const client = new Client(scheme + formatAddress(endpoint), channel, {
+    // Nothing reads these statistics, which each call would update.
+    'grpc.enable_channelz': 0,
     'grpc.max_receive_message_length': MAX_MESSAGE_BYTES,
     'grpc.max_send_message_length': MAX_MESSAGE_BYTES,
     // Ignore proxy environment variables: they are meant for remote servers, not for simulation hosts.

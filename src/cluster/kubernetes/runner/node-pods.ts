@@ -62,13 +62,11 @@ export function openNodePods(
       async function reach(node: number): Promise<ConnectedNode> {
         const { host, port } = addresses[node];
         const address = formatAddress({ host: await lookup(host), port });
-        const connected = await connectToPlanned(
-          variables[node].HOSTNAME,
-          address,
-          identity,
+        const connected = await connectToPlanned(variables[node].HOSTNAME, address, {
+          ...identity,
           signal,
-          SHORT_DEADLINE,
-        );
+          connectDeadline: SHORT_DEADLINE,
+        });
         progress.update({ hostsReady: Math.floor((++reached * play.hosts) / nodeCount) });
         return connected;
       }

@@ -1,3 +1,5 @@
+import http2 from 'node:http2';
+import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, createClient } from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
@@ -94,6 +96,46 @@ onNode('an old stream is replaced between steps, and loses none', async ({ node 
 onNode('an unknown step is an invalid argument', async ({ url }) => {
   assert.is(await takeSteps(url, [99]).catch(({ code }) => code), Code.InvalidArgument);
 });
+
+/** Writes pieces of bytes to the stream, and returns the status and the bytes of the response. */
+async function writeRaw(url, pieces, headers) {
+  const session = http2.connect(url);
+  const stream = session.request({
+    ':method': 'POST',
+    ':path': '/gossip.v1.StepService/TakeSteps',
+    'content-type': 'application/grpc',
+    ...headers,
+  });
+  const status = Promise.withResolvers();
+  const readStatus = ({ 'grpc-status': code }) => code && status.resolve(Number(code));
+  const body = buffer(stream.on('response', readStatus).on('trailers', readStatus));
+  for (const piece of pieces)
+    await new Promise((resolve) => stream.write(Buffer.from(piece), resolve));
+  stream.end();
+  return Promise.all([status.promise, body]).finally(() => session.destroy());
+}
+
+onNode(
+  'the stream takes split and joined frames as Connect does, and rejects broken ones',
+  async ({ url }) => {
+    const read = [0, 0, 0, 0, 2, 8, Step.CURRENT_VALUE];
+    for (const [pieces, code] of [
+      [[read, read], 0],
+      [[[...read, ...read.slice(0, 3)], read.slice(3)], 0],
+      [[Array(3000).fill(read).flat()], 0],
+      [[read, read.slice(0, 6)], Code.InvalidArgument],
+      [[read, [0, 0, 0, 0, 1, 8]], Code.InvalidArgument],
+      [[[1, ...read.slice(1)]], Code.InvalidArgument],
+      [[[0, 0, 1, 0, 1, 0]], Code.ResourceExhausted],
+    ]) {
+      const [status, body] = await writeRaw(url, pieces);
+      assert.is(status, code);
+      // A stream with a deadline goes through Connect.
+      const [, expected] = await writeRaw(url, pieces, { 'grpc-timeout': '1H' });
+      assert.equal(body, expected);
+    }
+  },
+);
 
 onNode('after a failed step, calls are unary', async ({ client, partner }) => {
   await openStream(client);

@@ -56,16 +56,24 @@ export async function takeStep(
   }
 }
 
+/** Takes a step of the stream, whose response also announces the next partner. */
+export async function takeStreamedStep(
+  opened: OpenedNode,
+  step: Step,
+  isAbandoned: IsAbandoned,
+): ReturnType<typeof takeStep> {
+  const response = await takeStep(opened, step, isAbandoned);
+  return { ...response, nextPartner: opened.controller.node.nextPartner() ?? '' };
+}
+
 /** Returns the handler of the stream. */
 export function implementStepService(opened: OpenedNode): ServiceImpl<typeof StepService> {
   return {
     async *takeSteps(requests, { signal }) {
-      const { stopping, node } = opened.controller;
+      const { stopping } = opened.controller;
       // An idle stream would delay the node's exit.
-      for await (const { step } of untilAborted(requests, stopping)) {
-        const response = await takeStep(opened, step, () => signal.aborted);
-        yield { ...response, nextPartner: node.nextPartner() ?? '' };
-      }
+      for await (const { step } of untilAborted(requests, stopping))
+        yield await takeStreamedStep(opened, step, () => signal.aborted);
       if (stopping.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
     },
   };

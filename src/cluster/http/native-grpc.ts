@@ -1,0 +1,51 @@
+/** The frames of native gRPC, with which a server answers frequent, simple calls without Connect. */
+import type { Http2ServerResponse } from 'node:http2';
+import { type CallMessage, FRAME_PREFIX_BYTES } from './gate/message.ts';
+import type { HttpRequest } from './handler.ts';
+
+const EMPTY_FRAME = Buffer.alloc(FRAME_PREFIX_BYTES);
+
+/** The headers of a response. */
+export const GRPC_HEADERS = { 'content-type': 'application/grpc+proto' };
+
+/** Whether a request is native gRPC with binary messages. */
+export function isNativeGrpc({ httpVersionMajor, headers }: HttpRequest): boolean {
+  return (
+    httpVersionMajor === 2 && /^application\/grpc(\+proto)?$/.test(headers['content-type'] ?? '')
+  );
+}
+
+/** Whether a request is native gRPC with one empty, uncompressed message. */
+export function isEmptyCall(request: HttpRequest, message: CallMessage): boolean {
+  return isNativeGrpc(request) && message?.equals(EMPTY_FRAME) === true;
+}
+
+/** Returns the length of the frame at the start of some bytes, with its prefix. Without a whole prefix, returns its length. */
+export function measureFrame(bytes: Buffer): number {
+  return FRAME_PREFIX_BYTES + (bytes.length < FRAME_PREFIX_BYTES ? 0 : bytes.readUInt32BE(1));
+}
+
+/** Puts an encoded message into an uncompressed frame. */
+export function toFrame(message: Uint8Array): Buffer {
+  const frame = Buffer.concat([EMPTY_FRAME, message]);
+  frame.writeUInt32BE(message.length, 1);
+  return frame;
+}
+
+/** Ends a gRPC call with an encoded message and the status OK. */
+export function sendMessage(response: Http2ServerResponse, message: Uint8Array): void {
+  response.writeHead(200, GRPC_HEADERS);
+  response.addTrailers({ 'grpc-status': '0' });
+  response.end(toFrame(message));
+}
+
+/** Ends a gRPC call with a status. Its default is OK. */
+export function sendStatus(response: Http2ServerResponse, code = 0, text = ''): void {
+  const status = { 'grpc-status': `${code}`, 'grpc-message': encodeURIComponent(text) };
+  if (response.headersSent) response.addTrailers(status);
+  // Clients read a status only from the headers that end the stream, which those of `writeHead` would not.
+  else
+    for (const [name, value] of Object.entries({ ...GRPC_HEADERS, ...status }))
+      response.setHeader(name, value);
+  response.end();
+}
