@@ -62,7 +62,7 @@ suite_deno() {
 suite processes all 13 'deno page' 'hosts, node services and commands as processes on Node and Deno: same results, signals, lost hosts'
 suite_processes() {
   on_node_and_deno 'tests with processes' e2e/commands/ e2e/runs/
-  lines 'a process for each node service: same results, lost nodes, signals, --keep' node e2e/runs/node-services.ts
+  lines 'local node services: same results, packing, lost nodes, signals, --keep' node e2e/runs/node-services.ts
   check 'the same seed gives the same results in memory and on processes' node e2e/runs/same-traces.ts
   check 'every pair of protocol, clock, faults, strategy and other fields: the same rounds in memory and on processes' node e2e/runs/same-behavior.ts
   check 'SIGTERM stops every command while it is busy' node e2e/commands/ends.ts
@@ -119,11 +119,12 @@ suite_audit() {
   lines 'rankings over 20 seeds' node e2e/audit/run.ts --relations winners --requests 3
 }
 
-suite published all 2 'deno python data' 'public networks, and our runs and measures compared with published ones'
+suite published all 4 'deno python data' 'public networks, and our runs and measures compared with published ones'
 suite_published() {
   check 'measures agree with networkx' node e2e/graphs/measures.ts examples "$GOSSIP_DATA/published/graphs"
   check 'our runs agree with the published runs' npm run --silent published -- "$GOSSIP_DATA/published"
   check 'averaging on 10 community networks has the published rates' node e2e/published/averaging.ts "$GOSSIP_DATA/sirocchi/open.csv" 10 1
+  lines '1,000 node services on a published graph' node e2e/published/node-services.ts "$GOSSIP_DATA/published/graphs/gnutella-n1000-0.yaml"
   on_node_and_deno 'tests of public networks and of the original wire protocol' e2e/published/
 }
 

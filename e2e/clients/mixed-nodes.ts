@@ -2,9 +2,10 @@
 // same results under the current and the released runner. grpc.sh provides the arguments.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { symlinkSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { filesBelow, timeless } from '../../src/apps/cli/command.fixture.ts';
+import { filesBelow, gossip, timeless } from '../../src/apps/cli/command.fixture.ts';
+import { complete } from '../../src/graph/generators/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
 import { startNodeGraph } from '../../testing/node-graph.ts';
 import { check, exitCode } from '../../testing/report.ts';
@@ -56,4 +57,21 @@ for (const [what, programs] of [
     return [];
   });
 }
+
+await check('a released node is refused for --redraw run before anything is stored', async () => {
+  const { nodes, kill } = await startNodeGraph(complete(2), [current, released], {});
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'pair.txt'), '0 1\n');
+  const hosts = nodes.map(({ port }) => `127.0.0.1:${port}`);
+  const flags = `--deployment node-services --redraw run --hosts ${hosts} --results`.split(' ');
+  const { code, stderr } = await gossip(
+    'runner',
+    join(folder, 'pair.txt'),
+    ...flags,
+    folder,
+  ).finally(kill);
+  assert.match(stderr, /the node "job-g0-n1" at \S+ is too old.*--redraw graph/);
+  assert.deepEqual([code, Object.keys(filesBelow(folder))], [2, ['pair.txt']]);
+  return [];
+});
 process.exitCode = exitCode();

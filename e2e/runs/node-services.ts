@@ -1,9 +1,11 @@
 // node e2e/runs/node-services.ts: checks `gossip run --deployment node-services` with real processes, on Linux.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
+  commandLine,
   filesBelow,
   gossip,
   gossipWith,
@@ -12,7 +14,6 @@ import {
   timeless,
 } from '../../src/apps/cli/command.fixture.ts';
 import { childrenOf, gone } from '../../src/cluster/processes/processes.fixture.ts';
-import { openStrategies } from '../../src/simulation/plugins/index.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
@@ -60,30 +61,57 @@ async function checkSame(what, line) {
   });
 }
 
-const algorithms = openStrategies()
-  .names()
-  .filter((name) => !/^(edge_weighted|community_label_propagation)/.test(name));
-assert.equal(algorithms.length, 28);
 await checkSame(
-  'all 28 algorithms',
-  `${LABELS} --algorithm ${algorithms} --favor outside --factor 3 --repetitions 3`,
+  'all algorithms, with new start values in each run',
+  `${LABELS} --algorithm all --favor outside --factor 3 --repetitions 3`,
 );
 await checkSame(
   'a sweep of a custom strategy on two graphs, with pictures',
   `${LABELS} ${PATH} --strategies examples/strategies --algorithm low_degree_memory --parameter power=1,4 --repetitions 2 --visualize`,
 );
 await checkSame(
-  'karate on 34 processes',
-  `${KARATE} --algorithm betweenness_weighted --repetitions 5`,
+  '101 nodes, which are packed without a flag',
+  '--nodes 101 --algorithm default,betweenness_weighted_complex_memory --repetitions 3',
 );
 
-await check('a killed node changes no result', async () => {
-  const run = start(SWEEP);
-  await run.until(run.hasRun);
-  process.kill(childrenOf(run.child.pid)[1], 'SIGKILL');
-  assert.match(await run.finish(), /retrying the run/);
+/** Runs the command on node services, with a hard limit on open files. */
+function runWithFileLimit(limit, line) {
+  const flags = ['--deployment', 'node-services', '--results', temporaryFolder()];
+  const command = commandLine('run', ...line.split(' '), ...flags).flat();
+  return spawnSync('sh', ['-c', `ulimit -n ${limit} && exec "$@"`, 'sh', ...command], {
+    encoding: 'utf8',
+  });
+}
+
+await check('the limit on open files decides the number of processes', async () => {
+  const karate = `${KARATE} --algorithm betweenness_weighted --repetitions 5`;
+  for (const [limit, line, code, message] of [
+    [256, karate, 0, /^Ran 5 runs on 34 node services in 34 processes/m],
+    [150, karate, 0, /share processes.*^Ran 5 runs on 34 node services in [2-9] processes/ms],
+    [
+      256,
+      '--nodes 300',
+      2,
+      /do not fit on this machine: the runner would need up to 327 open files/,
+    ],
+  ]) {
+    const { status, stderr } = runWithFileLimit(limit, line);
+    assert.match(stderr, message);
+    assert.doesNotMatch(stderr, /retrying/);
+    assert.equal(status, code);
+  }
   return [];
 });
+
+for (const nodesPerHost of ['1', '2']) {
+  await check(`a killed process with up to ${nodesPerHost} nodes changes no result`, async () => {
+    const run = start(SWEEP, ['--nodes-per-host', nodesPerHost]);
+    await run.until(run.hasRun);
+    process.kill(childrenOf(run.child.pid)[0], 'SIGKILL');
+    assert.match(await run.finish(), /retrying the run/);
+    return [];
+  });
+}
 
 for (const signal of ['SIGINT', 'SIGKILL']) {
   await check(
@@ -134,4 +162,28 @@ await check(
     return existsSync(file) ? ['the token file is left'] : [];
   },
 );
+
+await check('StopApplication stops one node, and a process ends with its last', async () => {
+  const run = start(PATH, ['--keep', '10min', '--nodes-per-host', '3']);
+  const printed = await run.until((text) => /--hosts '.*'/.test(text));
+  const [, file, addresses] = /cat (\S+)\).*--hosts '(.*)'/s.exec(printed);
+  const pids = childrenOf(run.child.pid);
+  const headers = {
+    'content-type': 'application/json',
+    'gossip-token': readFileSync(file, 'utf8'),
+  };
+  try {
+    assert.equal(pids.length, 1);
+    for (const address of addresses.split(',')) {
+      await sleep(500);
+      const url = `http://${address}/gossip.Gossip/StopApplication`;
+      assert((await fetch(url, { method: 'POST', headers, body: '{}' })).ok);
+    }
+    await gone(pids);
+  } finally {
+    run.child.kill('SIGHUP');
+  }
+  await run.ended;
+  return [];
+});
 process.exitCode = exitCode();
