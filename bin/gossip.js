@@ -11,7 +11,7 @@ if (major < 22 || (major === 22 && minor < 18)) {
 Or run "npm run package" in a checkout and install the resulting tarball, which needs no scripts.`);
   process.exitCode = 2;
 } else {
-  if (isNodeService() && !process.argv.includes('--packed')) preferLittleMemory();
+  if (isNodeService() && !process.argv.includes('--large-heap')) preferLittleMemory();
   const {
     HOME,
     LOCALAPPDATA,

@@ -88,6 +88,7 @@ await check('the limit on open files decides the number of processes', async () 
   for (const [limit, line, code, message] of [
     [256, karate, 0, /^Ran 5 runs on 34 node services in 34 processes/m],
     [150, karate, 0, /share processes.*^Ran 5 runs on 34 node services in [2-9] processes/ms],
+    [1024, '--nodes 150 --repetitions 20', 0, /^Ran 20 runs on 150 node services in 4 processes/m],
     [
       256,
       '--nodes 300',

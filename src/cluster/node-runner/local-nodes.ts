@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import pLimit from 'p-limit';
 import { msg, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import type { Packing } from '../../simulation/estimate/packing.ts';
+import { MAX_BUSY_PROCESSES, type Packing } from '../../simulation/estimate/packing.ts';
 import { describeNodeServices } from '../../simulation/plan/node-services.ts';
 import type { MeasuredPlanGraph } from '../../simulation/run/executors/executor.ts';
 import type { RunOptions } from '../../simulation/run/run-options.ts';
@@ -35,7 +35,7 @@ export function createLocalNodes(
   { processes, nodesPerHost, note }: Packing,
   { notice, onStarting }: Pick<RunOptions, 'notice' | 'onStarting'>,
 ): LocalNodes {
-  const kind = describeChildren(nodesPerHost > 1);
+  const kind = describeChildren(nodesPerHost > 1 && processes <= MAX_BUSY_PROCESSES);
   const nodeCounts: number[] = [];
   let started: Children | undefined;
   let latest: MeasuredPlanGraph | undefined;
@@ -109,17 +109,18 @@ export function createLocalNodes(
   };
 }
 
-function describeChildren(isPacked: boolean): ChildKind {
+/** @param hasLargeHeap trades memory for speed, which only a few processes can afford */
+function describeChildren(hasLargeHeap: boolean): ChildKind {
   // A variable of the user's shell, such as ALGORITHM, is meant for other nodes.
   const inherited = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !Object.hasOwn(NODE_VARIABLES.shape, name)),
   );
-  // Single nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
+  // Most nodes have other V8 flags. With this variable, Node would choose their cache before they can set them.
   delete inherited.NODE_COMPILE_CACHE;
   return {
     command: 'node',
     advice: msg`use ${setting({ deployment: 'memory' })}`,
-    args: ['--variables', '-', ...(isPacked ? ['--packed'] : [])],
+    args: ['--variables', '-', ...(hasLargeHeap ? ['--large-heap'] : [])],
     environment: { ...inherited, REQUIRE_TOKEN: 'True' },
   };
 }

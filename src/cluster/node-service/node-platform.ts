@@ -6,6 +6,7 @@ import type { ClientCredentials } from '../tls/credentials.ts';
 import { type Endpoint, usesTls } from '../transport/endpoint.ts';
 import { EXCHANGE_PATH, type PostExchange } from './http.ts';
 import type { Platform } from './open-node.ts';
+import type { SocketBudget } from './tcp/budget.ts';
 import { createTcpTransport } from './tcp/tcp.ts';
 
 /**
@@ -13,9 +14,12 @@ import { createTcpTransport } from './tcp/tcp.ts';
  *
  * @param credentials for calling neighbors over HTTPS
  */
-export function createNodePlatform(credentials?: ClientCredentials): Platform {
+export function createNodePlatform(
+  credentials?: ClientCredentials,
+  budget?: SocketBudget,
+): Platform {
   return {
-    createTransport: createTcpTransport,
+    createTransport: (settings) => createTcpTransport(settings, budget),
     postExchange: createPost(credentials),
     openStrategies: ({ strategyDirectory }) =>
       openIsolatedStrategies(strategyDirectory ? [strategyDirectory] : []),

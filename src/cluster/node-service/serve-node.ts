@@ -18,6 +18,7 @@ import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { resolveOptions } from './settings.ts';
+import type { SocketBudget } from './tcp/budget.ts';
 import { findCallerHost } from './tcp/tcp.ts';
 
 /** How long shutdown may take, in milliseconds. This is longer than an exchange may take. */
@@ -57,11 +58,15 @@ export async function serveNode(
   options: ServeOptions,
   host?: string,
   credentials?: Credentials,
+  budget?: SocketBudget,
 ): Promise<ServedNode> {
   const settings = resolveOptions(options);
   const { log } = settings;
   const ca = credentials?.ca;
-  const platform = createNodePlatform(ca === undefined ? undefined : { ...credentials, ca });
+  const platform = createNodePlatform(
+    ca === undefined ? undefined : { ...credentials, ca },
+    budget,
+  );
   const opened = await openNode(settings, platform);
   const address = { host: host ?? findCallerHost(settings), port: options.port };
   // A foreign page knows no token, and a browser rejects a certificate for another name.
@@ -79,7 +84,7 @@ export async function serveNode(
   async function shutDown(end: number): Promise<void> {
     await Promise.race([
       opened.controller.stop(),
-      sleep(end - performance.now(), undefined, { ref: false }),
+      sleep(Math.max(end - performance.now(), 0), undefined, { ref: false }),
     ]);
     await opened.listener.close();
     await web.close(Math.max(end - performance.now(), MIN_DRAIN_MS));

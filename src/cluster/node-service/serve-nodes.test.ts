@@ -1,9 +1,14 @@
+import { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { listenOn } from '../http/listen.ts';
 import { findFreePorts } from '../transport/free-ports.ts';
 import { timedTest } from '../transport/within.fixture.ts';
 import { serveNodes } from './serve-nodes.ts';
+import { createSocketBudget } from './tcp/budget.ts';
+import { createTcpClient } from './tcp/client.ts';
+import { createTcpServer } from './tcp/server.ts';
 
 /** Returns the options of two neighbors, and their common log. */
 async function describePair() {
@@ -46,6 +51,31 @@ timedTest('StopApplication stops one node, and the last one ends them all', asyn
     await nodes.stop();
   }
 });
+
+timedTest(
+  'nodes keep only the connections that their budget allows, and lose no exchange',
+  async () => {
+    const budget = createSocketBudget(3);
+    const sockets = new Map();
+    const mayKeep = (socket) => sockets.set(socket, budget(socket)).get(socket);
+    const client = createTcpClient(undefined, mayKeep);
+    const servers = [0, 1, 2].map(() => createTcpServer((message) => message, mayKeep));
+    const host = '127.0.0.1';
+    const ports = await Promise.all(
+      servers.map(({ server }) => listenOn(server, { host, port: 0 }, '')),
+    );
+    for (const [value, port] of [...ports, ...ports].entries()) {
+      const message = { name: 'a', value };
+      assert.equal(await client.exchange({ host, port }, message), { kind: 'reply', message });
+    }
+    assert.equal([...sockets.values()].slice(0, 4), [true, true, true, false]);
+    while ([...sockets.keys()].filter(({ closed }) => !closed).length > 2) await setImmediate();
+    // The one end that was kept alone has closed too, which makes room.
+    while (!budget(new Socket())) await setImmediate();
+    client.close();
+    await Promise.all(servers.map(({ close }) => close()));
+  },
+);
 
 timedTest('a node that cannot start leaves no other behind', async () => {
   const { options, lines } = await describePair();

@@ -1,7 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { withDefaultSignals } from '../../base/runtime/index.ts';
+import { NODE_SERVICE } from '../../simulation/estimate/costs.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { type ServedNode, type ServeOptions, serveNode } from './serve-node.ts';
+import { createSocketBudget } from './tcp/budget.ts';
 
 /** The node services of a process. Each has its own ports, and stops on its own. */
 export interface ServedNodes extends Pick<ServedNode, 'stop'> {
@@ -24,13 +26,15 @@ export async function serveNodes(
   signal?: AbortSignal,
 ): Promise<ServedNodes> {
   const nodes: ServedNode[] = [];
+  const budget =
+    all.length > 1 ? createSocketBudget(all.length * NODE_SERVICE.keptSockets) : undefined;
 
   async function start(): Promise<void> {
     for (const options of all.toReversed()) {
       // Listening needs no turn of the event loop, in which a signal could arrive.
       await setImmediate();
       signal?.throwIfAborted();
-      nodes.unshift(await serveNode(options, host, credentials));
+      nodes.unshift(await serveNode(options, host, credentials, budget));
     }
   }
 

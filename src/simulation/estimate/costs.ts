@@ -88,22 +88,26 @@ export const MESSAGE = { alone: 4e-4, among: 2.8e-5 } as const;
  * - `start`: seconds that each process adds until the first run begins, on 2 cores
  * - `startNode`: seconds that each node adds to that, for each graph and simulation
  * - `call`: seconds per call of the runner, with the exchange that it may cause
+ * - `packedCall`: the same if nodes share processes, which then rarely wait to be scheduled
  * - `processBytes`: the memory of a process that runs from the source on Deno, which needs more than Node
  * - `podBytes`: the request of a pod, between a node's private memory (about 50 MB) and its peak RSS
  * - `nodeBytes`: the memory of each further node of a process, with the garbage that V8 lets it leave
- * - `neighborBytes`: the same for the connections to and from one of its neighbors
- * - `maxNeighbors`: how many of these a node has at most, because idle connections expire
+ * - `neighborBytes`: the same for what it knows of a neighbor
+ * - `socketBytes`: the same for one end of an idle connection between neighbors
+ * - `keptSockets`: how many of these a process keeps at most for each of its nodes, if it has several
  * - `clientBytes`: the runner's memory for each node
  */
 export const NODE_SERVICE = {
   start: 0.3,
-  startNode: 5e-3,
+  startNode: 3e-3,
   call: 5e-4,
+  packedCall: 1.5e-4,
   processBytes: 115e6,
   podBytes: 80e6,
   nodeBytes: 300e3,
-  neighborBytes: 20e3,
-  maxNeighbors: 50,
+  neighborBytes: 300,
+  socketBytes: 10e3,
+  keptSockets: 16,
   clientBytes: 300e3,
 } as const;
 

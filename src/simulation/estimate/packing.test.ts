@@ -34,6 +34,11 @@ test('sockets need more processes, most of all around a hub', () => {
   assert.equal(pack([star(1000)], { openFiles: 4096 }), [3, 334, true]);
 });
 
+test('a dense graph needs no more processes than one of degree 8', () => {
+  assert.equal(pack([complete(1000)]), [1, 1000, true]);
+  assert.equal(pack([complete(1000)], { openFiles: 4096 }), [5, 200, true]);
+});
+
 test('refuses what does not fit, and names what would', () => {
   const refusal = (...args) => {
     try {

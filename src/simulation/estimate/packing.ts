@@ -2,6 +2,7 @@
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import type { Graph } from '../../graph/index.ts';
+import { NODE_SERVICE } from './costs.ts';
 import { bytesText } from './format.ts';
 import { nodeProcessesBytes } from './pods.ts';
 
@@ -26,15 +27,16 @@ export interface Packing {
 /** The most nodes that get a process each by default. */
 const MAX_UNPACKED_NODES = 100;
 /** One runner cannot keep more processes busy. */
-const MAX_BUSY_PROCESSES = 4;
+export const MAX_BUSY_PROCESSES = 4;
 /**
  * File descriptors.
  * - `process`: of any process, for its runtime and for files that are open briefly
  * - `child`: of the runner, for the standard streams of a process
  * - `node`: of a node, for its two ports and the runner's connection, of which the runner has the other end
  * - `neighbor`: of a node, for the connections to and from a neighbor
+ * - `exchanges`: of a process that keeps no further connections, for those that are in use or closing
  */
-const FILES = { process: 24, child: 3, node: 3, neighbor: 2 } as const;
+const FILES = { process: 24, child: 3, node: 3, neighbor: 2, exchanges: 128 } as const;
 
 /**
  * Decides the packing for all graphs of a command. By default, each node gets a process. If that does not fit, the
@@ -111,8 +113,10 @@ function countFiles({ nodeCount, offsets }: Graph, nodesPerHost: number): number
   let max = 0;
   for (let first = 0; first < nodeCount; first += nodesPerHost) {
     const end = Math.min(first + nodesPerHost, nodeCount);
-    const neighbors = offsets[end] - offsets[first];
-    max = Math.max(max, FILES.node * (end - first) + FILES.neighbor * neighbors);
+    const nodes = end - first;
+    const kept = nodes > 1 ? nodes * NODE_SERVICE.keptSockets + FILES.exchanges : Infinity;
+    const connections = Math.min(FILES.neighbor * (offsets[end] - offsets[first]), kept);
+    max = Math.max(max, FILES.node * nodes + connections);
   }
   return FILES.process + max;
 }

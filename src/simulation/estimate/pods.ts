@@ -100,8 +100,11 @@ export function nodeRunnerBytes(graph: PodGraph): number {
 
 /** Returns the memory of nodes that join the process of another, in bytes. */
 function packedBytes({ nodes, edges }: PodGraph, count: number): number {
-  const degree = Math.min((2 * edges) / nodes, NODE_SERVICE.maxNeighbors);
-  return count * (NODE_SERVICE.nodeBytes + degree * NODE_SERVICE.neighborBytes);
+  const { nodeBytes, neighborBytes, socketBytes, keptSockets } = NODE_SERVICE;
+  const degree = (2 * edges) / nodes;
+  return (
+    count * (nodeBytes + degree * neighborBytes + Math.min(2 * degree, keptSockets) * socketBytes)
+  );
 }
 
 function hostCpu(localNodes: number): number {

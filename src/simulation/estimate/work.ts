@@ -128,7 +128,10 @@ export function runOnHosts(
 ): Work {
   const { nodes, edges } = graph;
   // Each node gets one call per round and two per run. The runner waits for them, so more cores hardly help.
-  if (areNodeServices) return { runner: nodes * (rounds + 2) * NODE_SERVICE.call, hosts: 0 };
+  if (areNodeServices) {
+    const call = nodesPerHost === 1 ? NODE_SERVICE.call : NODE_SERVICE.packedCall;
+    return { runner: nodes * (rounds + 2) * call, hosts: 0 };
+  }
   const executedRounds = rounds * OVERSHOOT_FACTOR;
   const calls = processes * CALLS_PER_RUN;
   const concurrentNodes = Math.max(1, (nodes / processes) * runsAtOnce);

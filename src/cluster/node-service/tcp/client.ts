@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { type Address, formatAddress } from '../../transport/address.ts';
 import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from '../transport.ts';
+import { UNLIMITED } from './budget.ts';
 import { formatPeerMessage, GOODBYE, parsePeerMessage } from './messages.ts';
 
 /** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
@@ -19,7 +20,7 @@ export const REUSE_WINDOW_MS = 5000;
  *
  * @param deadline for a whole exchange, in milliseconds
  */
-export function createTcpClient(deadline = EXCHANGE_DEADLINE): TcpClient {
+export function createTcpClient(deadline = EXCHANGE_DEADLINE, mayKeep = UNLIMITED): TcpClient {
   const idle = new Map<string, { readonly socket: Socket; readonly usedAt: number }>();
 
   function takeIdle(key: string): Socket | null {
@@ -33,13 +34,20 @@ export function createTcpClient(deadline = EXCHANGE_DEADLINE): TcpClient {
     return null;
   }
 
+  function openFor(key: string, address: Address): Socket {
+    const socket = open(address);
+    return socket.once('close', () => {
+      if (idle.get(key)?.socket === socket) idle.delete(key);
+    });
+  }
+
   return {
     async exchange(address, message) {
       const key = formatAddress(address);
-      const socket = takeIdle(key) ?? open(address);
+      const socket = takeIdle(key) ?? openFor(key, address);
       const usedAt = performance.now();
       const reply = await exchangeOn(socket, message, deadline);
-      if (socket.destroyed || idle.has(key)) socket.destroy();
+      if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
       else idle.set(key, { socket, usedAt });
       return reply;
     },

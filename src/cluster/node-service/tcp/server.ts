@@ -1,5 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { EXCHANGE_DEADLINE, type PeerMessage } from '../transport.ts';
+import { UNLIMITED } from './budget.ts';
 import { REUSE_WINDOW_MS } from './client.ts';
 import { formatPeerMessage, GOODBYE, parsePeerMessage, type ReceivedMessage } from './messages.ts';
 
@@ -29,6 +30,7 @@ const CLOSING_DEADLINE_MS = 500;
  */
 export function createTcpServer(
   answer: (message: PeerMessage | null, from: string | undefined) => PeerMessage | null,
+  mayKeep = UNLIMITED,
 ): TcpServer {
   const waiting = new Set<Socket>();
   const kept = new Set<Socket>();
@@ -45,7 +47,7 @@ export function createTcpServer(
     const hasRoom = server.listening && (kept.has(socket) || kept.size < MAX_KEPT_CONNECTIONS);
     waiting.delete(socket);
     if (reply === null) drop(socket);
-    else if (framing === 'keep-alive' && hasRoom) {
+    else if (framing === 'keep-alive' && hasRoom && mayKeep(socket)) {
       kept.add(socket);
       // Only a peer that does not read its replies can fill the buffer.
       if (!socket.write(formatPeerMessage(reply, framing))) drop(socket);

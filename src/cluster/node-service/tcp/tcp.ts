@@ -2,7 +2,8 @@ import { lookup } from 'node:dns/promises';
 import { listenOn, throttleLog } from '../../http/index.ts';
 import { isLoopback } from '../../transport/address.ts';
 import type { NodeSettings } from '../settings.ts';
-import type { PeerTransport } from '../transport.ts';
+import { EXCHANGE_DEADLINE, type PeerTransport } from '../transport.ts';
+import type { SocketBudget } from './budget.ts';
 import { createTcpClient } from './client.ts';
 import { createTcpServer } from './server.ts';
 
@@ -22,11 +23,11 @@ export function findCallerHost(settings: NodeSettings): string | undefined {
 }
 
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
-export function createTcpTransport(settings: NodeSettings): PeerTransport {
+export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget): PeerTransport {
   const { neighbors, nameOption } = settings;
   const logThrottled = throttleLog(settings.log);
   const addresses = new Map(neighbors.map(({ name, address }) => [name, address]));
-  const client = createTcpClient();
+  const client = createTcpClient(EXCHANGE_DEADLINE, budget);
   let port = settings.peerPort ?? (isLocalNode(settings) ? LOCAL_PORT : ORIGINAL_PORT);
 
   return {
@@ -35,7 +36,7 @@ export function createTcpTransport(settings: NodeSettings): PeerTransport {
         if (message === null)
           logThrottled('refused a message that does not have the form name:value', { from });
         return answer(message);
-      });
+      }, budget);
       const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
       port = await listenOn(server, address, nameOption('peerPort'), nameOption('peerHost'));
       return {
