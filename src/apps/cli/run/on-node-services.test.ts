@@ -31,6 +31,7 @@ const FILES = {
       weigh({ degree }, _p, out) { state.first ||= degree; for (let k = 0; k < degree; k++) out[k] = 1 + k * state.first; } };`,
   'mine/State.ts': 'export const state = { first: 0 };',
   'other.yaml': simulationYaml('other', 'deployment: node-services'),
+  'hosts.yaml': simulationYaml('on-hosts', 'deployment: hosts'),
   'pair.yaml': graphYaml('pair', ['0 1', '1']),
   'plain.yaml': simulationYaml('plain'),
 };
@@ -180,6 +181,22 @@ for (const history of ['changes', 'none']) {
     }),
   );
 }
+
+test('a command that simulates in memory says that it starts none of the servers of a Simulation', () =>
+  inFolder(FILES, async (folder) => {
+    for (const [line, noun] of [
+      ['compare pair.yaml other.yaml', 'node service'],
+      ['run pair.yaml hosts.yaml', 'host'],
+    ]) {
+      const { code, stderr } = await gossip(
+        ...toArguments(line, folder),
+        '--results',
+        join(folder, 'out'),
+      );
+      assert.match(stderr, `simulates in memory and starts no ${noun}: for that, use gossip run`);
+      assert.is(code, 0);
+    }
+  }));
 
 test('gossip plan counts the processes and ports of the nodes', async () => {
   const plan = async (line) => (await gossip('plan', ...`${line} ${NODES}`.split(' '))).stdout;

@@ -20,6 +20,7 @@ import {
 } from '../../../simulation/manifests/index.ts';
 import { gexfBytes } from '../../../simulation/pictures/limits.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
+import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { RemoteExecutors } from '../../../simulation/run/run-options.ts';
 import {
@@ -44,7 +45,12 @@ import {
   type SelectedRun,
   selectRun,
 } from './select-run.ts';
-import { checkRepeatedRuns, describeExecuted, describeSkipped } from './stored-runs.ts';
+import {
+  checkRepeatedRuns,
+  describeExecuted,
+  describeSkipped,
+  findIgnoredDeployments,
+} from './where-runs-ran.ts';
 
 /** The hosts or node services of a command. */
 export interface CommandExecutors extends RemoteExecutors {
@@ -114,7 +120,7 @@ export async function runFromFlags(
 /** Runs planned simulations, prints the results, and returns the exit code. */
 export async function runPlanned(
   { asked, manifests, resolveExecutors, print, spell = spellFlag, ...options }: RunPlannedRequest,
-  flags: RunFlags,
+  flags: RunFlags & Pick<DeploymentSpec, 'deployment'>,
 ): Promise<number> {
   const isRepeated = manifests.length > 0;
   const answer = answerSettings(
@@ -152,6 +158,7 @@ export async function runPlanned(
     pause('preparing');
     processes = resolveExecutors(asked, notice);
     processes?.refuse(plans);
+    if (processes === null && !flags.deployment) findIgnoredDeployments(asked).forEach(notice);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
     if (flags.resume) plans = await resumePlans(asked, storage, notice);
     countWith(() => countStoredRuns(plans, storage));

@@ -1,8 +1,23 @@
-/** What a command tells users about the runs that it found in the storage, and those that it executed. */
+/** Tells users which runs were executed on the hosts or node services that they asked for, and which were not. */
 import { GossipError, type Message } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
+import type { SimulationRequest } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
+
+const SERVERS = [
+  { deployment: 'hosts', noun: 'host', command: 'gossip run --on processes' },
+  { deployment: 'node-services', noun: 'node service', command: 'gossip run' },
+] as const;
+
+/** Returns a warning for each kind of server that the field `deployment` asks for, although the runs are in memory. */
+export function findIgnoredDeployments(requests: readonly SimulationRequest[]): string[] {
+  const deployments = new Set(requests.map(({ simulation }) => simulation?.deployment?.deployment));
+  return SERVERS.filter(({ deployment }) => deployments.has(deployment)).map(
+    ({ deployment, noun, command }) =>
+      `a Simulation has "deployment: ${deployment}", but this command simulates in memory and starts no ${noun}: for that, use ${command}`,
+  );
+}
 
 /**
  * Compares the runs that node services have repeated with the stored ones.
