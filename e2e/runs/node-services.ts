@@ -93,7 +93,7 @@ await check('the limit on open files decides the number of processes', async () 
       256,
       '--nodes 300',
       2,
-      /do not fit on this machine: the runner would need up to 327 open files/,
+      /do not fit on this machine.*the runner would need up to 327 open files/,
     ],
   ]) {
     const { status, stderr } = runWithFileLimit(limit, line);

@@ -140,7 +140,7 @@ function verifyNodes(
       ];
       if (what === 'weights' && plan.algorithm.sha256 !== null)
         causes.unshift(
-          'a strategy must depend only on its view and parameters, which "gossip strategies check" tests',
+          'a strategy must depend only on its view and parameters, so remove any state that it keeps between calls',
         );
       throw inputError(
         `the node ${quoted(state.name)} has the ${what} ${show(actual)}, but ${plan.name} needs ${show(planned)}: ${causes.join('; ')}`,

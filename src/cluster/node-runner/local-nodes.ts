@@ -1,7 +1,6 @@
 import { dirname } from 'node:path';
 import pLimit from 'p-limit';
-import { msg, setting } from '../../base/errors/index.ts';
-import { formatCount } from '../../base/text/index.ts';
+import { msg, setting, withErrorPlace } from '../../base/errors/index.ts';
 import { MAX_BUSY_PROCESSES, type Packing } from '../../simulation/estimate/packing.ts';
 import { describeNodeServices } from '../../simulation/plan/node-services.ts';
 import type { MeasuredPlanGraph } from '../../simulation/run/executors/executor.ts';
@@ -48,9 +47,9 @@ export function createLocalNodes(
   }
 
   /** Shows the progress of a part of the start, and returns a function that counts one more. */
-  function count(total: number, state: string): () => void {
+  function count(total: number, what: string): () => void {
     let done = 0;
-    const show = (): void => onStarting?.(`starting nodes: ${done++} of ${total} ${state}`);
+    const show = (): void => onStarting?.(`starting ${what}: ${done++} of ${total}`);
     show();
     return show;
   }
@@ -59,10 +58,10 @@ export function createLocalNodes(
   async function serve(variables: readonly Variables[], signal: AbortSignal): Promise<string> {
     started ??= await startChildren(processes, kind, {
       signal,
-      onStart: count(processes, 'processes are up'),
+      onStart: count(processes, 'processes'),
     });
     const { children, token, kill } = started;
-    onStarting?.(`starting ${formatCount(variables.length, 'node')}`);
+    onStarting?.(`starting nodes: 0 of ${variables.length}`);
     const shares = groupByHost(variables, nodesPerHost);
     const starts = children.map(({ tell }, index) => tell(JSON.stringify(shares[index] ?? [])));
     signal.addEventListener('abort', kill);
@@ -81,16 +80,22 @@ export function createLocalNodes(
       else closeAll(nodes);
       if (latest === undefined && note !== undefined) notice(note);
       latest = origin;
-      const { nodeCount } = origin.graph.source.graph;
+      const {
+        plan,
+        graph: { source },
+      } = origin;
+      const { nodeCount } = source.graph;
       nodeCounts.push(nodeCount);
       const ports = await findFreePorts(2 * nodeCount);
       const addresses = ports
         .slice(0, nodeCount)
         .map((port, node) => ({ host: HOST, port, peerPort: ports[nodeCount + node] }));
-      const variables = createNodeVariables(origin, addresses, dirname(origin.plan.algorithm.file));
+      const variables = createNodeVariables(origin, addresses, dirname(plan.algorithm.file));
       signal.throwIfAborted();
-      const token = await serve(variables, signal);
-      const onConnect = count(nodeCount, 'answer');
+      const token = await withErrorPlace(`${plan.name} on ${source.name}`, () =>
+        serve(variables, signal),
+      );
+      const onConnect = count(nodeCount, 'nodes');
       const limit = pLimit(CONCURRENT_CONNECTIONS);
       nodes = await allOrClose(
         variables.map(({ HOSTNAME }, node) =>

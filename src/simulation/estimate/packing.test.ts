@@ -49,7 +49,7 @@ test('refuses what does not fit, and names what would', () => {
   };
   assert.match(
     refusal([ring(1000)], { openFiles: 1024 }),
-    '1,000 node services do not fit on this machine: the runner would need up to 1,027 open files',
+    /^1,000 node services do not fit on this machine.*the runner would need up to 1,027 open files/,
   );
   assert.match(
     refusal([ring(1000)], { openFiles: 4096 }, 1000),

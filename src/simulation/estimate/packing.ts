@@ -66,8 +66,9 @@ export function packNodeServices(
   );
   const fitting = candidates.find((nodesPerHost) => findProblem(nodesPerHost) === null);
   if (fitting === undefined) {
+    const example = requested ?? candidates[0];
     throw inputError(
-      msg`${formatCount(nodes, 'node service')} do not fit on this machine: ${findProblem(candidates[0])!}. Raise that limit, or simulate them with ${setting({ deployment: 'memory' })}`,
+      msg`${formatCount(nodes, 'node service')} do not fit on this machine, however they are packed: with ${setting({ nodesPerHost: example })}, ${findProblem(example)!}. Raise that limit, or simulate them with ${setting({ deployment: 'memory' })}`,
     );
   }
   if (requested === undefined) {

@@ -17,10 +17,11 @@ export interface RemoteExecutors {
   /** Tells users that these executors were not used, as in "no host was started". */
   readonly idleText: string;
   /**
-   * Whether the nodes must run even if all runs are stored already. The last run of each simulation is then repeated,
-   * and no stored object is replaced.
+   * Makes the nodes run although their runs are stored already. With `each`, they repeat the last run of each simulation
+   * that has nothing missing. With `any`, they repeat the very last run if nothing at all is missing. No stored object
+   * is then replaced.
    */
-  readonly mustRun?: boolean;
+  readonly mustRun?: 'each' | 'any';
 }
 
 /** Receives the progress of hosts or nodes that start, for users. Null means that the runs begin or continue. */

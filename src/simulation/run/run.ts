@@ -127,7 +127,7 @@ export async function runSimulations(
     const shares: number[] = [];
     /** The number of timed runs that have finished but are not stored yet. */
     let waiting = 0;
-    let hasExecuted = false;
+    const executedFolders = new Set<string>();
     const report = () => options.onProgress?.(shares.reduce((sum, share) => sum + share, waiting));
     // Execute live runs one at a time, and write nothing but the live feed during a run. Any other work could delay the
     // run's timers.
@@ -141,8 +141,8 @@ export async function runSimulations(
         };
         for await (const task of takeFrom(tasks)) {
           options.signal.throwIfAborted();
-          hasExecuted = true;
           const { setup, place, repetitions, recorder } = task;
+          executedFolders.add(place.folder);
           const isTimed = setup.host.time !== undefined;
           const store = async (repetition: number, result: CompletedRun) => {
             const stored = await recorder.record(repetition, result);
@@ -185,9 +185,13 @@ export async function runSimulations(
     );
     await Promise.race([allFinished, writing.failed]);
     await writing.end();
-    if (options.processes?.mustRun && !hasExecuted) {
-      for (const simulation of finished)
-        simulation.repeated = await repeatLastRun(simulation, executors[0], options);
+    const mustRun = options.processes?.mustRun;
+    for (const simulation of finished) {
+      const isDue =
+        mustRun === 'each'
+          ? !executedFolders.has(simulation.plan.folder)
+          : mustRun === 'any' && executedFolders.size === 0 && simulation === finished.at(-1);
+      if (isDue) simulation.repeated = await repeatLastRun(simulation, executors[0], options);
     }
     options.signal.throwIfAborted();
   } catch (error) {

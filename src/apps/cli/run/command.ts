@@ -149,20 +149,20 @@ export function whereOptions(command: Command): Command {
 /**
  * Returns the hosts or node services that run simulations on this machine, or null to run them in memory.
  *
- * @param mustRun whether node services repeat runs if all are stored already
+ * @param checksStored whether node services repeat a run of each simulation that is stored already
  */
 export function resolveExecutors(
   requests: readonly SimulationRequest[],
   flags: WhereFlags & Pick<RunFlags, 'live'>,
   notice: (text: Message) => void,
-  mustRun = false,
+  checksStored = false,
 ): CommandExecutors | null {
   const deployment = findNodeDeployment(requests, flags);
   if (deployment !== null)
     return onLocalNodeServices(
       deployment,
       { retries: flags.retries ?? DEFAULT_RETRIES, notice },
-      mustRun,
+      checksStored,
     );
   const settings = resolveProcessSettings(
     requests.map(({ plan }) => plan),

@@ -155,7 +155,7 @@ for (const history of ['changes', 'none']) {
       assert.equal([repeated.code, repeated.stdout], [0, stdout]);
       assert.match(
         repeated.stderr,
-        'repeated the last one of each simulation, with the stored result',
+        'repeated the last run of each of 2 simulations and got the stored result',
       );
       assert.match(repeated.stderr, 'Repeated 2 of 6 runs on 5 node services in 1 process.');
 
@@ -181,6 +181,16 @@ for (const history of ['changes', 'none']) {
     }),
   );
 }
+
+timedTest('a stored simulation reaches the nodes beside one that is missing', () =>
+  inFolder(FILES, async (folder) => {
+    await runIn(folder, 'out', 'path.txt kite.txt --algorithm logged');
+    const line = `path.txt kite.txt --algorithm logged,default ${NODES} --nodes-per-host 5`;
+    const { stderr } = await runIn(folder, 'out', line);
+    assert.match(stderr, /repeated the last run of \S+-logged, on its last graph only, and got/);
+    assert.match(stderr, 'Ran 7 of 12 runs on up to 5 node services in 1 process.');
+  }),
+);
 
 test('a command that simulates in memory says that it starts none of the servers of a Simulation', () =>
   inFolder(FILES, async (folder) => {

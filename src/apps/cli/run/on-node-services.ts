@@ -58,18 +58,18 @@ export function packLocalNodes(
 /**
  * Returns the executors that start node services on this machine.
  *
- * @param mustRun whether to repeat runs if all are stored already. Kept nodes always do
+ * @param checksStored whether to repeat a run of each simulation that is stored already
  */
 export function onLocalNodeServices(
   deployment: DeploymentSpec,
   retry: RetrySettings,
-  mustRun: boolean,
+  checksStored: boolean,
 ): CommandExecutors {
   const { keep } = deployment;
   let packing: Packing;
   let provider: LocalNodes | undefined;
   return {
-    mustRun: mustRun || keep !== undefined,
+    mustRun: checksStored ? 'each' : keep === undefined ? undefined : 'any',
     idleText: 'no node service was started',
     refuse(plans) {
       packing ??= packLocalNodes(plans, deployment);

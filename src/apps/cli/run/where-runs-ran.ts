@@ -43,7 +43,7 @@ export async function checkRepeatedRuns(
 }
 
 /**
- * Says how many runs were skipped, and what hosts or node services did if that was all of them.
+ * Says how many runs were skipped, and which of them node services have repeated, or that nothing ran at all.
  *
  * @param idleText see `RemoteExecutors`
  */
@@ -54,10 +54,11 @@ export function describeSkipped(
 ): string {
   const total = countRuns(simulations.map(({ plan }) => plan));
   const text = `skipped ${skipped} of ${total} runs, which were already finished`;
-  if (skipped < total || idleText === undefined) return text;
-  if (simulations[0].repeated === undefined) return `${text}, so ${idleText}`;
-  const which = simulations.length === 1 ? 'the last one' : 'the last one of each simulation';
-  return `${text}; the node services repeated ${which}, with the stored result`;
+  const plans = simulations.filter(({ repeated }) => repeated).map(({ plan }) => plan);
+  if (plans.length === 0) return skipped === total && idleText ? `${text}, so ${idleText}` : text;
+  const which = plans.length === 1 ? plans[0].name : `each of ${plans.length} simulations`;
+  const where = plans.some(({ graphs }) => graphs.length > 1) ? ', on its last graph only,' : '';
+  return `${text}; the node services repeated the last run of ${which}${where} and got the stored result`;
 }
 
 /**
@@ -75,5 +76,5 @@ export function describeExecuted(
   const executed = total - skipped + repeated;
   if (executed === 0) return null;
   const share = executed < total ? `${executed.toLocaleString('en')} of ` : '';
-  return `${repeated > 0 ? 'Repeated' : 'Ran'} ${share}${formatCount(total, 'run')} on ${describeNodes()}.`;
+  return `${skipped === total ? 'Repeated' : 'Ran'} ${share}${formatCount(total, 'run')} on ${describeNodes()}.`;
 }

@@ -11,6 +11,8 @@ export function createProgressBar(total: number): TerminalProgress {
     {
       stream: openTerminal(),
       format: '{bar} {text}',
+      // This leaves room for the longest text in 80 columns.
+      barsize: 20,
       clearOnComplete: true,
       // A hidden cursor would stay hidden if a signal terminated the process.
       hideCursor: false,

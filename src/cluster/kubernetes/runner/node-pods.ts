@@ -85,7 +85,7 @@ export function openNodePods(
   };
   return {
     executors: {
-      mustRun: play.nodeServices?.isKept,
+      mustRun: play.nodeServices?.isKept ? 'any' : undefined,
       idleText: 'no node service was started',
       refuse: ([plan]) => validateForNodeServices(plan),
       createExecutor: async () => createNodeExecutor(provider, { retries: RETRIES, notice }),

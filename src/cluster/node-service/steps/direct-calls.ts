@@ -178,12 +178,8 @@ function answerStream({ opened, handler, response }: Call, request: Http2ServerR
 }
 
 function fail(response: Http2ServerResponse, error: unknown): void {
-  const { code, rawMessage } =
-    error instanceof ConnectError
-      ? error
-      : {
-          code: Code.Internal,
-          rawMessage: `${handleRequestError(response.req.url, error).body}`.trim(),
-        };
-  if (!isOver(response)) sendStatus(response, code, rawMessage);
+  if (!(error instanceof ConnectError)) handleRequestError(response.req.url, error);
+  if (isOver(response)) return;
+  if (error instanceof ConnectError) sendStatus(response, error.code, error.rawMessage);
+  else sendStatus(response, Code.Internal, 'the request failed; see the log of this process');
 }
