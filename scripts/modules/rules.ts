@@ -28,6 +28,7 @@ export const COMMAND_LINES = [
   'src/cluster/kubernetes/submit/fetch.ts',
   'src/cluster/kubernetes/submit/kubectl.ts',
   'src/cluster/node-runner/access.ts',
+  'src/cluster/node-runner/local-nodes.ts',
   'src/cluster/node-service/main.ts',
   'src/cluster/processes/children.ts',
   'src/cluster/processes/processes.ts',

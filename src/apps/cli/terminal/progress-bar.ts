@@ -1,12 +1,11 @@
 import { MultiBar, Presets } from 'cli-progress';
 import { visible } from '../../../base/text/index.ts';
 import { indented } from './print.ts';
-import type { TerminalProgress } from './progress.ts';
 import { createProgressState } from './progress-state.ts';
 import { openTerminal } from './visible-output.ts';
 
 /** Creates a terminal progress bar that counts up to `total` runs and shows the remaining time. */
-export function createProgressBar(total: number): TerminalProgress {
+export function createProgressBar(total: number) {
   const bars = new MultiBar(
     {
       stream: openTerminal(),
@@ -37,7 +36,7 @@ export function createProgressBar(total: number): TerminalProgress {
     step: withRedraw(state.step),
     pause: withRedraw(state.pause),
     move: withRedraw(state.move),
-    say: (line) => bars.log(`${indented(visible(line))}\n`),
+    say: (line: string) => bars.log(`${indented(visible(line))}\n`),
     stop: () => bars.stop(),
   };
 }

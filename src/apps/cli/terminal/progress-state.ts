@@ -1,8 +1,22 @@
 import { secondsText } from '../../../simulation/estimate/format.ts';
-import type { TerminalProgress } from './progress.ts';
+
+/** What a command reports about its runs. */
+export interface ProgressUpdates {
+  /** Counts one more finished run. Only one that was executed (the default) tells how long the others will take. */
+  step(wasExecuted?: boolean): void;
+  /** Shows another activity in place of the remaining time, until it is called with null. Its time is not counted. */
+  pause(activity: string | null): void;
+  /**
+   * Updates the progress of the unfinished runs. `runs` is the sum of the completed fractions of these runs. For
+   * example, it is 1 if two runs are each half finished.
+   *
+   * @param left the remaining time, if it is known; by default it is estimated from the rate of progress
+   */
+  move(runs: number, left?: string): void;
+}
 
 /** How far a command has come. */
-export interface ProgressState extends Pick<TerminalProgress, 'step' | 'pause' | 'move'> {
+interface ProgressState extends ProgressUpdates {
   /** Returns the number of finished runs, plus the completed fractions of the others. */
   value(): number;
   /** Returns a text such as "2 of 5 runs, 9 s left". It has no time until a run has made progress. */

@@ -2,20 +2,10 @@ import { type Message, render } from '../../../base/errors/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { exitCodeOf, onSignals } from './interruption.ts';
 import { indented } from './print.ts';
+import type { ProgressUpdates } from './progress-state.ts';
 
 /** Shows progress on standard error while simulations run. */
-export interface TerminalProgress {
-  /** Counts one more finished run. Only one that was executed (the default) tells how long the others will take. */
-  step(wasExecuted?: boolean): void;
-  /** Shows another activity in place of the remaining time, until it is called with null. Its time is not counted. */
-  pause(activity: string | null): void;
-  /**
-   * Updates the progress of the unfinished runs. `runs` is the sum of the completed fractions of these runs. For
-   * example, it is 1 if two runs are each half finished.
-   *
-   * @param left the remaining time, if it is known; by default it is estimated from the rate of progress
-   */
-  move(runs: number, left?: string): void;
+export interface TerminalProgress extends ProgressUpdates {
   /** Prints a line of text without garbling the progress bar. */
   say(line: string): void;
   stop(): void;
@@ -40,7 +30,7 @@ export async function createProgress(total: number): Promise<TerminalProgress> {
 }
 
 /** Reports the progress of runs to the terminal. */
-export interface WatchedRuns extends Pick<TerminalProgress, 'step' | 'pause' | 'move'> {
+export interface WatchedRuns extends ProgressUpdates {
   /** Aborts when the user interrupts the runs. */
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;
