@@ -3,7 +3,7 @@
  * runs, and runs-table.ts joins the runs into one table. `repeatRuns` verifies runs by repeating them, and archive/
  * packs and unpacks simulations.
  */
-export { type Difference, formatDifference, matchesStored, parseRounds } from './difference.ts';
+export { formatDifference, matchesStored, parseRounds } from './difference.ts';
 export { collectFields, formatFields } from './fields.ts';
 export { loadManifestGraph, loadManifestGraphs } from './graphs.ts';
 export { openResults, type ResultsLocation } from './location.ts';

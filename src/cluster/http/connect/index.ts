@@ -1,4 +1,3 @@
-export { createCors } from './cors.ts';
 export { nodeHandler } from './node-handler.ts';
 export { slowReader } from './slow-reader.ts';
 export { healthService, reflectionService } from './standard-services.ts';
