@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
+import { planFromFlags } from '../run/plan-from-flags.ts';
 
 const FILES = {
   'four.txt': 'ana ben\nben cyd\nana cyd\ncyd dev\n',
@@ -71,15 +72,16 @@ test('a Simulation with the algorithm all keeps a redraw that it sets', () => {
     'set.yaml': `${graph}---\n${simulationYaml('s', 'algorithm: all', 'redraw: graph')}`,
   };
   return inFolder(files, async (folder) => {
-    const plan = (file: string) =>
-      gossip('plan', join(folder, file), '--deployment', 'node-services', '--format', 'json');
-    const unset = await plan('unset.yaml');
-    assert.match(
-      unset.stdout + unset.stderr,
-      /node services do not support .*redraw.* set .*graph/,
-    );
-    const set = await plan('set.yaml');
-    assert.is(JSON.parse(set.stdout).simulations.length, 28);
+    for (const [file, redraw] of [
+      ['unset.yaml', 'run'],
+      ['set.yaml', 'graph'],
+    ]) {
+      const requests = await planFromFlags([join(folder, file)], { jobs: 1 });
+      assert.equal(
+        requests.map(({ plan }) => plan.spec.redraw ?? 'graph'),
+        Array(28).fill(redraw),
+      );
+    }
   });
 });
 
