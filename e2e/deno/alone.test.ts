@@ -53,7 +53,7 @@ test('deno check covers the source', () => {
 });
 
 test('deno task start simulates', () => {
-  assert.match(deno(['task', 'start']), 'The mean number of rounds');
+  assert.match(deno(['task', 'start']), 'default_complex_memory is fastest');
   assert.is(readdirSync(join(cwd, 'results')).length, 3);
 });
 
