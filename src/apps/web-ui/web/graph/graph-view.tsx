@@ -61,7 +61,9 @@ export function GraphView(props: GraphViewProps) {
   // Holds the latest props, so that the drawing's event handlers never call stale callbacks.
   const latest = useRef(props);
   latest.current = props;
-  const [drawn, setDrawn] = useState<DrawnGraph | null>(null);
+  const [drawing, setDrawing] = useState<{ of: typeof picture; graph: DrawnGraph } | null>(null);
+  // The drawing of the last picture outlasts one render, and may lack the nodes that the new props refer to.
+  const drawn = drawing?.of === picture ? drawing.graph : null;
   const [problem, setProblem] = useState<string | null>(null);
   const [attempt, setAttempt] = useState(0);
   const theme = useTheme();
@@ -85,7 +87,7 @@ export function GraphView(props: GraphViewProps) {
           });
           element.addEventListener('webglcontextlost', lost, { capture: true });
           setProblem(null);
-          setDrawn(current);
+          setDrawing({ of: picture, graph: current });
         } catch {
           setProblem(NO_WEBGL);
         }
@@ -98,7 +100,7 @@ export function GraphView(props: GraphViewProps) {
       isDisposed = true;
       element.removeEventListener('webglcontextlost', lost, { capture: true });
       current?.end();
-      setDrawn(null);
+      setDrawing(null);
     };
   }, [picture, attempt]);
 
