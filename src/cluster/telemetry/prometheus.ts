@@ -21,11 +21,14 @@ export interface Metric {
  * The standard metrics of this process, which all its registries share. Their timers and observers never end, so a set
  * for each registry would outlive a node service that stops.
  */
-const processRegistry = new Registry();
-collectDefaultMetrics({ register: processRegistry });
+let processRegistry: Registry | undefined;
 
 /** Creates a registry with the given metrics and the standard process metrics. `labels` are added to every metric. */
 export function createRegistry(metrics: readonly Metric[], labels: Labels = {}): Registry {
+  if (processRegistry === undefined) {
+    processRegistry = new Registry();
+    collectDefaultMetrics({ register: processRegistry });
+  }
   const registry = Registry.merge([processRegistry]);
   registry.setDefaultLabels(labels);
   for (const { name, help, type, labels: labelNames = [], read } of metrics) {
