@@ -59,13 +59,13 @@ export function resolveLocalPlacement(
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
 ): ExecutionTarget {
   const plans = requests.map(({ plan }) => plan);
-  resolveExecutors(requests, flags, () => {})?.refuse(plans);
   const local = { on: 'processes', cores: availableParallelism() } as const;
   const deployment = findNodeDeployment(requests, flags);
   if (deployment !== null) {
     const { nodesPerHost } = packLocalNodes(plans, deployment);
     return { ...local, nodesPerHost, processes: null, runsAtOnce: 1, areNodeServices: true };
   }
+  resolveExecutors(requests, flags, () => {})?.refuse(plans);
   const settings = resolveProcessSettings(plans, flags, () => {});
   if (settings === null) return { on: 'memory', jobs: flags.jobs };
   const { nodesPerHost, processes, runsAtOnce } = settings;
