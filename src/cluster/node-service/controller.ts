@@ -39,6 +39,8 @@ export interface NodeController {
   readonly stopping: AbortSignal;
   /** Describes the latest exchange of this run that failed or reached the wrong node. Empty if there was none. */
   problem(): string;
+  /** Returns the neighbor of the latest turn in this run. Empty unless that exchange was completed. */
+  lastPartner(): string;
   /** Takes part in an exchange that another node initiated. Returns the reply, or null if the message is invalid. */
   answer(message: unknown): PeerMessage | null;
   /**
@@ -78,6 +80,7 @@ export function createNodeController(
   const counters: Counters = { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
   const logThrottled = throttleLog(log);
   let problem = storage?.restored?.problem ?? '';
+  let lastPartner = '';
   let calls = 0;
   let last: Promise<unknown> = Promise.resolve();
 
@@ -121,10 +124,12 @@ export function createNodeController(
 
   async function exchange(): Promise<PeerMessage | null> {
     const partner = node.pick();
+    lastPartner = '';
     const reply = await send(partner);
     if (reply.kind === 'reply') {
       const { name, value } = reply.message;
       node.meet(partner, value);
+      lastPartner = partner;
       counters.initiated++;
       if (name !== partner)
         problem = `${node.name} called ${partner}, but ${quoted(name)} answered: check the address of ${partner} in ${nameOption('neighbors')}`;
@@ -149,6 +154,7 @@ export function createNodeController(
   async function beginRun(begin: () => void, isAbandoned?: IsAbandoned): Promise<void> {
     await enqueue(() => {
       problem = '';
+      lastPartner = '';
       begin();
     }, isAbandoned);
   }
@@ -159,6 +165,7 @@ export function createNodeController(
     save,
     stopping: stopping.signal,
     problem: () => problem,
+    lastPartner: () => lastPartner,
     answer(message) {
       if (!isPeerMessage(message)) {
         counters.refused++;

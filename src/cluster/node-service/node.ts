@@ -51,6 +51,8 @@ export interface GossipNode {
   runnerId(): string;
   /** Returns the position of the current run. */
   position(): RunPosition;
+  /** Returns the number of its turns since the last reset. */
+  turns(): number;
   /** Returns the weight of each neighbor for the next pick. */
   weights(): Float64Array;
   /** Returns the current value, an int32. */
@@ -181,6 +183,7 @@ export function createNode(
     configure,
     runnerId: () => current.runnerId ?? '',
     position: () => ({ execution: execution + 1, repetition }),
+    turns: () => round,
     weights: () => choice.memory?.weights ?? startWeights ?? new Float64Array(degree).fill(1),
     value: () => history.latest(),
     participations: () => history.participations(),

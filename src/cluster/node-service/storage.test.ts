@@ -67,7 +67,9 @@ test('a node that is replaced after every call acts like one that keeps running'
     const running = await start(undefined, seeded);
     for (const step of steps) {
       assert.equal(await call(await start(storage, seeded), ...step), await call(running, ...step));
-      assert.equal(await inspect(await start(storage, seeded)), await inspect(running));
+      // Only the web UI uses the last partner, so it is not saved.
+      const { lastPartner: _, ...kept } = await inspect(running);
+      assert.equal(await inspect(await start(storage, seeded)), kept);
     }
   });
   await fc.assert(property, { seed: 1, numRuns: 10 });

@@ -121,5 +121,7 @@ function inspectNode({
     runnerId: node.runnerId(),
     settingsHash,
     acceptsValue: true,
+    turns: node.turns(),
+    lastPartner: controller.lastPartner(),
   };
 }
