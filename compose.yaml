@@ -37,7 +37,8 @@ x-variables: &variables
   ALGORITHM: default
   PEER_PORT: 50052 # The default, 90, can require root.
 
-# Anyone who can read this file knows the password, and the nodes require no token. Keep the ports on 127.0.0.1.
+# Anyone who can read this file knows the password, and neither the nodes nor the web UI require a token.
+# Keep the ports on 127.0.0.1.
 x-storage: &storage
   MINIO_ENDPOINT: minio:9000
   MINIO_USER: &user gossip
@@ -77,7 +78,7 @@ services:
 
   web:
     <<: *gossip
-    command: [serve, *hosts, --results=s3://simulations, --host=0.0.0.0, --public-url=http://localhost:8080]
+    command: [serve, *hosts, --allow-step, --results=s3://simulations, --host=0.0.0.0, --public-url=http://localhost:8080]
     environment: *storage
     ports: ['127.0.0.1:8080:8080']
     depends_on:

@@ -1,17 +1,26 @@
+import { shellWord } from '../../base/text/index.ts';
 import { ROLE_NAMES } from '../tls/credentials.ts';
 import { TOKEN_HEADER } from '../transport/token.ts';
+
+/** What the commands need besides the addresses and the token. */
+interface AccessOptions {
+  readonly isPowerShell?: boolean;
+  /** If the nodes have TLS, a shell word for the folder with the runner's cert.pem, key.pem and ca.pem. */
+  readonly keys?: string;
+  /** Further arguments of `gossip serve`, not yet quoted for a shell. */
+  readonly serveArguments?: readonly string[];
+}
 
 /**
  * Returns the commands with which users look at kept node services: one node with grpcurl, and all in the web UI. The
  * token appears in no output and in no list of processes.
  *
  * @param readToken a command that prints the token
- * @param keys if the nodes have TLS, a shell word for the folder with the runner's cert.pem, key.pem and ca.pem
  */
 export function listAccessCommands(
   addresses: readonly string[],
   readToken: string,
-  { isPowerShell, keys }: { readonly isPowerShell?: boolean; readonly keys?: string },
+  { isPowerShell, keys, serveArguments = [] }: AccessOptions,
 ): string[] {
   const grpcurlFlags = keys
     ? `-cert ${keys}/cert.pem -key ${keys}/key.pem -cacert ${keys}/ca.pem -authority ${ROLE_NAMES.host}`
@@ -22,6 +31,9 @@ export function listAccessCommands(
   return [
     `${isPowerShell ? '$env:' : 'export '}GOSSIP_HOSTS_TOKEN="$(${readToken})"`,
     `grpcurl ${grpcurlFlags} -expand-headers -H '${TOKEN_HEADER}: \${GOSSIP_HOSTS_TOKEN}' ${addresses[0]} gossip.Gossip/History`,
-    `gossip serve --hosts '${addresses.join()}'${serveFlags}`,
+    [
+      `gossip serve --hosts '${addresses.join()}'${serveFlags}`,
+      ...serveArguments.map(shellWord),
+    ].join(' '),
   ];
 }

@@ -27,7 +27,7 @@ const HEADER = `# A node service for each node of a graph, their runner, and the
 #   docker compose cp web:${HOME}/results .    copies the results out of their volume
 #   docker compose down                           removes the containers; with --volumes, also the results
 #
-# The nodes require no token, so keep the ports on 127.0.0.1.
+# Neither the nodes nor the web UI, which can step them, require a token. Keep the ports on 127.0.0.1.
 `;
 
 /**
@@ -72,7 +72,13 @@ export async function formatCompose(
   };
   const web = {
     ...gossip,
-    command: ['serve', '--host=0.0.0.0', `--public-url=http://localhost:${WEB_PORT}`, ...flags],
+    command: [
+      'serve',
+      '--host=0.0.0.0',
+      `--public-url=http://localhost:${WEB_PORT}`,
+      '--allow-step',
+      ...flags,
+    ],
     volumes,
     ports: [`127.0.0.1:${WEB_PORT}:${WEB_PORT}`],
   };

@@ -6,7 +6,7 @@ import { onProcesses } from '../../../cluster/processes/on-processes.ts';
 import { MAX_LIVE_HOSTS } from '../../../model/time/settings.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
 import { checkOptions } from '../flags/check-flags.ts';
-import { type CodeFlags, codeArguments } from '../flags/code-folders.ts';
+import { type CodeFlags, codeArguments, codeFolders } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
 import {
   checkKubernetesFlags,
@@ -163,6 +163,7 @@ export function resolveExecutors(
       deployment,
       { retries: flags.retries ?? DEFAULT_RETRIES, notice },
       checksStored,
+      codeFolders(flags),
     );
   const settings = resolveProcessSettings(
     requests.map(({ plan }) => plan),

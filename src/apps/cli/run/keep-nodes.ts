@@ -8,11 +8,21 @@ import { formatCount, shellWord, usesWindowsShell } from '../../../base/text/ind
 import { listAccessCommands } from '../../../cluster/node-runner/access.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import { notice } from '../terminal/print.ts';
+import type { NodesUi } from './nodes-ui.ts';
+
+/** How to keep the nodes. */
+interface KeepSettings {
+  readonly duration: string;
+  /** The web UI of this command, if it has one. */
+  readonly ui: NodesUi | null;
+  /** The arguments with which `gossip serve` finds the results and the code of this command. */
+  readonly serveArguments: readonly string[];
+}
 
 /** Says how to reach the nodes, and waits for a duration. Returns the exit code. */
 export async function keepNodes(
   provider: LocalNodes,
-  duration: string,
+  { duration, ui, serveArguments }: KeepSettings,
   signal: AbortSignal,
 ): Promise<number> {
   const { nodes, token, origin } = provider.current();
@@ -30,13 +40,19 @@ export async function keepNodes(
     const file = join(folder, 'token');
     await writeFile(file, token, { mode: 0o600 });
     notice(
-      `the ${formatCount(nodes.length, 'node service')} of ${origin.plan.name} on ${origin.graph.source.name} stay up for ${duration}, or until you press Ctrl-C. To look at them, run in another terminal:`,
+      `the ${formatCount(nodes.length, 'node service')} of ${origin.plan.name} on ${origin.graph.source.name} stay up for ${duration}, or until you press Ctrl-C. To call them from another terminal, run:`,
     );
     const addresses = nodes.map(({ address }) => address);
     for (const command of listAccessCommands(addresses, `cat ${shellWord(file)}`, {
       isPowerShell: usesWindowsShell(),
+      serveArguments,
     }))
       console.error(`  ${command}`);
+    if (ui !== null) {
+      ui.allowSteps(provider);
+      // This comes last, because the addresses of many nodes fill the screen.
+      notice(`step the nodes at ${ui.url}`);
+    }
     await sleep(microseconds(duration) / 1000, undefined, { signal });
     return 0;
   } finally {

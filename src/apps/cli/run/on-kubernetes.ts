@@ -46,6 +46,7 @@ import {
   resolveDeployment,
 } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { listServeArguments } from '../serve/arguments.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 import { createProgress } from '../terminal/progress.ts';
 import { answerSettings, type Printer, printAnswer, printResults } from './answer.ts';
@@ -119,7 +120,7 @@ export async function runOnKubernetes(
         storage,
         finished.map(({ plan }) => plan),
       );
-      for (const result of complete) printKept(result, namespace, flags.context);
+      for (const result of complete) printKept(result, namespace, flags);
     }
     progress.stop();
     return exitCode(ended) || verdictCode;
@@ -157,7 +158,7 @@ function printPods(complete: readonly EndedSimulation[]): void {
 function printKept(
   { name, uid, deployment, status: { kept, accepted } }: EndedSimulation,
   namespace: string,
-  context?: string,
+  flags: RunFlags & KubernetesFlags,
 ): void {
   if (kept === undefined || accepted === undefined) return;
   console.error(
@@ -168,7 +169,8 @@ function printKept(
   for (const command of listPodAccessCommands({ name, namespace, uid }, accepted, {
     ...deployment,
     isEncrypted,
-    context,
+    context: flags.context,
+    serveArguments: listServeArguments(flags.results ?? DEFAULT_RESULTS, codeFolders(flags)),
   }))
     console.error(`  ${command}`);
 }

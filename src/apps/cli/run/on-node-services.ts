@@ -8,13 +8,16 @@ import type { RetrySettings } from '../../../cluster/processes/retry.ts';
 import { type Packing, packNodeServices } from '../../../simulation/estimate/packing.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
 import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
+import type { CodeFolders } from '../../../simulation/plugins/index.ts';
 import { type DeploymentSpec, hasNodeServices } from '../../../simulation/requests/deployment.ts';
 import {
   deploymentFlags,
   type KubernetesFlags,
   rejectMismatchedFlags,
 } from '../flags/on-kubernetes-flags.ts';
+import { listServeArguments } from '../serve/arguments.ts';
 import { withInterruption } from '../terminal/interruption.ts';
+import type { NodesUi } from './nodes-ui.ts';
 import type { CommandExecutors } from './run-planned.ts';
 
 /**
@@ -59,34 +62,48 @@ export function packLocalNodes(
  * Returns the executors that start node services on this machine.
  *
  * @param checksStored whether to repeat a run of each simulation that is stored already
+ * @param code the custom code for the web UI of `--keep`
  */
 export function onLocalNodeServices(
   deployment: DeploymentSpec,
   retry: RetrySettings,
   checksStored: boolean,
+  code: CodeFolders,
 ): CommandExecutors {
   const { keep } = deployment;
   let packing: Packing;
   let provider: LocalNodes | undefined;
+  let ui: NodesUi | null = null;
+  let serveArguments: string[] = [];
   return {
     mustRun: checksStored ? 'each' : keep === undefined ? undefined : 'any',
     idleText: 'no node service was started',
     refuse(plans) {
       packing ??= packLocalNodes(plans, deployment);
     },
+    async prepare(results, storage) {
+      if (keep === undefined) return;
+      serveArguments = listServeArguments(results, code);
+      const { serveNodesUi } = await import('./nodes-ui.ts');
+      ui = await serveNodesUi({ results, storage, ...code }, retry.notice);
+    },
     async createExecutor(onStarting) {
       // The clients take longer to load than many simulations in memory take to run.
       const { createLocalNodes } = await import('../../../cluster/node-runner/local-nodes.ts');
       const { createNodeExecutor } = await import('../../../cluster/node-runner/executor.ts');
       provider = createLocalNodes(packing, { notice: retry.notice, onStarting });
-      return createNodeExecutor(provider, retry, onStarting);
+      return createNodeExecutor(ui?.watch(provider) ?? provider, retry, onStarting);
     },
     describe: () => provider!.describe(),
     async finish() {
       if (keep === undefined) return 0;
       const { keepNodes } = await import('./keep-nodes.ts');
-      return withInterruption((signal) => keepNodes(provider!, keep, signal));
+      return withInterruption((signal) =>
+        keepNodes(provider!, { duration: keep, ui, serveArguments }, signal),
+      );
     },
-    close: async () => provider?.close(),
+    async close() {
+      await Promise.all([ui?.stop(), provider?.close()]);
+    },
   };
 }

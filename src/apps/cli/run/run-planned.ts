@@ -56,6 +56,8 @@ import {
 export interface CommandExecutors extends RemoteExecutors {
   /** Describes the node services that were used, as in "34 node services in 2 processes". */
   describe?(): string;
+  /** Called once the storage is open, with its folder or bucket. */
+  prepare?(results: string, storage: Storage): Promise<void>;
   /** Called after the answer is printed. Returns the exit code. */
   finish?(): Promise<number>;
   /** Called at the end, even after a failure. */
@@ -160,6 +162,7 @@ export async function runPlanned(
     processes?.refuse(plans);
     if (processes === null && !flags.deployment) findIgnoredDeployments(asked).forEach(notice);
     const storage = await openStorageToWrite(results, process.env, { notice, signal });
+    await processes?.prepare?.(results, storage);
     if (flags.resume) plans = await resumePlans(asked, storage, notice);
     countWith(() => countStoredRuns(plans, storage));
     const countdown = await openCountdown(plans, storage);

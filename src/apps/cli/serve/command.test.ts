@@ -97,6 +97,8 @@ test('rejects invalid flags before it serves anything', async () => {
     [['--public-url', 'ftp://gossip.example.org'], 'It must be a URL'],
     [['--port', '65536'], 'It must be an integer from 0 to 65535'],
     [['--simulations-at-once', '0'], 'It must be an integer from 1'],
+    [['--allow-step'], '--allow-step requires --hosts'],
+    [['--allow-step', '--hosts', '127.0.0.1:1', '--host', '0.0.0.0'], 'add --public-url'],
   ] as const) {
     const { code, stderr } = await gossip('serve', ...flags);
     assert.is(code, 2, flags.join(' '));

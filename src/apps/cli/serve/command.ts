@@ -7,7 +7,7 @@ import { shellPath } from '../../../base/text/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { isLocal, jsonLog } from '../../../cluster/http/index.ts';
 import { readServerCredentials } from '../../../cluster/tls/read-credentials.ts';
-import { formatAddress } from '../../../cluster/transport/address.ts';
+import { formatAddress, isLoopback } from '../../../cluster/transport/address.ts';
 import { parseEndpoint } from '../../../cluster/transport/endpoint.ts';
 import { pageFolder, serveSimulations } from '../../web-ui/server/index.ts';
 import type { JobLimits } from '../../web-ui/server/jobs/index.ts';
@@ -36,6 +36,7 @@ interface ServeFlags extends TlsFlags, CodeFlags {
   readonly port: number;
   readonly publicUrl?: readonly URL[];
   readonly allowStart?: boolean;
+  readonly allowStep?: boolean;
   readonly maxNodes?: number;
   readonly maxRuns?: number;
   readonly maxWaiting?: number;
@@ -62,7 +63,7 @@ export function serveCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('serve')
     .summary('show and start simulations in a browser')
     .description(
-      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, the web UI and the service are read-only unless --allow-start is given.',
+      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, the web UI and the service are read-only unless --allow-start or --allow-step is given.',
     )
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--port <n>', 'port to listen on; 0 picks a free port', integerFlag(0, 65535), 8080)
@@ -104,6 +105,10 @@ export function serveCommand(done: (code: number) => void): Command {
       'show the state of the hosts or node services at these addresses or URLs in the web UI; if they require a token, set GOSSIP_HOSTS_TOKEN',
       listFlag,
     )
+    .option(
+      '--allow-step',
+      'let visitors step and reset the node services in --hosts; if GOSSIP_TOKEN is set, they need that token, and it must be set if the nodes require a token or a certificate',
+    )
     .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');
   return tlsOptions(
     command,
@@ -113,10 +118,16 @@ export function serveCommand(done: (code: number) => void): Command {
 
 async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
-  const token = allowStart ? readStartToken() : null;
+  const token = allowStart ? readToken('--allow-start') : null;
+  const stepToken = flags.allowStep && process.env.GOSSIP_TOKEN ? readToken('--allow-step') : null;
   const credentials = await readServerCredentials({ ...flags, tlsCa: undefined });
-  guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
+  guardToken(
+    { token: token ?? stepToken ?? '', addresses: [{ host }], credentials },
+    flags,
+    notice,
+  );
   const identity = await hostsIdentity(flags);
+  const readOnlyReason = findReadOnlyReason(flags, identity, stepToken);
   // Retry, because the storage may start after this server, for example when a cluster restarts.
   const place = await openResults(results, (name) => openWithRetries(name, { notice, signal }));
   if (place.folder !== null) {
@@ -130,14 +141,14 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
     environment: process.env,
     ...codeFolders(flags),
     limits: resolveLimits(flags),
-    hosts,
-    identity,
+    hosts: { addresses: hosts, identity, readOnlyReason },
     notice,
     host,
     port,
     credentials,
     publicUrls: publicUrl,
     token,
+    stepToken,
     page: await pageFolder(notice),
     log: jsonLog,
   });
@@ -146,8 +157,9 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   console.log(`Gossip is at ${publicUrl[0] ?? url}`);
   if (!server.mayStart)
     notice(
-      'the web UI is read-only; to let users who have the token start simulations, add --allow-start',
+      `the web UI ${readOnlyReason === null ? 'cannot start simulations' : 'is read-only'}; to let users who have the token start simulations, add --allow-start`,
     );
+  if (flags.allowStep && readOnlyReason !== null) notice(readOnlyReason);
   if (!signal.aborted) await once(signal, 'abort');
   await server.stop(STOP_DEADLINE_MS);
   return exitCodeOf(signal);
@@ -172,6 +184,30 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
   return { token, credentials };
 }
 
+/**
+ * Returns why visitors may not step the node services, or null if they may.
+ *
+ * @throws GossipError `input` if --allow-step has no nodes, or would let other websites step them
+ */
+function findReadOnlyReason(
+  { allowStep, hosts = [], host, publicUrl = [] }: ServeFlags,
+  { token, credentials }: Identity,
+  stepToken: string | null,
+): string | null {
+  if (!allowStep) return 'to step the nodes, run gossip serve with --allow-step';
+  if (hosts.length === 0)
+    throw inputError('--allow-step requires --hosts with the addresses of node services');
+  if (stepToken !== null) return null;
+  // The server would otherwise lend its own credentials to every visitor.
+  if (token !== '' || credentials?.cert !== undefined) {
+    return `the nodes require a ${token === '' ? 'certificate' : 'token'}, so visitors need a token to step them: run gossip serve with a new secret in GOSSIP_TOKEN, such as the output of openssl rand -hex 16`;
+  }
+  if (isLoopback(host) || publicUrl.length > 0) return null;
+  throw inputError(
+    `with --host ${host}, any website could use --allow-step through a visitor's browser: add --public-url with the URL of the web UI, or set GOSSIP_TOKEN`,
+  );
+}
+
 function resolveLimits({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): JobLimits {
   const defaults = isLocal({ host, publicUrls }) ? NO_LIMITS : LIMITS;
   return {
@@ -182,12 +218,13 @@ function resolveLimits({ host, publicUrl: publicUrls = [], ...flags }: ServeFlag
   };
 }
 
-function readStartToken(): string {
+/** Returns the token that visitors need for what a flag allows. */
+function readToken(flag: string): string {
   const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   // The token is sent in an HTTP header, so it must consist of visible ASCII characters.
   if (token.length >= MIN_TOKEN_LENGTH && /^[\x21-\x7e]+$/.test(token)) return token;
   throw inputError(
-    `--allow-start requires GOSSIP_TOKEN to be set to at least ${MIN_TOKEN_LENGTH} ASCII characters, without spaces; to create a token, run openssl rand -hex 16`,
+    `${flag} requires GOSSIP_TOKEN to be set to at least ${MIN_TOKEN_LENGTH} ASCII characters, without spaces; to create a token, run openssl rand -hex 16`,
   );
 }
 

@@ -13,6 +13,7 @@ function access(settings: Partial<AccessSettings> = {}) {
     port: () => 8080,
     publicUrls: [],
     token: null,
+    stepToken: null,
     ...settings,
   });
 }

@@ -15,17 +15,21 @@ export interface AccessSettings extends NameSettings {
    * Null if the server has no token.
    */
   readonly token: string | null;
+  /** The token that callers must send to step node services, or null. It permits nothing else. */
+  readonly stepToken: string | null;
 }
 
 /** Decides which requests are accepted, and who may start simulations. */
 export interface Access extends GateRules {
   readonly mayStart: boolean;
   readonly needsToken: boolean;
+  readonly needsStepToken: boolean;
 }
 
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
-/** The methods that change state or parse files uploaded by the caller. */
+const STEP = '/gossip.v1.SimulationService/StepNodes';
+/** The methods that change simulations or parse files uploaded by the caller. */
 const PRIVILEGED_METHODS = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
 /** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
@@ -35,15 +39,25 @@ export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
  * token and listens on the loopback address, all callers may start simulations. Otherwise, the server is read-only.
  */
 export function createAccess(settings: AccessSettings): Access {
-  const { token } = settings;
+  const { token, stepToken } = settings;
   const local = isLocal(settings);
   const checkName = createNameCheck(settings);
   return {
     mayStart: local || token !== null,
     needsToken: token !== null,
+    needsStepToken: stepToken !== null,
     judge(request, path) {
       const message = checkName(request, path);
       if (message !== null) return { code: 'permission_denied', message };
+      // Whether anyone may step can change, so the handler decides that.
+      if (path === STEP) {
+        if (stepToken === null) return 'unauthenticated';
+        if (hasToken(request, stepToken)) return 'authenticated';
+        return {
+          code: 'unauthenticated',
+          message: `stepping the nodes requires the token of this server: send it in the header ${TOKEN_HEADER}`,
+        };
+      }
       if (token === null) {
         if (local || !PRIVILEGED_METHODS.includes(path)) return 'unauthenticated';
         return {

@@ -5,10 +5,9 @@ import type {
   InspectedNode,
   WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
-import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
-import { pollNode } from '../../../cluster/node-service/client.ts';
+import type { ConnectedNode } from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
@@ -31,8 +30,8 @@ export interface HostEvents {
   onHeld(hostNodes: HostNodes): void;
   /** Called for each round. */
   onRound(round: WatchResponse): void;
-  /** Called with each state of a node service at the address, and with null when it no longer answers. */
-  onNode(state: NodeState | null): void;
+  /** Called with the node service at the address. It must close the client, and throw when the node fails. */
+  followNode(node: ConnectedNode): Promise<void>;
   /** Called with an error message when watching the host fails, and with null when the host responds again. */
   onProblem(text: string | null): void;
 }
@@ -56,11 +55,14 @@ const MAX_BACKOFF_MS = 5000;
 /**
  * Watches the host or node service at an address or a URL and reports its events until the signal aborts. It uses
  * a single connection, and reconnects when that connection fails.
+ *
+ * @param expectsNode whether to try it as a node service first, which saves the connection that finds no host
  */
 export async function followHost(
   address: string,
   identity: Identity,
   events: HostEvents,
+  expectsNode: boolean,
   signal: AbortSignal,
 ): Promise<void> {
   let pause = INITIAL_BACKOFF_MS;
@@ -69,20 +71,21 @@ export async function followHost(
     events.onProblem(null);
   };
 
-  /** Follows the node service at the address, where no host answers. */
-  async function followNode(hostError: unknown): Promise<void> {
+  /** Follows the node service at the address. */
+  async function followNode(hostError?: unknown): Promise<void> {
     const settings = { hostError, variable: TOKEN_VARIABLE, signal };
     const [node] = await findNodeServices([address], identity, settings);
     answered();
-    for await (const state of pollNode(node, signal)) events.onNode(state);
+    await events.followNode(node);
   }
 
+  // The loop reports the failure, in the words that fit both kinds of server.
+  if (expectsNode) await followNode().catch(() => {});
   while (!signal.aborted) {
     try {
       await connect(address, identity, { ...events, answered }, signal).catch(followNode);
     } catch (error) {
       if (signal.aborted) return;
-      events.onNode(null);
       events.onProblem(render(errorText(error), spellFlag));
     }
     await sleep(pause, undefined, { signal }).catch(() => {});

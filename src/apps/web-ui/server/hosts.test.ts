@@ -22,14 +22,17 @@ import { createHost } from '../../../engine/index.ts';
 import { graphFromEdges } from '../../../graph/csr.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import { createHistoryDecoder } from '../replay/history-decoder.ts';
-import { hosts } from './hosts.ts';
+import { createHosts } from './hosts.ts';
 import { countingProxy } from './proxy.fixture.ts';
+
+const watchOnly = (addresses, token, signal) =>
+  createHosts({ addresses, identity: { token }, readOnlyReason: 'no' }, false, signal).handlers;
 
 /** Creates a watcher that collects the messages it receives. */
 function watcher(addresses: readonly string[], token: string) {
   const ending = new AbortController();
   const transport = createRouterTransport(({ service }) => {
-    service(SimulationService, hosts({ addresses, identity: { token }, signal: ending.signal }));
+    service(SimulationService, watchOnly(addresses, token, ending.signal));
   });
   const client = createClient(SimulationService, transport);
 
@@ -302,10 +305,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
   const call = createClient(
     SimulationService,
     createRouterTransport(({ service }) => {
-      service(
-        SimulationService,
-        hosts({ addresses: [], identity: { token: '' }, signal: new AbortController().signal }),
-      );
+      service(SimulationService, watchOnly([], '', new AbortController().signal));
     }),
   );
   none.close();
@@ -360,7 +360,7 @@ timedTest('hosts: follows node services, and drops one that stops', () => {
         );
         await b.stop();
         await until('one is left', () => latest().graph.names.join() === 'a');
-        assert.match(seen.problems()[0], `at 127.0.0.1:${b.port}`);
+        await until('its problem', () => seen.problems()[0]?.includes(`at 127.0.0.1:${b.port}`));
         await a.stop();
         await until('none is left', () => latest().nodes.length === 0);
       } finally {
@@ -383,6 +383,7 @@ timedTest('hosts: on request, keeps a node service that stopped while nobody wat
       seen = watching.watch({ includesDownNodes: true });
       await until('the first report', () => seen.nodeServices() !== undefined);
       assert.equal(seen.nodeServices(), { ...before, isDown: [true] });
+      await until('its problem', () => seen.problems().length > 0);
       assert.match(seen.problems()[0], `node a at 127.0.0.1:${a.port} does not answer`);
     } finally {
       await seen.end();

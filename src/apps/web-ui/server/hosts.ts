@@ -5,6 +5,7 @@ import {
   type HistoryPart,
   RunPlaceSchema,
   type SimulationService,
+  type WatchedNodes,
   type WatchHostsResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
@@ -13,8 +14,10 @@ import { slowReader } from '../../../cluster/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';
+import { stepNodes } from './step-nodes.ts';
 import { createGraphWorker } from './stored/graph-analyzer.ts';
-import { createWatchedHosts, type HostsEvent } from './watched-hosts.ts';
+import { failedPrecondition } from './stored/rpc-errors.ts';
+import { createWatchedHosts, type HostsEvent, type WatchedHosts } from './watched-hosts.ts';
 import { withoutDownNodes } from './watched-nodes.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
@@ -24,37 +27,77 @@ const MAX_BUFFERED_ROUNDS = 64;
 /** The default convergence tolerance. It is assumed because hosts do not know the tolerance of their simulation. */
 const TOLERANCE = 0.001;
 
-/** The hosts to watch. */
-export interface HostsOptions {
-  /** Addresses as "host:port". */
+/** The hosts or node services to watch. */
+export interface HostsTarget {
+  /** Addresses as "host:port", or URLs. */
   readonly addresses: readonly string[];
-  /** The token and certificate for connecting to the hosts. */
+  /** The token and certificate for connecting to them. */
   readonly identity: Identity;
-  /** Stops the worker threads when it aborts. */
-  readonly signal: AbortSignal;
+  /** Why callers may not step the node services, for users. Null if they may. */
+  readonly readOnlyReason: string | null;
+}
+
+/** The part of the server that watches hosts and node services. */
+export interface Hosts {
+  readonly handlers: Pick<ServiceImpl<typeof SimulationService>, 'watchHosts' | 'stepNodes'>;
+  /** Returns the addresses of the latest target. */
+  addresses(): readonly string[];
+  /** Moves all watchers to another target. With null, they keep what they have, and wait for the next one. */
+  setTarget(target: HostsTarget | null): void;
 }
 
 /**
- * Implements the RPC WatchHosts. All clients share one connection to each host. The connections are open only while at
- * least one client is watching.
+ * Implements the RPCs WatchHosts and StepNodes. All clients share one connection to each address. The connections are
+ * open only while at least one client is watching or stepping.
+ *
+ * @param needsToken whether the gate asks callers of StepNodes for a token
+ * @param ending stops the worker threads when it aborts
  */
-export function hosts({
-  addresses,
-  identity,
-  signal: ending,
-}: HostsOptions): Pick<ServiceImpl<typeof SimulationService>, 'watchHosts'> {
+export function createHosts(first: HostsTarget, needsToken: boolean, ending: AbortSignal): Hosts {
   const draw = drawHosts(createGraphWorker(ending));
-  const watched = createWatchedHosts({ addresses, identity, draw });
+  let target = first;
+  let watched: WatchedHosts | null = createWatchedHosts({ ...target, draw });
+  let replaced = new AbortController();
+
+  async function* watch(includesDownNodes: boolean, signal: AbortSignal): AsyncGenerator<Message> {
+    const { addresses, readOnlyReason } = target;
+    const about = {
+      addressCount: addresses.length,
+      readOnlyReason: readOnlyReason ?? '',
+      needsToken,
+    };
+    const write = createWriter((all) => ({
+      ...(includesDownNodes ? all : withoutDownNodes(all)),
+      ...about,
+    }));
+    const subscribe = watched?.watch ?? (() => () => {});
+    for await (const event of slowReader(subscribe, dropRound, signal)) yield write(event);
+  }
+
   return {
-    async *watchHosts({ includesDownNodes }, { signal }) {
-      if (addresses.length === 0) {
-        throw new ConnectError(
-          'no hosts are configured: run gossip serve --hosts with their addresses',
-          Code.FailedPrecondition,
-        );
-      }
-      const write = createWriter(includesDownNodes);
-      for await (const event of slowReader(watched.watch, dropRound, signal)) yield write(event);
+    addresses: () => target.addresses,
+    setTarget(next) {
+      watched = next && createWatchedHosts({ ...next, draw });
+      target = next ?? target;
+      replaced.abort();
+      replaced = new AbortController();
+    },
+    handlers: {
+      async *watchHosts({ includesDownNodes }, { signal }) {
+        if (target.addresses.length === 0) {
+          throw failedPrecondition(
+            'no hosts are configured: run gossip serve --hosts with their addresses',
+          );
+        }
+        while (!signal.aborted)
+          yield* watch(includesDownNodes, AbortSignal.any([signal, replaced.signal]));
+      },
+      stepNodes(request, { signal }) {
+        if (target.readOnlyReason !== null)
+          throw new ConnectError(target.readOnlyReason, Code.PermissionDenied);
+        if (watched === null) throw failedPrecondition('the nodes are being replaced: try again');
+        return watched.withNodes((poller) => stepNodes(poller, request, signal));
+      },
     },
   };
 }
@@ -70,7 +113,9 @@ function dropRound(waiting: HostsEvent[]): void {
 }
 
 /** Converts events to messages for one watcher. Each message contains all current problems. */
-function createWriter(includesDownNodes: boolean): (event: HostsEvent) => Message {
+function createWriter(
+  adaptReport: (report: WatchedNodes) => WatchedNodes,
+): (event: HostsEvent) => Message {
   let problems: string[] = [];
   let aggregate: Aggregate = Aggregate.UNSPECIFIED;
   let run: { encoder: HistoryEncoder; repetition: number } | null = null;
@@ -99,10 +144,7 @@ function createWriter(includesDownNodes: boolean): (event: HostsEvent) => Messag
       problems = [...event.problems];
       return { problems };
     }
-    if ('nodeServices' in event) {
-      const all = event.nodeServices;
-      return { problems, nodeServices: includesDownNodes ? all : withoutDownNodes(all) };
-    }
+    if ('nodeServices' in event) return { problems, nodeServices: adaptReport(event.nodeServices) };
     if ('picture' in event) {
       aggregate = event.aggregate;
       run = null;

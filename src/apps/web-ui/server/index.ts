@@ -2,8 +2,8 @@
  * The server of the web UI. It serves the static files and gossip.v1.SimulationService on the same port.
  *
  * server.ts listens, and access.ts decides who may call which method. simulation-service.ts collects the handlers:
- * stored/ reads results, jobs/ starts simulations and tracks their progress, and hosts.ts watches the hosts of a
- * cluster.
+ * stored/ reads results, jobs/ starts simulations and tracks their progress, and hosts.ts watches hosts and
+ * node services, and steps the latter.
  */
 export { offlineFolder, pageFolder, playgroundFolder } from './page-folder.ts';
 export { serveSimulations } from './server.ts';

@@ -23,6 +23,7 @@ import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { type Access, createAccess } from './access.ts';
 import { createCalls, serverMetrics } from './calls.ts';
+import type { Hosts } from './hosts.ts';
 import {
   openSimulations,
   type SimulationsOptions,
@@ -45,6 +46,8 @@ export interface ServerOptions extends SimulationsOptions {
    * only when the server listens on a loopback address.
    */
   readonly token: string | null;
+  /** The token that callers need to step node services, or null. */
+  readonly stepToken: string | null;
   /** The folder with the web UI's static files. */
   readonly page: URL;
   readonly log: Log;
@@ -55,6 +58,8 @@ export interface Server {
   readonly port: number;
   /** Whether callers may start and cancel simulations. */
   readonly mayStart: boolean;
+  /** Replaces the hosts or node services that the web UI watches. */
+  readonly setHosts: Hosts['setTarget'];
   /**
    * Shuts the server down. It aborts streaming calls and running simulations, and lets the other calls finish. All
    * sockets are closed within `deadline` milliseconds.
@@ -69,11 +74,11 @@ export interface Server {
  * @throws GossipError `input` if the server cannot listen on the address
  */
 export async function serveSimulations(options: ServerOptions): Promise<Server> {
-  const { host, publicUrls, token, credentials, log } = options;
+  const { host, publicUrls, token, stepToken, credentials, log } = options;
   const files = await readStaticFiles(options.page);
   const stopping = new AbortController();
   let web: OnePort;
-  const access = createAccess({ host, port: () => web.port, publicUrls, token });
+  const access = createAccess({ host, port: () => web.port, publicUrls, token, stepToken });
   const simulations = openSimulations(options, access, stopping.signal);
   const calls = createCalls(log);
 
@@ -100,6 +105,7 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
   return {
     port: web.port,
     mayStart: access.mayStart,
+    setHosts: simulations.hosts.setTarget,
     async stop(deadline) {
       stopping.abort(new ConnectError('the server is shutting down', Code.Unavailable));
       await Promise.all([simulations.stop(), web.close(deadline)]);

@@ -29,7 +29,12 @@ function withService(
     pages: { isServing: () => true, metrics: async () => '' },
   });
   const serve = async () => {
-    const access = createAccess({ ...settings, port: () => web.port, publicUrls: [] });
+    const access = createAccess({
+      ...settings,
+      port: () => web.port,
+      publicUrls: [],
+      stepToken: null,
+    });
     const gate = createGate(access, answer);
     const web = await serveOnePort(async () => gate, { host: '127.0.0.1', port: 0 }, '--port');
     const baseUrl = `http://127.0.0.1:${web.port}`;

@@ -1,12 +1,11 @@
 import type { ConnectRouter, ConnectRouterOptions, ServiceImpl } from '@connectrpc/connect';
 import { JobState, SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
-import type { Identity } from '../../../cluster/host/client/index.ts';
 import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runHandlers } from '../replay/index.ts';
 import { type Access, MAX_START_REQUEST_BYTES } from './access.ts';
-import { hosts } from './hosts.ts';
+import { createHosts, type Hosts, type HostsTarget } from './hosts.ts';
 import { createJobs, examples, type JobsOptions, jobHandlers } from './jobs/index.ts';
 import { openStoredReader } from './stored/index.ts';
 
@@ -14,15 +13,14 @@ import { openStoredReader } from './stored/index.ts';
 export interface SimulationsOptions extends Omit<JobsOptions, 'graphOf'> {
   /** The opened storage for the `results` folder or bucket. */
   readonly storage: Storage;
-  /** The addresses of the hosts that the web UI can watch, as "host:port". */
-  readonly hosts: readonly string[];
-  /** The token and certificate for connecting to those hosts. */
-  readonly identity: Identity;
+  /** The hosts or node services that the web UI can watch. */
+  readonly hosts: HostsTarget;
 }
 
 /** Stored and running simulations. */
 interface Simulations {
   readonly handlers: Required<Handlers>;
+  readonly hosts: Hosts;
   /** Returns the number of simulations started on this server, by state. */
   jobStates(): Record<string, number>;
   /** Stops running simulations. */
@@ -37,10 +35,11 @@ interface Simulations {
  */
 export function openSimulations(
   options: SimulationsOptions,
-  { mayStart, needsToken }: Access,
+  { mayStart, needsToken, needsStepToken }: Access,
   signal: AbortSignal,
 ): Simulations {
-  const { storage, limits, hosts: addresses, identity, notice } = options;
+  const { storage, limits, notice } = options;
+  const hosts = createHosts(options.hosts, needsStepToken, signal);
   const strategies = openStrategies(options.strategies, openProtocols(options.protocols));
   const loadGraph = (folder: string, graph: string) => reader.graphOf(folder, graph);
   const jobs = createJobs({ ...options, graphOf: loadGraph });
@@ -53,7 +52,7 @@ export function openSimulations(
     needsToken,
     limits,
     examples: mayStart ? examples() : [],
-    hosts: [...addresses],
+    hosts: [...hosts.addresses()],
     hasReports: true,
   });
 
@@ -64,8 +63,9 @@ export function openSimulations(
       ...runHandlers({ open: reader.openRun }),
       ...jobHandlers(jobs, reader.liveRuns),
       previewGraph: async (request) => reader.preview(await jobs.read(request)),
-      ...hosts({ addresses, identity, signal }),
+      ...hosts.handlers,
     },
+    hosts,
     jobStates() {
       const [, ...states] = Object.entries(JobState);
       const all = jobs.list();

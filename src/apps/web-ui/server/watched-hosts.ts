@@ -1,3 +1,5 @@
+import { setMaxListeners } from 'node:events';
+import pLimit from 'p-limit';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { Aggregate, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
@@ -5,7 +7,7 @@ import type { Identity } from '../../../cluster/host/client/index.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import { buildHostsGraph, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
-import { collectNodes, type NodeCollector } from './watched-nodes.ts';
+import { createKnownNodes, type KnownNodes, type NodePoller, pollNodes } from './watched-nodes.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
@@ -22,6 +24,8 @@ export type HostsEvent =
 export interface WatchedHosts {
   /** Sends events to a watcher. Returns a function that removes the watcher. */
   watch(emit: (event: HostsEvent) => void): () => void;
+  /** Keeps the connections open for `use`, as a watcher would. */
+  withNodes<T>(use: (poller: NodePoller) => Promise<T>): Promise<T>;
 }
 
 /** The options for watching hosts. */
@@ -40,6 +44,13 @@ export interface WatchedHostsOptions {
  */
 const MAX_EARLY_ROUNDS = 16;
 
+/** How long the problems of addresses are collected before they are reported, in milliseconds. Many can fail at once. */
+const PROBLEMS_DELAY_MS = 100;
+/** Many first calls at once would miss their deadline, and would stall a running simulation. */
+const CONCURRENT_CONNECTIONS = 8;
+/** After this many milliseconds, a first call no longer holds up those to further addresses. */
+const SLOW_CONNECTION_MS = 1000;
+
 /** Creates the shared state of all watchers. */
 export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
   const watchers = new Set<(event: HostsEvent) => void>();
@@ -47,26 +58,23 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
   function emitToAll(event: HostsEvent): void {
     for (const watcher of watchers) watcher(event);
   }
-  let nodeServices: WatchedNodes | null = null;
-  // The collector outlives the watchers, so that a node that is down is still known after the page is reloaded.
-  const collector = collectNodes(options.addresses, options.draw, (watched) => {
-    nodeServices = watched;
-    emitToAll({ nodeServices });
-  });
+  // This outlives the watchers, so that a node that is down is still known after the page is reloaded.
+  const knownNodes = createKnownNodes(options.addresses, options.draw);
+  function watch(emit: (event: HostsEvent) => void): () => void {
+    watchers.add(emit);
+    following ??= followAll(options, knownNodes, emitToAll);
+    for (const event of following.known()) emit(event);
+    return () => {
+      if (!watchers.delete(emit) || watchers.size > 0) return;
+      following?.end();
+      following = null;
+    };
+  }
   return {
-    watch(emit) {
-      watchers.add(emit);
-      // Nobody has called the nodes since the last watcher left, so that report is out of date.
-      if (following === null) nodeServices = null;
-      following ??= followAll(options, collector, emitToAll);
-      for (const event of following.known()) emit(event);
-      if (nodeServices !== null) emit({ nodeServices });
-      return () => {
-        watchers.delete(emit);
-        if (watchers.size > 0) return;
-        following?.end();
-        following = null;
-      };
+    watch,
+    async withNodes(use) {
+      const leave = watch(() => {});
+      return use(following!.poller).finally(leave);
     },
   };
 }
@@ -79,14 +87,24 @@ function nameNode(problem: string, name: string | undefined): string {
 /** Follows all hosts until `end` is called. */
 function followAll(
   { addresses, identity, draw }: WatchedHostsOptions,
-  collector: NodeCollector,
+  knownNodes: KnownNodes,
   emit: (event: HostsEvent) => void,
 ) {
   const controller = new AbortController();
+  // Each address listens to it.
+  setMaxListeners(0, controller.signal);
   const nodesByHost = new Map<string, HostNodes>();
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
+  let areProblemsDue = false;
+  let nodeServices: WatchedNodes | null = null;
   const feed = createRoundFeed(draw, emit, emitProblems, controller.signal);
+  const poller = pollNodes(addresses, knownNodes, emitNodes, controller.signal);
+
+  function emitNodes(report: WatchedNodes): void {
+    nodeServices = report;
+    emit({ nodeServices });
+  }
 
   /**
    * Returns the latest configuration epoch among the reachable hosts. Unreachable hosts are ignored because their
@@ -110,6 +128,8 @@ function followAll(
   }
 
   function emitProblems(): void {
+    areProblemsDue = false;
+    if (controller.signal.aborted) return;
     const reported = addresses.every(
       (address) => nodesByHost.has(address) || unreachable.has(address),
     );
@@ -123,13 +143,16 @@ function followAll(
     emit({ problems });
   }
 
-  for (const address of addresses) {
+  /** Begins to follow an address. Resolves when it has answered or failed, or has taken too long to wait for. */
+  function follow(address: string): Promise<void> {
+    const tried = Promise.withResolvers<void>();
+    const timer = setTimeout(tried.resolve, SLOW_CONNECTION_MS);
     void followHost(
       address,
       identity,
       {
         onHeld(hostNodes) {
-          collector.forget(address);
+          poller.markHost(address);
           // A host that reconnects after an outage may hold different nodes even though its epoch is the same. In that
           // case, reset the state of the simulation.
           const hasReconnected = (nodesByHost.get(address)?.nodes.length ?? 0) > 0;
@@ -140,19 +163,35 @@ function followAll(
           emitProblems();
         },
         onRound: (round) => feed.add(address, round),
-        onNode: (state) => collector.update(address, state),
+        followNode: poller.follow,
         onProblem(text) {
           if (text === null) unreachable.delete(address);
-          else unreachable.set(address, nameNode(text, collector.nameAt(address)));
-          emitProblems();
+          else {
+            unreachable.set(address, nameNode(text, knownNodes.states.get(address)?.name));
+            poller.markDown(address);
+          }
+          if (!areProblemsDue) setTimeout(emitProblems, PROBLEMS_DELAY_MS);
+          areProblemsDue = true;
+          tried.resolve();
         },
       },
+      knownNodes.states.size > 0,
       controller.signal,
     );
+    return tried.promise.finally(() => clearTimeout(timer));
   }
 
+  const limit = pLimit(CONCURRENT_CONNECTIONS);
+  for (const address of addresses) void limit(follow, address);
+  controller.signal.addEventListener('abort', () => limit.clearQueue());
+
   return {
-    known: (): HostsEvent[] => [{ problems }, ...feed.known()],
+    poller,
+    known: (): HostsEvent[] => [
+      { problems },
+      ...feed.known(),
+      ...(nodeServices === null ? [] : [{ nodeServices }]),
+    ],
     end: () => controller.abort(),
   };
 }

@@ -1,75 +1,180 @@
-import { create } from '@bufbuild/protobuf';
-import type { NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
+/** Polls node services together, and reports their states. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { create, equals } from '@bufbuild/protobuf';
+import pLimit from 'p-limit';
+import { type NodeState, NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
 import {
   type GraphPicture,
   type WatchedNodes,
   WatchedNodesSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import {
+  type ConnectedNode,
+  type NodeClient,
+  SHORT_DEADLINE,
+} from '../../../cluster/node-service/client.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
 import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { HostsGraph } from './host-graph.ts';
 
-/** The shortest time between two reports, in milliseconds. Each has all nodes, and all of them change during a run. */
-const REPORT_INTERVAL_MS = 250;
+/** The shortest time between two polls, and between two reports of what they found, in milliseconds. */
+const TICK_MS = 250;
+/** The first report waits for further nodes until this many ticks have found none, because each new graph needs a layout. */
+const PATIENCE_TICKS = 8;
+/** The maximum number of nodes that are polled per second. Polls take CPU time from a running simulation. */
+const MAX_POLL_RATE = 300;
 
-/** The node services that have answered so far. */
-export interface NodeCollector {
-  /** Takes the state at an address, or null if it does not answer. A node that is down keeps its last state. */
-  update(address: string, state: NodeState | null): void;
-  /** Returns the name of the node that last answered at an address. */
-  nameAt(address: string): string | undefined;
-  /** Removes the node at an address, if there is one. */
-  forget(address: string): void;
+/** What is known of node services. It outlasts the connections, so that a node that is down keeps its last state. */
+export interface KnownNodes {
+  /** The last state at each address that has had a node service. */
+  readonly states: Map<string, NodeState>;
+  /** The addresses at which the latest call has failed. */
+  readonly down: Set<string>;
+  report(): Promise<WatchedNodes>;
 }
 
-/** Collects the states of node services, and reports them together. */
-export function collectNodes(
+/** Creates an empty record of the node services at these addresses. */
+export function createKnownNodes(
   addresses: readonly string[],
   draw: (graph: HostsGraph) => Promise<GraphPicture>,
-  report: (watched: WatchedNodes) => void,
-): NodeCollector {
+): KnownNodes {
   const states = new Map<string, NodeState>();
-  const answering = new Set<string>();
+  const down = new Set<string>();
   let drawn: { readonly key: string; readonly graph: Promise<GraphPicture> } | undefined;
-  let isDue = false;
+  return {
+    states,
+    down,
+    async report() {
+      const known = addresses.filter((address) => states.has(address));
+      if (known.length === 0) return create(WatchedNodesSchema);
+      const nodes = known.map((address) => states.get(address)!);
+      const isDown = known.map((address) => down.has(address));
+      const key = JSON.stringify(
+        nodes.map(({ name, neighbors }) => [name, neighbors.map((neighbor) => neighbor.name)]),
+      );
+      if (drawn?.key !== key) drawn = { key, graph: draw(buildNodesGraph(nodes)) };
+      const graph = await drawn.graph;
+      return create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown });
+    },
+  };
+}
 
-  async function reportAll(): Promise<void> {
-    isDue = false;
-    const known = addresses.filter((address) => states.has(address));
-    const nodes = known.map((address) => states.get(address)!);
-    const isDown = known.map((address) => !answering.has(address));
-    if (nodes.length === 0) {
-      drawn = undefined;
-      return report(create(WatchedNodesSchema));
+/** Polls the node services that have been found. */
+export interface NodePoller {
+  /** Polls a node until it fails, and throws its error then. Closes its client. */
+  follow(node: ConnectedNode): Promise<void>;
+  /** Records that nothing answers at an address. */
+  markDown(address: string): void;
+  /** Records that an address has a host, and so no node service. */
+  markHost(address: string): void;
+  /**
+   * Once each address has answered or failed, calls the nodes that answer while nothing else does. Then polls them, and
+   * returns the report, which therefore shows the effect of all calls at once.
+   *
+   * @param call receives the clients by address, in the order of the addresses
+   */
+  callAlone(call: (clients: Map<string, NodeClient>) => Promise<void>): Promise<WatchedNodes>;
+}
+
+/** Polls nodes, and reports all of them after each change, until the signal aborts. */
+export function pollNodes(
+  addresses: readonly string[],
+  known: KnownNodes,
+  emit: (report: WatchedNodes) => void,
+  signal: AbortSignal,
+): NodePoller {
+  const followed = new Map<string, { client: NodeClient; fail: (error: unknown) => void }>();
+  const untried = new Set(addresses);
+  const allTried = Promise.withResolvers<void>();
+  const alone = pLimit(1);
+  let idleTicks = 0;
+  let hasChanged = known.states.size > 0;
+
+  function markTried(address: string): void {
+    if (untried.delete(address)) idleTicks = 0;
+    if (untried.size === 0) allTried.resolve();
+  }
+
+  function markDown(address: string): void {
+    hasChanged ||= known.states.has(address) && !known.down.has(address);
+    known.down.add(address);
+    markTried(address);
+  }
+
+  async function poll(): Promise<void> {
+    const polls = [...followed].map(async ([address, { client, fail }]) => {
+      try {
+        client.openStream();
+        const last = known.states.get(address)!;
+        const { node = last } = await client.inspectNode({}, SHORT_DEADLINE);
+        hasChanged ||= !equals(NodeStateSchema, node, last);
+        known.states.set(address, node);
+      } catch (error) {
+        fail(error);
+      }
+    });
+    await Promise.all(polls);
+  }
+
+  async function report(): Promise<WatchedNodes> {
+    hasChanged = false;
+    const nodes = await known.report();
+    if (!signal.aborted) emit(nodes);
+    return nodes;
+  }
+
+  async function keepPolling(): Promise<never> {
+    let due = 0;
+    for (;;) {
+      await sleep(TICK_MS, undefined, { signal });
+      if (untried.size > 0 && ++idleTicks < PATIENCE_TICKS) continue;
+      await alone(async () => {
+        if (performance.now() >= due) {
+          await poll();
+          due = performance.now() + (1000 * followed.size) / MAX_POLL_RATE;
+        }
+        if (hasChanged) await report();
+      });
     }
-    const key = JSON.stringify(
-      nodes.map(({ name, neighbors }) => [name, neighbors.map((neighbor) => neighbor.name)]),
-    );
-    if (drawn?.key !== key) drawn = { key, graph: draw(buildNodesGraph(nodes)) };
-    const graph = await drawn.graph;
-    if (drawn?.key === key)
-      report(create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown }));
   }
 
-  function reportSoon(): void {
-    // Drawing fails only when the server stops.
-    if (!isDue) setTimeout(() => reportAll().catch(() => {}), REPORT_INTERVAL_MS);
-    isDue = true;
-  }
+  // It fails only when the signal aborts, or when the server stops during a layout.
+  keepPolling().catch(() => {});
+  signal.addEventListener('abort', () => {
+    allTried.resolve();
+    for (const { fail } of followed.values()) fail(signal.reason);
+  });
 
   return {
-    update(address, state) {
-      if (state === null) answering.delete(address);
-      else {
-        states.set(address, state);
-        answering.add(address);
+    async follow({ address, client, state }) {
+      const { promise, reject } = Promise.withResolvers<void>();
+      function fail(error: unknown): void {
+        client.close();
+        followed.delete(address);
+        if (!signal.aborted) markDown(address);
+        reject(error);
       }
-      // Also report a node that was already down: if all are, a new watcher would get no other report.
-      if (states.has(address)) reportSoon();
+      if (signal.aborted) return client.close();
+      followed.set(address, { client, fail });
+      known.states.set(address, state);
+      known.down.delete(address);
+      hasChanged = true;
+      markTried(address);
+      return promise;
     },
-    nameAt: (address) => states.get(address)?.name,
-    forget(address) {
-      if (states.delete(address)) reportSoon();
+    markDown,
+    markHost(address) {
+      if (known.states.delete(address)) hasChanged = true;
+      markTried(address);
+    },
+    async callAlone(call) {
+      await allTried.promise;
+      return alone(async () => {
+        const answering = addresses.filter((address) => followed.has(address));
+        await call(new Map(answering.map((address) => [address, followed.get(address)!.client])));
+        await poll();
+        return report();
+      });
     },
   };
 }

@@ -2,12 +2,23 @@ import { useId, useState } from 'preact/hooks';
 import { useServer } from './calls/server.ts';
 import { storedToken, storeToken } from './calls/token.ts';
 
-/** Asks for the token if the server requires one. The token is kept until the tab is closed. */
-export function TokenField({ onChange }: { onChange?: (token: string) => void }) {
+interface TokenInputProps {
+  /** What needs the token, as in "to step the nodes". */
+  readonly purpose: string;
+  readonly onChange?: (token: string) => void;
+}
+
+/** Asks for the token if the server requires one to start simulations. */
+export function TokenField({ onChange }: Pick<TokenInputProps, 'onChange'>) {
   const { value: server } = useServer();
+  if (server === undefined || !server.mayStart || !server.needsToken) return null;
+  return <TokenInput purpose="to start and cancel simulations" onChange={onChange} />;
+}
+
+/** Asks for the server's token, which is kept until the tab is closed. */
+export function TokenInput({ purpose, onChange }: TokenInputProps) {
   const [token, setToken] = useState(storedToken);
   const id = useId();
-  if (server === undefined || !server.mayStart || !server.needsToken) return null;
   return (
     <div class="field token">
       <label for={id}>Token</label>
@@ -25,8 +36,7 @@ export function TokenField({ onChange }: { onChange?: (token: string) => void })
         }}
       />
       <p id={`${id}-help`} class="quiet">
-        The token is required to start and cancel simulations. It is stored until you close this
-        tab.
+        The token is required {purpose}. It is stored until you close this tab.
       </p>
     </div>
   );

@@ -30,7 +30,13 @@ export function listPodAccessCommands(
     isEncrypted,
     context,
     nodesPerHost = 1,
-  }: { readonly isEncrypted: boolean; readonly context?: string; readonly nodesPerHost?: number },
+    serveArguments,
+  }: {
+    readonly isEncrypted: boolean;
+    readonly context?: string;
+    readonly nodesPerHost?: number;
+    readonly serveArguments?: readonly string[];
+  },
 ): string[] {
   const { hosts, secret } = createObjectNames(simulation, graphs.length - 1);
   const { nodes } = graphs.at(-1)!;
@@ -65,6 +71,9 @@ export function listPodAccessCommands(
     'done',
     `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null ${isEncrypted ? '--insecure https' : 'http'}://${addresses[0]}/healthz`,
     ...(isEncrypted ? saveKeys : []),
-    ...listAccessCommands(addresses, readSecret('token'), isEncrypted ? { keys: '"$keys"' } : {}),
+    ...listAccessCommands(addresses, readSecret('token'), {
+      keys: isEncrypted ? '"$keys"' : undefined,
+      serveArguments,
+    }),
   ];
 }

@@ -1,3 +1,5 @@
+import { linkWith, parsePlace } from '../place.ts';
+
 const KEY = 'gossip-token';
 
 /** Returns the token that the user entered in this tab, or an empty string if there is none. */
@@ -22,7 +24,19 @@ export function storeToken(token: string): void {
   }
 }
 
-/** Returns the headers for requests that start or cancel simulations. */
+/**
+ * Stores the token of a link such as "#/hosts?token=…", and removes it from the address bar, so that copied links and
+ * screenshots do not reveal it.
+ */
+export function takeTokenFromLink(): void {
+  const { view, params } = parsePlace(location.hash);
+  const token = params.get('token');
+  if (token === null) return;
+  storeToken(token);
+  history.replaceState(null, '', linkWith(view, params, { token: null }));
+}
+
+/** Returns the headers for requests that start or cancel simulations, or that step nodes. */
 export function tokenHeaders(): Record<string, string> {
   const token = storedToken();
   // Send the token only if it is printable ASCII, because other characters are not valid in a header.

@@ -4,7 +4,9 @@ import {
   linesCsv,
   linesPicture,
   linesTable,
+  ROUNDS,
   roundAfterKey,
+  type Steps,
   shorten,
   valueAt,
 } from './lines.ts';
@@ -23,6 +25,8 @@ interface LineChartProps {
    * Replacing only the `lines` array does not trigger a redraw.
    */
   lines: readonly Line[];
+  /** What the horizontal axis counts. The default is rounds from 0. */
+  steps?: Steps;
   /** The selected round. */
   marker?: number;
   /** Called when the user selects a round by mouse or keyboard. */
@@ -37,11 +41,11 @@ interface LineChartProps {
 
 /** A line chart of values per round, with a data table and download buttons. Fills the available width. */
 export function LineChart(props: LineChartProps) {
-  const { title, lines, marker, onPick, logarithmic = false, height = 200 } = props;
+  const { title, lines, steps = ROUNDS, marker, onPick, logarithmic = false, height = 200 } = props;
   const box = useRef<HTMLDivElement>(null);
   const plot = useRef<Plot | null>(null);
-  const picked = useRef(onPick);
-  picked.current = onPick;
+  const latest = useRef({ onPick, steps });
+  latest.current = { onPick, steps };
   const [hovered, setHovered] = useState<number | null>(null);
   const theme = useTheme();
   const styles = lines.map(({ label, color, dashed }) => [label, color, dashed]);
@@ -53,7 +57,8 @@ export function LineChart(props: LineChartProps) {
       logarithmic,
       height,
       onHover: setHovered,
-      onPick: (round) => picked.current?.(round),
+      steps: () => latest.current.steps,
+      onPick: (round) => latest.current.onPick?.(round),
     });
     plot.current = created;
     return () => created.end();
@@ -64,7 +69,8 @@ export function LineChart(props: LineChartProps) {
   const last = lastRound(lines);
   const round = hovered ?? Math.min(marker ?? last, last);
   const words = lines.map((line) => `${shorten(line.label)}: ${valueAt(line, round) || 'none'}`);
-  const valueText = `round ${round}, ${words.join(', ')}`;
+  const stepText = `${steps.name} ${steps.first + round}`;
+  const valueText = `${stepText}, ${words.join(', ')}`;
   const handleKeyDown = (event: KeyboardEvent) => {
     const next = roundAfterKey(event.key, Math.min(marker ?? 0, last), last);
     if (next === null || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -90,15 +96,21 @@ export function LineChart(props: LineChartProps) {
     <ChartFrame
       title={title}
       fileName={props.fileName ?? title}
-      csv={() => linesCsv(lines)}
+      csv={() => linesCsv(lines, steps)}
       picture={(palette, scheme) =>
-        linesPicture({ title, lines: resolveLineColors(lines, scheme), logarithmic, palette })
+        linesPicture({
+          title,
+          lines: resolveLineColors(lines, scheme),
+          logarithmic,
+          palette,
+          steps,
+        })
       }
-      table={() => linesTable(lines)}
+      table={() => linesTable(lines, steps)}
     >
       <div class="plot" ref={box} {...ariaProps} />
       <ul class="legend">
-        <li class="quiet">round {round}</li>
+        <li class="quiet">{stepText}</li>
         {lines.map((line, index) => (
           <li key={index}>
             <span

@@ -14,7 +14,19 @@ export interface Line {
   readonly dashed?: boolean;
 }
 
+/** What the horizontal axis of a chart counts. */
+export interface Steps {
+  /** The name of one step, such as "round". */
+  readonly name: string;
+  /** The number of the step at which the lines begin. */
+  readonly first: number;
+}
+
+/** The default steps. */
+export const ROUNDS: Steps = { name: 'round', first: 0 };
+
 interface LinesPicture {
+  readonly steps?: Steps;
   readonly title: string;
   readonly lines: readonly Line[];
   readonly logarithmic: boolean;
@@ -53,21 +65,21 @@ export function roundAfterKey(key: string, round: number, last: number): number 
 }
 
 /** Returns the rows of the lines' data table. The first row has the column names. */
-export function linesTable(lines: readonly Line[]): string[][] {
+export function linesTable(lines: readonly Line[], steps = ROUNDS): string[][] {
   const rounds = Array.from({ length: lastRound(lines) + 1 }, (_, round) => [
-    `${round}`,
+    `${steps.first + round}`,
     ...lines.map((line) => valueAt(line, round)),
   ]);
-  return [['round', ...lines.map(({ label }) => shorten(label))], ...rounds];
+  return [[steps.name, ...lines.map(({ label }) => shorten(label))], ...rounds];
 }
 
 /** Returns the lines as CSV: one record per round, one column per line. */
-export function linesCsv(lines: readonly Line[]): string {
+export function linesCsv(lines: readonly Line[], steps = ROUNDS): string {
   const rounds = Array.from({ length: lastRound(lines) + 1 }, (_, round) => [
-    round,
+    steps.first + round,
     ...lines.map(({ values }) => values[round] ?? null),
   ]);
-  return csv([['round', ...lines.map(({ label }) => label)], ...rounds]);
+  return csv([[steps.name, ...lines.map(({ label }) => label)], ...rounds]);
 }
 
 const LEFT = 64;
@@ -83,6 +95,7 @@ export function linesPicture({
   logarithmic,
   palette,
   width = 800,
+  steps = ROUNDS,
 }: LinesPicture): Picture {
   const last = Math.max(1, lastRound(lines));
   const bottom = TOP + PLOT_HEIGHT;
@@ -99,9 +112,9 @@ export function linesPicture({
     line([LEFT, bottom], [right, bottom], palette.quiet),
     ...ticks(0, last, 10, 1).flatMap((mark) => [
       line([x(mark), bottom], [x(mark), bottom + 5], palette.quiet),
-      label(`${mark}`, [x(mark), bottom + 18], palette.quiet, { anchor: 'middle' }),
+      label(`${steps.first + mark}`, [x(mark), bottom + 18], palette.quiet, { anchor: 'middle' }),
     ]),
-    label('round', [(LEFT + right) / 2, bottom + 36], palette.text, { anchor: 'middle' }),
+    label(steps.name, [(LEFT + right) / 2, bottom + 36], palette.text, { anchor: 'middle' }),
     ...lines.flatMap((shown, index): SvgShape[] => {
       const at = legend + index * LEGEND_LINE;
       const stroke = { fill: 'none', stroke: shown.color, 'stroke-width': 2, ...dashes(shown) };

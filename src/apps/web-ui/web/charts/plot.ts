@@ -1,6 +1,6 @@
 import uPlot from 'uplot';
 import { formatNumber, powersOfTen } from './axis.ts';
-import { DASHES, type Line, lastRound } from './lines.ts';
+import { DASHES, type Line, lastRound, type Steps } from './lines.ts';
 import type { ChartPalette } from './svg.ts';
 
 /** Lines drawn on a canvas that fills the width of an element. */
@@ -17,6 +17,8 @@ export interface PlotOptions {
   readonly lines: readonly Line[];
   readonly palette: ChartPalette;
   readonly logarithmic: boolean;
+  /** Returns the steps of the lines that are drawn now. */
+  readonly steps: () => Steps;
   /** Height in pixels. */
   readonly height: number;
   /** Called when the pointer moves to a round, or with null when it leaves. */
@@ -31,7 +33,7 @@ const MIN_WIDTH = 40;
 
 /** Draws lines with uPlot into an element. */
 export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
-  const { lines, palette, logarithmic, height, onHover, onPick } = options;
+  const { lines, palette, logarithmic, steps, height, onHover, onPick } = options;
   let marked: number | null = null;
   const marker = document.createElement('div');
   marker.className = 'marker';
@@ -60,10 +62,19 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
           : { range: { min: { soft: 0, mode: 1, pad: 0.05 }, max: { pad: 0.05 } } },
       },
       axes: [
-        { ...axis, label: 'round', labelSize: 18, size: 28, incrs: INTEGER_TICK_STEPS },
+        {
+          ...axis,
+          label: steps().name,
+          labelSize: 18,
+          size: 28,
+          incrs: INTEGER_TICK_STEPS,
+          values: (_, splits) => splits.map((split) => formatNumber(steps().first + split)),
+        },
         {
           ...axis,
           size: computeAxisWidth,
+          // With the default, a low chart can have a single tick.
+          space: 20,
           ...(logarithmic ? { splits: (_, __, low, high) => powersOfTen(low, high) } : {}),
         },
       ],

@@ -21,7 +21,7 @@ export interface Movable {
 export const CAMERA_KEYS = [
   ['+ −', 'zoom (when the graph has focus)'],
   ['← ↑ → ↓', 'move (when the graph has focus)'],
-  ['0', 'reset zoom (when the graph has focus)'],
+  ['0', 'fit the whole graph (when the graph has focus)'],
 ] as const;
 
 /** How far one key press pans, as a fraction of the visible area. */
@@ -87,5 +87,5 @@ export function createCameraLink(): CameraLink {
 export const ZOOMS = [
   ['+', '+', 'Zoom in'],
   ['-', '−', 'Zoom out'],
-  ['0', 'Reset', 'Reset zoom'],
+  ['0', 'Fit', 'Fit the whole graph'],
 ] as const;

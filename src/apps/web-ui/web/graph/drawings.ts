@@ -4,13 +4,14 @@ import { hasNode } from '../../replay/affected.ts';
 import { type GraphTheme, nodeColor } from './colors.ts';
 import { drawCuts, listCuts } from './cuts.ts';
 import type { DiscStyle } from './disc-program.ts';
+import { drawFlashes, FLASH_MS, type Flash } from './flashes.ts';
 import { computeDegrees, type NodePositions } from './geometry.ts';
 import { drawHulls, type Hulls } from './hulls.ts';
 import { drawNames, type NamedDisc, shortName } from './names.ts';
-import { drawMarks, locateNode, type Marks } from './overlay.ts';
+import { drawMarks, locateNode, type Marks, RING_GAP } from './overlay.ts';
 
 /**
- * The 2D canvas layers around the nodes. Community areas and cut edges are drawn below the nodes; names, messages and
+ * The 2D canvas layers around the nodes. Community areas, cut edges and flashes are drawn below the nodes; names, messages and
  * highlights are drawn above them.
  */
 interface Drawings {
@@ -19,6 +20,8 @@ interface Drawings {
   /** Redraws only the layers that depend on the current colors and fault states of the nodes. */
   repaint(): void;
   drawMarks(): void;
+  /** Lights edges for a moment, in place of those that are lit. */
+  flash(flashes: readonly Flash[]): void;
   /** Shows the area of each community, given the community of each node. Null hides the areas. */
   showCommunities(communities: ArrayLike<number> | null): void;
   /** Sets new node positions. They take effect at the next draw. */
@@ -31,6 +34,7 @@ interface DrawingState {
   readonly marks: Marks;
   readonly theme: () => GraphTheme;
   readonly textOf: (node: number) => string;
+  readonly labelsAll: boolean;
 }
 
 /** Node names are shown only if at most this many nodes are in the viewport. */
@@ -40,10 +44,11 @@ const MAX_NAMED = 400;
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
-  { style, marks, theme, textOf }: DrawingState,
+  { style, marks, theme, textOf, labelsAll }: DrawingState,
 ): Drawings {
   const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
+  const lit = createLayer(renderer, 'flashes', { afterLayer: 'partition' });
   const names = createLayer(renderer, 'names', { afterLayer: 'hoverNodes' });
   const above = createLayer(renderer, 'marks', { afterLayer: 'names' });
   // Sort the nodes by descending degree. Names are placed in this order, so the best-connected nodes are labeled first
@@ -54,6 +59,9 @@ export function createDrawings(
   let hulls: Hulls | null = null;
   let communities: ArrayLike<number> | null = null;
   let areNamesShown = false;
+  let named: ReadonlySet<number> = new Set();
+  let flashes: readonly Flash[] = [];
+  let flashTimer: ReturnType<typeof setTimeout> | undefined;
   let cutOff: Uint8Array | undefined;
   let cuts = listCuts(picture, cutOff);
 
@@ -61,15 +69,20 @@ export function createDrawings(
   function namedDiscs(): NamedDisc[] {
     const { width, height } = renderer.getDimensions();
     const visible: NamedDisc[] = [];
+    const marked = [marks.selected, marks.exchange?.initiator, marks.exchange?.partner];
     for (const node of order) {
       const data = renderer.getNodeDisplayData(String(node))!;
       const { x, y } = renderer.framedGraphToViewport(data);
       if (x < 0 || y < 0 || x > width || y > height) continue;
       if (visible.length === MAX_NAMED) return [];
-      const name = shortName(picture.names[node] ?? `${node}`);
-      const isDown = hasNode(style.paint.affected?.down, node);
-      const color = isDown ? null : nodeColor(style.colors, style.paint, node);
-      visible.push({ x, y, radius: renderer.scaleSize(data.size), name, color });
+      const name = labelsAll ? textOf(node) : shortName(picture.names[node] ?? `${node}`);
+      const isBeside = labelsAll || hasNode(style.paint.affected?.down, node);
+      const color = isBeside ? null : nodeColor(style.colors, style.paint, node);
+      const radius = renderer.scaleSize(data.size);
+      const { radius: halo } = locateNode(renderer, node);
+      const disc = { node, x, y, radius, reach: halo, name, color };
+      if (marked.includes(node)) visible.unshift({ ...disc, reach: halo + RING_GAP });
+      else visible.push(disc);
     }
     return visible;
   }
@@ -78,7 +91,25 @@ export function createDrawings(
     const discs = namedDiscs();
     const size = renderer.getDimensions();
     areNamesShown = discs.length > 0;
-    names.draw(areNamesShown ? (context) => drawNames(context, discs, size, theme()) : null);
+    const write = (context: CanvasRenderingContext2D): void => {
+      named = drawNames(context, discs, size, theme());
+    };
+    named = new Set();
+    names.draw(areNamesShown ? write : null);
+  }
+
+  function drawLit(): void {
+    const place = (node: number) => locateNode(renderer, node);
+    lit.draw(
+      flashes.length === 0 ? null : (context) => drawFlashes(context, flashes, theme(), place),
+    );
+  }
+
+  function flash(next: readonly Flash[]): void {
+    clearTimeout(flashTimer);
+    flashes = next;
+    drawLit();
+    if (next.length > 0) flashTimer = setTimeout(flash, FLASH_MS, []);
   }
 
   function drawAreas(): void {
@@ -108,10 +139,11 @@ export function createDrawings(
 
   function drawAbove(): void {
     const isEmpty = Object.values(marks).every((mark) => mark === null);
+    const labelOf = (node: number) => (labelsAll && named.has(node) ? null : textOf(node));
     above.draw(
       isEmpty
         ? null
-        : (context) => drawMarks(context, renderer, marks, theme(), style.colors, textOf),
+        : (context) => drawMarks(context, renderer, marks, theme(), style.colors, labelOf),
     );
   }
 
@@ -119,6 +151,7 @@ export function createDrawings(
     draw() {
       drawAreas();
       drawPartition();
+      drawLit();
       writeNames();
       drawAbove();
     },
@@ -129,6 +162,7 @@ export function createDrawings(
       if (areNamesShown) writeNames();
     },
     drawMarks: drawAbove,
+    flash,
     showCommunities(next) {
       if (next === communities) return;
       communities = next;

@@ -7,6 +7,7 @@ import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { edgeOpacity, type GraphTheme, MANY_EDGES, resolveGraphTheme } from './colors.ts';
 import { createDiscProgram, type DiscData, type DiscStyle, NoDiscs } from './disc-program.ts';
 import { createDrawings } from './drawings.ts';
+import type { Flash } from './flashes.ts';
 import { computeRadii, computeViewBox, type NodePositions, nodeAt, PADDING } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Marks } from './overlay.ts';
@@ -18,6 +19,8 @@ export interface DrawnGraph {
   paint(paint: Paint): void;
   /** Highlights nodes and an exchange at the next frame. */
   mark(marks: Partial<Marks>): void;
+  /** Lights edges for a moment, in place of those that are lit. */
+  flash(flashes: readonly Flash[]): void;
   /**
    * Sets a value for each node, such as its degree, that determines how large the node is drawn. Null gives all nodes
    * the same size.
@@ -46,6 +49,8 @@ export interface DrawnGraphOptions {
   readonly picked: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. */
   readonly textOf: (node: number) => string;
+  /** Whether all nodes have their labels in place of their names. */
+  readonly labelsAll: boolean;
 }
 
 /** A graph with at most this many nodes is legible without zooming in. */
@@ -60,14 +65,13 @@ export function drawGraph(
   element: HTMLElement,
   picture: GraphPicture,
   paint: Paint,
-  { picked, textOf, headroom }: DrawnGraphOptions,
+  { picked, textOf, labelsAll, headroom }: DrawnGraphOptions,
 ): DrawnGraph {
   let theme = resolveGraphTheme();
   const style: DiscStyle = { paint, colors: theme.nodes, ground: theme.ground };
   const discs = createDiscProgram(style);
   const marks: Marks = {
     selected: null,
-    edgeLabels: null,
     exchange: null,
     hovered: null,
     flight: null,
@@ -86,7 +90,13 @@ export function drawGraph(
   const fit = () => renderer.setCustomBBox(computeViewBox(places, element.clientHeight, headroom));
   if (headroom > 0) fit();
   renderer.setGraph(graph);
-  const drawings = createDrawings(renderer, picture, { style, marks, theme: () => theme, textOf });
+  const drawings = createDrawings(renderer, picture, {
+    style,
+    marks,
+    theme: () => theme,
+    textOf,
+    labelsAll,
+  });
   // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be
   // attached.
   drawings.draw();
@@ -133,9 +143,12 @@ export function drawGraph(
       drawSoon('nodes');
     },
     mark(changes) {
+      // Names make way for the rings of marked nodes.
+      if ('selected' in changes) drawSoon('nodes');
       Object.assign(marks, changes);
       drawSoon('marks');
     },
+    flash: drawings.flash,
     size(next) {
       if (next === measure) return;
       measure = next;
@@ -177,6 +190,7 @@ export function drawGraph(
     },
     end() {
       cancelFrame();
+      drawings.flash([]);
       renderer.kill();
     },
   };

@@ -5,6 +5,7 @@ import { useTheme } from '../charts/colors.ts';
 import { type CameraLink, moveCamera, ZOOMS } from './camera.ts';
 import { resolveGraphTheme } from './colors.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
+import type { Flash } from './flashes.ts';
 import type { Flight } from './flight.ts';
 import { LARGE_GRAPH, type NodePositions } from './geometry.ts';
 import { shortName } from './names.ts';
@@ -26,8 +27,8 @@ export interface GraphViewProps {
   readonly communities?: ArrayLike<number> | null;
   /** The selected node, or null if there is no selection. */
   readonly selected?: number | null;
-  /** Texts on the edges of the selected node, by neighbor. */
-  readonly edgeLabels?: ReadonlyMap<number, string> | null;
+  /** Edges that light up for a moment each time a new array is passed. */
+  readonly flashes?: readonly Flash[] | null;
   /** The exchange to highlight, as an arrow from its initiator to its partner. */
   readonly exchange?: { readonly initiator: number; readonly partner: number } | null;
   /** The height reserved for text above the graph, in pixels. */
@@ -41,6 +42,8 @@ export interface GraphViewProps {
   readonly onSelect?: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. Defaults to the node's name. */
   readonly textOf?: (node: number) => string;
+  /** Whether all nodes have their labels in place of their names. These are read again when `paint` changes. */
+  readonly labelsAll?: boolean;
   /** The node to move the camera to. The camera moves each time a new object is passed. */
   readonly centerOn?: { readonly node: number } | null;
   /** Graphs that are given the same link object pan and zoom together. */
@@ -50,13 +53,7 @@ export interface GraphViewProps {
 /** A drawn graph that the user can pan and zoom by mouse, touch and keyboard. */
 export function GraphView(props: GraphViewProps) {
   const { picture, paint, label, sizes = null, communities = null, link } = props;
-  const {
-    selected = null,
-    edgeLabels = null,
-    exchange = null,
-    flight = null,
-    places = null,
-  } = props;
+  const { selected = null, flashes = null, exchange = null, flight = null, places = null } = props;
   const box = useRef<HTMLDivElement>(null);
   // Holds the latest props, so that the drawing's event handlers never call stale callbacks.
   const latest = useRef(props);
@@ -81,6 +78,7 @@ export function GraphView(props: GraphViewProps) {
         try {
           current = drawGraph(element, picture, latest.current.paint, {
             headroom: latest.current.headroom ?? 0,
+            labelsAll: latest.current.labelsAll ?? false,
             picked: (node) => latest.current.onSelect?.(node),
             textOf: (node) =>
               latest.current.textOf?.(node) ?? shortName(picture.names[node] ?? `${node}`),
@@ -115,7 +113,8 @@ export function GraphView(props: GraphViewProps) {
     () => drawn?.mark({ selected, exchange }),
     [drawn, selected, exchange?.initiator, exchange?.partner, ...texts],
   );
-  useLayoutEffect(() => drawn?.mark({ flight, edgeLabels }), [drawn, flight, edgeLabels]);
+  useLayoutEffect(() => drawn?.mark({ flight }), [drawn, flight]);
+  useLayoutEffect(() => drawn?.flash(flashes ?? []), [drawn, flashes]);
   useLayoutEffect(() => {
     if (places !== null) drawn?.place(places);
   }, [drawn, places]);

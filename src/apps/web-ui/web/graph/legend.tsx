@@ -8,6 +8,8 @@ export interface ValueLegendProps {
   readonly scale: ValueRange;
   /** The aggregate's final value, or null if nodes that hold it get no special color. */
   readonly final: number | null;
+  /** What the nodes that hold `final` have. The default calls it the final value. */
+  readonly holds?: string;
   /** Whether the aggregate is the mean, for which nodes within the tolerance of the final value are highlighted. */
   readonly isMean?: boolean;
   /** Whether the values represent a rumor, which a node either knows or does not know. */
@@ -34,7 +36,8 @@ export function ValueLegend(props: ValueLegendProps) {
       )}
       {final !== null && (
         <span>
-          <span class="dot informed" /> {isRumor ? RUMOR_STATES.knows : holdsText(final, isMean)}
+          <span class="dot informed" />{' '}
+          {isRumor ? RUMOR_STATES.knows : (props.holds ?? holdsText(final, isMean))}
         </span>
       )}
       {final !== null && !isMean && (

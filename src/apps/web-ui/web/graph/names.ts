@@ -4,9 +4,12 @@ import { type GraphTheme, rgb } from './colors.ts';
 
 /** A node that is visible in the viewport. */
 export interface NamedDisc extends Coordinates {
+  readonly node: number;
   readonly name: string;
   /** The radius of the node, in pixels. */
   readonly radius: number;
+  /** The radius that texts must keep clear of, in pixels. */
+  readonly reach: number;
   /**
    * The node's fill color, which is the background of a name drawn on the node. If null, the name must be drawn next to
    * the node.
@@ -16,20 +19,30 @@ export interface NamedDisc extends Coordinates {
 
 /** The cell size of the occupancy grid that keeps names from overlapping, in pixels. */
 const CELL = 6;
+/** The half width of the square that stands for a node in that grid, as a fraction of its reach. */
+const CORE = 0.7;
 const FONT_SIZE = 12;
+/** The directions from a node to its text, best first: below, above, right and left. */
+const SIDES = [
+  [0, 1],
+  [0, -1],
+  [1, 0],
+  [-1, 0],
+] as const;
 
 /**
  * Draws node names where there is room: on the node if the name fits, and otherwise next to the node if that space is
  * free.
  *
  * @param discs the visible nodes, most important first
+ * @returns the nodes whose names were drawn
  */
 export function drawNames(
   context: CanvasRenderingContext2D,
   discs: readonly NamedDisc[],
   { width, height }: { readonly width: number; readonly height: number },
   { text, ground }: GraphTheme,
-): void {
+): Set<number> {
   const columns = Math.ceil(width / CELL) + 1;
   const taken = new Uint8Array(columns * (Math.ceil(height / CELL) + 1));
   /**
@@ -47,36 +60,53 @@ export function drawNames(
     }
     return true;
   };
-  for (const { x, y, radius } of discs) {
-    cells(x - 0.8 * radius, y - 0.8 * radius, x + 0.8 * radius, y + 0.8 * radius, true);
+  for (const { x, y, reach } of discs) {
+    cells(x - CORE * reach, y - CORE * reach, x + CORE * reach, y + CORE * reach, true);
   }
   const family = getFontFamily(context);
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   context.lineJoin = 'round';
-  for (const { x, y, radius, name, color } of discs) {
+
+  /** Draws the name on its node if it fits. Returns whether it does. */
+  function writeInside({ x, y, radius, name, color }: NamedDisc): boolean {
     context.font = `600 ${Math.min(FONT_SIZE + 1, Math.max(10, radius))}px ${family}`;
-    const wide = context.measureText(name).width;
-    if (color !== null && wide <= 1.6 * radius && radius >= 8) {
-      // The luminance decides between dark and light text.
-      const isLight = 0.3 * color[0] + 0.59 * color[1] + 0.11 * color[2] > 135;
-      context.fillStyle = isLight ? 'rgb(16, 20, 28)' : 'rgb(255, 255, 255)';
-      context.fillText(name, x, y + 0.5);
-      continue;
-    }
-    context.font = `${FONT_SIZE}px ${family}`;
-    // Any closer, and the name could share a cell with its own node.
-    const middle = y + Math.max(radius + 3, 0.8 * radius + CELL) + FONT_SIZE / 2;
-    const half = context.measureText(name).width / 2;
-    const box = [x - half, middle - FONT_SIZE / 2, x + half, middle + FONT_SIZE / 2] as const;
-    if (box[0] < 0 || box[2] > width || box[3] > height || !cells(...box, false)) continue;
-    cells(...box, true);
-    context.lineWidth = 3;
-    context.strokeStyle = rgb(ground, 0.85);
-    context.strokeText(name, x, middle);
-    context.fillStyle = rgb(text);
-    context.fillText(name, x, middle);
+    if (color === null || radius < 8 || context.measureText(name).width > 1.6 * radius)
+      return false;
+    // The luminance decides between dark and light text.
+    const isLight = 0.3 * color[0] + 0.59 * color[1] + 0.11 * color[2] > 135;
+    context.fillStyle = isLight ? 'rgb(16, 20, 28)' : 'rgb(255, 255, 255)';
+    context.fillText(name, x, y + 0.5);
+    return true;
   }
+
+  /** Draws the name on the first free side of a node. Returns whether there was one. */
+  function writeBeside({ x, y, reach, name }: NamedDisc): boolean {
+    context.font = `${FONT_SIZE}px ${family}`;
+    const [halfWidth, halfHeight] = [context.measureText(name).width / 2, FONT_SIZE / 2];
+    // Any closer, and the text could share a cell with its own node.
+    const gap = Math.max(reach + 2, CORE * reach + CELL);
+    for (const [right, down] of SIDES) {
+      // Near the border, the name slides sideways.
+      const margin = halfWidth + 2;
+      const middleX = Math.max(margin, Math.min(width - margin, x + right * (gap + halfWidth)));
+      const middleY = y + down * (gap + halfHeight);
+      const [left, top] = [middleX - halfWidth, middleY - halfHeight];
+      const box = [left, top, middleX + halfWidth, middleY + halfHeight] as const;
+      if (top < 0 || box[3] > height || !cells(...box, false)) continue;
+      cells(...box, true);
+      context.lineWidth = 3;
+      context.strokeStyle = rgb(ground, 0.85);
+      context.strokeText(name, middleX, middleY);
+      context.fillStyle = rgb(text);
+      context.fillText(name, middleX, middleY);
+      return true;
+    }
+    return false;
+  }
+
+  const named = discs.filter((disc) => writeInside(disc) || writeBeside(disc));
+  return new Set(named.map(({ node }) => node));
 }
 
 /** Returns the font family that the canvas inherits from the page. */

@@ -7,21 +7,22 @@ import { getFontFamily } from './names.ts';
 /** The highlights above the nodes of a drawn graph. */
 export interface Marks {
   selected: number | null;
-  /** Texts on the edges of the selected node, by neighbor. */
-  edgeLabels: ReadonlyMap<number, string> | null;
   exchange: { readonly initiator: number; readonly partner: number } | null;
   hovered: number | null;
   flight: Flight | null;
 }
 
-/** Draws the highlights; `labelOf` returns the label of a highlighted node. */
+/** The distance from the highlight of the selected node to its ring, in pixels. */
+export const RING_GAP = 5;
+
+/** Draws the highlights; `labelOf` returns the label of a highlighted node, or null if it needs none. */
 export function drawMarks(
   context: CanvasRenderingContext2D,
   renderer: Sigma,
-  { selected, edgeLabels, exchange, hovered, flight }: Marks,
+  { selected, exchange, hovered, flight }: Marks,
   theme: GraphTheme,
   colors: NodeColors,
-  labelOf: (node: number) => string,
+  labelOf: (node: number) => string | null,
 ): void {
   const place = (node: number) => locateNode(renderer, node);
   if (flight !== null) {
@@ -35,20 +36,13 @@ export function drawMarks(
   }
   if (selected !== null) {
     const at = place(selected);
-    for (const [neighbor, text] of edgeLabels ?? [])
-      drawEdgeLabel(context, at, place(neighbor), text, theme);
-    drawCircle(context, at, at.radius + 5, 4, rgb(theme.ground));
-    drawCircle(context, at, at.radius + 5, 2, rgb(theme.text));
+    drawCircle(context, at, at.radius + RING_GAP, 4, rgb(theme.ground));
+    drawCircle(context, at, at.radius + RING_GAP, 2, rgb(theme.text));
   }
-  // The label of the selected node would cover those of its edges.
-  const named = new Set([
-    exchange?.initiator,
-    exchange?.partner,
-    edgeLabels ? null : selected,
-    hovered,
-  ]);
-  for (const node of named) {
-    if (node !== null && node !== undefined) drawLabel(context, place(node), labelOf(node), theme);
+  for (const node of new Set([exchange?.initiator, exchange?.partner, selected, hovered])) {
+    if (node === null || node === undefined) continue;
+    const label = labelOf(node);
+    if (label !== null) drawLabel(context, place(node), label, theme);
   }
 }
 
@@ -115,25 +109,6 @@ function drawArrow(
     context.lineTo(...at(end - head, 2 - head * 0.6 - width / 2));
     context.fill();
   }
-}
-
-/** Draws a text on an edge, nearer to `to`, because the edges of a node are farther apart there. */
-function drawEdgeLabel(
-  context: CanvasRenderingContext2D,
-  from: Coordinates,
-  to: Coordinates,
-  text: string,
-  { accent, ground }: GraphTheme,
-): void {
-  const [x, y] = [0.4 * from.x + 0.6 * to.x, 0.4 * from.y + 0.6 * to.y];
-  context.font = `600 12px ${getFontFamily(context)}`;
-  context.textAlign = 'center';
-  context.textBaseline = 'middle';
-  const { width } = context.measureText(text);
-  context.fillStyle = rgb(ground);
-  context.fillRect(x - width / 2, y - 7, width, 14);
-  context.fillStyle = rgb(accent);
-  context.fillText(text, x, y);
 }
 
 /** Draws a label beside a node. */

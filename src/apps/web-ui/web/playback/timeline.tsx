@@ -31,9 +31,7 @@ export function Timeline(props: TimelineProps) {
         title={isPlaying ? 'Pause (space)' : 'Play (space)'}
         onClick={clock.toggle}
       >
-        <svg viewBox="0 0 20 20" aria-hidden="true">
-          <path d={isPlaying ? 'M5 3h4v14H5zM11 3h4v14h-4z' : 'M6 3l11 7-11 7z'} />
-        </svg>
+        <PlayIcon isPlaying={isPlaying} />
       </button>
       <div class="steps">
         {STEPS.map(([direction, name, key, symbol]) => (
@@ -83,6 +81,15 @@ export function Timeline(props: TimelineProps) {
       </select>
       {rows}
     </fieldset>
+  );
+}
+
+/** The symbol of a button that plays or pauses. */
+export function PlayIcon({ isPlaying }: { isPlaying: boolean }) {
+  return (
+    <svg viewBox="0 0 20 20" aria-hidden="true">
+      <path d={isPlaying ? 'M5 3h4v14H5zM11 3h4v14h-4z' : 'M6 3l11 7-11 7z'} />
+    </svg>
   );
 }
 

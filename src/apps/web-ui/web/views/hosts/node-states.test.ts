@@ -1,48 +1,76 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasNode } from '../../../replay/affected.ts';
-import { labelEdges, listEdges, paintNodes, statusText } from './node-states.ts';
+import { JUST_NOW } from '../../graph/paint.ts';
+import { listNeighbors, toTrack } from './node-states.ts';
 
-/** A star whose center, n0, has these weights. Its last neighbor is not watched. */
-function star(weights: number[], down = -1) {
-  const spokes = weights.map((weight, slot) => ({ name: `n${slot + 1}`, weight }));
-  const nodes = weights.map((_, node) => ({
-    name: `n${node}`,
-    value: node,
-    history: [50, node],
-    neighbors: node === 0 ? spokes : [{ name: 'n0', weight: 1 }],
+/** A report of the nodes a, b, c and so on. Each has its history, and fields that differ from the defaults. */
+function report(...states) {
+  const nodes = states.map(([history, more], node) => ({
+    name: 'abcd'[node],
+    history,
+    value: history.at(-1),
+    execution: 1,
+    repetition: 4,
+    turns: 0,
+    lastPartner: '',
+    ...more,
   }));
-  return { nodes, isDown: nodes.map((_, node) => node === down) };
+  const addresses = nodes.map(({ name }) => `${name}:1`);
+  return { nodes, addresses, addressCount: nodes.length, isDown: nodes.map(({ down }) => !!down) };
 }
 
-test('neighbors that are down or not watched keep their probability', () => {
-  assert.equal(listEdges(star([1, 3], 1), 0), [
-    { name: 'n1', neighbor: 1, weight: 1, probability: '25.0 %' },
-    { name: 'n2', neighbor: -1, weight: 3, probability: '75.0 %' },
-  ]);
+const START = report([[3]], [[8]], [[15]]);
+const ASKED = report([[3, 3]], [[8, 3], { turns: 1, lastPartner: 'a' }], [[15]]);
+
+test('marks who has the minimum, who just got it, and the exchange that brought it', () => {
+  const { shown, text, flashes, exchangeText } = toTrack({ report: ASKED, before: START });
+  assert.equal([...shown.paint.held], [1, JUST_NOW, 0]);
+  assert.equal(shown.scale, { low: 3, high: 15 });
+  assert.is(text, 'run 4, round 0: 2 of 3 nodes hold 3');
+  assert.equal([flashes, exchangeText], [[{ initiator: 1, partner: 0 }], 'b asked a']);
 });
 
-test('labels at most 12 drawn edges, and none of a node that is down', () => {
-  assert.equal([...labelEdges(star([0, 0]), 0)], [[1, '50.0 %']]);
-  assert.is(labelEdges(star(Array(13).fill(1)), 0).size, 12);
-  assert.is(labelEdges(star(Array(14).fill(1)), 0), null);
-  assert.is(labelEdges(star([1, 1], 0), 0), null);
+test('nothing is new in the first report, or in one that is the same', () => {
+  for (const before of [null, ASKED]) {
+    const { shown, flashes } = toTrack({ report: ASKED, before });
+    assert.equal([[...shown.paint.held], flashes], [[1, 1, 0], []]);
+  }
 });
 
-test('marks only the nodes that are down', () => {
-  const watched = star(Array(10).fill(1), 9);
-  const { scale, paint } = paintNodes(watched);
-  const marked = watched.nodes.map((_, node) => hasNode(paint.affected.down, node));
-  assert.equal([scale, marked], [{ low: 0, high: 50 }, watched.isDown]);
-  assert.is(paintNodes(star([1])).paint.affected, undefined);
+test('a second exchange with the same partner flashes again', () => {
+  const again = report([[3, 3, 3]], [[8, 3, 3], { turns: 2, lastPartner: 'a' }], [[15]]);
+  assert.is(toTrack({ report: again, before: ASKED }).flashes.length, 1);
 });
 
-test('an address that never answered counts as neither up nor down', () => {
-  assert.is(statusText(star([1, 1]), 2), 'Node services: 2 up, 0 down.');
-  assert.is(
-    statusText(star([1, 1], 0), 3),
-    'Node services: 1 up, 1 down. 1 other address has no known node service.',
+test('a node that is down counts neither for the minimum nor for the share', () => {
+  const watched = { ...report([[3], { down: true }], [[8]], [[15]]), addressCount: 4 };
+  const { shown, counted, text } = toTrack({ report: watched, before: null });
+  assert.equal([shown.final, shown.holding, counted, [...shown.paint.held]], [8, 1, 2, [0, 1, 0]]);
+  assert.equal(
+    [0, 1].map((node) => hasNode(shown.paint.affected.down, node)),
+    [true, false],
   );
+  assert.is(text, 'run 4, round 0: 1 of 2 nodes hold 8, 1 down, 1 address without a known node');
+  const none = report([[3], { down: true }]);
+  assert.is(toTrack({ report: none, before: null }).text, 'no node answers, 1 down');
+});
+
+test('names only a run and a round that all nodes report', () => {
+  const textOf = (more) => toTrack({ report: report([[3]], [[3], more]), before: null }).text;
+  assert.is(textOf({ repetition: 5 }), 'in different runs: 2 of 2 nodes hold 3');
+  assert.is(textOf({ turns: undefined }), 'run 4: 2 of 2 nodes hold 3');
+});
+
+test('neighbors that are down or not watched keep their probability', () => {
+  const neighbors = [
+    { name: 'b', weight: 1 },
+    { name: 'x', weight: 3 },
+  ];
+  assert.equal(listNeighbors(report([[3], { neighbors }], [[8], { down: true }]), 0), [
+    { name: 'x', node: -1, weight: 3, chance: 0.75, note: 'not seen' },
+    { name: 'b', node: 1, weight: 1, chance: 0.25, note: 'down' },
+  ]);
 });
 
 test.run();

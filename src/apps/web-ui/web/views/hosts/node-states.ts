@@ -1,65 +1,144 @@
-/** What the view derives from a report of node services. */
-
+/** What the view derives from the reports of node services. */
+import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { pickProbabilities } from '../../../../../cluster/node-service/state.ts';
 import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
-import { computePaint, type Paint, type ValueRange } from '../../graph/paint.ts';
+import type { Flash } from '../../graph/flashes.ts';
+import { computeBounds } from '../../graph/geometry.ts';
+import { shortName } from '../../graph/names.ts';
+import { computePaint, JUST_NOW } from '../../graph/paint.ts';
+import type { StageTrack } from '../run/stage/stage.tsx';
 
-/** More labels around a node would cover each other. */
-const MAX_EDGE_LABELS = 12;
+/** The latest report of node services, which has at least one node, and the one before. */
+export interface Services {
+  readonly report: WatchedNodes;
+  readonly before: WatchedNodes | null;
+}
 
-/** An edge, as one of its nodes sees it. */
-interface Edge {
-  /** The name of the neighbor. */
+/** Returns what the stage draws. The minimum and its share are those of the nodes that answer. */
+export function toTrack({ report, before }: Services): StageTrack {
+  const { nodes, isDown, addresses } = report;
+  const earlier = new Map(before?.addresses.map((address, node) => [address, before.nodes[node]]));
+  const previous = addresses.map((address) => earlier.get(address));
+  const up = nodes.filter((_, node) => !isDown[node]);
+  const values = Float64Array.from(nodes, ({ value }) => value);
+  const [minimum, maximum] = computeBounds((up.length > 0 ? up : nodes).map(({ value }) => value));
+  const seen = new Set(nodes.flatMap(({ history }) => history));
+  const [low, high] = computeBounds([...seen]);
+  const scale = { low, high };
+  const paint = computePaint(values, scale, minimum);
+  for (const [node, state] of nodes.entries()) {
+    const last = previous[node];
+    if (isDown[node]) paint.held[node] = 0;
+    else if (state.value === minimum && last && isSameRun(last, state) && last.value > minimum)
+      paint.held[node] = JUST_NOW;
+  }
+  const holding = up.filter(({ value }) => value === minimum).length;
+  const none = new Uint8Array();
+  const down = createSet((node) => isDown[node], nodes.length);
+  const affected = isDown.includes(true) ? { down, cutOff: none, restarted: none } : undefined;
+  const flashes = listFlashes(report, previous);
+  const exchange = flashes.length === 1 ? flashes[0] : null;
+  const nameOf = (node: number): string => shortName(nodes[node].name);
+  return {
+    shown: {
+      values,
+      paint: { ...paint, affected, isRumor: seen.size === 2 && low === minimum },
+      scale,
+      final: minimum,
+      isMean: false,
+      holding,
+      spread: maximum - minimum,
+    },
+    counted: up.length,
+    holds: `holds the minimum, ${minimum}`,
+    text: describeNodes(
+      report,
+      up,
+      `${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
+    ),
+    flashes,
+    exchange,
+    exchangeText: exchange ? `${nameOf(exchange.initiator)} asked ${nameOf(exchange.partner)}` : '',
+  };
+}
+
+function isSameRun(a: NodeState, b: NodeState): boolean {
+  return a.execution === b.execution && a.repetition === b.repetition && a.runnerId === b.runnerId;
+}
+
+/** Lists the latest exchange of each node that has had a turn since the previous report. */
+function listFlashes(
+  { nodes }: WatchedNodes,
+  previous: readonly (NodeState | undefined)[],
+): Flash[] {
+  const indexes = indexNames(nodes);
+  return nodes.flatMap((state, initiator) => {
+    const [last, partner] = [previous[initiator], indexes.get(state.lastPartner)];
+    if (last === undefined || partner === undefined) return [];
+    const isOld =
+      isSameRun(last, state) &&
+      last.turns === state.turns &&
+      last.lastPartner === state.lastPartner;
+    return isOld ? [] : { initiator, partner };
+  });
+}
+
+/** Describes all nodes: "run 3, round 2: 7 of 8 nodes hold 5, 1 down". */
+function describeNodes(
+  { nodes, addressCount }: WatchedNodes,
+  up: readonly NodeState[],
+  holdingText: string,
+): string {
+  const [down, unknown] = [nodes.length - up.length, addressCount - nodes.length];
+  const parts = [
+    up.length === 0 ? 'no node answers' : `${describePosition(up)}: ${holdingText}`,
+    down > 0 && `${count(down)} down`,
+    unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a known node`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}
+
+/** Names the run of the nodes, and the last round in which all of them have had their turn. */
+function describePosition(up: readonly NodeState[]): string {
+  if (!up.every((state) => isSameRun(state, up[0]))) return 'in different runs';
+  const run = `run ${count(up[0].repetition)}`;
+  if (up.some(({ turns }) => turns === undefined)) return run;
+  return `${run}, round ${count(computeBounds(up.map(({ turns }) => turns!))[0])}`;
+}
+
+/** Names the algorithm of the nodes, or counts them if there are several. */
+export function describeAlgorithms(nodes: readonly NodeState[]): string {
+  const algorithms = new Set(nodes.map(({ algorithm }) => algorithm));
+  return algorithms.size === 1 ? nodes[0].algorithm : formatCount(algorithms.size, 'algorithm');
+}
+
+/** A neighbor, as a node sees it. */
+interface Neighbor {
   readonly name: string;
   /** Its index in the report; -1 if it is not watched, or has never answered. */
-  readonly neighbor: number;
+  readonly node: number;
   readonly weight: number;
-  /** How likely the node is to pick it next: "12.5 %". */
-  readonly probability: string;
+  /** The probability that the node picks it next. */
+  readonly chance: number;
+  readonly note: '' | 'down' | 'not seen';
 }
 
-/** Lists the edges of a node. A node does not know which neighbors are down, so those keep their probability. */
-export function listEdges({ nodes }: WatchedNodes, node: number): Edge[] {
-  const indexes = new Map(nodes.map(({ name }, index) => [name, index]));
-  const { neighbors } = nodes[node];
-  const probabilities = pickProbabilities(neighbors);
-  return neighbors.map(({ name, weight }, slot) => ({
-    name,
-    neighbor: indexes.get(name) ?? -1,
-    weight,
-    probability: `${(100 * probabilities[slot]).toFixed(1)} %`,
-  }));
+/** Lists a node's neighbors, the most likely first. It does not know which are down, so those keep their probability. */
+export function listNeighbors({ nodes, isDown }: WatchedNodes, of: number): Neighbor[] {
+  const indexes = indexNames(nodes);
+  const { neighbors } = nodes[of];
+  const chances = pickProbabilities(neighbors);
+  const rows = neighbors.map(({ name, weight }, slot): Neighbor => {
+    const node = indexes.get(name) ?? -1;
+    const note = node === -1 ? 'not seen' : isDown[node] ? 'down' : '';
+    return { name, node, weight, chance: chances[slot], note };
+  });
+  return rows.sort((a, b) => b.chance - a.chance);
 }
 
-/** Returns the probabilities to draw on the edges of a node, by neighbor. Null if it is down, or has too many. */
-export function labelEdges(watched: WatchedNodes, node: number): Map<number, string> | null {
-  const drawn = listEdges(watched, node).filter(({ neighbor }) => neighbor !== -1);
-  if (watched.isDown[node] || drawn.length > MAX_EDGE_LABELS) return null;
-  return new Map(drawn.map(({ neighbor, probability }) => [neighbor, probability]));
-}
-
-/** Colors the nodes on a scale that spans their histories, and marks those that are down. */
-export function paintNodes({ nodes, isDown }: WatchedNodes): { scale: ValueRange; paint: Paint } {
-  const seen = nodes.flatMap(({ history }) => history);
-  const scale = {
-    low: seen.reduce((a, b) => Math.min(a, b)),
-    high: seen.reduce((a, b) => Math.max(a, b)),
-  };
-  const values = nodes.map(({ value }) => value);
-  const down = createSet((node) => isDown[node], nodes.length);
-  const none = new Uint8Array();
-  const affected = isDown.includes(true) ? { down, cutOff: none, restarted: none } : undefined;
-  return { scale, paint: { ...computePaint(values, scale, null), affected } };
-}
-
-/** Says how many nodes are up and down, and at how many of the watched addresses none is known. */
-export function statusText({ isDown }: WatchedNodes, addressCount: number): string {
-  const down = isDown.filter(Boolean).length;
-  const unknown = addressCount - isDown.length;
-  const known = `Node services: ${count(isDown.length - down)} up, ${count(down)} down.`;
-  if (unknown === 0) return known;
-  return `${known} ${formatCount(unknown, 'other address has', 'other addresses have')} no known node service.`;
+function indexNames(nodes: readonly NodeState[]): Map<string, number> {
+  return new Map(nodes.map(({ name }, index) => [name, index]));
 }

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { GraphPictureSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryEncoder } from '../../../replay/index.ts';
 import { byRound } from '../../charts/lines.ts';
-import { initialHostsState, roundText, withMessage } from './watched.ts';
+import { initialHostsState, withMessage } from './watched.ts';
 
 const encoder = (start: number[]) =>
   createHistoryEncoder({ aggregate: 'minimum', tolerance: 0, start: Float64Array.from(start) });
@@ -23,15 +23,22 @@ test('collects graph, rounds and problems, and starts again with the next graph'
     watched = withMessage(watched, { part: rounds.flush()!, problems: [] });
   }
   assert.equal(watched.picture?.names, ['a', 'b', 'c']);
-  assert.equal(byRound(watched.decoder.rounds, 'distinct'), [null, null, null, 3, null, 2]);
-  assert.equal(byRound(watched.decoder.rounds, 'spread'), [null, null, null, 2, null, 2]);
-  assert.is(
-    roundText(2, watched.decoder.rounds.at(-1)!, 3),
-    'Run 2, round 5: 3 nodes hold 2 distinct values, and 2 of the nodes hold the final value',
-  );
+  assert.equal(byRound(watched.history.decoder.rounds, 'distinct'), [null, null, null, 3, null, 2]);
+  assert.equal(byRound(watched.history.decoder.rounds, 'spread'), [null, null, null, 2, null, 2]);
   watched = withMessage(watched, { graph: graph('x'), problems: [] });
-  assert.equal(watched.decoder.rounds, []);
+  assert.equal(watched.history.decoder.rounds, []);
   assert.equal(byRound([], 'spread'), []);
+});
+
+test('keeps the graph of node services while it is the same, and the report before', () => {
+  const receive = (watched, nodeServices) => withMessage(watched, { nodeServices, problems: [] });
+  const first = receive(initialHostsState(), { graph: graph('a') });
+  const second = receive(first, { graph: graph('a') });
+  assert.is(second.services.report.graph, first.services.report.graph);
+  assert.is(second.services.before, first.services.report);
+  assert.is(receive(second, undefined).services, second.services);
+  assert.equal(receive(second, { graph: graph('b') }).services.report.graph.names, ['b']);
+  assert.is(receive(second, {}).services, null);
 });
 
 test.run();

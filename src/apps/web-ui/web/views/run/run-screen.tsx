@@ -1,12 +1,11 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type {
   GetSimulationResponse,
   GraphPicture,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { HistoryPlace, LoadedHistory } from '../../calls/history.ts';
-import { CAMERA_KEYS, createCameraLink } from '../../graph/camera.ts';
+import { createCameraLink } from '../../graph/camera.ts';
 import type { NodePositions } from '../../graph/geometry.ts';
-import { isHandledElsewhere, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { TitleLine } from '../../name.tsx';
 import { goTo, linkWith, parsePlace, useInUrl } from '../../place.ts';
 import { titleText } from '../../simulation-titles.ts';
@@ -14,6 +13,7 @@ import { useTitle } from '../../title.ts';
 import { useSettled } from '../../use-settled.ts';
 import { NodePanel } from './panel/node-panel.tsx';
 import { Panel, RunDetails } from './panel/panel.tsx';
+import { usePanel } from './panel/use-panel.ts';
 import { BesideChoice } from './panel/view-options.tsx';
 import { RunTimeline } from './playback/run-timeline.tsx';
 import { positionChanges, type RunParams } from './run-params.ts';
@@ -33,11 +33,6 @@ export interface RunScreenProps {
   readonly run: RunParams;
   readonly params: URLSearchParams;
 }
-
-const KEYS = {
-  title: 'Run',
-  keys: [['/', 'find a node'], ['Esc', 'close the node panel'], ...CAMERA_KEYS],
-} as const;
 
 /** Shows a run moment by moment: the graph, a panel with details, and the timeline. */
 export function RunScreen({ about, picture, places, known, place, run, params }: RunScreenProps) {
@@ -75,30 +70,10 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const change = (changes: Record<string, string | null>) => {
     goTo(linkWith('run', parsePlace(location.hash).params, changes), { replace: true });
   };
-  const [isOpen, setOpen] = useState(
-    () => run.node !== null || matchMedia('(min-width: 64rem)').matches,
-  );
   const selected = run.node !== null && run.node < names.length ? run.node : null;
-  const select = (node: number | null) => {
-    change({ node: node === null ? null : `${node}` });
-    if (node !== null) setOpen(true);
-  };
-  const [found, setFound] = useState<{ node: number } | null>(null);
-  const field = useRef<HTMLInputElement>(null);
-  const [searches, setSearches] = useState(0);
-  // Focus the search field synchronously, in a layout effect, because the user's next keystroke may arrive before the
-  // next frame.
-  useLayoutEffect(() => {
-    if (searches > 0) field.current?.focus();
-  }, [searches]);
-  useKeyHelp(KEYS);
-  useKeyDown((event) => {
-    if (isHandledElsewhere(event) || !['/', 'Escape'].includes(event.key)) return;
-    event.preventDefault();
-    if (event.key === 'Escape') return select(null);
-    setOpen(true);
-    setSearches(searches + 1);
-  });
+  const { isOpen, setOpen, select, find, found, field } = usePanel(run.node !== null, (node) =>
+    change({ node: node === null ? null : `${node}` }),
+  );
   const [link] = useState(createCameraLink);
   const statusText = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
 
@@ -141,10 +116,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
           change={change}
           select={select}
           field={field}
-          onFind={(node) => {
-            select(node);
-            setFound({ node });
-          }}
+          onFind={find}
           beside={
             <BesideChoice
               simulation={simulation}

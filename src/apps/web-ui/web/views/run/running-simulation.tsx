@@ -18,9 +18,8 @@ import { useTitle } from '../../title.ts';
 import { TokenForm } from '../../token-field.tsx';
 import { useSettled } from '../../use-settled.ts';
 import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
-import { useShown } from './stage/shown-values.ts';
 import { Stage } from './stage/stage.tsx';
-import { momentText } from './words.ts';
+import { useLatestRound } from './stage/use-latest-round.ts';
 
 /** Shows the progress of a running simulation, and displays the rounds of one of its runs as they arrive. */
 export function RunningSimulation({ id }: { id: string }) {
@@ -138,36 +137,11 @@ function LatestRoundScreen({
   history: LoadedHistory;
   children: ComponentChildren;
 }) {
-  const { beginning, rounds } = history.decoder;
-  const nodes = picture.names.length;
-  const round = rounds.at(-1)?.round ?? 0;
-  const position = { round, exchange: null };
-  const shown = useShown(history, nodes, position, undefined, false);
-  if (shown === null || beginning === null) return <div class="stages" />;
-  const isWhole = beginning.lastRound !== undefined;
-  const last = beginning.lastRound ?? round;
-  const { isRumor = false, affected } = shown.paint;
-  const now = momentText({
-    ...shown,
-    isRumor,
-    affected,
-    position,
-    last,
-    isWhole,
-    exchanges: null,
-    nodes,
-  });
-  const text = `run ${count(beginning.place?.run ?? 1)}, ${now}`;
-  const still = { exchange: null, flight: null, exchangeText: '' };
+  const track = useLatestRound(history, picture.names.length);
+  if (track === null) return <div class="stages" />;
   return (
     <div class="stages">
-      <Stage
-        picture={picture}
-        places={places}
-        track={{ shown, position, text, ...still }}
-        communities={null}
-        selected={null}
-      >
+      <Stage picture={picture} places={places} track={track} communities={null} selected={null}>
         {children}
       </Stage>
     </div>

@@ -1,18 +1,23 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../../base/text/index.ts';
 import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
-import { count } from '../../../format.ts';
 import { getRumorValue, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
-import { Heads, Scroll } from '../../../table.tsx';
 import { useSettled } from '../../../use-settled.ts';
 import { valuesOfNode } from '../stage/shown-values.ts';
 import { describeLoss } from '../words.ts';
-import { describeValueChange, findRumorChanges, neighborRows, percent } from './nodes.ts';
+import { Neighbors, NodeSection } from './node-section.tsx';
+import {
+  describeValueChange,
+  findRumorChanges,
+  type NeighborRow,
+  neighborRows,
+  percent,
+} from './nodes.ts';
 
 interface NodePanelProps {
   readonly place: HistoryPlace;
@@ -55,20 +60,8 @@ export function NodePanel(props: NodePanelProps) {
   const seen = history ?? (shown?.node === node ? shown : undefined);
   const values = useMemo(() => valuesOfNode(known.decoder, node), [known, node]);
   const rumor = getRumorValue(known.decoder.beginning);
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    if (found !== null) heading.current?.focus();
-  }, [found]);
   return (
-    <section class="node-panel" aria-labelledby="node-name">
-      <div class="row">
-        <h2 id="node-name" ref={heading} tabIndex={-1} class="grow">
-          Node <Name text={name} />
-        </h2>
-        <button type="button" onClick={() => onSelect(null)}>
-          Close
-        </button>
-      </div>
+    <NodeSection name={name} found={found} onClose={() => onSelect(null)}>
       <p>
         {rumor === null ? 'Value:' : 'This node'} <b>{valueText(value, rumor)}</b>
         {rumor === null ? '.' : ' the rumor.'}
@@ -92,10 +85,10 @@ export function NodePanel(props: NodePanelProps) {
       {seen !== undefined && (
         <>
           <LastPick rumor={rumor} history={seen} onSelect={onSelect} />
-          <Neighbors history={seen} onSelect={onSelect} />
+          <Neighbors rows={neighborRows(seen)} columns={NEIGHBOR_COLUMNS} onSelect={onSelect} />
         </>
       )}
-    </section>
+    </NodeSection>
   );
 }
 
@@ -116,7 +109,7 @@ function RumorChanges({
   if (changes.length === 0) return <p>This node does not learn the rumor in this run.</p>;
   return (
     <p>
-      {changes.slice(0, INITIAL_ROWS).map(({ round, text }) => (
+      {changes.slice(0, MAX_CHANGES).map(({ round, text }) => (
         <span key={round}>
           {text}{' '}
           <button type="button" class="link" onClick={() => onRound(round)}>
@@ -125,8 +118,8 @@ function RumorChanges({
           .{' '}
         </span>
       ))}
-      {changes.length > INITIAL_ROWS &&
-        `And ${formatCount(changes.length - INITIAL_ROWS, 'more change')}.`}
+      {changes.length > MAX_CHANGES &&
+        `And ${formatCount(changes.length - MAX_CHANGES, 'more change')}.`}
     </p>
   );
 }
@@ -136,59 +129,16 @@ interface NodeHistoryProps {
   readonly onSelect: (node: number) => void;
 }
 
-/** The number of neighbors and rumor changes that are shown initially. */
-const INITIAL_ROWS = 20;
+/** The number of rumor changes that are shown. */
+const MAX_CHANGES = 20;
 
-/**
- * A table of a node's neighbors. For each neighbor, it shows the neighbor's weight in the node's next partner
- * selection, and the number of exchanges between the two nodes.
- */
-function Neighbors({ history, onSelect }: NodeHistoryProps) {
-  const [all, setAll] = useState(false);
-  const rows = neighborRows(history);
-  const greatest = rows[0]?.chance ?? 1;
-  return (
-    <section aria-label="Neighbors">
-      <h3>Neighbors</h3>
-      <Scroll label="Table of neighbors">
-        <table class="neighbors">
-          <thead>
-            <tr>
-              <Heads names={['Neighbor', 'Next weight']} />
-              <Heads names={['Initiated', 'Answered', 'Last round']} isNumber />
-            </tr>
-          </thead>
-          <tbody>
-            {rows.slice(0, all ? rows.length : INITIAL_ROWS).map((row) => (
-              <tr key={row.node}>
-                <th scope="row">
-                  <button type="button" class="link" onClick={() => onSelect(row.node)}>
-                    <Name text={row.name} />
-                  </button>
-                </th>
-                <td
-                  class="weight"
-                  title={`Probability of being selected next: ${percent(row.chance)}`}
-                >
-                  <span class="bar" style={{ width: `${(2 * row.chance) / greatest}rem` }} />
-                  {formatNumber(row.weight)}
-                </td>
-                <td class="number">{row.asked}</td>
-                <td class="number">{row.answered}</td>
-                <td class="number">{row.lastRound === null ? '–' : row.lastRound}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </Scroll>
-      {rows.length > INITIAL_ROWS && !all && (
-        <button type="button" onClick={() => setAll(true)}>
-          Show all {count(rows.length)}
-        </button>
-      )}
-    </section>
-  );
-}
+/** The weight of each neighbor, and its exchanges with the node so far. */
+const NEIGHBOR_COLUMNS: Readonly<Record<string, (row: NeighborRow) => string | number>> = {
+  Weight: ({ weight }) => formatNumber(weight),
+  Asked: ({ asked }) => asked,
+  'Asked by': ({ answered }) => answered,
+  'Last round': ({ lastRound }) => lastRound ?? '–',
+};
 
 /** Explains how a node selected its last partner. */
 function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: number | null }) {

@@ -18,7 +18,7 @@ export function findNodes(names: readonly string[], typed: string, limit: number
 }
 
 /** A neighbor of a node, with the exchanges between the two so far. */
-interface NeighborRow {
+export interface NeighborRow {
   readonly node: number;
   readonly name: string;
   readonly weight: number;

@@ -139,8 +139,7 @@ export function RunDetails(props: RunDetailsProps) {
         rumor={paint.isRumor ? final : null}
         held={paint.held}
         affected={paint.affected}
-        steps={isMean && !beginning?.exact ? place : null}
-        position={track.position}
+        quantized={isMean && !beginning?.exact ? { place, position: track.position } : undefined}
         onSelect={props.select}
       />
     </>

@@ -18,28 +18,30 @@ export interface ValueTableProps {
   readonly held: Uint8Array;
   readonly affected?: Affected;
   /**
-   * If `values` is quantized to 256 levels, this identifies the run, so that the table can request the exact values
-   * from the server. Null if `values` is already exact.
+   * If `values` is quantized to 256 levels, this identifies the run and the moment, so that the table can request the
+   * exact values from the server. Absent if `values` is already exact.
    */
-  readonly steps: HistoryPlace | null;
-  readonly position: Position;
+  readonly quantized?: { readonly place: HistoryPlace; readonly position: Position };
+  /** The heading of the column that shows `held`. The default is "Final". */
+  readonly heldName?: string;
+  readonly isInitiallyOpen?: boolean;
   readonly onSelect?: (node: number) => void;
 }
 
 /** The values of all nodes as a table. */
 export function ValueTable(props: ValueTableProps) {
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(props.isInitiallyOpen ?? false);
   return (
-    <details class="values" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details class="values" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>Node values</summary>
       {isOpen &&
-        (props.steps === null ? <Rows {...props} /> : <ExactRows {...props} place={props.steps} />)}
+        (props.quantized ? <ExactRows {...props} {...props.quantized} /> : <Rows {...props} />)}
     </details>
   );
 }
 
 /** Shows the table with exact values, which it requests once the selected round has stopped changing. */
-function ExactRows(props: ValueTableProps & { place: HistoryPlace }) {
+function ExactRows(props: ValueTableProps & { place: HistoryPlace; position: Position }) {
   const { folder, graph, execution, run } = props.place;
   const round = useSettled(props.position.round, 200);
   const { value } = useCall('getValues', { place: { folder, graph, execution, run }, round });
@@ -53,7 +55,15 @@ function ExactRows(props: ValueTableProps & { place: HistoryPlace }) {
   );
 }
 
-function Rows({ names, values, rumor, held, affected, onSelect }: ValueTableProps) {
+function Rows({
+  names,
+  values,
+  rumor,
+  held,
+  heldName = 'Final',
+  affected,
+  onSelect,
+}: ValueTableProps) {
   return (
     <Scroll label="Node values" isTall>
       <table>
@@ -61,7 +71,7 @@ function Rows({ names, values, rumor, held, affected, onSelect }: ValueTableProp
           <tr>
             <Heads names={['Node']} />
             <Heads names={[rumor === null ? 'Value' : 'Rumor']} isNumber />
-            {rumor === null && <Heads names={['Final']} />}
+            {rumor === null && <Heads names={[heldName]} />}
           </tr>
         </thead>
         <VirtualRows

@@ -8,10 +8,23 @@ import { shortName } from '../../../graph/names.ts';
 import { valueText } from '../../../graph/paint.ts';
 import type { Track } from './use-track.ts';
 
+/** What a stage draws. */
+export interface StageTrack
+  extends Pick<Track, 'shown' | 'text' | 'exchangeText'>,
+    Pick<GraphViewProps, 'exchange' | 'flight' | 'flashes'> {
+  /** The number of nodes of which the share is taken. The default is all. */
+  readonly counted?: number;
+  /** The legend's text for the nodes that hold `shown.final`. */
+  readonly holds?: string;
+}
+
 export interface StageProps
-  extends Pick<GraphViewProps, 'sizes' | 'onSelect' | 'centerOn' | 'places'> {
+  extends Pick<
+    GraphViewProps,
+    'sizes' | 'onSelect' | 'centerOn' | 'places' | 'textOf' | 'labelsAll'
+  > {
   readonly picture: GraphPicture;
-  readonly track: Track;
+  readonly track: StageTrack;
   /** The heading and any content that accompanies it. */
   readonly children: ComponentChildren;
   readonly communities: ArrayLike<number> | null;
@@ -26,11 +39,14 @@ const HEADROOM = 110;
 /** Shows the graph at one moment of a run, below a header that reports the run's progress. */
 export function Stage(props: StageProps) {
   const { picture, track, children, communities, ...view } = props;
-  const { shown, exchange, flight, text } = track;
+  const { shown, exchange, flight, flashes, text } = track;
   const { values, paint, scale, final, isMean, holding, spread } = shown;
   return (
     <section class="stage" aria-label={picture.name}>
       <GraphView
+        textOf={(node) =>
+          `${shortName(picture.names[node])}: ${valueText(values[node], paint.isRumor ? final : null)}`
+        }
         {...view}
         picture={picture}
         headroom={HEADROOM}
@@ -39,9 +55,7 @@ export function Stage(props: StageProps) {
         communities={communities}
         exchange={exchange}
         flight={flight}
-        textOf={(node) =>
-          `${shortName(picture.names[node])}: ${valueText(values[node], paint.isRumor ? final : null)}`
-        }
+        flashes={flashes}
       />
       <div class="stage-head">
         {children}
@@ -51,7 +65,7 @@ export function Stage(props: StageProps) {
               {shortNumber(spread)} <small>spread</small>
             </>
           ) : (
-            shareText(holding, values.length)
+            shareText(holding, track.counted ?? values.length)
           )}
         </p>
         <p class="moment" aria-hidden="true">
@@ -62,6 +76,7 @@ export function Stage(props: StageProps) {
       <ValueLegend
         scale={scale}
         final={final}
+        holds={track.holds}
         isMean={isMean}
         isRumor={paint.isRumor}
         affected={paint.affected}
@@ -76,6 +91,7 @@ export function Stage(props: StageProps) {
  * nodes hold that value.
  */
 function shareText(holding: number, nodes: number): string {
+  if (nodes === 0) return '–';
   const share = Math.round((100 * holding) / nodes);
   return `${holding < nodes ? Math.min(99, share) : share} %`;
 }

@@ -1,0 +1,85 @@
+/** The web UI that a command with `--keep` serves for its local node services. */
+import { randomBytes } from 'node:crypto';
+import { errorText, type Message, msg } from '../../../base/errors/index.ts';
+import { jsonLog } from '../../../cluster/http/index.ts';
+import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import type { CodeFolders } from '../../../simulation/plugins/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+import { pageFolder, serveSimulations } from '../../web-ui/server/index.ts';
+
+/** A running web UI. */
+export interface NodesUi {
+  /** Opens the view Nodes. Its fragment has the token that lets a visitor step the nodes and start simulations. */
+  readonly url: string;
+  /** Returns the same nodes, which the web UI follows from graph to graph without changing them. */
+  watch(provider: LocalNodes): LocalNodes;
+  /** Lets visitors step the current nodes. */
+  allowSteps(provider: LocalNodes): void;
+  stop(): Promise<void>;
+}
+
+/** What the web UI shows besides the nodes. */
+export interface ResultsAndCode extends CodeFolders {
+  /** The folder or bucket of `storage`, as the user gave it. */
+  readonly results: string;
+  readonly storage: Storage;
+}
+
+const HOST = '127.0.0.1';
+const WHILE_RUNNING = 'the simulation is running: you can step the nodes once its runs are done';
+/** Maximum time for a graceful shutdown, in milliseconds. */
+const STOP_DEADLINE_MS = 500;
+
+/** Serves the web UI on a free port. If that fails, says why and returns null, because the runs do not depend on it. */
+export async function serveNodesUi(
+  shown: ResultsAndCode,
+  notice: (text: Message) => void,
+): Promise<NodesUi | null> {
+  // The nodes have another token, which would also let a visitor stop and configure them.
+  const token = randomBytes(16).toString('hex');
+  const server = await pageFolder(notice)
+    .then((page) =>
+      serveSimulations({
+        ...shown,
+        environment: process.env,
+        limits: { nodes: 0, runs: 0, waiting: 0, atOnce: 1 },
+        hosts: { addresses: [], identity: { token: '' }, readOnlyReason: WHILE_RUNNING },
+        notice,
+        host: HOST,
+        port: 0,
+        publicUrls: [],
+        token,
+        stepToken: token,
+        page,
+        log: jsonLog,
+      }),
+    )
+    .catch((error) => notice(msg`--keep continues without the web UI: ${errorText(error)}`));
+  if (!server) return null;
+  const url = `http://${HOST}:${server.port}/#/hosts?token=${token}`;
+  let isAnnounced = false;
+
+  const show = (provider: LocalNodes, readOnlyReason: string | null): void => {
+    const { nodes, token } = provider.current();
+    const addresses = nodes.map(({ address }) => address);
+    server.setHosts({ addresses, identity: { token }, readOnlyReason });
+  };
+
+  return {
+    url,
+    watch: (provider) => ({
+      ...provider,
+      async connect(origin, signal) {
+        // The nodes that are about to be replaced would otherwise appear as down.
+        server.setHosts(null);
+        const nodes = await provider.connect(origin, signal);
+        show(provider, WHILE_RUNNING);
+        if (!isAnnounced) notice(`watch the nodes at ${url}`);
+        isAnnounced = true;
+        return nodes;
+      },
+    }),
+    allowSteps: (provider) => show(provider, null),
+    stop: () => server.stop(STOP_DEADLINE_MS),
+  };
+}

@@ -1,0 +1,115 @@
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
+import { formatNumber } from '../../charts/axis.ts';
+import { LineChart } from '../../charts/line-chart.tsx';
+import { goTo, linkWith } from '../../place.ts';
+import { Neighbors, NodeSection } from '../run/panel/node-section.tsx';
+import { usePanel } from '../run/panel/use-panel.ts';
+import { describeAlgorithms, listNeighbors, type Services, toTrack } from './node-states.ts';
+import { Screen } from './screen.tsx';
+import { StepControls } from './step-controls.tsx';
+import { useSteps } from './use-steps.ts';
+
+interface ServicesScreenProps {
+  readonly services: Services;
+  readonly problems: readonly string[];
+  readonly params: URLSearchParams;
+  /** Shown at the top of the panel. */
+  readonly children: ComponentChildren;
+}
+
+/** Shows node services, and lets the visitor step them if the server allows it. */
+export function ServicesScreen({ services, problems, params, children }: ServicesScreenProps) {
+  const { report } = services;
+  const { nodes, graph, addresses, isDown } = report;
+  // Indexes change when a node first answers, and names need not be unique.
+  const index = addresses.indexOf(params.get('address') ?? '');
+  const selected = index === -1 ? null : index;
+  const panel = usePanel(params.has('address'), (node) => {
+    const address = node === null ? null : addresses[node];
+    goTo(linkWith('hosts', params, { address }), { replace: true });
+  });
+  const track = useMemo(() => toTrack(services), [services]);
+  const steps = useSteps(report);
+  const failedExchanges = nodes.flatMap(({ problem }, node) => (isDown[node] ? [] : problem || []));
+  return (
+    <Screen
+      picture={graph!}
+      track={track}
+      subtitle={describeAlgorithms(nodes)}
+      heldName="Minimum"
+      selected={selected}
+      panel={panel}
+      problems={[...steps.problems, ...problems, ...failedExchanges]}
+      controls={<StepControls steps={steps} />}
+    >
+      {children}
+      {selected === null ? (
+        <p class="quiet">
+          Select a node to see its history, and how likely it is to pick each neighbor.
+        </p>
+      ) : (
+        <NodeSection
+          name={nodes[selected].name}
+          found={panel.found}
+          onClose={() => panel.select(null)}
+          actions={
+            <button
+              type="button"
+              class="main"
+              title="Let this node pick a neighbor and exchange with it"
+              disabled={!steps.isAllowed || isDown[selected]}
+              onClick={() => steps.take({ case: 'gossip', value: addresses[selected] })}
+            >
+              Gossip
+            </button>
+          }
+        >
+          <NodeDetails report={report} node={selected} onSelect={panel.select} />
+        </NodeSection>
+      )}
+    </Screen>
+  );
+}
+
+interface NodeDetailsProps {
+  readonly report: WatchedNodes;
+  readonly node: number;
+  readonly onSelect: (node: number) => void;
+}
+
+function NodeDetails({ report, node, onSelect }: NodeDetailsProps) {
+  const state = report.nodes[node];
+  const { name, value, participations, history } = state;
+  const parameters = Object.entries(JSON.parse(state.executions[state.execution - 1]));
+  return (
+    <>
+      {report.isDown[node] && (
+        <p class="wrong">This node is down. Below is its last known state.</p>
+      )}
+      <p>
+        Value: <b>{value}</b>, after {formatCount(participations, 'exchange')} in run{' '}
+        {state.repetition}.
+      </p>
+      <LineChart
+        title="Value by exchange"
+        lines={[{ label: name, values: history, color: 'var(--series-1)' }]}
+        steps={{ name: 'exchange', first: participations + 1 - history.length }}
+        height={110}
+        fileName={`node ${name}`}
+      />
+      <Neighbors
+        rows={listNeighbors(report, node)}
+        columns={{ Weight: ({ weight }) => formatNumber(weight) }}
+        onSelect={onSelect}
+      />
+      <p class="quiet">
+        {state.algorithm}
+        {parameters.map(([parameter, setting]) => ` ${parameter}=${setting}`)} at{' '}
+        {report.addresses[node]}
+      </p>
+    </>
+  );
+}

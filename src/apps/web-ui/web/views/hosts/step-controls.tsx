@@ -1,0 +1,38 @@
+import { PlayIcon } from '../../playback/timeline.tsx';
+import { TokenInput } from '../../token-field.tsx';
+import type { Steps } from './use-steps.ts';
+
+/** The buttons that step all node services, or the reason why the visitor cannot. */
+export function StepControls({ steps }: { steps: Steps }) {
+  const { readOnlyReason, isAllowed, isPlaying, take } = steps;
+  if (readOnlyReason !== '') return <p class="quiet">Read-only: {readOnlyReason}.</p>;
+  return (
+    <fieldset class="step-controls">
+      <legend class="unseen">Step the nodes</legend>
+      <button type="button" class="main" disabled={!isAllowed} onClick={steps.togglePlay}>
+        <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Pause' : 'Play until all agree'}
+      </button>
+      <button
+        type="button"
+        title="Let each node gossip once, one after the other"
+        disabled={!isAllowed}
+        onClick={() => take({ case: 'round', value: true })}
+      >
+        One round
+      </button>
+      <button
+        type="button"
+        title="Begin the next run from the start values"
+        disabled={!isAllowed}
+        onClick={() => take({ case: 'reset', value: true })}
+      >
+        Reset nodes
+      </button>
+      {steps.asksForToken && (
+        <form onSubmit={(event) => event.preventDefault()}>
+          <TokenInput purpose="to step the nodes" onChange={steps.onToken} />
+        </form>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,89 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { Code, ConnectError } from '@connectrpc/connect';
+import { useEffect, useState } from 'preact/hooks';
+import type {
+  StepNodesRequestSchema,
+  StepNodesResponse,
+  WatchedNodes,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../calls/client.ts';
+import { storedToken, tokenHeaders } from '../../calls/token.ts';
+import { errorText } from '../../calls/use-request.ts';
+
+type Step = MessageInitShape<typeof StepNodesRequestSchema>['step'];
+
+/** How the visitor steps node services. */
+export interface Steps {
+  readonly isAllowed: boolean;
+  /** Why the server refuses all steps, or an empty string. */
+  readonly readOnlyReason: string;
+  /** Whether to ask the visitor for the server's token. */
+  readonly asksForToken: boolean;
+  readonly onToken: (token: string) => void;
+  /** What went wrong in the latest step. */
+  readonly problems: readonly string[];
+  /** Whether rounds follow each other until they can change nothing more. */
+  readonly isPlaying: boolean;
+  readonly togglePlay: () => void;
+  /** Stops playing, and takes one step. */
+  readonly take: (step: Step) => void;
+}
+
+/** The pause between two rounds that play, in milliseconds. */
+const PAUSE_MS = 900;
+const SPLIT =
+  'the nodes cannot all agree: each has the value of its neighbors, but the nodes that answer are not all connected';
+
+/** Sends the visitor's steps to the server. Their effects arrive with the next report. */
+export function useSteps({ readOnlyReason, needsToken }: WatchedNodes): Steps {
+  const client = useClient();
+  const [token, setToken] = useState(storedToken);
+  const [isTokenMissing, setTokenMissing] = useState(token === '');
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const [isPlaying, setPlaying] = useState(false);
+
+  async function send(step: Step): Promise<StepNodesResponse | null> {
+    try {
+      const response = await client.stepNodes({ step }, { headers: tokenHeaders() });
+      setProblems(response.problems);
+      setTokenMissing(false);
+      return response;
+    } catch (error) {
+      const isRejected = ConnectError.from(error).code === Code.Unauthenticated;
+      setProblems([isRejected ? 'the server has another token' : errorText(error)]);
+      if (isRejected) setTokenMissing(true);
+      return null;
+    }
+  }
+
+  useEffect(() => {
+    if (!isPlaying) return;
+    let isOver = false;
+    async function play(): Promise<void> {
+      if (isOver) return;
+      const response = await send({ case: 'round', value: true });
+      if (isOver) return;
+      if (response !== null && !response.isSettled) return void setTimeout(play, PAUSE_MS);
+      if (response?.agree === false) setProblems([SPLIT]);
+      setPlaying(false);
+    }
+    void play();
+    return () => {
+      isOver = true;
+    };
+  }, [isPlaying]);
+
+  return {
+    isAllowed: readOnlyReason === '' && (!needsToken || token !== ''),
+    readOnlyReason,
+    asksForToken: readOnlyReason === '' && needsToken && isTokenMissing,
+    onToken: setToken,
+    problems,
+    isPlaying,
+    togglePlay: () => setPlaying(!isPlaying),
+    take(step) {
+      setPlaying(false);
+      void send(step);
+    },
+  };
+}

@@ -1,0 +1,111 @@
+/** The parts of the panel of a selected node, which replays and real nodes share. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { count } from '../../../format.ts';
+import { Name } from '../../../name.tsx';
+import { Heads, Scroll } from '../../../table.tsx';
+import { percent } from './nodes.ts';
+import type { PanelState } from './use-panel.ts';
+
+interface NodeSectionProps extends Pick<PanelState, 'found'> {
+  readonly name: string;
+  readonly onClose: () => void;
+  /** Further buttons beside the heading. */
+  readonly actions?: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** The frame around the details of a node. It takes the focus after each search. */
+export function NodeSection({ name, found, onClose, actions, children }: NodeSectionProps) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (found !== null) heading.current?.focus();
+  }, [found]);
+  return (
+    <section class="node-panel" aria-labelledby="node-name">
+      <div class="row">
+        <h2 id="node-name" ref={heading} tabIndex={-1} class="grow">
+          Node <Name text={name} />
+        </h2>
+        {actions}
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** A row of the table of neighbors. */
+interface Neighbor {
+  /** Its index; -1 if it is not in the graph. */
+  readonly node: number;
+  readonly name: string;
+  /** The probability that the node selects it next, from 0 to 1. */
+  readonly chance: number;
+  /** A remark after its name, such as "down". */
+  readonly note?: string;
+}
+
+interface NeighborsProps<Row> {
+  /** The most likely neighbor first. */
+  readonly rows: readonly Row[];
+  /** The heading and the cells of each further column. */
+  readonly columns: Readonly<Record<string, (row: Row) => string | number>>;
+  readonly onSelect: (node: number) => void;
+}
+
+/** The number of neighbors that are shown initially. */
+const INITIAL_ROWS = 20;
+
+/** A table of a node's neighbors, with the probability that it selects each of them next. */
+export function Neighbors<Row extends Neighbor>({ rows, columns, onSelect }: NeighborsProps<Row>) {
+  const [all, setAll] = useState(false);
+  const greatest = rows[0]?.chance ?? 1;
+  return (
+    <section aria-label="Neighbors">
+      <h3>Neighbors</h3>
+      <Scroll label="Table of neighbors">
+        <table class="neighbors">
+          <thead>
+            <tr>
+              <Heads names={['Neighbor', 'Next pick']} />
+              <Heads names={Object.keys(columns)} isNumber />
+            </tr>
+          </thead>
+          <tbody>
+            {rows.slice(0, all ? rows.length : INITIAL_ROWS).map((row) => (
+              <tr key={`${row.node} ${row.name}`}>
+                <th scope="row">
+                  {row.node === -1 ? (
+                    <Name text={row.name} />
+                  ) : (
+                    <button type="button" class="link" onClick={() => onSelect(row.node)}>
+                      <Name text={row.name} />
+                    </button>
+                  )}
+                  {row.note && <span class="quiet"> {row.note}</span>}
+                </th>
+                <td class="weight">
+                  <span class="bar" style={{ width: `${(1.5 * row.chance) / greatest}rem` }} />
+                  {percent(row.chance)}
+                </td>
+                {Object.entries(columns).map(([name, cellOf]) => (
+                  <td class="number" key={name}>
+                    {cellOf(row)}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </Scroll>
+      {rows.length > INITIAL_ROWS && !all && (
+        <button type="button" onClick={() => setAll(true)}>
+          Show all {count(rows.length)}
+        </button>
+      )}
+    </section>
+  );
+}
