@@ -9,7 +9,7 @@ import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { auditPage } from '../page/audit-page.ts';
-import { selectNode } from '../page/nodes-screen.ts';
+import { resetAndPlay, selectNode, showsMoment } from '../page/nodes-screen.ts';
 import { runLink, saidAt } from '../page/run-screen.ts';
 import { openTab } from '../page/tab.ts';
 
@@ -62,7 +62,9 @@ async function checkResults(): Promise<string[]> {
     await page.locator('.moment b', { hasText: '5 of 5 nodes hold' }).waitFor();
     wrong.push(...(await auditPage(tab, 'compose-run')));
     await page.getByRole('link', { name: 'Nodes', exact: true }).click();
-    for (const node of 'abcde') await selectNode(page, node, 'default', 'History of run 30');
+    for (const node of 'abcde') await selectNode(page, node, 'default', 'in run 30');
+    await resetAndPlay(page);
+    await showsMoment(page, /run 31, round \d+: 5 of 5 nodes hold/);
     return [...wrong, ...(await auditPage(tab, 'compose-hosts')), ...tab.complaints];
   } finally {
     await browser.close();

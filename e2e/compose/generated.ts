@@ -1,14 +1,17 @@
 /** Checks files of `gossip configure` on real containers, outside the checkout. The arguments are the command of Compose. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
+import { request } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
-import { selectNode } from '../page/nodes-screen.ts';
+import { readHistory } from '../page/grpcurl.ts';
+import { compareHistories, resetAndPlay, selectNode, showsMoment } from '../page/nodes-screen.ts';
 import { openTab } from '../page/tab.ts';
 
 const DEADLINE = 600_000;
@@ -22,6 +25,16 @@ const env = {
 /** Returns runs.csv and the table of labels, by their paths, which have the simulation's id. */
 const readTables = (results) =>
   Object.entries(filesBelow(results)).filter(([path]) => path.endsWith('.csv'));
+
+/** Asks the web UI to reset the nodes, as another website would. Returns the HTTP status. */
+async function tryReset(headers) {
+  const call = request('http://127.0.0.1:8080/gossip.v1.SimulationService/StepNodes', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', ...headers },
+  });
+  const [response] = await once(call.end('{"reset":true}'), 'response');
+  return response.resume().statusCode;
+}
 
 async function checkGenerated(algorithm, more) {
   const [cwd, inMemory] = [temporaryFolder(), temporaryFolder()];
@@ -56,15 +69,22 @@ async function checkGenerated(algorithm, more) {
     await page.getByRole('row', { name: readdirSync(inMemory)[0] }).waitFor();
     await page.getByRole('link', { name: 'Nodes', exact: true }).click();
     await selectNode(page, 'Jean-Valjean-n0', algorithm);
-    return complaints;
+    await resetAndPlay(page);
+    await showsMoment(page, /run 6, round \d+: 6 of 6 nodes hold/);
+    const history = await readHistory('127.0.0.1:50051');
+    for (const headers of [{ origin: 'http://other.example' }, { host: 'other.example:8080' }])
+      assert.equal(await tryReset(headers), 403);
+    assert.deepEqual(await readHistory('127.0.0.1:50051'), history);
+    return [...(await compareHistories(page, { 'Jean-Valjean-n0': history })), ...complaints];
   } finally {
     await browser.close();
     compose('down', '--volumes');
   }
 }
 
-await check('a generated file with a community algorithm stores the runs of memory', () =>
-  checkGenerated('weighted_factor_memory', '--favor outside --factor 1,4'),
+await check(
+  'a generated file with a community algorithm stores the runs of memory, and its nodes can be stepped',
+  () => checkGenerated('weighted_factor_memory', '--favor outside --factor 1,4'),
 );
 await check('the same with a custom strategy', () =>
   checkGenerated('low_degree', '--strategies examples/strategies --parameter power=3'),

@@ -118,7 +118,7 @@ async function checkAccess() {
     const context = await browser.newContext({ viewport: WIDE, ignoreHTTPSErrors: true });
     const tab = await inContext(context, `${url}#/hosts`);
     for (let node = 0; node < 10; node++)
-      await selectNode(tab.page, `${node}`, 'betweenness_weighted factor=4', 'History of run 50');
+      await selectNode(tab.page, `${node}`, 'betweenness_weighted factor=4', 'in run 50');
     return [...(await auditPage(tab, 'node-pods')), ...tab.complaints];
   } finally {
     process.kill(-shell.pid, 'SIGKILL');

@@ -22,13 +22,14 @@ import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
-import { nodeServices } from './flows/node-services.ts';
+import { hostNodes, nodeServices } from './flows/node-services.ts';
 import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
+import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
 import {
   timedBeliefs,
@@ -66,6 +67,10 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'time: a live run appears as it happens, and then beside its prediction': timedLive,
   'node services: the Nodes view follows their values and weights, and says which has stopped':
     nodeServices,
+  'nodes on hosts: the Nodes view shows the rounds of a runner': hostNodes,
+  'stepping: the URL of --keep steps nine nodes, also without one that is killed': stepKept,
+  'stepping: fetch handlers, for visitors with the token': stepFetchHandlers,
+  'stepping: 1,000 nodes': stepThousand,
   'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
   'task: from a latency table to the cheapest failure detector, also in an export': crashTask,
   'words: titles, rumors, the axis of a ranking and the form are for people': words,

@@ -25,12 +25,24 @@ export type Grpcurl = (
   seconds?: number,
 ) => Promise<Called>;
 
-/** Returns the path of grpcurl, and installs it with Go if it is not on PATH. */
-export async function openGrpcurl(): Promise<Grpcurl> {
-  const program = await run('grpcurl', ['-version']).then(
-    () => 'grpcurl',
+/** Returns the path of grpcurl, and installs it with Go if it is neither in GRPCURL nor on PATH. */
+function findGrpcurl(): Promise<string> {
+  const program = process.env.GRPCURL ?? 'grpcurl';
+  return run(program, ['-version']).then(
+    () => program,
     async () => (await run('testing/go-tool', [SOURCE])).stdout.trim(),
   );
+}
+
+/** Calls gossip.Gossip/History of a node service. */
+export async function readHistory(address: string, token = '') {
+  const args = ['-plaintext', '-H', `gossip-token: ${token}`, address, 'gossip.Gossip/History'];
+  return JSON.parse((await run(await findGrpcurl(), args)).stdout);
+}
+
+/** Returns a function that calls the web UI's server. */
+export async function openGrpcurl(): Promise<Grpcurl> {
+  const program = await findGrpcurl();
   return async (port, method, request = {}, seconds = PATIENCE) => {
     const args = [
       '-plaintext',

@@ -1,7 +1,7 @@
 // node e2e/runs/node-services.ts: checks `gossip run --deployment node-services` with real processes, on Linux.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -16,6 +16,7 @@ import {
 import { childrenOf, gone } from '../../src/cluster/processes/processes.fixture.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { keep } from '../page/kept.ts';
 
 /** Six nodes in two communities, whose labels have spaces, commas, quotes and dollar signs. */
 const LABELS = 'testing/configured/labels.csv';
@@ -164,10 +165,72 @@ await check(
   },
 );
 
+/** Calls StepNodes of the web UI at a printed URL. */
+function step(url, request) {
+  const [origin, token] = url.split('#/hosts?token=');
+  const headers = { 'content-type': 'application/json', 'gossip-token': token };
+  const body = JSON.stringify(request);
+  return fetch(`${origin}gossip.v1.SimulationService/StepNodes`, { method: 'POST', headers, body });
+}
+
+await check('the web UI of --keep refuses steps until the runs are done', async () => {
+  const run = start(`${PATH} --algorithm default,default_memory --repetitions 300`, [
+    '--keep',
+    '3s',
+  ]);
+  const [, url] = /watch the nodes at (\S+)\n/.exec(
+    await run.until((text) => /watch.*\n/.test(text)),
+  );
+  const refused = await step(url, { reset: true });
+  assert.match((await refused.json()).message, /once its runs are done/);
+  const printed = await run.until((text) => text.includes(`step the nodes at ${url}`));
+  assert(printed.includes(`--results ${run.results}\n`), printed);
+  assert((await step(url, { reset: true })).ok);
+  return /retrying/.test(await run.finish()) ? ['a run was retried'] : [];
+});
+
+await check(
+  'a runner repeats the runs that clicks disturb, and stores those of memory',
+  async () => {
+    const simulation = [
+      PATH,
+      '--algorithm',
+      'default_memory',
+      '--repetitions',
+      '400',
+      '--seed',
+      '1',
+    ];
+    const kept = await keep(...simulation.slice(0, -2), '--results', temporaryFolder());
+    const [results, inMemory] = [temporaryFolder(), temporaryFolder()];
+    const where = ['--deployment', 'node-services', '--hosts', kept.addresses.join()];
+    const countFiles = () => readdirSync(results, { recursive: true }).length;
+    try {
+      let isOver = false;
+      const args = ['runner', ...simulation, ...where, '--results', results];
+      const runner = gossipWith({ GOSSIP_TOKEN: kept.token }, ...args).finally(
+        () => (isOver = true),
+      );
+      for (const request of [{ gossip: kept.addresses[1] }, { round: true }, { reset: true }]) {
+        for (const goal = countFiles() + 10; !isOver && countFiles() < goal; ) await sleep(5);
+        assert((await step(kept.url, request)).ok);
+      }
+      const { code, stderr } = await runner;
+      assert.equal(code, 0, stderr);
+      assert.match(stderr, /retrying the run/);
+      await gossip('run', ...simulation, '--results', inMemory);
+      assert.deepEqual(timeless(filesBelow(results)), timeless(filesBelow(inMemory)));
+      return [];
+    } finally {
+      await kept.stop();
+    }
+  },
+);
+
 await check('StopApplication stops one node, and a process ends with its last', async () => {
   const run = start(PATH, ['--keep', '10min', '--nodes-per-host', '3']);
   const printed = await run.until((text) => /--hosts '.*'/.test(text));
-  const [, file, addresses] = /cat (\S+)\).*--hosts '(.*)'/s.exec(printed);
+  const [, file, addresses] = /cat (\S+)\).*--hosts '(.*?)'/s.exec(printed);
   const pids = childrenOf(run.child.pid);
   const headers = {
     'content-type': 'application/json',

@@ -1,10 +1,13 @@
-/** The Nodes view follows three node services in a path. */
+/** The Nodes view follows three node services in a path, and a simulation on a host. */
+import { join } from 'node:path';
+import { VERSION } from '../../../src/base/runtime/index.ts';
+import { withHosts } from '../../../src/cluster/host/server/host.fixture.ts';
 import { serveNode } from '../../../src/cluster/node-service/index.ts';
 import { createMemoryTransport } from '../../../src/cluster/node-service/transport.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
-import { selectNode } from '../nodes-screen.ts';
+import { selectNode, showsMoment } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
-import { inTab, type Stage } from '../stage.ts';
+import { gossip, inTab, type Stage } from '../stage.ts';
 
 const LONG_NAME = 'cid'.padEnd(253, 'd');
 const PATH = [
@@ -27,22 +30,29 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       const { page } = tab;
       const showsRow = (name: string) => page.getByRole('row', { name, exact: true }).waitFor();
       for (const { name } of PATH) await page.getByRole('rowheader', { name }).waitFor();
-      const details = page.getByRole('region', { name: 'Selected node' });
-      const showsBob = (value: string) => showsRow(`bob 1 ${value}`);
-      await page.getByRole('heading', { name: 'Nodes' }).waitFor();
-      await selectNode(page, 'bob', 'default_memory priorPartnerFactor=0.5', 'History of run 1');
+      const showsBob = (row: string) => showsRow(`bob ${row}`);
+      await page.getByRole('heading', { name: 'Nodes · default_memory' }).waitFor();
+      await page
+        .getByText('Read-only: to step the nodes, run gossip serve with --allow-step')
+        .waitFor();
+      const details = await selectNode(
+        page,
+        'bob',
+        'default_memory priorPartnerFactor=0.5',
+        'in run 1',
+      );
       await showsBob('30');
-      await showsRow('ann 1 50.0 %');
+      await showsRow('ann 50 % 1');
       const canvas = await page.locator('.graph canvas').first().elementHandle();
       await cid.controller.gossip();
-      await showsBob('10');
-      await details.getByText('30, 10').waitFor();
-      await showsRow('ann 1 66.7 %');
-      await showsRow(`${LONG_NAME} 0.5 33.3 %`);
+      await showsBob('10 yes');
+      await details.getByText('after 1 exchange').waitFor();
+      await showsRow('ann 66.7 % 1');
+      await showsRow(`${LONG_NAME} 33.3 % 0.5`);
       const wrong = [...(await auditPage(tab, 'node-services')), ...(await findClipped(tab))];
 
       await bob.stop();
-      await showsBob('down');
+      await showsBob('down 10');
       if (!(await canvas!.evaluate((element) => element.isConnected)))
         wrong.push('a new value or a stop has reset the graph, and with it the zoom');
       await ann.controller.gossip();
@@ -50,20 +60,49 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       await page.getByRole('status').getByText(`127.0.0.1:${bob.port}`).waitFor();
 
       await page.reload();
-      await showsBob('down');
+      await showsBob('down 10');
       await details.getByText('This node is down').waitFor();
-      await details.getByText('30, 10').waitFor();
+      await details.getByText('after 1 exchange').waitFor();
       await selectNode(page, LONG_NAME);
-      await showsRow('bob down 0.5 100.0 %');
+      await showsRow('bob down 100 % 0.5');
       wrong.push(...(await auditPage(tab, 'node-services-stopped')), ...(await findClipped(tab)));
 
       nodes.push(await serveNode({ ...PATH[1], ...shared, port: bob.port }, '127.0.0.1'));
       await showsBob('30');
-      await page.getByText('3 up, 0 down').waitFor();
+      await showsMoment(page, /1 of 3 nodes hold 10\s*$/);
       return wrong;
     });
   } finally {
     await served.stop();
     await Promise.all(nodes.map((node) => node.stop()));
   }
+}
+
+export async function hostNodes(stage: Stage): Promise<string[]> {
+  let wrong: string[] = [];
+  await withHosts(
+    1,
+    async ([{ port }]) => {
+      const flags = ['--hosts', `127.0.0.1:${port}`, '--results', join(stage.folder, 'on-hosts')];
+      const served = await serve(flags);
+      wrong = await inTab(stage, `${served.url}#/hosts`, async (tab) => {
+        const { page } = tab;
+        await page.getByText('is waiting for a runner').waitFor();
+        await gossip(
+          'runner',
+          'examples/networks/kite.txt',
+          '--seed',
+          '1',
+          '--repetitions',
+          '200',
+          ...flags,
+        );
+        await showsMoment(page, /run \d+, round \d+.*: \d+ of 10 nodes hold/);
+        await selectNode(page, 'Diane', 'Value by round');
+        return [...(await auditPage(tab, 'nodes-on-hosts')), ...(await findClipped(tab))];
+      }).finally(served.stop);
+    },
+    { version: VERSION.gossip },
+  );
+  return wrong;
 }

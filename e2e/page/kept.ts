@@ -1,0 +1,28 @@
+/** `gossip run --keep`, started as a user does. */
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { startGossip } from '../../src/apps/cli/command.fixture.ts';
+
+/** Runs a simulation on node services, and returns what the command prints for reaching them afterward. */
+export async function keep(...args: string[]) {
+  const flags = ['--deployment', 'node-services', '--keep', '1h', '--seed', '1'];
+  const { child, ended } = startGossip('run', ...args, ...flags);
+  let printed = '';
+  child.stderr!.on('data', (text) => (printed += text));
+  const pattern = /cat (\S+)\).*--hosts '(.*)'.*step the nodes at (\S+)\n/s;
+  for (; !pattern.test(printed); await sleep(50)) {
+    if (child.exitCode !== null) throw new Error(`gossip run has ended: ${printed}`);
+  }
+  const [, file, addresses, url] = pattern.exec(printed)!;
+  return {
+    url,
+    pid: child.pid!,
+    addresses: addresses.split(','),
+    /** The token of the nodes. */
+    token: readFileSync(file, 'utf8'),
+    async stop() {
+      child.kill('SIGTERM');
+      await ended;
+    },
+  };
+}
