@@ -2,7 +2,8 @@
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
-// final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses or scuttlebutt.
+// final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1 or
+// pictures-2.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -70,6 +71,7 @@ try {
   else if (process.argv[4] === 'addresses') makeWithAddresses();
   else if (process.argv[4] === 'scuttlebutt') makeScuttlebutt();
   else if (process.argv[4] === 'stagger') makeStaggered();
+  else if (process.argv[4]?.startsWith('pictures-')) makePictures(process.argv[4]);
   else if (process.argv[4] === 'forgotten')
     await makeModule('forgotten', 1, '--restart name=2@1s-2s');
   else makeInRounds();
@@ -337,6 +339,14 @@ function makeInRounds(): void {
   published(join(folder, 'published'));
 }
 
+/** Writes two runs with pictures, and a copy whose runner was killed between the GIF and the PNG of the second run. */
+function makePictures(group: string): void {
+  const name = group.replace('pictures', 'style');
+  simulate(name, 'friends.txt', '--values', 'values.csv', '--repetitions', '2', '--visualize');
+  const unwritten = /runs\.csv$|averaged_result\.json$|run-2\/.*(\.png|_run\.json)$/;
+  leaveHalf(join(folder, name), join(folder, `${name}-half-finished`), unwritten);
+}
+
 /** Runs a simulation into its own folder. */
 function simulate(name: string, ...args: string[]): void {
   const results = join(folder, name);
@@ -349,13 +359,19 @@ function simulate(name: string, ...args: string[]): void {
   if (status !== 0) throw new Error(`${name}: exit code ${status}\n${stderr}`);
 }
 
-/** Copies results in the state that a runner leaves if it is killed while it writes the third of five runs. */
-function leaveHalf(whole: string, results: string): void {
+/**
+ * Copies results in the state that a runner leaves if it is killed.
+ *
+ * @param unwritten matches the missing paths. By default, the runner was writing the third of five runs.
+ */
+function leaveHalf(
+  whole: string,
+  results: string,
+  unwritten = /runs(\.csv|-[345]-[345]\.jsonl)$|averaged_result\.json$|run-[45]$|run-3\/.*(summary|_run)\.json$/,
+): void {
   rmSync(results, { recursive: true, force: true });
   cpSync(whole, results, { recursive: true });
   const paths = readdirSync(results, { recursive: true, encoding: 'utf8' });
-  const unwritten =
-    /runs(\.csv|-[345]-[345]\.jsonl)$|averaged_result\.json$|run-[45]$|run-3\/.*(summary|_run)\.json$/;
   for (const path of paths.filter((name) => unwritten.test(name))) {
     rmSync(join(results, path), { recursive: true, force: true });
   }
