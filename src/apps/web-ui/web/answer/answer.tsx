@@ -10,22 +10,26 @@ import {
 import { arrangeTable, explainTables, sortTables } from '../../../../analysis/answer/arrange.ts';
 import { humanizeText } from '../simulation-titles.ts';
 import { Scroll } from '../table.tsx';
+import { splitClaim } from './claim.ts';
 import './answer.css';
 
-/** An answer with more characters than this is set in a smaller font. */
-const LONG_ANSWER_LENGTH = 40;
+/** The style of a claim by its length in characters. Longer ones are set in a smaller font. */
+const CLAIM_STYLES = [
+  { above: 120, name: 'longer' },
+  { above: 40, name: 'long' },
+];
 /** Enough for a ranking of all built-in algorithms and a few custom ones. */
 const MAX_UNSCROLLED_ROWS = 40;
+/** A text with more characters than this wraps before its table has to scroll. */
+const MAX_UNWRAPPED_LENGTH = 18;
 
 /** Shows an answer: its headline, its main table, and the notes that could change a decision. The rest is folded. */
 export function AnswerView({ answer }: { answer: Answer }) {
-  const [first, second] = answer.headline;
   const warnings = listNoteTexts(answer, 'warning');
   return (
     <>
       <section class="answer" aria-label="Answer">
-        {first !== undefined && <AnswerLine text={first} />}
-        {second !== undefined && <p>{humanizeText(second)}</p>}
+        <Headline answer={answer} />
       </section>
       <div class="answer-tables">
         <AnswerTable table={sortTables(answer)[0]} />
@@ -59,14 +63,20 @@ export function FurtherTables({ answer }: { answer: Answer }) {
   );
 }
 
-/** The first sentence of an answer, in a large font. */
-export function AnswerLine({ text }: { text: string }) {
+/** The sentences of an answer's headline. The claim of the first is set in a large font, and its evidence follows. */
+export function Headline({ answer }: { answer: Answer }) {
+  const [first, second] = answer.headline.map(humanizeText);
+  if (first === undefined) return null;
+  const [claim, evidence] = splitClaim(first);
+  const style = CLAIM_STYLES.find(({ above }) => claim.length > above)?.name ?? '';
   return (
-    <p class="answer-line">
-      <b class={text.length > LONG_ANSWER_LENGTH ? 'answer-text long' : 'answer-text'}>
-        {humanizeText(text)}
-      </b>
-    </p>
+    <>
+      <p class="answer-line">
+        <b class={`answer-text ${style}`}>{claim}</b>
+        {evidence}
+      </p>
+      {second !== undefined && <p class="answer-more quiet">{second}</p>}
+    </>
   );
 }
 
@@ -119,7 +129,12 @@ export function AnswerHeads({ table }: { table: Table }) {
 /** The cells of one row of a table. `isNumber` says which columns hold numbers; by default, all do. */
 export function AnswerCells({ cells, isNumber }: { cells: readonly Cell[]; isNumber?: boolean[] }) {
   return cells.map(({ text }, index) => (
-    <td key={index} class={isNumber?.[index] === false ? '' : 'number'}>
+    <td
+      key={index}
+      class={
+        isNumber?.[index] !== false ? 'number' : text.length > MAX_UNWRAPPED_LENGTH ? 'long' : ''
+      }
+    >
       {/* On a small screen, the interval or remark gets its own line. */}
       {humanizeText(text)
         .split(/(?= \()/)

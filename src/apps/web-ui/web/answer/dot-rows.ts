@@ -1,9 +1,18 @@
 import type { Cell, Column, Table } from '../../../../analysis/answer/answer.ts';
 import type { DotRow } from '../charts/tracks.ts';
+import { decimal } from '../format.ts';
 import { humanizeText } from '../simulation-titles.ts';
 
+/** A row of a chart about an answer. */
+export interface AnswerRow extends DotRow {
+  /** The strategy or protocol, as its table names it. Empty if the table has no column for it. */
+  readonly subject: string;
+}
+
+const SUBJECT = /^(protocol|algorithm)$/;
+
 /** Returns the color of a dot, which highlights the rows that may have the first rank. */
-export function dotColor(bestRank: unknown): string {
+function dotColor(bestRank: unknown): string {
   return bestRank === 1 ? 'var(--accent)' : 'var(--text)';
 }
 
@@ -19,7 +28,7 @@ const SHARES = new Map([
  *
  * @param by the variable of the trend, whose table may have a column for each value of that variable
  */
-export function listDotRows(tables: readonly Table[], outcome: string, by: string): DotRow[] {
+export function listDotRows(tables: readonly Table[], outcome: string, by: string): AnswerRow[] {
   const isValue = ({ id }: Column) => id === outcome || id.startsWith(`${by}=`);
   // The tables after that of a trend are about other outcomes, or repeat its values.
   const shown = by === '' ? tables : tables.slice(0, 1);
@@ -34,27 +43,61 @@ export function listDotRows(tables: readonly Table[], outcome: string, by: strin
   );
 }
 
+/**
+ * Returns a row for each speed-up in the tables that summarize several graphs.
+ *
+ * @param hasIntervals whether the bars show confidence intervals. Otherwise they span the speed-ups on single graphs.
+ */
+export function listSpeedUpRows(tables: readonly Table[], hasIntervals: boolean): AnswerRow[] {
+  return tables.flatMap(({ title, columns, rows }) => {
+    const [index, min, max] = ['speed_up', 'min', 'max'].map((wanted) =>
+      columns.findIndex(({ id }) => id === wanted),
+    );
+    return rows.map((cells) => {
+      const row = toDotRow(columns, cells, index, tables.length > 1 ? title : '');
+      const text = `${decimal(row.value)}×`;
+      if (isBaseline(cells[index])) return { ...row, text, remark: 'baseline' };
+      const range = { low: Number(cells[min].value), high: Number(cells[max].value) };
+      return {
+        ...row,
+        interval: hasIntervals ? row.interval : range,
+        text,
+        remark: `${cells[min].text} to ${cells[max].text}`,
+      };
+    });
+  });
+}
+
 function toDotRow(
   columns: readonly Column[],
   cells: readonly Cell[],
   index: number,
   place: string,
-): DotRow {
+): AnswerRow {
   const named = columns.map((column, at) => ({ ...column, ...cells[at] }));
   const names = named
     .filter(({ type, value }) => type === 'name' && value !== null)
-    .map(({ id, label, text }) => (/^(protocol|algorithm)$/.test(id) ? text : `${label} ${text}`));
+    .map(({ id, label, text }) => (SUBJECT.test(id) ? text : `${label} ${text}`));
   const shares = named
     .filter(({ id, value }) => SHARES.has(id) && value !== 1 && value !== null)
     .map(({ id, lines }) => `${lines[0]} ${SHARES.get(id)}`);
+  const speedUps = named
+    .filter(({ id, value }) => id === 'speed_up' && value !== null)
+    .map((cell) => (isBaseline(cell) ? 'baseline' : `${decimal(Number(cell.value))}× as fast`));
   const { value, interval, lines } = cells[index];
   return {
+    subject: `${named.find(({ id }) => SUBJECT.test(id))?.value ?? ''}`,
     label: humanizeText([...names, place].filter(Boolean).join(' · ')),
     value: typeof value === 'number' ? value : undefined,
     interval,
     color: dotColor(named.find(({ id }) => id === 'rank')?.value),
     text: lines[0],
     // The second line of a cell is its interval, which the bar shows.
-    remark: [...lines.slice(interval ? 2 : 1), ...shares].join(', '),
+    remark: [...lines.slice(interval ? 2 : 1), ...shares, ...speedUps].join(', '),
   };
+}
+
+/** Only the baseline's speed-up is written without decimals. */
+function isBaseline(speedUp: Cell): boolean {
+  return speedUp.text === '1';
 }

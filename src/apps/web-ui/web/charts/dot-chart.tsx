@@ -3,26 +3,29 @@ import { ALL_EQUAL_TEXT, capitalized, isZeroWidth } from '../../../../analysis/a
 import { decimal } from '../format.ts';
 import { formatNumber } from './axis.ts';
 import { Drawing } from './drawing.tsx';
-import { computeAxisRange, type DotRow, drawAxis, drawTrack } from './tracks.ts';
+import { computeAxisRange, type DotHeads, type DotRow, drawAxis, drawTrack } from './tracks.ts';
 
 interface DotChartProps {
   rows: readonly DotRow[];
   label: string;
-  /** The headings of the columns. `axis` is the quantity with its unit. Without headings, `label` is shown. */
-  heads?: Readonly<Record<'name' | 'axis' | 'value' | 'remark', string>>;
+  /** Without headings, `label` is shown. */
+  heads?: DotHeads;
   /** Formats a position on the axis, if it needs a unit. */
   format?: (value: number) => string;
   startsAtZero?: boolean;
 }
 
 /**
- * Draws a dot for the value of each row, and a bar for its 95 % confidence interval. Names and numbers are cells of a
- * table, so that they wrap, and can be links.
+ * Draws a dot for the value of each row, and a bar for its interval. Names and numbers are cells of a table, so that they
+ * wrap, and can be links.
  */
 export function DotChart({ rows, label, heads, format, startsAtZero = false }: DotChartProps) {
   const span = computeAxisRange(rows, startsAtZero);
   const hasRemarks = rows.some(({ remark }) => remark !== '');
   const hasDots = rows.some(({ value }) => value !== undefined);
+  const hasBars = rows.some(({ interval }) => interval);
+  const axis =
+    heads && capitalized(heads.axis) + (hasBars ? `, with ${heads.bars ?? '95 % interval'}` : '');
   return (
     <table class="ranking">
       <caption class={heads && 'unseen'}>{label}</caption>
@@ -31,8 +34,7 @@ export function DotChart({ rows, label, heads, format, startsAtZero = false }: D
           <tr>
             <th scope="col">{heads.name}</th>
             <th scope="col" class="track">
-              {capitalized(heads.axis)}
-              {rows.some(({ interval }) => interval) && ', with 95 % interval'}
+              {axis}
             </th>
             <th scope="col" class="number">
               {heads.value}
@@ -70,7 +72,7 @@ export function DotChart({ rows, label, heads, format, startsAtZero = false }: D
           <td />
           <td class={hasDots ? 'track' : 'track empty'}>
             <Drawing draw={(width) => drawAxis(span, width, format ?? formatNumber)} />
-            <span class="unit">{heads?.axis}</span>
+            <span class="unit">{axis}</span>
           </td>
         </tr>
       </tfoot>

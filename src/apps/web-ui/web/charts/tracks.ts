@@ -16,6 +16,17 @@ export interface DotRow {
   readonly remark: string;
 }
 
+/** The headings of the columns of a `DotChart`. */
+export interface DotHeads {
+  readonly name: string;
+  /** The quantity with its unit. */
+  readonly axis: string;
+  readonly value: string;
+  readonly remark: string;
+  /** What the bars show, if not 95 % confidence intervals. */
+  readonly bars?: string;
+}
+
 /** The height of a row's middle, and the radius of its dot, in pixels. */
 const MIDDLE = 8;
 const RADIUS = 5;

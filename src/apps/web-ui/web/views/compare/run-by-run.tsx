@@ -39,7 +39,10 @@ interface RunByRunProps {
 
 /** Ranks executions in rounds, shows the rounds of each run, and plays one run of each execution side by side. */
 export function RunByRun(props: RunByRunProps) {
-  const candidates = props.executions.map(({ contestant }) => contestant!);
+  // Only the first few executions get a picture, and the default strategy should be among them.
+  const candidates = props.executions
+    .toSorted((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default'))
+    .map(({ contestant }) => contestant!);
   // Executions count from 1. With 0, the server chooses the baseline.
   const baseline = candidates.map(selectedParam).indexOf(props.params.get('baseline') ?? '') + 1;
   const { value, error } = useCall('compareSimulations', { contestants: candidates, baseline });
@@ -75,7 +78,7 @@ function Runs({ executions, params, title }: RunByRunProps) {
     <>
       {pairing !== null && <p class="notice">{pairing}</p>}
       <div class="evidence">
-        <Ranking executions={executions} hasColors label="Ranking" />
+        <Ranking executions={executions} />
         <RunsChart all={all} run={run} title={title} />
       </div>
       <section aria-labelledby="run-by-run">

@@ -1,7 +1,7 @@
 import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import { INFORMED, NEWS, UNINFORMED } from '../../../sketch/sketch.ts';
 
-/** The maximum number of thumbnails: two rows of four. */
+/** The maximum number of thumbnails. */
 export const MAX_FRAMES = 8;
 
 /** The data for one thumbnail, which shows a run after one round. */

@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
+  createGroupLink,
   describeGroupConditions,
   type Grouped,
   groupSimulations,
@@ -27,7 +28,7 @@ function simulation(changes: Partial<Grouped> = {}): Grouped {
 const foldersOf = (all: readonly Grouped[]) =>
   groupSimulations(all).map(({ members }) => members.map(({ folder }) => folder));
 
-test('groups simulations that differ only in their strategy, with default first', () => {
+test('groups simulations that differ only in their strategy', () => {
   const weighted = { schedule: 'ascending', factor: '1.5' };
   const all = [
     simulation({ algorithm: 'weighted_factor', timestamp: '2', fields: weighted }),
@@ -39,12 +40,13 @@ test('groups simulations that differ only in their strategy, with default first'
   assert.equal(foldersOf(all), [['default-1', 'weighted_factor-2']]);
 });
 
-test('too many strategies to rank run by run are all compared', () => {
-  const all = Array.from({ length: 28 }, (_, index) => simulation({ algorithm: `s${index}` }));
-  assert.equal(
-    groupSimulations(all).map(({ differ, members }) => [differ, members.length]),
-    [['settings', 28]],
+test('links to whole simulations, in the order of gossip compare', () => {
+  const all = ['b', 'a', 'default'].map((algorithm) =>
+    simulation({ algorithm, graphs: ['x', 'y'] }),
   );
+  assert.equal(groupSimulations(all).map(createGroupLink), [
+    '#/compare?with=a-1&with=b-1&with=default-1',
+  ]);
 });
 
 test('sorts groups by their latest simulation', () => {
@@ -65,7 +67,7 @@ test('uses the newest simulation of each strategy, and only those with finished 
     simulation({ algorithm: 'c', finished: 0 }),
     simulation({ algorithm: 'd', hasManifest: false }),
   ];
-  assert.equal(foldersOf(all), [['default-2', 'b-1']]);
+  assert.equal(foldersOf(all), [['b-1', 'default-2']]);
 });
 
 test('omits strategies that cannot be compared with another one', () => {

@@ -8,7 +8,7 @@ import { placeLink } from '../../../place.ts';
 import { createTitles, fieldName, formatSubject, nameText } from '../../../simulation-titles.ts';
 import { getFieldValue, STRATEGY_FIELDS } from '../differences.ts';
 import type { Row } from '../rows.ts';
-import { MAX_RANKED, MAX_SELECTED, selectedParam } from '../selection.ts';
+import { MAX_SELECTED } from '../selection.ts';
 
 /** The fields of a simulation that grouping depends on. */
 export type Grouped = Omit<Row, 'name'> & Pick<Simulation, 'hasManifest'>;
@@ -19,16 +19,15 @@ export type Grouped = Omit<Row, 'name'> & Pick<Simulation, 'hasManifest'>;
  */
 export interface SimulationGroup<T extends Grouped = Simulation> {
   /**
-   * How the members differ, which determines how they are compared:
-   * - `strategies`: they differ only in their strategy. Shown as a ranking.
-   * - `faults`: they are the same simulation with and without faults. Shown as a ranking.
-   * - `settings`: they differ in any other way, are timed, or are too many to rank run by run. Shown as the answer of a
-   *   comparison.
+   * How the members differ, which determines the title of their comparison, and which run the overview shows:
+   * - `strategies`: they differ only in their strategy.
+   * - `faults`: they are the same simulation with and without faults.
+   * - `settings`: they differ in any other way, or are timed.
    */
   readonly differ: 'strategies' | 'faults' | 'settings';
   /** The graphs that all members share. */
   readonly graphs: readonly string[];
-  /** At least two simulations. In a ranking, the baseline comes first. */
+  /** At least two simulations. */
   readonly members: readonly T[];
 }
 
@@ -51,10 +50,7 @@ export function groupSimulations<T extends Grouped>(
   const toCommandKey = ({ graphs, seed, timestamp }: T) =>
     JSON.stringify([graphs, `${seed}`, timestamp]);
   const strategies = groupBy((simulation) => toSettingsKey(simulation, STRATEGY_FIELDS)).map(
-    (members) =>
-      newest(members)
-        .slice(0, MAX_SELECTED)
-        .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
+    (members) => newest(members).slice(0, MAX_SELECTED).sort(byFolder),
   );
   // Simulations from the same command or study share a timestamp. They form a group regardless of the fields in which
   // they differ.
@@ -73,16 +69,13 @@ export function groupSimulations<T extends Grouped>(
       ),
       groupBy(toCommandKey, timed),
     )
-    .map((members) => newest(members).sort((a, b) => (a.folder < b.folder ? -1 : 1)))
+    .map((members) => newest(members).sort(byFolder))
     .filter(({ length }) => length <= MAX_SELECTED)
     .sort((a, b) => b.length - a.length)
     .filter((members, at, all) => !all.slice(0, at).some((other) => isSubset(members, other)));
   const groups = [
     ...sweeps.map((members) => toFaultsGroup(members) ?? { differ: 'settings' as const, members }),
-    ...strategies.map((members) => ({
-      differ: members.length > MAX_RANKED ? ('settings' as const) : ('strategies' as const),
-      members,
-    })),
+    ...strategies.map((members) => ({ differ: 'strategies' as const, members })),
   ];
   return groups
     .filter(({ members }) => members.length > 1)
@@ -91,15 +84,14 @@ export function groupSimulations<T extends Grouped>(
 }
 
 /**
- * Returns a `faults` group if the members are a pair of otherwise identical simulations on a single graph, one with
- * faults and one without. Returns null in all other cases.
+ * Returns a `faults` group if the members are a pair of otherwise identical simulations, one with faults and one
+ * without. Returns null in all other cases.
  */
 function toFaultsGroup<T extends Grouped>(members: readonly T[]) {
   const [plain, faulty] = [false, true].map((has) =>
     members.find(({ fields }) => 'faults' in fields === has),
   );
-  if (members.length > 2 || !plain || !faulty || plain.graphs.length > 1 || plain.isTimed)
-    return null;
+  if (members.length > 2 || !plain || !faulty || plain.isTimed) return null;
   const isSame = plain.algorithm === faulty.algorithm && `${differingFields(members)}` === 'faults';
   return isSame ? { differ: 'faults' as const, members: [plain, faulty] } : null;
 }
@@ -134,6 +126,11 @@ function newest<T extends Grouped>(members: readonly T[]): T[] {
   const newestFirst = members.toSorted((a, b) => (a.timestamp < b.timestamp ? 1 : -1));
   const same = Map.groupBy(newestFirst, (member) => member.algorithm + toSettingsKey(member));
   return [...same.values()].map(([first]) => first);
+}
+
+/** The order in which `gossip compare` reads a results folder. It breaks ties, and may choose the baseline. */
+function byFolder(a: Grouped, b: Grouped): number {
+  return a.folder < b.folder ? -1 : 1;
 }
 
 function latest(members: readonly Grouped[]): string {
@@ -199,13 +196,7 @@ export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
   );
 }
 
-/** Returns what a comparison of a group selects: whole simulations, or for a ranking, their first graph. */
-export function listSelections({ differ, graphs, members }: SimulationGroup): string[] {
-  const graph = differ === 'settings' ? '' : graphs[0];
-  return members.map(({ folder }) => selectedParam({ folder, graph, execution: 1 }));
-}
-
-/** Returns the link to the view that compares a group. */
-export function createGroupLink(group: SimulationGroup): string {
-  return placeLink('compare', { with: listSelections(group) });
+/** Returns the link to the view that compares a group: all executions of its members, on all their graphs. */
+export function createGroupLink({ members }: SimulationGroup<Grouped>): string {
+  return placeLink('compare', { with: members.map(({ folder }) => folder) });
 }
