@@ -36,7 +36,7 @@ export function Filter({
           ref={input}
           type="search"
           class="grow"
-          placeholder="Search by name, protocol, strategy, graph or seed"
+          placeholder="Name, protocol, strategy, graph or seed"
           value={text}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />
