@@ -1,7 +1,7 @@
 """Opens the pictures below a results folder with independent programs: networkx and Pillow.
 
-Each GEXF file must have the graph and the values of the history. Each GIF must have the documented number of frames, and a
-different picture whenever a value changed.
+Each GEXF file must have the graph and the values of the history. Each GIF must have the documented number of frames, a
+different picture whenever a value changed, and amber nodes in exactly the rounds in which a node got the minimum.
 """
 
 import json
@@ -10,6 +10,8 @@ import sys
 
 import networkx
 from PIL import Image
+
+AMBER = (0xD9, 0x74, 0x00)
 
 
 def adjacency(summary):
@@ -45,13 +47,17 @@ def check_gif(file, history):
         assert gif.n_frames == frames_of(rounds), (file, gif.n_frames, rounds)
         for frame in range(gif.n_frames):
             gif.seek(frame)
-            frames.append(gif.convert("RGB").tobytes())
+            frames.append(gif.convert("RGB").crop((0, 72, 800, 546)))
     if rounds < 100:
         step = 5 if rounds < 10 else 1
-        graph = lambda frame: frames[frame * step][3 * 800 * 60 : 3 * 800 * 550]
+        minimum = min(history[0]["nodes"].values())
         for number in range(rounds):
-            changed = history[number]["nodes"] != history[number + 1]["nodes"]
-            assert (graph(number) != graph(number + 1)) == changed, (file, number)
+            before, after = (history[at]["nodes"] for at in (number, number + 1))
+            earlier, graph = frames[number * step], frames[(number + 1) * step]
+            assert before == after or earlier.tobytes() != graph.tobytes(), (file, number)
+            got_minimum = any(before[node] != after[node] == minimum for node in after)
+            has_amber = any(color == AMBER for _, color in graph.getcolors())
+            assert has_amber == got_minimum, (file, number)
     return len(frames)
 
 

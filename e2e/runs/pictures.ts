@@ -28,6 +28,10 @@ simulate(
   '--visualize',
 );
 simulate(path, '--start', 'source', '--source', '200', '--repetitions', '1', '--visualize');
+// Names in other scripts need the larger fonts.
+const named = join(folder, 'named.csv');
+writeFileSync(named, 'source,target\n東京,Москва\nМосква,Łódź\nŁódź,<b>&\n');
+simulate(named, '--start', 'random', '--repetitions', '1', '--visualize');
 python('e2e/runs/pictures.py', results);
 for (const simulation of readdirSync(results)) {
   const manifest = join(results, simulation, 'manifest.json');

@@ -14,6 +14,7 @@ import {
   recordRounds,
 } from '../../simulation/index.ts';
 import {
+  hasOtherPictureStyle,
   type Manifest,
   parseManifest,
   rulesOf,
@@ -28,8 +29,10 @@ import {
   type Content,
   csvRecords,
   firstLines,
+  gifKey,
   manifestKey,
   parseBlockKey,
+  pngKey,
   type RunRow,
   recordLine,
   rowOfRecord,
@@ -200,10 +203,19 @@ function compareObjects(
         repeated: 'nothing: the repeated run is stored under a different key',
       };
     }
+    const place = { ...recorded.place, run: run.run };
+    const restyled = hasOtherPictureStyle(manifest) ? [gifKey(place), pngKey(place)] : [];
     // Compare histories first, because a difference in a specific round is more informative than a difference in the
     // final result.
     for (const [key, repeated] of [...objects].sort(([a], [b]) => rank(a) - rank(b))) {
-      const difference = firstDifference(key, await storage.get(key), repeated);
+      const stored = await storage.get(key);
+      if (stored !== null && restyled.includes(key)) {
+        notice(
+          `${plan.folder} was started by a version of Gossip that draws pictures differently, so its GIF and PNG files are not compared`,
+        );
+        continue;
+      }
+      const difference = firstDifference(key, stored, repeated);
       if (difference !== null) return difference;
     }
     return null;

@@ -1,5 +1,6 @@
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { VERSION } from '../../base/runtime/index.ts';
 import { quoted } from '../../base/text/index.ts';
 import { adjacencyText, components, type Graph, numberOf } from '../../graph/index.ts';
 import {
@@ -159,6 +160,8 @@ async function createNodeDrawer(
     source,
     communities:
       known && Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!),
+    goal: { aggregate: 'minimum', tolerance: 0 },
+    version: VERSION.gossip,
     timestamp,
     signal,
     notice,
@@ -175,22 +178,30 @@ function toNodeOrder(
   return Float64Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!);
 }
 
+/** Returns where the runs of an execution (1-based) are stored. */
+export function locateExecution(
+  { name, folder, source, executions, repetitions }: NodeSimulation,
+  execution: number,
+): RecordedExecution['place'] {
+  return {
+    simulation: name,
+    folder,
+    graph: source.name,
+    execution,
+    executions: executions.length,
+    repetitions,
+  };
+}
+
 function describeExecution(
   simulation: NodeSimulation,
   execution: number,
   timestamp: string,
 ): RecordedExecution {
-  const { name, folder, source, executions, repetitions, seed, metadata } = simulation;
+  const { source, executions, seed, metadata } = simulation;
   const algorithm = toConfiguredAlgorithm(simulation.algorithm, executions[execution - 1]);
   return {
-    place: {
-      simulation: name,
-      folder,
-      graph: source.name,
-      execution,
-      executions: executions.length,
-      repetitions,
-    },
+    place: locateExecution(simulation, execution),
     history: 'rounds',
     hasCurves: true,
     aggregate: 'minimum',

@@ -6,7 +6,7 @@ import { oncePerSource } from '../networks/per-source.ts';
 import { storedValues } from '../networks/start.ts';
 import { type Part, partOfGraph } from '../plan/part.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
-import type { Manifest } from './manifest.ts';
+import { type Manifest, PICTURE_STYLE } from './manifest.ts';
 
 /** The properties of a graph that the runner computes and the manifest records. */
 export interface MeasuredGraph {
@@ -30,6 +30,7 @@ export function createManifest(
     format: 2,
     rules: plan.rules,
     ...(plan.endsCutOff && { endsCutOff: true }),
+    ...(plan.spec.visualize && { pictureStyle: PICTURE_STYLE }),
     ...(plan.timedKind && { timedKind: plan.timedKind }),
     versions: VERSION,
     simulation: plan.name,

@@ -17,6 +17,7 @@ export {
   connectionOf,
   describeOutdated,
   endsCutOff,
+  hasOtherPictureStyle,
   MAX_MANIFEST_BYTES,
   type Manifest,
   parseManifest,

@@ -25,6 +25,12 @@ export const MAX_MANIFEST_BYTES = 64 * 2 ** 20;
 const MAX_VALUES = 2_000_000;
 const MAX_SPEC_VALUES = 200_000;
 
+/**
+ * How this version draws GIF and PNG pictures. Raise it whenever their bytes change, because stored pictures are only
+ * compared with those in the same style.
+ */
+export const PICTURE_STYLE = 2;
+
 /** A name that is also used for folders and files. */
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'it must be a SHA-256 in hex');
@@ -137,6 +143,8 @@ const format2 = z
      * simulation, or if runs with such nodes continue until `maxRounds`.
      */
     endsCutOff: z.literal(true).optional(),
+    /** See `PICTURE_STYLE`. Absent if the simulation has no pictures, or pictures in style 1. */
+    pictureStyle: z.int().min(2).optional(),
     /**
      * Determines the result columns of a timed simulation, so that results can be read without the protocol's code.
      * Absent for round-based simulations.
@@ -311,6 +319,12 @@ export function describeOutdated(manifest: Manifest): string | null {
 /** Checks whether a manifest's runs stop when nodes are permanently cut off. */
 export function endsCutOff(manifest: Manifest): boolean {
   return manifest.format !== 1 && manifest.endsCutOff === true;
+}
+
+/** Whether a simulation with pictures was started by a version that draws them differently. */
+export function hasOtherPictureStyle(manifest: Manifest): boolean {
+  const style = manifest.format === 1 ? undefined : manifest.pictureStyle;
+  return manifest.spec.visualize && style !== PICTURE_STYLE;
 }
 
 /**

@@ -1,6 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { COMMUNITY_COLORS, type Color, communityColors, hex, valueColor } from './colors.ts';
+import {
+  COMMUNITY_COLORS,
+  type Color,
+  communityColors,
+  hex,
+  LIGHT_NODE_COLORS,
+  shadeColor,
+} from './colors.ts';
 
 /** CIE lightness, 0..100. */
 function lightness(color: Color): number {
@@ -12,19 +19,13 @@ function lightness(color: Color): number {
   return luminance <= 0.008856 ? 903.3 * luminance : 116 * Math.cbrt(luminance) - 16;
 }
 
-test('lightness grows evenly with the value', () => {
-  const steps = Array.from({ length: 20 }, (_, i) => i / 20).map(
-    (share) => lightness(valueColor(share + 0.05)) - lightness(valueColor(share)),
+test('lightness falls evenly along the scale, and plum is darker than all of it', () => {
+  const levels = [0, 51, 102, 153, 204, 255].map((shade) =>
+    lightness(shadeColor(LIGHT_NODE_COLORS, shade)),
   );
-  for (const step of steps) assert.ok(step > 2.5 && step < 5.5, `${steps}`);
-});
-
-test('values outside of the range have the colors of its ends', () => {
-  assert.is(hex(valueColor(0)), '#440154');
-  assert.is(hex(valueColor(1)), '#fde725');
-  assert.is(hex(valueColor(0.5)), '#21918c');
-  assert.equal(valueColor(-1), valueColor(0));
-  assert.equal(valueColor(2), valueColor(1));
+  const steps = levels.slice(1).map((level, index) => levels[index] - level);
+  for (const step of steps) assert.ok(step > 5 && step < 10, `${steps}`);
+  assert.ok(lightness(LIGHT_NODE_COLORS.informed) < levels[5] - 20);
 });
 
 test('communities have different colors until the colors repeat', () => {

@@ -1,28 +1,53 @@
 /** A color as red, green and blue, 0..255 each. */
 export type Color = readonly [red: number, green: number, blue: number];
 
+/** The colors of nodes in a theme. */
+export interface NodeColors {
+  /**
+   * `informed` is the color of nodes that hold the final value, for example nodes that know the rumor. `news` is the color
+   * of nodes that received that value in the latest round.
+   */
+  readonly informed: Color;
+  readonly news: Color;
+  /** `uninformed` is the fill of nodes that have not received the rumor, and `edge` is their outline. */
+  readonly uninformed: Color;
+  readonly edge: Color;
+  /**
+   * The color scale for node values other than the final value, from low to high. It has 256 shades of three bytes each
+   * (red, green, blue).
+   */
+  readonly shades: Uint8Array;
+}
+
 /**
- * The viridis color map by S. van der Walt and N. Smith, which is matplotlib's default. It is perceptually uniform,
- * even in grayscale and for color-blind viewers. These are 17 evenly spaced samples from low to high; the map is nearly
- * linear between them.
+ * The color scales for node values in the light and the dark theme. Lightness changes evenly along each scale. The
+ * colors that mark the final value have a different lightness than the scale, so all colors remain distinguishable for
+ * color-blind users and in grayscale.
  */
-const VIRIDIS = [
-  0x440154, 0x48186a, 0x472d7b, 0x424086, 0x3b528b, 0x33638d, 0x2c728e, 0x26828e, 0x21918c,
-  0x1fa088, 0x28ae80, 0x3fbc73, 0x5ec962, 0x84d44b, 0xaddc30, 0xd8e219, 0xfde725,
-].map(unpackColor);
+const LIGHT = interpolateShades([225, 238, 236], [150, 199, 201], [74, 142, 163]);
+const DARK = interpolateShades([38, 56, 66], [45, 91, 107], [74, 142, 156]);
+
+/** Returns the color scale for node values on a light or dark background. */
+export function valueShades(isDark: boolean): Uint8Array {
+  return isDark ? DARK : LIGHT;
+}
+
+/** The node colors on a light background. The web UI's tokens.css repeats them, and a test keeps the two equal. */
+export const LIGHT_NODE_COLORS: NodeColors = {
+  informed: unpackColor(0x8c1d5b),
+  news: unpackColor(0xd97400),
+  uninformed: unpackColor(0xb7aebc),
+  edge: unpackColor(0x8f8595),
+  shades: LIGHT,
+};
+
+/** Returns one of the shades, 0 to 255, of a color scale. */
+export function shadeColor({ shades }: NodeColors, shade: number): Color {
+  return [shades[3 * shade], shades[3 * shade + 1], shades[3 * shade + 2]];
+}
 
 /** The color-blind safe scheme "bright" of P. Tol (Colour Schemes, SRON technical note, 2021). */
 const BRIGHT = [0x4477aa, 0xee6677, 0x228833, 0xccbb44, 0x66ccee, 0xaa3377].map(unpackColor);
-
-/** Returns the color of a value; `share` is its position between minimum (0) and maximum (1). */
-export function valueColor(share: number): Color {
-  const place = Math.min(1, Math.max(0, share)) * (VIRIDIS.length - 1);
-  const low = Math.min(VIRIDIS.length - 2, Math.floor(place));
-  return mix(VIRIDIS[low], VIRIDIS[low + 1], place - low);
-}
-
-/** The color of the ring around nodes with the final value. It contrasts with the colors of all values. */
-export const RING: Color = [244, 81, 30];
 
 /** The number of distinct community colors. With more communities, the colors repeat. */
 export const COMMUNITY_COLORS = BRIGHT.length;
@@ -34,9 +59,14 @@ export function communityColors(community: number): { outline: Color; area: Colo
 }
 
 /** Interpolates between two colors. */
-function mix(from: Color, to: Color, share: number): Color {
+export function mix(from: Color, to: Color, share: number): Color {
   const part = (index: 0 | 1 | 2) => Math.round(from[index] + (to[index] - from[index]) * share);
   return [part(0), part(1), part(2)];
+}
+
+/** Whether dark text is more legible on this color than white text. */
+export function isLight([red, green, blue]: Color): boolean {
+  return 0.3 * red + 0.59 * green + 0.11 * blue > 135;
 }
 
 /** Formats a color as #rrggbb for SVG. */
@@ -46,4 +76,13 @@ export function hex(color: Color): string {
 
 function unpackColor(bits: number): Color {
   return [bits >> 16, (bits >> 8) & 255, bits & 255];
+}
+
+function interpolateShades(...stops: readonly Color[]): Uint8Array {
+  return Uint8Array.from({ length: 3 * 256 }, (_, at) => {
+    const place = (Math.floor(at / 3) / 255) * (stops.length - 1);
+    const low = Math.min(stops.length - 2, Math.floor(place));
+    const [from, to] = [stops[low][at % 3], stops[low + 1][at % 3]];
+    return Math.round(from + (to - from) * (place - low));
+  });
 }

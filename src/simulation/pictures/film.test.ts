@@ -1,13 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  chosenRounds,
-  findFinalValue,
-  formatFrameTitle,
-  holdingText,
-  listFrames,
-  valuesAt,
-} from './film.ts';
+import { chosenRounds, formatFrameTitle, formatValue, listFrames } from './film.ts';
 
 test('every round has a frame, and short films have four more between two rounds', () => {
   for (const rounds of [1, 2, 5, 9, 10, 42, 99]) {
@@ -38,21 +31,21 @@ test('chooses evenly spaced rounds for a page', () => {
   assert.equal(chosenRounds(8, 6), [0, 2, 3, 5, 6, 8]);
 });
 
-test('a frame between two rounds names both, and has interpolated values', () => {
+test('a frame between two rounds names both', () => {
   assert.is(formatFrameTitle(3, 7), 'round 3 of 7');
   assert.is(formatFrameTitle(2.4, 7), 'round 2 to 3 of 7');
-  const values = [Float64Array.of(4, 8), Float64Array.of(4, 0)];
-  assert.equal(valuesAt(values, 0), values[0]);
-  assert.equal(valuesAt(values, 1), values[1]);
-  assert.equal(valuesAt(values, 0.25), Float64Array.of(4, 6));
 });
 
-test('counts the nodes with the final value', () => {
-  const values = [Float64Array.of(1, 8, 3), Float64Array.of(1, 1, 3), Float64Array.of(1, 1, 1)];
-  assert.is(findFinalValue(values), 1);
-  assert.is(holdingText(values[1], 1), '2 of 3 nodes hold 1');
-  assert.is(findFinalValue(values.slice(0, 2)), null);
-  assert.is(holdingText(values[1], null), '');
+test('values are short, and integers keep their digits', () => {
+  assert.equal([0, -7, 123456789, 12345.6, 1 / 3, 1.2345e-7, 2e21].map(formatValue), [
+    '0',
+    '-7',
+    '123456789',
+    '12346',
+    '0.3333',
+    '1.23e-7',
+    '2e+21',
+  ]);
 });
 
 test.run();

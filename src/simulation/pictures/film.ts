@@ -7,7 +7,8 @@ export interface GifFrame {
 
 /** Runs with fewer rounds than this get interpolated frames between rounds. */
 const FEW_ROUNDS = 10;
-const FRAMES_BETWEEN = 4;
+/** The number of those frames between two rounds. */
+export const FRAMES_BETWEEN = 4;
 /** The maximum number of frames in an animation. Longer runs show only some of their rounds. */
 const MAX_FRAMES = 100;
 
@@ -42,31 +43,14 @@ export function formatFrameTitle(at: number, rounds: number): string {
   return `round ${Math.floor(at)} to ${Math.ceil(at)} of ${rounds}`;
 }
 
-/**
- * Returns the node values of a frame: the values after its round, or a linear interpolation if the frame lies between
- * two rounds.
- */
-export function valuesAt(values: readonly Float64Array[], at: number): Float64Array {
-  const before = values[Math.floor(at)];
-  const after = values[Math.ceil(at)];
-  const share = at - Math.floor(at);
-  return before.map((value, node) => value * (1 - share) + after[node] * share);
-}
-
-/** Returns the value that all nodes hold at the end, or null if their values differ. */
-export function findFinalValue(values: readonly Float64Array[]): number | null {
-  const last = values[values.length - 1];
-  return last.every((value) => value === last[0]) ? last[0] : null;
-}
-
-/** Describes how many nodes hold the final value. Returns '' if there is no final value. */
-export function holdingText(values: Float64Array, final: number | null): string {
-  if (final === null) return '';
-  const holding = values.filter((value) => value === final).length;
-  return `${holding} of ${values.length} nodes hold ${shortNumber(final)}`;
-}
-
 /** Formats a number with four significant digits, which is enough for a picture. */
 export function shortNumber(value: number): string {
   return String(Number(value.toPrecision(4)));
+}
+
+/** Formats a node's value in few characters. Integers below a billion keep all their digits. */
+export function formatValue(value: number): string {
+  const size = Math.abs(value);
+  if (size >= 1e9 || (size < 1e-3 && size > 0)) return Number(value.toPrecision(3)).toExponential();
+  return size >= 1e4 ? String(Math.round(value)) : shortNumber(value);
 }

@@ -1,18 +1,25 @@
 /// <reference path="./gifenc.d.ts" />
 import { setImmediate } from 'node:timers/promises';
 import gifenc from 'gifenc';
-import { COMMUNITY_COLORS, type Color, communityColors, RING, valueColor } from './colors.ts';
-import { formatFrameTitle, listFrames, valuesAt } from './film.ts';
+import {
+  COMMUNITY_COLORS,
+  type Color,
+  communityColors,
+  LIGHT_NODE_COLORS,
+  mix,
+  shadeColor,
+} from './colors.ts';
+import { chosenRounds, FRAMES_BETWEEN, listFrames } from './film.ts';
 import { type Drawing, FRAME, frameSvg } from './frame.ts';
 import { compositeOver, type Renderer } from './render.ts';
 
-const { GIFEncoder, applyPalette, quantize } = gifenc;
+const { GIFEncoder, quantize } = gifenc;
 
 /**
- * A GIF palette has 256 entries, of which `VALUE_COLORS` are reserved for the colors of node values. `SAME` is the
+ * A GIF palette has 256 entries, of which `SHADES` are reserved for the color scale. `SAME` is the
  * index of the last entry. That entry is transparent, and marks pixels that are unchanged from the previous frame.
  */
-const VALUE_COLORS = 96;
+const SHADES = 64;
 const SAME = 255;
 
 /**
@@ -20,28 +27,31 @@ const SAME = 255;
  *
  * @param background the background pixels. They are rendered once for all runs, because drawing the edges takes most of
  * the time.
- * @param values the values of all nodes for each round, starting at round 0
  * @param signal checked between frames; if it has been aborted, its reason is thrown
  */
 export async function drawGif(
   renderer: Renderer,
   background: Uint8Array,
   drawing: Drawing,
-  values: readonly Float64Array[],
   signal: AbortSignal,
 ): Promise<Uint8Array> {
   const { width, height } = FRAME;
-  const rounds = values.length - 1;
+  const rounds = drawing.values.length - 1;
   const encoder = GIFEncoder();
   let palette: Color[] = [];
   let before: Uint32Array | null = null;
+  const entries = new Map<number, number>();
   for (const { at, milliseconds } of listFrames(rounds)) {
-    const svg = frameSvg(drawing, valuesAt(values, at), formatFrameTitle(at, rounds));
-    const pixels = compositeOver(background, renderer.pixels(svg));
+    const pixels = compositeOver(background, renderer.pixels(frameSvg(drawing, at)));
     if (before === null) palette = createPalette(pixels);
-    const index = applyPalette(pixels, palette.slice(0, SAME));
     const now = new Uint32Array(pixels.buffer);
-    if (before !== null) maskUnchangedPixels(index, before, now);
+    const index = new Uint8Array(now.length).fill(SAME);
+    for (let pixel = 0; pixel < now.length; pixel++) {
+      const color = now[pixel];
+      if (color === before?.[pixel]) continue;
+      if (!entries.has(color)) entries.set(color, findNearest(palette, pixels, 4 * pixel));
+      index[pixel] = entries.get(color)!;
+    }
     encoder.writeFrame(index, width, height, {
       palette: before === null ? palette : undefined,
       delay: milliseconds,
@@ -58,13 +68,21 @@ export async function drawGif(
 }
 
 /**
- * Builds the palette for all frames. It contains the exact colors for node values and communities. The remaining
+ * Builds the palette for all frames. It contains the colors of nodes, their fades, and communities. The remaining
  * entries are chosen by quantizing `pixels`, to cover anti-aliased and other blended pixels.
  */
 function createPalette(pixels: Uint8Array): Color[] {
-  const palette: Color[] = [[255, 255, 255], RING];
-  for (let value = 0; value < VALUE_COLORS; value++) {
-    palette.push(valueColor(value / (VALUE_COLORS - 1)));
+  const { informed, news, uninformed } = LIGHT_NODE_COLORS;
+  const white: Color = [255, 255, 255];
+  const listShades = (count: number) =>
+    chosenRounds(255, count).map((shade) => shadeColor(LIGHT_NODE_COLORS, shade));
+  const palette = [white, informed, news, uninformed, ...listShades(SHADES)];
+  // The first frame lacks these blends. Those with white are the edges of digits.
+  for (const from of [white, informed, uninformed, ...listShades(4)]) {
+    for (let step = 1; step <= FRAMES_BETWEEN; step++) {
+      const share = step / (FRAMES_BETWEEN + 1);
+      palette.push(mix(from, news, share), mix(from, informed, share));
+    }
   }
   for (let community = 0; community < COMMUNITY_COLORS; community++) {
     const { outline, area } = communityColors(community);
@@ -75,8 +93,20 @@ function createPalette(pixels: Uint8Array): Color[] {
   return palette;
 }
 
-function maskUnchangedPixels(index: Uint8Array, before: Uint32Array, now: Uint32Array): void {
-  for (let pixel = 0; pixel < now.length; pixel++) {
-    if (now[pixel] === before[pixel]) index[pixel] = SAME;
+/**
+ * Returns the palette entry that is nearest to the pixel at a byte offset. gifenc's `applyPalette` rounds colors first,
+ * which turns pale shades of the scale gray.
+ */
+function findNearest(palette: readonly Color[], pixels: Uint8Array, at: number): number {
+  let nearest = 0;
+  let minDistance = Infinity;
+  for (let entry = 0; entry < SAME; entry++) {
+    const [red, green, blue] = palette[entry];
+    const distance =
+      (red - pixels[at]) ** 2 + (green - pixels[at + 1]) ** 2 + (blue - pixels[at + 2]) ** 2;
+    if (distance >= minDistance) continue;
+    nearest = entry;
+    minDistance = distance;
   }
+  return nearest;
 }

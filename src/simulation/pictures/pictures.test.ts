@@ -19,7 +19,12 @@ const values = [
   Float64Array.of(3, 3, 3, 4, 5, 5),
   Float64Array.of(3, 3, 3, 3, 3, 3),
 ];
-const RUN: PicturedRun = { place, caption: 'ring', values };
+const RUN: PicturedRun = {
+  place,
+  caption: 'ring',
+  values,
+  goal: { aggregate: 'minimum', tolerance: 0 },
+};
 
 async function drawn(graph: Graph, run = RUN, signal = new AbortController().signal) {
   const pictures = createPictures({

@@ -1,12 +1,12 @@
 import { type Content, gexfKey, gifKey, pngKey, type RunPlace } from '../storage/index.ts';
-import { findFinalValue } from './film.ts';
+import { colorRun, type Goal } from './coloring.ts';
 import { backgroundSvg, type Drawing, GRAPH_BOX } from './frame.ts';
 import { createGexf, type GexfSettings } from './gexf.ts';
 import { drawGif } from './gif.ts';
-import { layOut } from './layout.ts';
 import { isDrawn } from './limits.ts';
+import { placeNodes } from './nodes.ts';
 import { openRenderer, type Renderer } from './render.ts';
-import { type ColorRange, createScene, type Scene } from './scene.ts';
+import { createScene, type Scene } from './scene.ts';
 import { drawSheet } from './sheet.ts';
 
 /** A run to draw. */
@@ -16,6 +16,7 @@ export interface PicturedRun {
   readonly caption: string;
   /** The values of all nodes for each round, starting at round 0. */
   readonly values: readonly Float64Array[];
+  readonly goal: Goal;
 }
 
 /** A picture to store. */
@@ -42,12 +43,16 @@ export function createPictures(settings: GexfSettings): Pictures {
 
   async function open(): Promise<Stage> {
     const renderer = await openRenderer();
-    const scene = createScene(graph, communities, layOut(graph, communities), GRAPH_BOX);
+    const scene = createScene(
+      graph,
+      communities,
+      placeNodes(renderer, graph, communities, GRAPH_BOX),
+    );
     return { renderer, scene, ground: renderer.pixels(backgroundSvg(scene)) };
   }
 
   return {
-    async *of({ place, caption, values }, signal) {
+    async *of({ place, caption, values, goal }, signal) {
       const integers = values.every((held) => held.every(Number.isSafeInteger));
       for (const [round, held] of values.entries()) {
         signal.throwIfAborted();
@@ -62,18 +67,18 @@ export function createPictures(settings: GexfSettings): Pictures {
       const { renderer, scene, ground } = await stage;
       const drawing: Drawing = {
         scene,
-        scale: computeColorRange(values),
-        final: findFinalValue(values),
-        caption,
+        values,
+        coloring: colorRun(values, goal),
+        caption: scene.isLabeled ? `${caption} · values in the nodes, names below` : caption,
       };
       yield {
         key: gifKey(place),
-        content: await drawGif(renderer, ground, drawing, values, signal),
+        content: await drawGif(renderer, ground, drawing, signal),
         contentType: 'image/gif',
       };
       yield {
         key: pngKey(place),
-        content: drawSheet(renderer, drawing, values),
+        content: drawSheet(renderer, drawing),
         contentType: 'image/png',
       };
     },
@@ -85,18 +90,4 @@ interface Stage {
   readonly scene: Scene;
   /** The rendered background, on which the nodes are drawn. */
   readonly ground: Uint8Array;
-}
-
-/**
- * Returns the range of the start values. Later values never leave this range, because exchanges only move values closer
- * together.
- */
-function computeColorRange([start]: readonly Float64Array[]): ColorRange {
-  let low = Infinity;
-  let high = -Infinity;
-  for (const value of start) {
-    low = Math.min(low, value);
-    high = Math.max(high, value);
-  }
-  return { low, high };
 }

@@ -1,61 +1,55 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { graphFromEdges } from '../../graph/index.ts';
-import { communityColors, RING, valueColor } from './colors.ts';
-import { backgroundSvg, FRAME, frameSvg, GRAPH_BOX, svg } from './frame.ts';
+import { colorRun } from './coloring.ts';
+import { communityColors, LIGHT_NODE_COLORS, shadeColor } from './colors.ts';
+import { backgroundSvg, FRAME, frameSvg, GRAPH_BOX } from './frame.ts';
+import { placeNodes } from './nodes.ts';
 import { compositeOver, openRenderer } from './render.ts';
 import { createScene } from './scene.ts';
+import { svg } from './svg.ts';
 
 const renderer = await openRenderer();
 const at = (pixels: Uint8Array, x: number, y: number) => [
   ...pixels.subarray(4 * (y * FRAME.width + x), 4 * (y * FRAME.width + x) + 3),
 ];
 
-/** Three nodes in a row: on the left, in the middle and on the right of the box. */
 const graph = graphFromEdges(3, Uint32Array.of(0, 1), Uint32Array.of(1, 2));
-const layout = { x: Float64Array.of(0, 1, 2), y: Float64Array.of(0, 0, 0) };
-const middle = GRAPH_BOX.top + GRAPH_BOX.height / 2;
-const center = FRAME.width / 2;
+const placed = placeNodes(renderer, graph, null, GRAPH_BOX);
+const points = placed.points.map(({ x, y }) => [Math.round(x), Math.round(y)]);
+const values = [Float64Array.of(10, 20, 30), Float64Array.of(10, 10, 20)];
+const drawing = {
+  scene: createScene(graph, null, placed),
+  values,
+  coloring: colorRun(values, { aggregate: 'minimum', tolerance: 0 }),
+  caption: '<a> & "b"',
+};
 
-test('draws nodes over the edges, in the colors of their values', () => {
-  const scene = createScene(graph, null, layout, GRAPH_BOX);
-  const drawing = { scene, scale: { low: 10, high: 30 }, final: null, caption: '<a> & "b"' };
-  const frame = frameSvg(drawing, Float64Array.of(10, 20, 30), 'round 1 of 2');
-  const pixels = compositeOver(renderer.pixels(backgroundSvg(scene)), renderer.pixels(frame));
-  assert.equal(at(pixels, center, middle), [...valueColor(0.5)]);
-  assert.equal(at(pixels, GRAPH_BOX.left + 10, middle), [...valueColor(0)]);
-  assert.equal(at(pixels, FRAME.width - GRAPH_BOX.left - 10, middle), [...valueColor(1)]);
-  const [red] = at(pixels, center / 2, middle);
-  assert.ok(red < 230, 'an edge');
-  assert.equal(at(pixels, center, middle + 100), [255, 255, 255]);
+test('draws nodes over the edges, in their colors', () => {
+  const ground = renderer.pixels(backgroundSvg(drawing.scene));
+  const pixels = compositeOver(ground, renderer.pixels(frameSvg(drawing, 1)));
+  assert.equal(
+    points.map(([x, y]) => at(pixels, x, y - 12)),
+    [LIGHT_NODE_COLORS.informed, LIGHT_NODE_COLORS.news, shadeColor(LIGHT_NODE_COLORS, 0)],
+  );
+  const [x, y] = [0, 1].map((axis) => Math.round((points[0][axis] + points[1][axis]) / 2));
+  assert.ok(
+    [-1, 0].some((dy) => at(pixels, x, y + dy)[0] < 240),
+    'an edge',
+  );
 });
 
-test('supports equal values and the largest possible values', () => {
-  const scene = createScene(graph, null, layout, GRAPH_BOX);
-  const low = scene.nodes([7, 7, 7], { low: 7, high: 7 }, null);
-  assert.not.match(low, /NaN/);
-  const greatest = scene.nodes([-1e308, 0, 1e308], { low: -1e308, high: 1e308 }, null);
-  assert.match(greatest, /#440154.*#21918c.*#fde725/s);
-});
-
-test('nodes with the final value have a ring', () => {
-  const scene = createScene(graph, null, layout, GRAPH_BOX);
-  const drawing = { scene, scale: { low: 0, high: 9 }, final: 0, caption: '' };
-  const frame = frameSvg(drawing, Float64Array.of(9, 0, 9), 'round 1 of 2');
-  assert.match(frame, /1 of 3 nodes hold 0/);
-  const pixels = renderer.pixels(frame);
-  const colors = Array.from({ length: 20 }, (_, i) => at(pixels, center + i, middle).join());
-  assert.ok(colors.includes(RING.join()), colors.join(' '));
+test('a frame between two rounds has the numbers of the nearer one', () => {
+  assert.match(frameSvg(drawing, 0.4), />10<.*>20<.*>30<.*>1 of 3 nodes with the minimum</s);
+  assert.match(frameSvg(drawing, 0.6), />10<.*>10<.*>20<.*>2 of 3 nodes with the minimum</s);
 });
 
 test('draws outlines of communities, with their number in the legend', () => {
-  const scene = createScene(graph, [0, 0, 1], layout, GRAPH_BOX);
-  assert.is(scene.communities, 2);
+  const scene = createScene(graph, [0, 0, 1], placed);
+  assert.match(frameSvg({ ...drawing, scene }, 0), 'outlined: 2 communities');
   const pixels = renderer.pixels(backgroundSvg(scene));
-  assert.equal(at(pixels, center, middle + 15), [...communityColors(0).area]);
-  const down = Array.from({ length: 60 }, (_, i) => at(pixels, center, middle + i).join());
-  assert.ok(down.includes(communityColors(0).outline.join()), down.join(' '));
-  assert.is(down.at(-1), '255,255,255');
+  const [x, y] = points[2];
+  assert.equal(at(pixels, x, y - 25), [...communityColors(1).area]);
 });
 
 test('blends transparent pixels with the background', () => {

@@ -14,6 +14,9 @@ export interface Renderer {
 /** The font for all text. It is bundled, so that pictures do not depend on the machine's fonts. */
 export const FONT = 'Inter';
 
+/** Matches the characters that the small Latin font may lack. */
+const NOT_LATIN = /[^\n -\u00ff…]/;
+
 let opened: Promise<Renderer> | null = null;
 
 /** Returns the renderer, which is loaded once. */
@@ -42,15 +45,22 @@ export function compositeOver(background: Uint8Array, picture: Uint8Array): Uint
 
 async function open(): Promise<Renderer> {
   const { resolve } = createRequire(import.meta.url);
-  const [program, font] = await Promise.all([
+  const readFont = (name: string) =>
+    readFile(resolveProgramFile(`src/simulation/pictures/font/${name}-400.woff2`));
+  const [program, latin, ...allScripts] = await Promise.all([
     readFile(resolve('@resvg/resvg-wasm/index_bg.wasm')),
-    readFile(resolveProgramFile('src/simulation/pictures/font/inter-latin-400.woff2')),
+    readFont('inter-latin'),
+    readFont('inter'),
+    // The fallback for the scripts that Inter lacks.
+    readFont('unifont'),
   ]);
   await initWasm(program);
   // WebAssembly memory is not garbage-collected, so it is freed explicitly.
   function rendered<T>(svg: string, zoom: number, take: (image: Image) => T): T {
+    // Fonts are unpacked for each picture, which takes too long to always pass the large ones.
+    const fontBuffers = NOT_LATIN.test(svg) ? allScripts : [latin];
     const resvg = new Resvg(svg, {
-      font: { fontBuffers: [font], defaultFontFamily: FONT },
+      font: { fontBuffers, defaultFontFamily: FONT },
       fitTo: { mode: 'zoom', value: zoom },
     });
     const image = resvg.render();

@@ -1,18 +1,9 @@
 import { chosenRounds, formatFrameTitle } from './film.ts';
-import {
-  backgroundSvg,
-  type Drawing,
-  drawHoldingLabel,
-  FRAME,
-  fitFontSize,
-  GRAPH_BOX,
-  legend,
-  SECONDARY_TEXT_COLOR,
-  svg,
-  TITLE_COLOR,
-  text,
-} from './frame.ts';
+import { backgroundSvg, type Drawing, FRAME, GRAPH_BOX } from './frame.ts';
+import { describeHolding, drawLegend } from './legend.ts';
 import type { Renderer } from './render.ts';
+import type { Scene } from './scene.ts';
+import { fitFontSize, SECONDARY_TEXT_COLOR, svg, TEXT_COLOR, text } from './svg.ts';
 
 const COLUMNS = 3;
 const MAX_PANELS = 6;
@@ -24,17 +15,12 @@ const MARGIN = 24;
 const GAP = 20;
 const HEADER = 52;
 const TITLE = 32;
-const FOOTER = 48;
+const FOOTER = 60;
 
-/**
- * Draws at most six evenly spaced rounds of a run side by side, including the first and the last. Returns a PNG file.
- *
- * @param values the values of all nodes for each round, starting at round 0
- */
+/** Draws at most six evenly spaced rounds of a run side by side, including the first and the last. Returns a PNG file. */
 export function drawSheet(
   renderer: Renderer,
-  { scene, scale, final, caption }: Drawing,
-  values: readonly Float64Array[],
+  { scene, values, coloring, caption }: Drawing,
 ): Uint8Array {
   const rounds = values.length - 1;
   const chosen = chosenRounds(rounds, MAX_PANELS);
@@ -48,30 +34,34 @@ export function drawSheet(
   const height = HEADER + rows * panel.height + (rows - 1) * GAP + FOOTER;
   const content = [
     `<rect width="${width}" height="${height}" fill="#fff"/>`,
-    definitions(renderer.png(backgroundSvg(scene), PANEL_SCALE * ZOOM)),
+    definitions(renderer, scene),
     text(MARGIN, 34, fitFontSize(caption, 17, width - 2 * MARGIN), SECONDARY_TEXT_COLOR, caption),
-    legend(MARGIN, height - 22, scale, scene),
+    drawLegend(MARGIN, height - 36, coloring, scene.communities),
   ];
   for (const [index, round] of chosen.entries()) {
     const left = MARGIN + (index % columns) * (panel.width + GAP);
     const top = HEADER + Math.floor(index / columns) * (panel.height + GAP);
+    const holding = describeHolding(coloring, coloring.holding(round), values[round].length);
     content.push(
-      text(left, top + 20, 18, TITLE_COLOR, formatFrameTitle(round, rounds)),
-      drawHoldingLabel(left + panel.width, top + 20, 14, values[round], final),
+      text(left, top + 20, 15, TEXT_COLOR, `${formatFrameTitle(round, rounds)} · ${holding}`),
       `<g transform="translate(${left} ${top + TITLE}) scale(${PANEL_SCALE}) translate(${-GRAPH_BOX.left} ${-GRAPH_BOX.top})">`,
-      `<g clip-path="url(#panel)"><use href="#ground"/></g>${scene.nodes(values[round], scale, final)}</g>`,
+      `<g clip-path="url(#panel)"><use href="#ground"/></g>${scene.nodes(values[round], coloring.colorsAt(round))}</g>`,
     );
   }
   return renderer.png(svg(width, height, content.join('\n')), ZOOM);
 }
 
-/**
- * Returns an SVG `<defs>` element with the background image that all panels share, and a clip path for the area of the
- * graph.
- */
-function definitions(ground: Uint8Array): string {
+/** Returns an SVG `<defs>` element with the background that all panels share, and a clip path for the area of the graph. */
+function definitions(renderer: Renderer, scene: Scene): string {
   const { left, top, width, height } = GRAPH_BOX;
-  const data = Buffer.from(ground).toString('base64');
-  return `<defs><image id="ground" href="data:image/png;base64,${data}" width="${FRAME.width}" height="${FRAME.height}"/>
+  // An image saves drawing many edges for each panel, but would blur names.
+  const ground = scene.isLabeled ? scene.ground : renderBackground(renderer, scene);
+  return `<defs><g id="ground">${ground}</g>
 <clipPath id="panel"><rect x="${left}" y="${top}" width="${width}" height="${height}"/></clipPath></defs>`;
+}
+
+function renderBackground(renderer: Renderer, scene: Scene): string {
+  const png = renderer.png(backgroundSvg(scene), PANEL_SCALE * ZOOM);
+  const data = Buffer.from(png).toString('base64');
+  return `<image href="data:image/png;base64,${data}" width="${FRAME.width}" height="${FRAME.height}"/>`;
 }

@@ -1,6 +1,6 @@
 import type { Message } from '../../base/errors/index.ts';
-import { VERSION } from '../../base/runtime/index.ts';
 import { adjacencyText, type GraphSource } from '../../graph/index.ts';
+import type { Goal } from '../pictures/coloring.ts';
 import { maxPicturedRounds, tooManyRounds } from '../pictures/limits.ts';
 import type { Pictures } from '../pictures/pictures.ts';
 import type { Storage } from '../storage/index.ts';
@@ -18,6 +18,9 @@ export interface DrawerSettings {
   readonly source: Pick<GraphSource, 'name' | 'graph' | 'adjacencyText'>;
   /** The community of each node; null if the algorithm does not use communities. */
   readonly communities: ArrayLike<number> | null;
+  readonly goal: Goal;
+  /** The version of Gossip that started the simulation, which its GEXF files name. */
+  readonly version: string;
   /** The simulation's timestamp, YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   readonly signal: AbortSignal;
@@ -29,7 +32,7 @@ export interface DrawerSettings {
  * warned about.
  */
 export async function createDrawer(settings: DrawerSettings): Promise<Drawer | null> {
-  const { storage, source, communities, timestamp, signal, notice } = settings;
+  const { storage, source, communities, goal, version, timestamp, signal, notice } = settings;
   const { name, graph } = source;
   if (maxPicturedRounds(graph) === 0) return null;
   // Loaded on demand, since simulations without pictures do not need it.
@@ -39,7 +42,7 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
     adjacencyText: source.adjacencyText ?? adjacencyText(graph),
     communities,
     date: timestamp.slice(0, 'YYYY-MM-DD'.length),
-    creator: `gossip ${VERSION.gossip}`,
+    creator: `gossip ${version}`,
   });
 
   async function drawOne(
@@ -52,6 +55,7 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
       place: { ...recorded.place, run },
       caption: formatCaption(recorded, run),
       values,
+      goal,
     };
     for await (const { key, content, contentType } of pictures.of(pictured, signal)) {
       await storage.put(key, content, { contentType });

@@ -219,9 +219,18 @@ export async function openDrawer(
 ): Promise<Drawer | null> {
   if (!plan.spec.visualize) return null;
   const { source } = plan.graphs[graphIndex];
-  const { timestamp, graphs } = manifest;
+  const { timestamp, graphs, versions } = manifest;
   const communities = graphs[graphIndex].communities?.split(' ').map(Number) ?? null;
-  return createDrawer({ storage, source, communities, timestamp, signal, notice });
+  return createDrawer({
+    storage,
+    source,
+    communities,
+    goal: { aggregate: plan.aggregate, tolerance: plan.spec.tolerance },
+    version: versions.gossip,
+    timestamp,
+    signal,
+    notice,
+  });
 }
 
 /** Yields each repetition with its stored row, or with null if it is not finished yet. */

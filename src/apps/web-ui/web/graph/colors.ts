@@ -1,6 +1,12 @@
-import type { Color } from '../../../../simulation/pictures/colors.ts';
+import {
+  type Color,
+  type NodeColors,
+  valueShades,
+} from '../../../../simulation/pictures/colors.ts';
 import { resolveColor } from '../charts/colors.ts';
-import { JUST_NOW, type Paint } from './paint.ts';
+
+export { nodeColor } from '../../../../simulation/pictures/paint.ts';
+export { type NodeColors, valueShades };
 
 /** The theme colors that are used to draw a graph. */
 export interface GraphTheme {
@@ -49,56 +55,4 @@ export function rgb([red, green, blue]: Color, opacity = 1): string {
 function parseColor(color: string): Color {
   const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return [red, green, blue];
-}
-
-/** The colors of nodes in a theme. */
-export interface NodeColors {
-  /**
-   * `informed` is the color of nodes that hold the final value, for example nodes that know the rumor. `news` is the color
-   * of nodes that received that value in the latest round.
-   */
-  readonly informed: Color;
-  readonly news: Color;
-  /** `uninformed` is the fill of nodes that have not received the rumor, and `edge` is their outline. */
-  readonly uninformed: Color;
-  readonly edge: Color;
-  /**
-   * The color scale for node values other than the final value, from low to high. It has 256 shades of three bytes each
-   * (red, green, blue).
-   */
-  readonly shades: Uint8Array;
-}
-
-/**
- * The color scales for node values in the light and the dark theme. Lightness changes evenly along each scale. The
- * colors that mark the final value have a different lightness than the scale, so all colors remain distinguishable for
- * color-blind users and in grayscale.
- */
-const LIGHT = interpolateShades([225, 238, 236], [150, 199, 201], [74, 142, 163]);
-const DARK = interpolateShades([38, 56, 66], [45, 91, 107], [74, 142, 156]);
-
-/** Returns the color scale for node values on a light or dark background. */
-export function valueShades(isDark: boolean): Uint8Array {
-  return isDark ? DARK : LIGHT;
-}
-
-/** Returns the color of a node. */
-export function nodeColor(
-  colors: NodeColors,
-  { held, isRumor, shades }: Paint,
-  node: number,
-): Color {
-  if (held[node] > 0) return held[node] === JUST_NOW ? colors.news : colors.informed;
-  if (isRumor) return colors.uninformed;
-  const shade = 3 * shades[node];
-  return [colors.shades[shade], colors.shades[shade + 1], colors.shades[shade + 2]];
-}
-
-function interpolateShades(...stops: readonly Color[]): Uint8Array {
-  return Uint8Array.from({ length: 3 * 256 }, (_, at) => {
-    const place = (Math.floor(at / 3) / 255) * (stops.length - 1);
-    const low = Math.min(stops.length - 2, Math.floor(place));
-    const [from, to] = [stops[low][at % 3], stops[low + 1][at % 3]];
-    return Math.round(from + (to - from) * (place - low));
-  });
 }

@@ -1,0 +1,74 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { slow } from '../../base/slow.fixture.ts';
+import { ring } from '../../graph/generators/index.ts';
+import { graphFromEdges } from '../../graph/index.ts';
+import { FRAME, GRAPH_BOX } from './frame.ts';
+import { shortenName } from './names.ts';
+import { placeNodes } from './nodes.ts';
+import { openRenderer } from './render.ts';
+import { svg } from './svg.ts';
+
+const renderer = await openRenderer();
+
+/** Returns the indices of the pixels that SVG elements cover in a frame. */
+function listCovered(elements: string): number[] {
+  const pixels = renderer.pixels(svg(FRAME.width, FRAME.height, elements));
+  const covered: number[] = [];
+  for (let pixel = 0; pixel < pixels.length / 4; pixel++) {
+    if (pixels[4 * pixel + 3] > 0) covered.push(pixel);
+  }
+  return covered;
+}
+
+function createStar(labels: string[]) {
+  const leaves = Uint32Array.from(labels.slice(1), (_, leaf) => leaf + 1);
+  return { ...graphFromEdges(labels.length, new Uint32Array(leaves.length), leaves), labels };
+}
+
+const STARS = {
+  'long names': Array.from({ length: 50 }, (_, node) => `${'W'.repeat(60)}-${node}`),
+  'other scripts': ['東京'.repeat(40), 'Москва', 'दिल्ली', `a${'\u0301'.repeat(20)}`, '<b>&"\0\n'],
+};
+
+for (const [kind, labels] of Object.entries(STARS)) {
+  slow(test)(`nodes and ${kind} stay inside the box, and do not overlap`, () => {
+    const placed = placeNodes(renderer, createStar(labels), null, GRAPH_BOX);
+    const names = placed.names.match(/<svg.*?<\/svg>/g)!;
+    assert.is(names.length, labels.length);
+    const nodes = labels.map((_, node) => placed.draw(node, -1.23e-300, [0, 0, 0]));
+    const covered = [...names, ...nodes].flatMap(listCovered);
+    assert.is(new Set(covered).size, covered.length);
+    const { left, top, width, height } = GRAPH_BOX;
+    const isInside = (pixel: number) => {
+      const [x, y] = [pixel % FRAME.width, Math.floor(pixel / FRAME.width)];
+      return x >= left && x < left + width && y >= top && y < top + height;
+    };
+    assert.ok(covered.every(isInside));
+  });
+}
+
+slow(test)('names in other scripts have their own glyphs', () => {
+  for (const pair of ['ЖЩ', '東京']) {
+    const [first, second] = [...pair].map((name) =>
+      listCovered(placeNodes(renderer, createStar([name, name]), null, GRAPH_BOX).names),
+    );
+    assert.ok(first.length !== second.length, pair);
+  }
+});
+
+test('a graph without labels shows its numbers, and a large graph only dots', () => {
+  const small = placeNodes(renderer, ring(3), null, GRAPH_BOX);
+  assert.match(small.names, />0<.*>1<.*>2</);
+  assert.match(small.draw(0, 15, [0, 0, 0]), '>15<');
+  const large = placeNodes(renderer, ring(51), null, GRAPH_BOX);
+  assert.not.match(large.names + large.draw(0, 15, [0, 0, 0]), '<text');
+});
+
+test('a long name keeps both ends, and whole characters', () => {
+  assert.is(shortenName('gateway-replica-17', 8), 'gat…a-17');
+  assert.is(shortenName('𠀀𠀁𠀂𠀃𠀄', 4), '𠀀…𠀃𠀄');
+  assert.is(shortenName('a\r\nb', 4), 'a b');
+});
+
+test.run();
