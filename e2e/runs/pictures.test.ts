@@ -98,6 +98,10 @@ test('runs that are too large or too long for pictures are executed, with one no
       assert.is(code, 0, stderr);
       const said = stderr.split('\n').filter((line) => /pictures|GEXF/.test(line));
       assert.is(said.length, 2, stderr);
+      assert.match(
+        stderr,
+        /^Pictures: .*large-round-0\.gexf and the later rounds, likewise for 1 more run$/m,
+      );
       assert.match(said[0], /the graph large has 2001 nodes .* only as GEXF files/);
       assert.match(
         said[1],

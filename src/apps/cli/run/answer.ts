@@ -8,7 +8,11 @@ import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
 import { timedRows } from '../../../analysis/compare/timed-rows.ts';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName, parseMeasureNames } from '../../../graph/measures/index.ts';
-import { type CompletedSimulation, formatExportCsv } from '../../../simulation/index.ts';
+import {
+  type CompletedSimulation,
+  type FinishedSimulation,
+  formatExportCsv,
+} from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
@@ -17,6 +21,7 @@ import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
 import type { CheckResult } from './check.ts';
 import { checkSaveLatency } from './live.ts';
+import { listVisualizedRuns, printPictures } from './locate-pictures.ts';
 import { errorsText, getMeasureValues, measureGraphs, measuresAnswer } from './measured-graphs.ts';
 
 /** How to print the results of a command. */
@@ -164,10 +169,13 @@ export async function printAnswer(
   console.log(renderAnswers(answers, { width: process.stdout.columns, explain }));
 }
 
-/** Prints where the results are: the folder of a single simulation, or else the parent folder. */
-export function printResults(storage: Storage, plans: readonly SimulationPlan[]): void {
+/** Prints where the results are (the folder of a single simulation, or else the parent folder), and their pictures. */
+export function printResults(storage: Storage, simulations: readonly FinishedSimulation[]): void {
   const place = storage.describe();
   const text =
-    plans.length === 1 ? `${place}/${plans[0].folder}` : `${plans.length} folders in ${place}`;
+    simulations.length === 1
+      ? `${place}/${simulations[0].plan.folder}`
+      : `${simulations.length} folders in ${place}`;
   console.error(`Results: ${text}`);
+  printPictures(storage, listVisualizedRuns(simulations));
 }

@@ -116,10 +116,7 @@ export async function runOnKubernetes(
       if (complete.some(({ status }) => status.lateRuns))
         console.error(`gossip: to avoid late runs in a cluster, ${LATE_FIX}`);
       printPods(complete);
-      printResults(
-        storage,
-        finished.map(({ plan }) => plan),
-      );
+      printResults(storage, finished);
       for (const result of complete) printKept(result, namespace, flags);
     }
     progress.stop();

@@ -224,7 +224,7 @@ export async function runPlanned(
     const executed =
       processes?.describe && describeExecuted(simulations, skipped, processes.describe);
     if (executed) console.error(executed);
-    printResults(storage, plans);
+    printResults(storage, simulations);
   }
 
   const describeResume = (finished: number): string =>

@@ -19,7 +19,7 @@ import {
 } from '../../../cluster/node-runner/executor.ts';
 import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runner/from-graph.ts';
 import { stopNodes } from '../../../cluster/node-runner/node-group.ts';
-import { runOnNodes } from '../../../cluster/node-runner/run.ts';
+import { locateExecution, runOnNodes } from '../../../cluster/node-runner/run.ts';
 import type { NodeSimulation, SimulationNode } from '../../../cluster/node-runner/simulation.ts';
 import { closeAll } from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';
@@ -45,6 +45,7 @@ import { rejectMismatchedFlags } from '../flags/on-kubernetes-flags.ts';
 import { simulationFlags } from '../flags/run-flags.ts';
 import { guardToken, loadClientCredentials } from '../flags/tls-flags.ts';
 import { DEFAULT_RETRIES } from '../run/command.ts';
+import { printPictures } from '../run/locate-pictures.ts';
 import { runFromFlags } from '../run/run-planned.ts';
 import { forReader, notice, printRead } from '../terminal/print.ts';
 import { watchRuns } from '../terminal/progress.ts';
@@ -251,6 +252,13 @@ async function runAndPrint(
       else if (format === 'json') console.log(JSON.stringify(rows, null, 2));
       else for (const line of formatExecutions(simulation, rows)) console.log(visibleLine(line));
       console.error(`Results: ${storage.describe()}/${folder}`);
+      if (!simulation.visualize) return;
+      const runs = rows.map(({ execution, run, num_rounds }) => ({
+        place: { ...locateExecution(simulation, execution), run },
+        graph: simulation.source.graph,
+        rounds: num_rounds!,
+      }));
+      printPictures(storage, runs);
     },
   );
 }
