@@ -284,6 +284,7 @@ timedTest('writes the published pictures of a run, and ours', () =>
       };
       const { code, stderr } = await gossipWith(variables, 'runner', '--results', folder);
       assert.is(code, 0, stderr);
+      assert.match(stderr, `Pictures: ${folder}/pair-1/_gossip/pair/pair_rounds.gif and .png\n`);
     });
     const pictures = Object.keys(filesBelow(folder)).filter((key) => /\.(gexf|gif|png)$/.test(key));
     assert.equal(pictures, [
