@@ -23,6 +23,7 @@ import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
 import { hostNodes, nodeServices } from './flows/node-services.ts';
+import { overviewAnswer } from './flows/overview-answer.ts';
 import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
@@ -77,6 +78,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'compare: the numbers are those of gossip compare, and runs go in step': compare,
   'trend: one click shows what a study asks, as gossip compare does, also in an export': trend,
   'rollout answer: the headline and the table are on the first screen': rolloutAnswer,
+  'overview answer: on three graphs it is that of Compare, also in an export': overviewAnswer,
   'link to a run, round, exchange and node: another browser shows the same': runLinked,
   'link to a comparison: another browser shows the same': comparisonLinked,
   'downloads of a run: SVG, PNG, and CSV with the numbers stored': runDownloads,

@@ -1,0 +1,89 @@
+/** With 13 algorithms on three graphs, Overview, Compare and `gossip compare` must give one answer, also in an export. */
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { answerDiffers } from '../answer.ts';
+import { auditPage, findClipped } from '../audit-page.ts';
+import { serve } from '../served.ts';
+import { gossip, inTab, type Stage } from '../stage.ts';
+
+const GRAPHS = ['gnutella', 'holme-kim', 'karate'].map((name) => `examples/${name}.yaml`);
+const ALGORITHMS = [
+  ...['default', 'weighted_factor', 'community_probabilities', 'betweenness_weighted'].flatMap(
+    (name) => [name, `${name}_memory`, `${name}_complex_memory`],
+  ),
+  'hub_score_community_probabilities_complex_memory',
+];
+const FLAGS = `--algorithm ${ALGORITHMS} --start source --repetitions 10 --seed 1`.split(' ');
+const SCREEN = { width: 1280, height: 800 };
+const MAX_BOLD_LINES = 2;
+/** The share of the screen's width that the axis of the chart must have. */
+const MIN_AXIS_SHARE = 1 / 3;
+
+export async function overviewAnswer(stage: Stage): Promise<string[]> {
+  const results = join(stage.folder, 'results-overview-answer');
+  const exported = join(stage.folder, 'overview-answer.html');
+  await gossip('run', ...GRAPHS, ...FLAGS, '--results', results);
+  await gossip('page', 'export', results, '--output', exported);
+  const served = await serve(['--results', results]);
+  try {
+    return [
+      ...(await inTab(stage, served.url, async (tab) => {
+        await tab.page.locator('.film a').first().waitFor();
+        return [
+          ...(await auditPage(tab, 'graphs-overview')),
+          ...(await checkLayout(tab.page)),
+          ...(await compareAnswers(tab.page, results)),
+          ...(await auditPage(tab, 'graphs-answer')),
+          ...(await findClipped(tab)),
+        ];
+      })),
+      ...(await inTab(stage, pathToFileURL(exported).href, ({ page }) =>
+        compareAnswers(page, results),
+      )),
+    ];
+  } finally {
+    await served.stop();
+  }
+}
+
+async function checkLayout(page: Page): Promise<string[]> {
+  await page.setViewportSize(SCREEN);
+  const lines = await page
+    .locator('.answered .answer-text')
+    .evaluate((text) => text.clientHeight / Number.parseFloat(getComputedStyle(text).lineHeight));
+  const { width, y, height } = (await page.locator('.answered tfoot .track').boundingBox())!;
+  return [
+    ...(Math.round(lines) > MAX_BOLD_LINES ? [`the headline has ${lines} bold lines`] : []),
+    ...(width < MIN_AXIS_SHARE * SCREEN.width ? [`the axis is ${width} pixels wide`] : []),
+    ...(y + height > SCREEN.height ? [`the chart ends at ${y + height}, below the screen`] : []),
+  ];
+}
+
+/** Follows the link of the overview, whose sentences and chart must be the sentences and the first table there. */
+async function compareAnswers(page: Page, results: string): Promise<string[]> {
+  await page.locator('.answered .ranking').waitFor();
+  const overview = [
+    ...(await page.locator('.answered .told p').allTextContents()),
+    ...(await readRows(page, '.answered .ranking')),
+  ];
+  await page.getByRole('link', { name: 'Open the comparison' }).click();
+  const wrong = await answerDiffers(page, results);
+  const compared = [
+    ...(await page.locator('.answer p').allTextContents()),
+    ...(await readRows(page, '[aria-label="3 graphs"]')),
+  ];
+  return overview.length === 2 + ALGORITHMS.length && `${overview}` === `${compared}`
+    ? wrong
+    : [...wrong, `Overview has ${overview.join('\n')}\nCompare has ${compared.join('\n')}`];
+}
+
+/** Returns the name and the first number of each row of a table. */
+function readRows(page: Page, table: string): Promise<string[]> {
+  return page.locator(`${table} tbody tr`).evaluateAll((rows) =>
+    rows.map((row) => {
+      const number = Number.parseFloat(row.querySelector('.number')!.textContent);
+      return `${row.firstElementChild!.textContent}: ${number}`;
+    }),
+  );
+}
