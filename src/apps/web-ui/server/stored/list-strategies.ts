@@ -9,7 +9,6 @@ import type {
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
 import { findNumberSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
-import { JOINED_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
 import {
@@ -20,6 +19,7 @@ import {
 } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
+import { listAllAlgorithms } from '../../../../simulation/requests/algorithm-lists.ts';
 import { LISTABLE_SETTINGS } from '../../../../simulation/requests/parse-request.ts';
 import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
 
@@ -66,10 +66,14 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
     };
   }
 
-  async function loadValid<T>(names: readonly string[], load: (name: string) => Promise<T>) {
+  async function loadValid<T>(
+    names: readonly string[],
+    load: (name: string) => Promise<T>,
+    report = notice,
+  ) {
     const skip = (error: unknown) => {
       if (!(error instanceof GossipError)) throw error;
-      notice(spellError(error, spellFlag).message);
+      report(spellError(error, spellFlag).message);
       return null;
     };
     const loaded = await Promise.all(names.map((name) => load(name).catch(skip)));
@@ -77,10 +81,17 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
   }
 
   async function list() {
+    const singles = await loadValid(protocols.names(), loadProtocol);
+    const namesOf = (kind: string) =>
+      singles.filter((protocol) => protocol.kind === kind).map(({ name }) => name);
+    const pairs = namesOf('broadcast').flatMap((upper) =>
+      namesOf('membership').map((lower) => `${upper}+${lower}`),
+    );
     return {
       strategies: await loadValid(strategies.names(), loadStrategy),
-      protocols: await loadValid([...protocols.names(), ...JOINED_PROTOCOLS], loadProtocol),
-      specSchema: specSchema(),
+      // Two valid protocols need not fit together. Whoever starts such a pair is told why.
+      protocols: [...singles, ...(await loadValid(pairs, loadProtocol, () => {}))],
+      specSchema: specSchema(listAllAlgorithms(strategies)),
       readingSchema: JSON.stringify(z.toJSONSchema(readingSpec, { io: 'input' })),
       regions: [...SHIPPED_REGIONS.names],
     };
@@ -98,9 +109,10 @@ function toSchema(properties: object): string {
 
 /**
  * Returns the JSON schema of a Simulation's spec, with the annotations of ListStrategiesResponse.spec_schema. What
- * applies only to timed simulations is also marked with `x-in-time`.
+ * applies only to timed simulations is also marked with `x-in-time`, and `algorithm` lists in `x-all` what the
+ * keyword `all` stands for.
  */
-function specSchema(): string {
+function specSchema(allAlgorithms: readonly string[]): string {
   const schema = z.toJSONSchema(simulationSpec, {
     io: 'input',
     override({ zodSchema, jsonSchema }) {
@@ -129,5 +141,6 @@ function specSchema(): string {
     );
     Object.assign(field, { 'x-in-time': true });
   }
+  Object.assign(schema.properties!.algorithm, { 'x-all': allAlgorithms });
   return JSON.stringify(schema);
 }
