@@ -27,7 +27,6 @@ export function form(stage: Stage): Promise<string[]> {
 
     await repetitions.fill(`${REPETITIONS}`);
     await name.fill(CLUB);
-    await page.locator('summary').getByText('Strategies', { exact: true }).click();
     wrong.push(...(await withoutAlgorithm(page)));
     for (const box of boxesOf(page)) await box.check();
     await page.locator('.jobs-to-be li').nth(1).waitFor();

@@ -80,6 +80,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     const worker = context.waitForEvent('requestfinished', (one) =>
       one.url().includes('ask.worker'),
     );
+    await page.getByRole('radio', { name: 'Which broadcast is best?' }).check();
     await page.getByRole('link', { name: /Which broadcast protocol/ }).click();
     await answer(page, /flooding is fastest.* bytes with flooding as with Plumtree/s);
     const wrong = [

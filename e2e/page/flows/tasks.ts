@@ -30,9 +30,7 @@ export const broadcastTask = (stage: Stage) =>
   perform(stage, {
     name: 'broadcast',
     async fill(page) {
-      for (const name of ['flood', 'gossipsub'])
-        await page.getByRole('checkbox', { name, exact: true }).check();
-      await page.getByText('Items and duration').click();
+      await page.getByRole('radio', { name: 'Which broadcast is best?' }).check();
       await page.getByLabel('Items', { exact: true }).fill('4');
       await page.getByLabel('Item size').fill('20 kB');
     },
@@ -57,9 +55,7 @@ export const crashTask = (stage: Stage) =>
   perform(stage, {
     name: 'crash',
     async fill(page) {
-      for (const name of ['SWIM', 'lan', 'wan'])
-        await page.getByRole('checkbox', { name, exact: true }).check();
-      await page.getByLabel('Number of nodes that crash').fill('1');
+      await page.getByRole('radio', { name: 'When is a crash noticed?' }).check();
       await page.getByLabel('Time of the crash', { exact: true }).fill('5s');
     },
     limit: ['all_dead_ms', '20s'],

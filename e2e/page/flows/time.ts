@@ -260,6 +260,7 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
     const { page } = tab;
     const form = 'graph=none&nodes=40&protocol=swim&duration=60s&repetitions=1&seed=1';
     await page.goto(`${page.url().split('#')[0]}#/start?${form}`);
+    await page.locator('summary').getByText('Faults', { exact: true }).click();
     await page.locator('summary', { hasText: 'Schedule of faults' }).click();
     await press(page, page.getByRole('button', { name: 'leave' }));
     const schedule = page.getByRole('textbox', { name: 'Schedule of faults' });

@@ -121,6 +121,7 @@ async function form(tab: Tab): Promise<string[]> {
     if (isPath || !isSentence) wrong.push(`the form says ${label}: ${hint}`);
   }
   // Churn needs both lengths.
+  await page.locator('summary').getByText('Faults', { exact: true }).click();
   await page.locator('summary').getByText('Churn', { exact: true }).click();
   await page.getByLabel('Mean time up').fill('20');
   await page.getByLabel('Mean time down').fill('2');

@@ -5,6 +5,7 @@ import type {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import { splitLatencies, TABLE_FILE } from '../../../../../model/time/latency-list.ts';
+import { expandAlgorithms } from './all-algorithms.ts';
 import { type Form, splitList } from './form.ts';
 import { type FieldSchema, formFields, parseSchemaProperties, type Schemas } from './schema.ts';
 
@@ -12,6 +13,8 @@ import { type FieldSchema, formFields, parseSchemaProperties, type Schemas } fro
 export interface Offer extends Pick<ListStrategiesResponse, 'strategies' | 'protocols'> {
   /** The fields of a Simulation's spec that a form can show. */
   readonly spec: Schemas;
+  /** The algorithms that the keyword `all` stands for. */
+  readonly allAlgorithms: readonly string[];
 }
 
 /** What applies to a form. */
@@ -29,13 +32,26 @@ export function parseOffer({
   strategies,
   protocols,
   specSchema,
-}: Omit<Offer, 'spec'> & { specSchema: string }): Offer {
-  return { strategies, protocols, spec: formFields(parseSchemaProperties(specSchema)) };
+}: Pick<ListStrategiesResponse, 'strategies' | 'protocols' | 'specSchema'>): Offer {
+  const schemas = parseSchemaProperties(specSchema);
+  const allAlgorithms = schemas.algorithm?.['x-all'] ?? [];
+  return { strategies, protocols, spec: formFields(schemas), allAlgorithms };
 }
 
-/** Returns the selected protocols that the server has. */
-export function listProtocols({ fields }: Form, { protocols }: Offer): ProtocolChoice[] {
-  const names = splitList(fields.protocol || SETTING_DEFAULTS.protocol);
+/** Returns the names of the selected protocols. */
+export function listProtocolNames({ fields }: Form): string[] {
+  const names = splitList(fields.protocol);
+  return names.length > 0 ? names : [SETTING_DEFAULTS.protocol];
+}
+
+/**
+ * Returns the selected protocols that the server has. A pair that it cannot join counts as its two parts, so that their
+ * settings stay in the form while it shows the server's reason.
+ */
+export function listProtocols(form: Form, { protocols }: Offer): ProtocolChoice[] {
+  const names = listProtocolNames(form).flatMap((name) =>
+    protocols.some((protocol) => protocol.name === name) ? name : name.split('+'),
+  );
   return protocols.filter(({ name }) => names.includes(name));
 }
 
@@ -80,9 +96,8 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
   const applicable = Object.entries(offer.spec)
     .filter(applies)
     .map(([name, schema]) => [name, isTimed && schema['x-duration'] ? toDuration(schema) : schema]);
-  const strategies = offer.strategies.filter(
-    ({ name }) => usesAlgorithm && form.algorithms.includes(name),
-  );
+  const algorithms = usesAlgorithm ? expandAlgorithms(form.algorithms, offer) : [];
+  const strategies = offer.strategies.filter(({ name }) => algorithms.includes(name));
   const parameters = listParameters([...protocols, ...strategies]);
   return { protocols, usesAlgorithm, fields: Object.fromEntries(applicable), parameters };
 }

@@ -76,8 +76,9 @@ export function SchemaField({
             <option value="">
               {fallback === '' ? 'default' : `${formatOption(fallback)} (default)`}
             </option>
-            {words
-              .filter((word) => word !== fallback)
+            {/* A link can also name the default, or a list of values. */}
+            {[...new Set([...words.filter((word) => word !== fallback), value])]
+              .filter(Boolean)
               .map((word) => (
                 <option key={word} value={word}>
                   {formatOption(word)}

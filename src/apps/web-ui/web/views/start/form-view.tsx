@@ -12,7 +12,9 @@ import { GraphPreview, usePreview } from './graph/preview.tsx';
 import { type FileReading, ReadingFields, useReading } from './graph/reading-fields.tsx';
 import { StartButton } from './outcome.tsx';
 import { partitionProblems } from './problems.ts';
-import { Protocols } from './protocols.tsx';
+import { QuestionField } from './question-field.tsx';
+import { findQuestion, withQuestion } from './questions.ts';
+import { listControls } from './sections.ts';
 import { SettingFields } from './setting-fields.tsx';
 import { createFormSettings, type FormSettings } from './settings.ts';
 import type { OpenedFile } from './use-contents.ts';
@@ -40,6 +42,9 @@ export function FormView({
   // The seed is drawn here, so that the command gives the same runs.
   const [seed] = useState(() => `${Math.floor(Math.random() * 1e6)}`);
   const offer = useMemo(() => parseOffer(strategies), [strategies]);
+  const question = findQuestion(typed, offer);
+  // An edit fixes the question. If it still followed from the settings, the controls would move while the user types.
+  const edit = (changes: Partial<Form>) => onChange({ question: question.name, ...changes });
   const graph = chooseGraph(typed, offer, options);
   const defaults = { repetitions: '30', seed, nodes: typed.fields.nodeTable ? '' : '100' };
   const entered = Object.entries(typed.fields).filter(([, text]) => text.trim() !== '');
@@ -58,14 +63,7 @@ export function FormView({
   const submission = useSubmission(mayStart && isFilledIn ? startRequest : null);
   const preview = usePreview(graph, reading.files, mayStart, submission.token);
   const shown = submission.checked;
-  const parameters = [...applicable.parameters.keys()].map((name) => `parameter.${name}`);
-  const fields = [
-    'graph',
-    'name',
-    ...(applicable.usesAlgorithm ? ['algorithm'] : []),
-    ...Object.keys(applicable.fields),
-    ...parameters,
-  ];
+  const fields = ['graph', ...listControls(applicable)];
   const { beside, others } = partitionProblems(
     [...made.problems, ...shown.problems],
     Object.fromEntries(fields.map((field) => [field, typed.fields[field] ?? ''])),
@@ -86,13 +84,6 @@ export function FormView({
       }}
     >
       <div>
-        <Protocols
-          form={typed}
-          offer={offer}
-          chosen={applicable.protocols}
-          problem={problemOf('protocol')}
-          onChange={onChange}
-        />
         <div class="step">
           <GraphField
             options={options}
@@ -103,19 +94,26 @@ export function FormView({
           {graph?.kind === 'generated' && (
             <Sliders graph={graph} onChange={(changed) => onChange({ graph: changed })} />
           )}
+          <ReadingFields
+            reading={reading}
+            schema={strategies.readingSchema}
+            problems={shown.problems}
+          />
         </div>
-        <ReadingFields
-          reading={reading}
-          schema={strategies.readingSchema}
-          problems={shown.problems}
+        <QuestionField
+          chosen={question}
+          onChange={(chosen) => onChange(withQuestion(typed, chosen))}
         />
         <SettingFields
+          key={question.name}
           form={typed}
+          question={question}
           applicable={applicable}
           defaults={defaults}
-          offered={strategies}
+          offer={offer}
+          regions={strategies.regions}
           problemOf={problemOf}
-          onChange={onChange}
+          onChange={edit}
           onTable={keep}
         />
       </div>

@@ -10,7 +10,7 @@ test('a link restores the form', () => {
   for (const query of [
     'graph=example/karate&algorithm=default&algorithm=weighted_factor&repetitions=5&seed=7',
     'graph=stored/club-1a2b3c4d/karate&name=Mine&algorithm=a&parameter.factor=1,2&parameter.own=x y',
-    'graph=none&algorithm=default&protocol=flood,swim&faults.crash.at=10s',
+    'graph=none&question=crash&algorithm=default&protocol=flood,swim&faults.crash.at=10s',
     'graph=file/ring&algorithm=default&start=source&source=<b>&visualize=true',
   ]) {
     const link = formLink(form(query));

@@ -20,6 +20,8 @@ export const NO_GRAPH: GraphChoice = { kind: 'none', name: '' };
 /** The contents of the form. Values are stored as the user typed them, and an empty string stands for the default. */
 export interface Form {
   readonly graph: GraphChoice | null;
+  /** The name of the question, which only decides what is unfolded. */
+  readonly question: string;
   readonly name: string;
   readonly algorithms: readonly string[];
   /** The values of the spec's fields, by field name. */
@@ -35,9 +37,10 @@ export interface Form {
 export const CONTROL = 'control';
 /** The name of the form's YAML file. */
 export const FORM_FILE = 'form.yaml';
-const PARAMETER = 'parameter.';
+/** The prefix of a parameter's name in a URL, and among the names of controls. */
+export const PARAMETER = 'parameter.';
 /** Matches the URL parameters that are not fields of the spec. */
-const NON_SPEC_PARAM = /^(graph|name|algorithm|parameter\..*)$/s;
+const NON_SPEC_PARAM = /^(graph|question|name|algorithm|parameter\..*)$/s;
 
 /** Parses the form from the parameters of the URL. */
 export function parseForm(params: URLSearchParams): Form {
@@ -47,6 +50,7 @@ export function parseForm(params: URLSearchParams): Form {
     .map(([name, value]) => [name.slice(PARAMETER.length), value]);
   return {
     graph: parseGraph(params.get('graph') ?? ''),
+    question: params.get('question') ?? '',
     name: params.get('name') ?? '',
     algorithms: algorithms.length === 0 ? ['default'] : algorithms,
     fields: Object.fromEntries([...params].filter(([field]) => !NON_SPEC_PARAM.test(field))),
@@ -55,10 +59,11 @@ export function parseForm(params: URLSearchParams): Form {
 }
 
 /** Returns the link to a form with these contents, the inverse of parseForm. */
-export function formLink({ graph, name, algorithms, fields, parameters }: Form): string {
+export function formLink({ graph, question, name, algorithms, fields, parameters }: Form): string {
   const prefixed = Object.entries(parameters).map(([name, value]) => [PARAMETER + name, value]);
   return placeLink('start', {
     graph: graph === null ? '' : graphParam(graph),
+    question,
     name,
     algorithm: algorithms,
     ...fields,
@@ -88,6 +93,23 @@ export function parseGraph(text: string): GraphChoice | null {
   if ((kind === 'example' || kind === 'file') && parts.length === 1) return { kind, name };
   if (kind === 'stored' && parts.length === 2) return { kind, folder: parts[0], name };
   return null;
+}
+
+/** Returns the text of a control: a field, `name` or `parameter.<name>`. */
+export function textOf({ name, fields, parameters }: Form, control: string): string {
+  if (control.startsWith(PARAMETER)) return parameters[control.slice(PARAMETER.length)] ?? '';
+  return control === 'name' ? name : (fields[control] ?? '');
+}
+
+/** Returns the changes that set the text of a control. */
+export function withText(
+  { fields, parameters }: Form,
+  control: string,
+  text: string,
+): Partial<Form> {
+  if (control.startsWith(PARAMETER))
+    return { parameters: { ...parameters, [control.slice(PARAMETER.length)]: text } };
+  return control === 'name' ? { name: text } : { fields: { ...fields, [control]: text } };
 }
 
 /** Splits the text of a field at its commas. */

@@ -11,7 +11,7 @@ import { FileButton } from './field.tsx';
 import { type Form, formLink, parseForm } from './form.ts';
 import { FormView } from './form-view.tsx';
 import { graphOptions } from './graph/graph-options.ts';
-import { FIRST_ALGORITHMS, MANY_STARTS } from './intents.ts';
+import { STRATEGY } from './questions.ts';
 import { RunFiles } from './run-files.tsx';
 import { type OpenedFile, useContents } from './use-contents.ts';
 
@@ -84,12 +84,10 @@ function FilesPanel({ given, isChecked }: { given: readonly OpenedFile[]; isChec
       <ul>
         {given.map(({ name, size, contents }) => (
           <li key={name}>
-            <Name text={name} /> <span class="quiet">{sizeText(size)}</span>
-            {contents.problem === undefined ? (
-              <div>{describeContents(contents.graphs, contents.simulations)}</div>
-            ) : (
-              !isChecked && <div class="wrong">{contents.problem}</div>
-            )}
+            <Name text={name} /> <span class="quiet">({sizeText(size)})</span>{' '}
+            {contents.problem === undefined
+              ? describeContents(contents.graphs, contents.simulations)
+              : !isChecked && <div class="wrong">{contents.problem}</div>}
           </li>
         ))}
       </ul>
@@ -128,18 +126,20 @@ function sizeText(bytes: number): string {
   return bytes < 1e6 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
 
+/** Returns the form of a URL. Without parameters, it compares several strategies. */
+function openForm(params: URLSearchParams): Form {
+  const { algorithms, fields } = STRATEGY;
+  return { ...parseForm(params), ...(params.size === 0 && { algorithms, fields }) };
+}
+
 /** Holds the state of the form, and writes it to the URL when typing pauses. */
 function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => void] {
   const inUrl = formLink(parseForm(params));
-  const [form, setForm] = useState(() => ({
-    ...parseForm(params),
-    // If the URL has no parameters, preselect several strategies to compare.
-    ...(params.size === 0 && { algorithms: FIRST_ALGORITHMS, fields: MANY_STARTS }),
-  }));
+  const [form, setForm] = useState(() => openForm(params));
   const written = useRef(inUrl);
   useEffect(() => {
     // If the URL changed externally, through a link or the back button, reload the form from the URL.
-    if (inUrl !== written.current) setForm(parseForm(params));
+    if (inUrl !== written.current) setForm(openForm(params));
     written.current = inUrl;
   }, [inUrl]);
   useEffect(() => {

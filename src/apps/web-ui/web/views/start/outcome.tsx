@@ -79,6 +79,13 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
           estimate: <b>{durationText(seconds)}</b>.
         </p>
       )}
+      {warnings.length > 0 && (
+        <ul class="warnings" aria-label="Warnings">
+          {warnings.map((warning) => (
+            <li key={warning}>{warning}</li>
+          ))}
+        </ul>
+      )}
       <ul class="jobs-to-be">
         {jobs.map((job) => (
           <li key={job.name}>
@@ -88,13 +95,6 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
         ))}
       </ul>
       {jobs.length === 0 && <p>No simulations to run.</p>}
-      {warnings.length > 0 && (
-        <ul class="warnings" aria-label="Warnings">
-          {warnings.map((warning) => (
-            <li key={warning}>{warning}</li>
-          ))}
-        </ul>
-      )}
     </>
   );
 }

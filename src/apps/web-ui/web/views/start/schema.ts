@@ -17,6 +17,7 @@ export interface FieldSchema {
   readonly 'x-dimension'?: 'duration' | 'size' | 'rate';
   readonly 'x-duration'?: boolean;
   readonly 'x-default'?: unknown;
+  readonly 'x-all'?: readonly string[];
 }
 
 export type Schemas = Readonly<Record<string, FieldSchema>>;

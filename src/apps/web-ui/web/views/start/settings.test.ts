@@ -11,8 +11,8 @@ import { reader } from '../../../server/stored/reading.fixture.ts';
 import { findApplicable, parseOffer } from './applicable.ts';
 import { formatRunCommand } from './command.ts';
 import { FORM_FILE, parseForm } from './form.ts';
-import { INTENTS, withIntent } from './intents.ts';
 import { extractServerProblems, findFormField } from './problems.ts';
+import { QUESTIONS, withQuestion } from './questions.ts';
 import { appendExample, EXAMPLE_ENTRIES } from './schedule.ts';
 import { createFormSettings } from './settings.ts';
 
@@ -49,6 +49,9 @@ async function check(form) {
 
 for (const query of [
   'graph=example/karate&algorithm=default&algorithm=weighted_factor&parameter.factor=1.5 2&parameter.favor=outside&name=mine',
+  'graph=example/karate&algorithm=all&parameter.factor=2',
+  'graph=generated/grid/rows=3,columns=3&algorithm=all&algorithm=community_label_propagation',
+  'graph=none&nodes=10&protocol=plumtree%2Bhyparview,gossipsub,swim,push&items=1',
   'graph=example/karate&start=source&source=3,4&faults.loss=0, 0.1&faults.crash.share=0.1&faults.crash.at=2&until.fixed=4',
   'graph=example/karate&start=source&interest.k=2&faults.churn.session.mean=5&faults.churn.pause.mean=1,2&faults.loss=0.1&control=yes',
   'graph=generated/grid/rows=3,columns=3&schedule=asynchronous&clock.rate=degree&aggregate=mean&tolerance=0.1',
@@ -89,12 +92,12 @@ for (const query of [
     }));
 }
 
-test('the server accepts each example', async () => {
-  for (const intent of INTENTS) {
-    const form = formOf(intent.fields.protocol ? 'graph=none' : 'graph=example/karate');
-    const filled = { ...form, ...withIntent(form, intent) };
+test('the server accepts each question', async () => {
+  for (const question of QUESTIONS) {
+    const form = formOf(question.fields.protocol ? 'graph=none' : 'graph=example/karate');
+    const filled = { ...form, ...withQuestion(form, question) };
     filled.fields.nodes = '30';
-    assert.ok((await check(filled)).length > 0, intent.title);
+    assert.ok((await check(filled)).length > 0, question.title);
   }
 });
 

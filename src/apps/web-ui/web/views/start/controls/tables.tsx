@@ -1,10 +1,10 @@
 /** The controls for the settings that can name a table: the latency and the node table. */
 import { useState } from 'preact/hooks';
-import { TABLE_FILE } from '../../../../../model/time/latency-list.ts';
-import type { RequestFile } from './check.ts';
-import { FileButton, Pills } from './field.tsx';
-import { splitList } from './form.ts';
-import { MAX_UPLOAD_BYTES } from './use-contents.ts';
+import { TABLE_FILE } from '../../../../../../model/time/latency-list.ts';
+import type { RequestFile } from '../check.ts';
+import { FileButton, Pills } from '../field.tsx';
+import { splitList } from '../form.ts';
+import { MAX_UPLOAD_BYTES } from '../use-contents.ts';
 
 /** A button that uploads a table. A field then names the table by its file, as its flag does. */
 export function TableButton({

@@ -1,4 +1,4 @@
-import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { StrategyChoice } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
 type Choice = Pick<StrategyChoice, 'name' | 'summary' | 'knows'>;
 

@@ -1,8 +1,8 @@
-import type { FaultKind } from '../../../../../model/faults/fault-list.ts';
-import { faultName } from '../../../../../model/faults/fault-names.ts';
-import { hintOf, labelOf } from '../../labels.ts';
-import { Field } from './field.tsx';
-import { appendExample, EXAMPLE_ENTRIES, SCHEDULE } from './schedule.ts';
+import type { FaultKind } from '../../../../../../model/faults/fault-list.ts';
+import { faultName } from '../../../../../../model/faults/fault-names.ts';
+import { hintOf, labelOf } from '../../../labels.ts';
+import { Field } from '../field.tsx';
+import { appendExample, EXAMPLE_ENTRIES, SCHEDULE } from '../schedule.ts';
 
 interface ScheduleFieldProps {
   readonly value: string;
