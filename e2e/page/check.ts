@@ -17,6 +17,7 @@ import { firstAnswer } from './flows/first-answer.ts';
 import { firstMinute } from './flows/first-minute.ts';
 import { firstView } from './flows/first-view.ts';
 import { form } from './flows/form.ts';
+import { allAlgorithms, formLinks, formQuestions, protocolPairs } from './flows/form-questions.ts';
 import { insecureOrigin, RESOLVER_FLAG } from './flows/insecure.ts';
 import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
@@ -52,6 +53,10 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'first answer: an edge list that is dropped leads to a ranking in two actions': firstAnswer,
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,
+  'form questions: each shows what it needs, and the first fits on the screen': formQuestions,
+  'form with all algorithms: it starts those of the command, and compares them': allAlgorithms,
+  'form with pairs: a broadcast and a membership protocol are chosen separately': protocolPairs,
+  'form links: what a link sets is in sight, and is what starts': formLinks,
   'live: it moves, and cancel keeps what is finished': live,
   'scrub: by keyboard, slider and playback, each round says what is stored': scrub,
   'scrub: each exchange leads from what was before it to what is after it': scrubExchanges,
