@@ -9,6 +9,7 @@ import { startMinio } from '../testing/minio.ts';
 import { type Program, startNodeGraph } from '../testing/node-graph.ts';
 import { readCpuTime, readPeakMemory } from '../testing/process-figures.ts';
 import { measureGnutella, measureKarate } from './local-nodes.ts';
+import { measureWatching } from './watched-nodes.ts';
 
 const ROOT = join(import.meta.dirname!, '..');
 const RUNS = 60;
@@ -55,6 +56,10 @@ export const NODE_SERVICE_ROWS: Readonly<Record<string, (checkout: string) => Pr
   '1000-nodes': (checkout) => measureGnutella(checkout, 'default'),
   '1000-nodes-memory': (checkout) =>
     measureGnutella(checkout, 'betweenness_weighted_complex_memory'),
+  'karate-watched': (checkout) =>
+    measureWatching(checkout, { graph: 'examples/karate.yaml', from: 100, runs: 400 }),
+  '1000-nodes-watched': (checkout) =>
+    measureWatching(checkout, { graph: 'examples/gnutella.yaml', from: 3, runs: 9 }),
   calls: (checkout) => measureCalls(onNode(checkout)),
   'calls-deno': (checkout) => measureCalls(onDeno(checkout)),
   'calls-connect': (checkout) => measureCalls(onNode(checkout), 'http://'),
