@@ -50,8 +50,12 @@ export function enforceLimits(
     }
   }
   if (exceeds(waiting, limits.waiting)) {
+    const fitsLater = !exceeds(simulations.length - limits.atOnce, limits.waiting);
+    const fix = fitsLater
+      ? 'try again later'
+      : 'start fewer at a time, or raise --max-waiting of gossip serve';
     problems.push(
-      `${waiting} simulations would be queued: at most ${limits.waiting} are allowed on this server; try again later`,
+      `${waiting} simulations would be queued: at most ${limits.waiting} are allowed on this server; ${fix}`,
     );
   }
   if (problems.length > 0)

@@ -308,7 +308,10 @@ test('errors name the exceeded limits', async () => {
     );
     const waiting = await refused(check(limited, TRIANGLE, ...many));
     assert.is(waiting.code, Code.ResourceExhausted);
-    assert.match(waiting.text, /^2 simulations would be queued: at most 1 are allowed/);
+    assert.match(
+      waiting.text,
+      /^2 simulations would be queued: at most 1 are allowed.*start fewer/,
+    );
     assert.is((await check(limited, TRIANGLE, ...many.slice(1))).jobs.length, 2);
   });
 });

@@ -2832,7 +2832,7 @@ export type ListStrategiesResponse = Message<"gossip.v1.ListStrategiesResponse">
    * The spec of a Simulation as a JSON schema. A setting has "x-modes" if it applies only in some of the modes "rounds",
    * "exchanges" (timed) and "broadcasts", "x-list" if StartSimulationsRequest.settings takes a list for it,
    * "x-dimension" (duration, size or rate) if it has a unit, and "x-default". A number of rounds has "x-duration" if a
-   * timed simulation takes a duration instead.
+   * timed simulation takes a duration instead. "algorithm" has "x-all", the algorithms that "all" stands for.
    *
    * @generated from field: string spec_schema = 2;
    */
