@@ -59,7 +59,7 @@ export function deploymentOptions(command: Command): Command {
     )
     .option(
       '--keep <duration>',
-      'with --deployment node-services, leave the nodes up for this long after the last run, such as 10min, and print how to reach them',
+      'with --deployment node-services, leave the nodes up for this long after the last run, such as 10min, and print how to reach them; on this machine, also serve the web UI to watch and step them',
       parseKeepFlag,
     )
     .hook('preAction', () => {

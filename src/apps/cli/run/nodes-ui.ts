@@ -61,8 +61,13 @@ export async function serveNodesUi(
 
   const show = (provider: LocalNodes, readOnlyReason: string | null): void => {
     const { nodes, token } = provider.current();
-    const addresses = nodes.map(({ address }) => address);
-    server.setHosts({ addresses, identity: { token }, readOnlyReason });
+    const clients = new Map(nodes.map(({ address, client }) => [address, client]));
+    server.setHosts({
+      addresses: [...clients.keys()],
+      clients,
+      identity: { token },
+      readOnlyReason,
+    });
   };
 
   return {

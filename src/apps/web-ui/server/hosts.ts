@@ -8,7 +8,6 @@ import {
   type WatchedNodes,
   type WatchHostsResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { Identity } from '../../../cluster/host/client/index.ts';
 import { AGGREGATE_CODES, findEnumName } from '../../../cluster/host/converters/index.ts';
 import { slowReader } from '../../../cluster/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
@@ -17,7 +16,12 @@ import type { WholeRound } from './host-rounds.ts';
 import { stepNodes } from './step-nodes.ts';
 import { createGraphWorker } from './stored/graph-analyzer.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
-import { createWatchedHosts, type HostsEvent, type WatchedHosts } from './watched-hosts.ts';
+import {
+  createWatchedHosts,
+  type HostsEvent,
+  type WatchedHosts,
+  type WatchedHostsOptions,
+} from './watched-hosts.ts';
 import { withoutDownNodes } from './watched-nodes.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
@@ -28,11 +32,7 @@ const MAX_BUFFERED_ROUNDS = 64;
 const TOLERANCE = 0.001;
 
 /** The hosts or node services to watch. */
-export interface HostsTarget {
-  /** Addresses as "host:port", or URLs. */
-  readonly addresses: readonly string[];
-  /** The token and certificate for connecting to them. */
-  readonly identity: Identity;
+export interface HostsTarget extends Omit<WatchedHostsOptions, 'draw'> {
   /** Why callers may not step the node services, for users. Null if they may. */
   readonly readOnlyReason: string | null;
 }

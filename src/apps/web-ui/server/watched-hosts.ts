@@ -4,6 +4,7 @@ import { GossipError } from '../../../base/errors/index.ts';
 import type { Aggregate, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
+import type { NodeClient } from '../../../cluster/node-service/client.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import { buildHostsGraph, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
@@ -30,10 +31,12 @@ export interface WatchedHosts {
 
 /** The options for watching hosts. */
 export interface WatchedHostsOptions {
-  /** Addresses as "host:port". */
+  /** Addresses as "host:port", or URLs. */
   readonly addresses: readonly string[];
-  /** The token and certificate for connecting to the hosts. */
+  /** The token and certificate for connecting to them. */
   readonly identity: Identity;
+  /** Clients that a runner in this process has and closes, by address. Using them saves a connection to each node. */
+  readonly clients?: ReadonlyMap<string, NodeClient>;
   /** Computes the layout of the graph. */
   readonly draw: (graph: HostsGraph) => Promise<GraphPicture>;
 }
@@ -86,7 +89,7 @@ function nameNode(problem: string, name: string | undefined): string {
 
 /** Follows all hosts until `end` is called. */
 function followAll(
-  { addresses, identity, draw }: WatchedHostsOptions,
+  { addresses, identity, clients, draw }: WatchedHostsOptions,
   knownNodes: KnownNodes,
   emit: (event: HostsEvent) => void,
 ) {
@@ -182,7 +185,11 @@ function followAll(
   }
 
   const limit = pLimit(CONCURRENT_CONNECTIONS);
-  for (const address of addresses) void limit(follow, address);
+  for (const address of addresses) {
+    const connect = () => controller.signal.aborted || limit(follow, address);
+    const client = clients?.get(address);
+    void (client ? followShared(address, client, poller).catch(connect) : connect());
+  }
   controller.signal.addEventListener('abort', () => limit.clearQueue());
 
   return {
@@ -194,6 +201,18 @@ function followAll(
     ],
     end: () => controller.abort(),
   };
+}
+
+/** Polls a node with a runner's client, until it fails. */
+async function followShared(
+  address: string,
+  shared: NodeClient,
+  poller: NodePoller,
+): Promise<void> {
+  // A shorter deadline than the runner's could end the stream that its runs use.
+  const client = { ...shared, inspectNode: () => shared.inspectNode({}), close() {} };
+  const { node } = await client.inspectNode();
+  await poller.follow({ address, client, state: node! });
 }
 
 /**

@@ -18,11 +18,11 @@ import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { HostsGraph } from './host-graph.ts';
 
 /** The shortest time between two polls, and between two reports of what they found, in milliseconds. */
-const TICK_MS = 250;
+const TICK_MS = 500;
 /** The first report waits for further nodes until this many ticks have found none, because each new graph needs a layout. */
-const PATIENCE_TICKS = 8;
+const PATIENCE_TICKS = 4;
 /** The maximum number of nodes that are polled per second. Polls take CPU time from a running simulation. */
-const MAX_POLL_RATE = 300;
+const MAX_POLL_RATE = 200;
 
 /** What is known of node services. It outlasts the connections, so that a node that is down keeps its last state. */
 export interface KnownNodes {
