@@ -1,83 +1,113 @@
-// node e2e/page/readme-picture.ts: films two runs in time on the page, and writes docs/images/time.gif. Needs Chromium.
-/// <reference path="../../src/simulation/pictures/gifenc.d.ts" />
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import gifenc from 'gifenc';
-import type { Page } from 'playwright-core';
+// node e2e/page/readme-picture.ts [nodes.gif|time.gif|web-ui.png]: takes the pictures of the web UI in docs/images.
+// Needs Chromium.
+import { readdirSync, writeFileSync } from 'node:fs';
+import type { Browser } from 'playwright-core';
 import { launchChromium } from '../../testing/chromium.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { encodeGif, type Frame, toFrame } from './film.ts';
+import { keep } from './kept.ts';
+import { clickStep, selectNode, showsMoment } from './nodes-screen.ts';
 import { serve } from './served.ts';
 import { gossip } from './stage.ts';
 import { openTab } from './tab.ts';
 
-const RUN =
-  'run --nodes 80 --peers 12 --latency 20ms..80ms --protocol flood,gossipsub --items 1 --repetitions 1 --seed 1';
-const VIEWPORT = { width: 900, height: 800 };
-/** The number of frames, and the index that means "as in the frame before". */
-const [FRAMES, SAME] = [48, 63];
+/** Steps ten node services, each a process, from their start values to agreement. */
+async function filmNodes(browser: Browser): Promise<Uint8Array> {
+  const flags = '--algorithm default_memory --repetitions 5'.split(' ');
+  const kept = await keep('examples/networks/kite.txt', ...flags, '--results', temporaryFolder());
+  try {
+    const { page } = await openTab(browser, kept.url, { width: 1040, height: 700 });
+    await selectNode(page, 'Heather');
+    await page.locator('.storage').evaluate((folder) => folder.remove());
+    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+    const shots: [png: Uint8Array, delay: number][] = [];
+    const shoot = async (delay: number) => shots.push([await page.screenshot(), delay]);
+    await clickStep(page, 'Reset nodes');
+    await showsMoment(page, 'round 0:');
+    await shoot(1500);
+    for (let round = 1; (await page.locator('.share').innerText()) !== '100 %'; round++) {
+      await clickStep(page, 'One round');
+      await showsMoment(page, `round ${round}:`);
+      await shoot(600);
+      await page.locator('.sigma-flashes.empty').waitFor({ state: 'attached' });
+      await shoot(900);
+    }
+    await shoot(2000);
+    const frames: Frame[] = [];
+    for (const shot of shots) frames.push(await toFrame(page, ...shot));
+    return encodeGif(frames, 127);
+  } finally {
+    await kept.stop();
+  }
+}
 
-const results = mkdtempSync(join(tmpdir(), 'gossip-'));
-await gossip(...RUN.split(' '), '--results', results);
-const [browser, served] = await Promise.all([launchChromium(), serve(['--results', results])]);
+/** Runs a command, and serves its results. */
+async function serveRun(command: string) {
+  const results = temporaryFolder();
+  await gossip(...command.split(' '), '--seed', '1', '--results', results);
+  return { ...(await serve(['--results', results])), folders: readdirSync(results).sort() };
+}
+
+/** Films two timed runs side by side. */
+async function filmTime(browser: Browser): Promise<Uint8Array> {
+  const { url, stop, folders } = await serveRun(
+    'run --nodes 80 --peers 12 --latency 20ms..80ms --protocol flood,gossipsub --items 1 --repetitions 1',
+  );
+  try {
+    const link = `${url}#/time?simulation=${folders[0]}&beside=${folders[1]}:1&time=0`;
+    const { page } = await openTab(browser, link, { width: 900, height: 800 });
+    await page.getByRole('heading', { name: /^Gossipsub/ }).waitFor();
+    await page.evaluate(() => {
+      for (const part of document.querySelectorAll<HTMLElement>(
+        'header, .timed-panel, .graph-zoom',
+      ))
+        part.style.display = 'none';
+    });
+    const slider = page.getByLabel('Time', { exact: true });
+    const length = Number(await slider.getAttribute('max'));
+    const frames: Frame[] = [];
+    for (let frame = 0, last = 47; frame <= last; frame++) {
+      await slider.evaluate(
+        (input: HTMLInputElement, time) => {
+          input.value = `${time}`;
+          input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+        },
+        (0.75 * length * frame) / last,
+      );
+      const png = await page.locator('.timed-screen').screenshot();
+      frames.push(await toFrame(page, png, frame === last ? 2000 : 120));
+    }
+    return encodeGif(frames, 63);
+  } finally {
+    await stop();
+  }
+}
+
+/** Shows the replay of a rumor, with a selected node. */
+async function shootReplay(browser: Browser): Promise<Uint8Array> {
+  const { url, stop, folders } = await serveRun(
+    'run examples/karate.yaml --algorithm default_complex_memory --start source',
+  );
+  try {
+    const link = `${url}#/run?simulation=${folders[0]}&round=3&node=33`;
+    const { page } = await openTab(browser, link, { width: 1280, height: 800 });
+    await page.getByRole('region', { name: 'Last selected partner' }).waitFor();
+    await page.locator('.sigma-names:not(.empty)').waitFor();
+    await page.locator('.storage').evaluate((folder) => folder.remove());
+    return await page.screenshot();
+  } finally {
+    await stop();
+  }
+}
+
+const PICTURES = { 'nodes.gif': filmNodes, 'time.gif': filmTime, 'web-ui.png': shootReplay };
+const wanted = process.argv.slice(2);
+const browser = await launchChromium();
 try {
-  const [flood, gossipsub] = readdirSync(results).sort();
-  const link = `${served.url}#/time?simulation=${flood}&beside=${gossipsub}:1&time=0`;
-  const { page } = await openTab(browser, link, VIEWPORT);
-  await page.getByRole('heading', { name: /^Gossipsub/ }).waitFor();
-  await page.evaluate(() => {
-    for (const one of document.querySelectorAll<HTMLElement>('header, .timed-panel, .graph-zoom'))
-      one.style.display = 'none';
-  });
-  const length = Number(await page.getByLabel('Time', { exact: true }).getAttribute('max'));
-  const frames: Frame[] = [];
-  for (let frame = 0; frame < FRAMES; frame++)
-    frames.push(await frameAt(page, (0.75 * length * frame) / (FRAMES - 1)));
-  writeFileSync('docs/images/time.gif', encode(frames));
+  for (const [name, take] of Object.entries(PICTURES)) {
+    if (wanted.length === 0 || wanted.includes(name))
+      writeFileSync(`docs/images/${name}`, await take(browser));
+  }
 } finally {
   await browser.close();
-  await served.stop();
-  rmSync(results, { recursive: true });
-}
-
-interface Frame {
-  readonly width: number;
-  readonly height: number;
-  readonly pixels: Uint8Array;
-}
-
-async function frameAt(page: Page, time: number): Promise<Frame> {
-  await page.getByLabel('Time', { exact: true }).evaluate((slider: HTMLInputElement, time) => {
-    slider.value = `${time}`;
-    slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
-  }, time);
-  const png = await page.locator('.timed-screen').screenshot();
-  // The browser decodes the PNG.
-  const { pixels, ...size } = await page.evaluate(async (png) => {
-    const image = await createImageBitmap(new Blob([new Uint8Array(png)]));
-    const { width, height } = image;
-    const context = new OffscreenCanvas(width, height).getContext('2d')!;
-    context.drawImage(image, 0, 0);
-    return { width, height, pixels: context.getImageData(0, 0, width, height).data };
-  }, new Uint8Array(png));
-  return { ...size, pixels: new Uint8Array(pixels) };
-}
-
-function encode(frames: readonly Frame[]): Uint8Array {
-  const encoder = gifenc.GIFEncoder();
-  const colors = gifenc.quantize(frames[FRAMES >> 1].pixels, SAME);
-  const indexes = frames.map(({ pixels }) => gifenc.applyPalette(pixels, colors));
-  for (const [at, index] of indexes.entries()) {
-    const changed = index.map((color, pixel) =>
-      color === indexes[at - 1]?.[pixel] ? SAME : color,
-    );
-    encoder.writeFrame(changed, frames[0].width, frames[0].height, {
-      ...(at === 0 && { palette: [...colors, [0, 0, 0]] }),
-      delay: at === FRAMES - 1 ? 2000 : 120,
-      dispose: 1,
-      transparent: at > 0,
-      transparentIndex: SAME,
-    });
-  }
-  encoder.finish();
-  return encoder.bytes();
 }

@@ -98,7 +98,7 @@ export async function hostNodes(stage: Stage): Promise<string[]> {
           ...flags,
         );
         await showsMoment(page, /run \d+, round \d+.*: \d+ of 10 nodes hold/);
-        await selectNode(page, 'Diane', 'Value by round');
+        await selectNode(page, '3', 'Value by round');
         return [...(await auditPage(tab, 'nodes-on-hosts')), ...(await findClipped(tab))];
       }).finally(served.stop);
     },
