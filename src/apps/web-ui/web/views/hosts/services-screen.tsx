@@ -6,6 +6,7 @@ import { formatNumber } from '../../charts/axis.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
 import { goTo, linkWith } from '../../place.ts';
 import { Neighbors, NodeSection } from '../run/panel/node-section.tsx';
+import { percent } from '../run/panel/nodes.ts';
 import { usePanel } from '../run/panel/use-panel.ts';
 import { describeAlgorithms, listNeighbors, type Services, toTrack } from './node-states.ts';
 import { Screen } from './screen.tsx';
@@ -102,7 +103,10 @@ function NodeDetails({ report, node, onSelect }: NodeDetailsProps) {
       />
       <Neighbors
         rows={listNeighbors(report, node)}
-        columns={{ Weight: ({ weight }) => formatNumber(weight) }}
+        columns={{
+          'Next pick': ({ chance }) => percent(chance),
+          Weight: ({ weight }) => formatNumber(weight),
+        }}
         onSelect={onSelect}
       />
       <p class="quiet">

@@ -134,9 +134,9 @@ const MAX_CHANGES = 20;
 
 /** The weight of each neighbor, and its exchanges with the node so far. */
 const NEIGHBOR_COLUMNS: Readonly<Record<string, (row: NeighborRow) => string | number>> = {
-  Weight: ({ weight }) => formatNumber(weight),
-  Asked: ({ asked }) => asked,
-  'Asked by': ({ answered }) => answered,
+  'Next weight': ({ weight }) => formatNumber(weight),
+  Initiated: ({ asked }) => asked,
+  Answered: ({ answered }) => answered,
   'Last round': ({ lastRound }) => lastRound ?? '–',
 };
 

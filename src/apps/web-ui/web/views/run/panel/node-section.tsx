@@ -51,7 +51,7 @@ interface Neighbor {
 interface NeighborsProps<Row> {
   /** The most likely neighbor first. */
   readonly rows: readonly Row[];
-  /** The heading and the cells of each further column. */
+  /** The heading and the cells of each column after the names. The first also has the bars. */
   readonly columns: Readonly<Record<string, (row: Row) => string | number>>;
   readonly onSelect: (node: number) => void;
 }
@@ -59,10 +59,11 @@ interface NeighborsProps<Row> {
 /** The number of neighbors that are shown initially. */
 const INITIAL_ROWS = 20;
 
-/** A table of a node's neighbors, with the probability that it selects each of them next. */
+/** A table of a node's neighbors, with a bar for the probability that it selects each of them next. */
 export function Neighbors<Row extends Neighbor>({ rows, columns, onSelect }: NeighborsProps<Row>) {
   const [all, setAll] = useState(false);
   const greatest = rows[0]?.chance ?? 1;
+  const [[barName, barTextOf], ...others] = Object.entries(columns);
   return (
     <section aria-label="Neighbors">
       <h3>Neighbors</h3>
@@ -70,8 +71,8 @@ export function Neighbors<Row extends Neighbor>({ rows, columns, onSelect }: Nei
         <table class="neighbors">
           <thead>
             <tr>
-              <Heads names={['Neighbor', 'Next pick']} />
-              <Heads names={Object.keys(columns)} isNumber />
+              <Heads names={['Neighbor', barName]} />
+              <Heads names={others.map(([name]) => name)} isNumber />
             </tr>
           </thead>
           <tbody>
@@ -87,11 +88,14 @@ export function Neighbors<Row extends Neighbor>({ rows, columns, onSelect }: Nei
                   )}
                   {row.note && <span class="quiet"> {row.note}</span>}
                 </th>
-                <td class="weight">
-                  <span class="bar" style={{ width: `${(1.5 * row.chance) / greatest}rem` }} />
-                  {percent(row.chance)}
+                <td
+                  class="weight"
+                  title={`Probability of being selected next: ${percent(row.chance)}`}
+                >
+                  <span class="bar" style={{ width: `${(2 * row.chance) / greatest}rem` }} />
+                  {barTextOf(row)}
                 </td>
-                {Object.entries(columns).map(([name, cellOf]) => (
+                {others.map(([name, cellOf]) => (
                   <td class="number" key={name}>
                     {cellOf(row)}
                   </td>
