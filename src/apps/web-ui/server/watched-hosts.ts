@@ -1,19 +1,16 @@
 import { setMaxListeners } from 'node:events';
 import pLimit from 'p-limit';
-import { GossipError } from '../../../base/errors/index.ts';
-import type { Aggregate, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import type { NodeClient } from '../../../cluster/node-service/client.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
-import { buildHostsGraph, type HostsGraph } from './host-graph.ts';
-import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
+import type { HostsGraph } from './host-graph.ts';
+import { createRoundFeed, type RoundEvent } from './round-feed.ts';
 import { createKnownNodes, type KnownNodes, type NodePoller, pollNodes } from './watched-nodes.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
-  | { readonly picture: GraphPicture; readonly aggregate: Aggregate }
-  | { readonly round: WholeRound }
+  | RoundEvent
   | { readonly nodeServices: WatchedNodes }
   /** The complete list of current problems. */
   | { readonly problems: readonly string[] };
@@ -40,12 +37,6 @@ export interface WatchedHostsOptions {
   /** Computes the layout of the graph. */
   readonly draw: (graph: HostsGraph) => Promise<GraphPicture>;
 }
-
-/**
- * The maximum number of rounds per host to buffer while the graph's layout is being computed. Each host's own buffer
- * has the same limit.
- */
-const MAX_EARLY_ROUNDS = 16;
 
 /** How long the problems of addresses are collected before they are reported, in milliseconds. Many can fail at once. */
 const PROBLEMS_DELAY_MS = 100;
@@ -185,10 +176,13 @@ function followAll(
   }
 
   const limit = pLimit(CONCURRENT_CONNECTIONS);
+  async function connect(address: string): Promise<void> {
+    if (!controller.signal.aborted) await limit(follow, address);
+  }
   for (const address of addresses) {
-    const connect = () => controller.signal.aborted || limit(follow, address);
     const client = clients?.get(address);
-    void (client ? followShared(address, client, poller).catch(connect) : connect());
+    if (client === undefined) void connect(address);
+    else followShared(address, client, poller).catch(() => connect(address));
   }
   controller.signal.addEventListener('abort', () => limit.clearQueue());
 
@@ -213,85 +207,4 @@ async function followShared(
   const client = { ...shared, inspectNode: () => shared.inspectNode({}), close() {} };
   const { node } = await client.inspectNode();
   await poller.follow({ address, client, state: node! });
-}
-
-/**
- * Emits the graph of the hosts' current simulation, and then its rounds. Rounds that arrive before the graph has been
- * laid out are buffered.
- *
- * @param onDrawSettled called once the graph is drawn or has failed to be, since either can change `incomplete`
- */
-function createRoundFeed(
-  draw: WatchedHostsOptions['draw'],
-  emit: (event: HostsEvent) => void,
-  onDrawSettled: () => void,
-  signal: AbortSignal,
-) {
-  let simulation = createSimulationState(0n);
-
-  function createSimulationState(epoch: bigint) {
-    return {
-      epoch,
-      drawn: null as Extract<HostsEvent, { picture: unknown }> | null,
-      joiner: null as RoundJoiner | null,
-      last: null as WholeRound | null,
-      /** Why the graph cannot be drawn, or null. */
-      incomplete: null as string | null,
-      isDrawing: false,
-    };
-  }
-  const early = new Map<string, WatchResponse[]>();
-
-  function join(round: WatchResponse): void {
-    const whole = simulation.joiner?.add(round) ?? null;
-    if (whole === null) return;
-    simulation.last = whole;
-    emit({ round: whole });
-  }
-
-  async function drawGraph(reports: readonly HostNodes[]): Promise<void> {
-    const of = simulation;
-    const holders = reports.filter(({ epoch }) => epoch === of.epoch);
-    const { nodeCount = 0, aggregate } = holders[0] ?? {};
-    if (of.isDrawing || of.drawn !== null) return;
-    if (nodeCount === 0 || holders.every(({ nodes }) => nodes.length === 0)) return;
-    try {
-      const graph = buildHostsGraph(holders, nodeCount);
-      of.incomplete = null;
-      of.isDrawing = true;
-      const picture = await draw(graph);
-      if (of !== simulation || signal.aborted) return;
-      of.drawn = { picture, aggregate: aggregate! };
-      of.joiner = createRoundJoiner(nodeCount);
-      emit(of.drawn);
-      const waiting = [...early.values()].flat();
-      // The next simulation may have begun while this graph was being laid out, so keep its rounds in the buffer.
-      const isLater = ({ epoch }: WatchResponse) => epoch > of.epoch;
-      for (const [address, rounds] of early) early.set(address, rounds.filter(isLater));
-      for (const round of waiting) if (round.epoch === of.epoch) join(round);
-    } catch (error) {
-      of.incomplete =
-        error instanceof GossipError ? error.message : 'cannot draw the graph of the hosts';
-    } finally {
-      of.isDrawing = false;
-    }
-    onDrawSettled();
-  }
-
-  return {
-    epoch: () => simulation.epoch,
-    incomplete: () => simulation.incomplete,
-    reset(epoch: bigint): void {
-      simulation = createSimulationState(epoch);
-    },
-    drawGraph,
-    add(address: string, round: WatchResponse): void {
-      if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
-      else early.set(address, [...(early.get(address) ?? []), round].slice(-MAX_EARLY_ROUNDS));
-    },
-    known(): HostsEvent[] {
-      const { drawn, last } = simulation;
-      return [...(drawn === null ? [] : [drawn]), ...(last === null ? [] : [{ round: last }])];
-    },
-  };
 }
