@@ -35,6 +35,8 @@ interface DrawingState {
   readonly theme: () => GraphTheme;
   readonly textOf: (node: number) => string;
   readonly labelsAll: boolean;
+  /** The height at the bottom that names leave to the legend, in pixels. */
+  readonly footroom: number;
 }
 
 /** Node names are shown only if at most this many nodes are in the viewport. */
@@ -44,7 +46,7 @@ const MAX_NAMED = 400;
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
-  { style, marks, theme, textOf, labelsAll }: DrawingState,
+  { style, marks, theme, textOf, labelsAll, footroom }: DrawingState,
 ): Drawings {
   const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
@@ -89,7 +91,8 @@ export function createDrawings(
 
   function writeNames(): void {
     const discs = namedDiscs();
-    const size = renderer.getDimensions();
+    const { width, height } = renderer.getDimensions();
+    const size = { width, height: Math.max(0, height - footroom) };
     areNamesShown = discs.length > 0;
     const write = (context: CanvasRenderingContext2D): void => {
       named = drawNames(context, discs, size, theme());

@@ -8,7 +8,14 @@ import { edgeOpacity, type GraphTheme, MANY_EDGES, resolveGraphTheme } from './c
 import { createDiscProgram, type DiscData, type DiscStyle, NoDiscs } from './disc-program.ts';
 import { createDrawings } from './drawings.ts';
 import type { Flash } from './flashes.ts';
-import { computeRadii, computeViewBox, type NodePositions, nodeAt, PADDING } from './geometry.ts';
+import {
+  computeRadii,
+  computeViewBox,
+  FOOTROOM,
+  type NodePositions,
+  nodeAt,
+  PADDING,
+} from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Marks } from './overlay.ts';
 import type { Paint } from './paint.ts';
@@ -96,6 +103,7 @@ export function drawGraph(
     theme: () => theme,
     textOf,
     labelsAll,
+    footroom: headroom > 0 ? FOOTROOM : 0,
   });
   // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be
   // attached.

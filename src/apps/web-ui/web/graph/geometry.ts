@@ -95,7 +95,7 @@ export const PADDING = 28;
  * The height reserved for the legend below the graph, in pixels. This space is reserved only if space is also reserved
  * for text above the graph.
  */
-const FOOTROOM = 30;
+export const FOOTROOM = 44;
 
 /**
  * Returns the bounding box to fit into a viewport of `height` pixels. It covers all nodes, plus `headroom` pixels of

@@ -2,14 +2,18 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { GraphPicture } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { LoadedHistory } from '../../calls/history.ts';
+import { formatNumber } from '../../charts/axis.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
+import { count } from '../../format.ts';
 import { valueText } from '../../graph/paint.ts';
 import { goTo, linkWith } from '../../place.ts';
 import { Curve } from '../run/panel/curve.tsx';
 import { NodeSection } from '../run/panel/node-section.tsx';
 import { usePanel } from '../run/panel/use-panel.ts';
 import { valuesOfNode } from '../run/stage/shown-values.ts';
+import type { StageTrack } from '../run/stage/stage.tsx';
 import { useLatestRound } from '../run/stage/use-latest-round.ts';
+import type { Track } from '../run/stage/use-track.ts';
 import { Problems, Screen } from './screen.tsx';
 
 interface HostsScreenProps {
@@ -49,7 +53,7 @@ export function HostsScreen({ picture, history, problems, params, children }: Ho
   return (
     <Screen
       picture={picture}
-      track={track}
+      track={shown.isMean ? withoutTolerance(track, history) : track}
       subtitle="on hosts"
       selected={selected}
       panel={panel}
@@ -79,4 +83,16 @@ export function HostsScreen({ picture, history, problems, params, children }: Ho
       />
     </Screen>
   );
+}
+
+/** Hosts do not know the tolerance of their simulation, so no node can be shown as within it. */
+function withoutTolerance({ shown, position }: Track, { decoder }: LoadedHistory): StageTrack {
+  const paint = { ...shown.paint, held: new Uint8Array(shown.values.length) };
+  const when = `run ${count(decoder.beginning?.place?.run ?? 1)}, round ${count(position.round)}`;
+  return {
+    shown: { ...shown, paint },
+    holds: null,
+    text: `${when}: the values differ by up to ${formatNumber(shown.spread)}`,
+    exchangeText: '',
+  };
 }

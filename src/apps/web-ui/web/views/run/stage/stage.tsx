@@ -14,8 +14,8 @@ export interface StageTrack
     Pick<GraphViewProps, 'exchange' | 'flight' | 'flashes'> {
   /** The number of nodes of which the share is taken. The default is all. */
   readonly counted?: number;
-  /** The legend's text for the nodes that hold `shown.final`. */
-  readonly holds?: string;
+  /** The legend's text for the nodes that hold `shown.final`, or null if they are not marked. */
+  readonly holds?: string | null;
 }
 
 export interface StageProps
@@ -75,8 +75,8 @@ export function Stage(props: StageProps) {
       </div>
       <ValueLegend
         scale={scale}
-        final={final}
-        holds={track.holds}
+        final={track.holds === null ? null : final}
+        holds={track.holds ?? undefined}
         isMean={isMean}
         isRumor={paint.isRumor}
         affected={paint.affected}
