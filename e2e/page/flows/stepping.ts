@@ -35,7 +35,7 @@ export async function stepKept(stage: Stage): Promise<string[]> {
   };
   try {
     const before = JSON.stringify(await readHistories());
-    const wrong = await visitWithoutToken(stage, kept.url.split('?')[0], kept.token);
+    const wrong = await visitWithoutToken(stage, kept.url, kept.token);
     if (JSON.stringify(await readHistories()) !== before) wrong.push('a stranger changed a node');
     return await inTab(stage, kept.url, async (tab) => {
       const { page } = tab;
@@ -82,8 +82,8 @@ async function selectReplayedNode(page) {
   await page.getByRole('region', { name: 'Table of neighbors' }).waitFor();
 }
 
-function visitWithoutToken(stage: Stage, url: string, nodeToken: string): Promise<string[]> {
-  return inTab(stage, url, async (tab) => {
+function visitWithoutToken(stage: Stage, printedUrl: string, nodeToken: string): Promise<string[]> {
+  return inTab(stage, printedUrl.split('?')[0], async (tab) => {
     const { page } = tab;
     await selectNode(page, 'Dmitri');
     const wrong = await auditPage(tab, 'nodes-without-token');
@@ -94,6 +94,8 @@ function visitWithoutToken(stage: Stage, url: string, nodeToken: string): Promis
     await page.getByLabel('Token').fill(nodeToken);
     await clickStep(page, 'Reset nodes');
     await page.getByText('the server has another token').waitFor();
+    await page.goto(printedUrl);
+    await page.getByLabel('Token').waitFor({ state: 'hidden' });
     // The browser logs the rejection.
     tab.complaints.length = 0;
     return wrong;

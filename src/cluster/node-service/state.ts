@@ -12,6 +12,25 @@ export function describeHistory({ history, participations }: NodeState): string 
   return [...(history.length > participations ? [] : ['…']), ...history].join(', ');
 }
 
+/**
+ * Says whether the nodes that are up have the same value. They are settled if they do, or if nodes that are down keep
+ * them from it. A neighbor that is not among `nodes` may still pass values on.
+ */
+export function assessAgreement(
+  nodes: readonly NodeState[],
+  isDown: readonly boolean[],
+): { agree: boolean; isSettled: boolean } {
+  const up = nodes.filter((_, node) => !isDown[node]);
+  const indexes = new Map(nodes.map(({ name }, node) => [name, node]));
+  const isStable = ({ value, neighbors }: NodeState): boolean =>
+    neighbors.every(({ name }) => {
+      const neighbor = indexes.get(name);
+      return neighbor !== undefined && (isDown[neighbor] || nodes[neighbor].value === value);
+    });
+  const agree = up.every(({ value }) => value === up[0].value);
+  return { agree, isSettled: agree || up.every(isStable) };
+}
+
 /** A combination of parameters and one of its runs, both from 1. */
 export type RunPosition = Pick<NodeState, 'execution' | 'repetition'>;
 

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { errorText, type Message, msg } from '../../../base/errors/index.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import type { NodeClient } from '../../../cluster/node-service/client.ts';
 import type { CodeFolders } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { pageFolder, serveSimulations } from '../../web-ui/server/index.ts';
@@ -61,7 +62,8 @@ export async function serveNodesUi(
 
   const show = (provider: LocalNodes, readOnlyReason: string | null): void => {
     const { nodes, token } = provider.current();
-    const clients = new Map(nodes.map(({ address, client }) => [address, client]));
+    const share = readOnlyReason === null ? (client: NodeClient) => client : withRunnersDeadline;
+    const clients = new Map(nodes.map(({ address, client }) => [address, share(client)]));
     server.setHosts({
       addresses: [...clients.keys()],
       clients,
@@ -87,4 +89,9 @@ export async function serveNodesUi(
     allowSteps: (provider) => show(provider, null),
     stop: () => server.stop(STOP_DEADLINE_MS),
   };
+}
+
+/** The web UI's shorter deadline could end the stream that a run uses. */
+function withRunnersDeadline(client: NodeClient): NodeClient {
+  return { ...client, inspectNode: (request) => client.inspectNode(request) };
 }

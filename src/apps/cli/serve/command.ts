@@ -194,14 +194,18 @@ function findReadOnlyReason(
   { token, credentials }: Identity,
   stepToken: string | null,
 ): string | null {
-  if (!allowStep) return 'to step the nodes, run gossip serve with --allow-step';
+  // With these, the server would lend its own rights to every visitor.
+  const hasCredentials = token !== '' || credentials?.cert !== undefined;
+  const setToken = 'a new secret in GOSSIP_TOKEN, such as the output of openssl rand -hex 16';
+  if (!allowStep)
+    return `to step the nodes, run gossip serve with --allow-step${hasCredentials ? `, and with ${setToken}` : ''}`;
   if (hosts.length === 0)
     throw inputError('--allow-step requires --hosts with the addresses of node services');
+  if (stepToken === token)
+    return `GOSSIP_TOKEN is the nodes' token, with which visitors could also stop them: run gossip serve with ${setToken}`;
   if (stepToken !== null) return null;
-  // The server would otherwise lend its own credentials to every visitor.
-  if (token !== '' || credentials?.cert !== undefined) {
-    return `the nodes require a ${token === '' ? 'certificate' : 'token'}, so visitors need a token to step them: run gossip serve with a new secret in GOSSIP_TOKEN, such as the output of openssl rand -hex 16`;
-  }
+  if (hasCredentials)
+    return `the nodes require a ${token === '' ? 'certificate' : 'token'}, so visitors need a token to step them: run gossip serve with ${setToken}`;
   if (isLoopback(host) || publicUrl.length > 0) return null;
   throw inputError(
     `with --host ${host}, any website could use --allow-step through a visitor's browser: add --public-url with the URL of the web UI, or set GOSSIP_TOKEN`,

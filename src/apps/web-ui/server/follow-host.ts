@@ -7,7 +7,11 @@ import type {
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
-import type { ConnectedNode } from '../../../cluster/node-service/client.ts';
+import {
+  type ConnectedNode,
+  type NodeClient,
+  SHORT_DEADLINE,
+} from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
@@ -22,6 +26,12 @@ export interface HostNodes {
   readonly nodes: readonly InspectedNode[];
   /** Whether a live run has started since the host was last configured. */
   readonly isLive: boolean;
+}
+
+/** A node service that is likely to be at an address. Trying it first saves the connection that finds no host. */
+export interface ExpectedNode {
+  /** A client to use, which is left open. Without it, a new one connects. */
+  readonly client?: NodeClient;
 }
 
 /** Callbacks for the events of a followed host. */
@@ -56,13 +66,13 @@ const MAX_BACKOFF_MS = 5000;
  * Watches the host or node service at an address or a URL and reports its events until the signal aborts. It uses
  * a single connection, and reconnects when that connection fails.
  *
- * @param expectsNode whether to try it as a node service first, which saves the connection that finds no host
+ * @param expected what to try before the address is called as a host
  */
 export async function followHost(
   address: string,
   identity: Identity,
   events: HostEvents,
-  expectsNode: boolean,
+  expected: ExpectedNode | null,
   signal: AbortSignal,
 ): Promise<void> {
   let pause = INITIAL_BACKOFF_MS;
@@ -71,19 +81,24 @@ export async function followHost(
     events.onProblem(null);
   };
 
-  /** Follows the node service at the address. */
-  async function followNode(hostError?: unknown): Promise<void> {
+  async function findNode(hostError?: unknown): Promise<ConnectedNode> {
     const settings = { hostError, variable: TOKEN_VARIABLE, signal };
-    const [node] = await findNodeServices([address], identity, settings);
-    answered();
-    await events.followNode(node);
+    return (await findNodeServices([address], identity, settings))[0];
   }
 
-  // The loop reports the failure, in the words that fit both kinds of server.
-  if (expectsNode) await followNode().catch(() => {});
-  while (!signal.aborted) {
+  async function findExpected({ client }: ExpectedNode): Promise<ConnectedNode> {
+    if (client === undefined) return findNode();
+    const { node } = await client.inspectNode({}, SHORT_DEADLINE);
+    return { address, client: { ...client, close() {} }, state: node! };
+  }
+
+  // The loop reports a failure, in words that fit both kinds of server.
+  let found = expected && (await findExpected(expected).catch(() => null));
+  for (; found !== null || !signal.aborted; found = null) {
     try {
-      await connect(address, identity, { ...events, answered }, signal).catch(followNode);
+      found ??= await connect(address, identity, { ...events, answered }, signal).catch(findNode);
+      answered();
+      await events.followNode(found);
     } catch (error) {
       if (signal.aborted) return;
       events.onProblem(render(errorText(error), spellFlag));

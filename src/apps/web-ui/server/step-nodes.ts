@@ -7,9 +7,10 @@ import type {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quoted } from '../../../base/text/index.ts';
 import type { NodeClient } from '../../../cluster/node-service/client.ts';
+import { assessAgreement } from '../../../cluster/node-service/state.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { failedPrecondition, invalid } from './stored/rpc-errors.ts';
-import { type NodePoller, withoutDownNodes } from './watched-nodes.ts';
+import type { NodePoller } from './watched-nodes.ts';
 
 /** What a step did, and the state in which it left the nodes. */
 export type StepResult = MessageInitShape<typeof StepNodesResponseSchema>;
@@ -36,12 +37,7 @@ export async function stepNodes(
       });
     }
   });
-  const { nodes, graph: { sources = [], targets = [] } = {} } = withoutDownNodes(report);
-  return {
-    problems,
-    agree: nodes.every(({ value }) => value === nodes[0].value),
-    isSettled: sources.every((source, edge) => nodes[source].value === nodes[targets[edge]].value),
-  };
+  return { problems, ...assessAgreement(report.nodes, report.isDown) };
 }
 
 function selectClients(

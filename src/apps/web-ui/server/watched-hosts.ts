@@ -139,6 +139,7 @@ function followAll(
 
   /** Begins to follow an address. Resolves when it has answered or failed, or has taken too long to wait for. */
   function follow(address: string): Promise<void> {
+    const client = clients?.get(address);
     const tried = Promise.withResolvers<void>();
     const timer = setTimeout(tried.resolve, SLOW_CONNECTION_MS);
     void followHost(
@@ -169,21 +170,14 @@ function followAll(
           tried.resolve();
         },
       },
-      knownNodes.states.size > 0,
+      client !== undefined || knownNodes.states.size > 0 ? { client } : null,
       controller.signal,
     );
     return tried.promise.finally(() => clearTimeout(timer));
   }
 
   const limit = pLimit(CONCURRENT_CONNECTIONS);
-  async function connect(address: string): Promise<void> {
-    if (!controller.signal.aborted) await limit(follow, address);
-  }
-  for (const address of addresses) {
-    const client = clients?.get(address);
-    if (client === undefined) void connect(address);
-    else followShared(address, client, poller).catch(() => connect(address));
-  }
+  for (const address of addresses) void limit(follow, address);
   controller.signal.addEventListener('abort', () => limit.clearQueue());
 
   return {
@@ -195,16 +189,4 @@ function followAll(
     ],
     end: () => controller.abort(),
   };
-}
-
-/** Polls a node with a runner's client, until it fails. */
-async function followShared(
-  address: string,
-  shared: NodeClient,
-  poller: NodePoller,
-): Promise<void> {
-  // A shorter deadline than the runner's could end the stream that its runs use.
-  const client = { ...shared, inspectNode: () => shared.inspectNode({}), close() {} };
-  const { node } = await client.inspectNode();
-  await poller.follow({ address, client, state: node! });
 }

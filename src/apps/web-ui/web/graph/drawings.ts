@@ -67,6 +67,8 @@ export function createDrawings(
   let cutOff: Uint8Array | undefined;
   let cuts = listCuts(picture, cutOff);
 
+  const place = (node: number) => locateNode(renderer, node);
+
   /** Returns the nodes in the viewport, or an empty list if there are too many to label. */
   function namedDiscs(): NamedDisc[] {
     const { width, height } = renderer.getDimensions();
@@ -81,7 +83,7 @@ export function createDrawings(
       const isBeside = labelsAll || hasNode(style.paint.affected?.down, node);
       const color = isBeside ? null : nodeColor(style.colors, style.paint, node);
       const radius = renderer.scaleSize(data.size);
-      const { radius: halo } = locateNode(renderer, node);
+      const { radius: halo } = place(node);
       const disc = { node, x, y, radius, reach: halo, name, color };
       if (marked.includes(node)) visible.unshift({ ...disc, reach: halo + RING_GAP });
       else visible.push(disc);
@@ -94,15 +96,18 @@ export function createDrawings(
     const { width, height } = renderer.getDimensions();
     const size = { width, height: Math.max(0, height - footroom) };
     areNamesShown = discs.length > 0;
+    const { exchange } = marks;
+    const arrow = exchange
+      ? ([place(exchange.initiator), place(exchange.partner)] as const)
+      : undefined;
     const write = (context: CanvasRenderingContext2D): void => {
-      named = drawNames(context, discs, size, theme());
+      named = drawNames(context, discs, size, theme(), arrow);
     };
     named = new Set();
     names.draw(areNamesShown ? write : null);
   }
 
   function drawLit(): void {
-    const place = (node: number) => locateNode(renderer, node);
     lit.draw(
       flashes.length === 0 ? null : (context) => drawFlashes(context, flashes, theme(), place),
     );
@@ -136,7 +141,6 @@ export function createDrawings(
       cutOff = style.paint.affected?.cutOff;
       cuts = listCuts(picture, cutOff);
     }
-    const place = (node: number) => locateNode(renderer, node);
     partition.draw(cuts.length === 0 ? null : (context) => drawCuts(context, cuts, theme(), place));
   }
 

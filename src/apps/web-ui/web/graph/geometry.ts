@@ -104,7 +104,7 @@ export const FOOTROOM = 44;
 export function computeViewBox({ x, y }: NodePositions, height: number, headroom: number) {
   const [left, right] = computeBounds(x);
   const [top, bottom] = computeBounds(y);
-  const above = Math.min(0.3, headroom / Math.max(1, height));
+  const above = Math.min(0.4, headroom / Math.max(1, height));
   const below = headroom > 0 ? FOOTROOM / Math.max(1, height) : 0;
   const perShare = (bottom - top) / Math.max(0.2, 1 - above - below);
   const box: { x: [number, number]; y: [number, number] } = {

@@ -35,6 +35,7 @@ const SIDES = [
  * free.
  *
  * @param discs the visible nodes, most important first
+ * @param arrow the ends of an arrow that names must keep clear of, if there is one
  * @returns the nodes whose names were drawn
  */
 export function drawNames(
@@ -42,6 +43,7 @@ export function drawNames(
   discs: readonly NamedDisc[],
   { width, height }: { readonly width: number; readonly height: number },
   { text, ground }: GraphTheme,
+  arrow?: readonly [Coordinates, Coordinates],
 ): Set<number> {
   const columns = Math.ceil(width / CELL) + 1;
   const taken = new Uint8Array(columns * (Math.ceil(height / CELL) + 1));
@@ -63,6 +65,7 @@ export function drawNames(
   for (const { x, y, reach } of discs) {
     cells(x - CORE * reach, y - CORE * reach, x + CORE * reach, y + CORE * reach, true);
   }
+  for (const { x, y } of arrow ? listPoints(...arrow) : []) cells(x - 2, y - 2, x + 2, y + 2, true);
   const family = getFontFamily(context);
   context.textAlign = 'center';
   context.textBaseline = 'middle';
@@ -107,6 +110,15 @@ export function drawNames(
 
   const named = discs.filter((disc) => writeInside(disc) || writeBeside(disc));
   return new Set(named.map(({ node }) => node));
+}
+
+/** Lists points on a line, about a cell apart. */
+function listPoints(from: Coordinates, to: Coordinates): Coordinates[] {
+  const length = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / CELL);
+  return Array.from({ length }, (_, point) => ({
+    x: from.x + ((to.x - from.x) * point) / length,
+    y: from.y + ((to.y - from.y) * point) / length,
+  }));
 }
 
 /** Returns the font family that the canvas inherits from the page. */

@@ -3416,7 +3416,7 @@ export type StepNodesResponse = Message<"gossip.v1.StepNodesResponse"> & {
   agree: boolean;
 
   /**
-   * Whether each of them has the same value as its neighbors among them, so that their exchanges change nothing more.
+   * Whether they agree, or each of them has the value of all its neighbors that are not known to be down.
    *
    * @generated from field: bool is_settled = 3;
    */

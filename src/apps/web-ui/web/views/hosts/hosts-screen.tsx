@@ -55,6 +55,7 @@ export function HostsScreen({ picture, history, problems, params, children }: Ho
       picture={picture}
       track={shown.isMean ? withoutTolerance(track, history) : track}
       subtitle="on hosts"
+      communities={picture.communities}
       selected={selected}
       panel={panel}
       problems={problems}

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasNode } from '../../../replay/affected.ts';
 import { JUST_NOW } from '../../graph/paint.ts';
-import { listNeighbors, toTrack } from './node-states.ts';
+import { listNeighbors, listProblems, toTrack } from './node-states.ts';
 
 /** A report of the nodes a, b, c and so on. Each has its history, and fields that differ from the defaults. */
 function report(...states) {
@@ -58,7 +58,7 @@ test('a node that is down counts neither for the minimum nor for the share', () 
 
 test('names only a run and a round that all nodes report', () => {
   const textOf = (more) => toTrack({ report: report([[3]], [[3], more]), before: null }).text;
-  assert.is(textOf({ repetition: 5 }), 'in different runs: 2 of 2 nodes hold 3');
+  assert.is(textOf({ repetition: 5 }), 'different run numbers, round 0: 2 of 2 nodes hold 3');
   assert.is(textOf({ turns: undefined }), 'run 4: 2 of 2 nodes hold 3');
 });
 
@@ -71,6 +71,15 @@ test('neighbors that are down or not watched keep their probability', () => {
     { name: 'x', node: -1, weight: 3, chance: 0.75, note: 'not seen' },
     { name: 'b', node: 1, weight: 1, chance: 0.25, note: 'down' },
   ]);
+});
+
+test('the nodes cannot agree only if the nodes between them are known to be down', () => {
+  const via = (name, more) => ({ neighbors: [{ name }], problem: '', ...more });
+  const path = (name, middle) =>
+    report([[3], via(name)], [[3], via('a', middle)], [[8], via(name)]);
+  assert.match(listProblems(path('b', { down: true })).join(), 'cannot all agree');
+  assert.equal(listProblems(path('b')), []);
+  assert.equal(listProblems(path('unseen', { down: true })), []);
 });
 
 test.run();

@@ -2,7 +2,7 @@
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { pickProbabilities } from '../../../../../cluster/node-service/state.ts';
+import { assessAgreement, pickProbabilities } from '../../../../../cluster/node-service/state.ts';
 import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import type { Flash } from '../../graph/flashes.ts';
@@ -103,10 +103,20 @@ function describeNodes(
 
 /** Names the run of the nodes, and the last round in which all of them have had their turn. */
 function describePosition(up: readonly NodeState[]): string {
-  if (!up.every((state) => isSameRun(state, up[0]))) return 'in different runs';
-  const run = `run ${count(up[0].repetition)}`;
+  const areInStep = up.every((state) => isSameRun(state, up[0]));
+  const run = areInStep ? `run ${count(up[0].repetition)}` : 'different run numbers';
   if (up.some(({ turns }) => turns === undefined)) return run;
   return `${run}, round ${count(computeBounds(up.map(({ turns }) => turns!))[0])}`;
+}
+
+/** Says if the nodes that answer cannot agree, and lists their latest failed exchanges. */
+export function listProblems({ nodes, isDown }: WatchedNodes): string[] {
+  const { agree, isSettled } = assessAgreement(nodes, isDown);
+  const failed = nodes.flatMap(({ problem }, node) =>
+    isDown[node] || problem === '' ? [] : problem,
+  );
+  if (agree || !isSettled) return failed;
+  return ['the nodes cannot all agree, because those that answer are not all connected', ...failed];
 }
 
 /** Names the algorithm of the nodes, or counts them if there are several. */

@@ -20,6 +20,8 @@ interface ScreenProps {
   readonly subtitle: string;
   /** The table's heading for the nodes that hold `track.shown.final`. */
   readonly heldName?: string;
+  /** The community of each node, to show as areas. */
+  readonly communities?: ArrayLike<number>;
   readonly selected: number | null;
   readonly panel: PanelState;
   readonly problems: readonly string[];
@@ -48,7 +50,7 @@ export function Screen(props: ScreenProps) {
           <Stage
             picture={picture}
             track={track}
-            communities={null}
+            communities={props.communities ?? null}
             selected={selected}
             onSelect={panel.select}
             centerOn={panel.found}

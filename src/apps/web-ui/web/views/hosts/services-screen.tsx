@@ -8,7 +8,13 @@ import { goTo, linkWith } from '../../place.ts';
 import { Neighbors, NodeSection } from '../run/panel/node-section.tsx';
 import { percent } from '../run/panel/nodes.ts';
 import { usePanel } from '../run/panel/use-panel.ts';
-import { describeAlgorithms, listNeighbors, type Services, toTrack } from './node-states.ts';
+import {
+  describeAlgorithms,
+  listNeighbors,
+  listProblems,
+  type Services,
+  toTrack,
+} from './node-states.ts';
 import { Screen } from './screen.tsx';
 import { StepControls } from './step-controls.tsx';
 import { useSteps } from './use-steps.ts';
@@ -34,7 +40,6 @@ export function ServicesScreen({ services, problems, params, children }: Service
   });
   const track = useMemo(() => toTrack(services), [services]);
   const steps = useSteps(report);
-  const failedExchanges = nodes.flatMap(({ problem }, node) => (isDown[node] ? [] : problem || []));
   return (
     <Screen
       picture={graph!}
@@ -43,7 +48,7 @@ export function ServicesScreen({ services, problems, params, children }: Service
       heldName="Minimum"
       selected={selected}
       panel={panel}
-      problems={[...steps.problems, ...problems, ...failedExchanges]}
+      problems={[...steps.problems, ...problems, ...listProblems(report)]}
       controls={<StepControls steps={steps} />}
     >
       {children}

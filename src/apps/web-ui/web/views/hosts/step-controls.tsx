@@ -28,6 +28,9 @@ export function StepControls({ steps }: { steps: Steps }) {
       >
         Reset nodes
       </button>
+      <span class="quiet" role="status">
+        {steps.isSlow && 'Waiting for the nodes…'}
+      </span>
       {steps.asksForToken && (
         <form onSubmit={(event) => event.preventDefault()}>
           <TokenInput purpose="to step the nodes" onChange={steps.onToken} />

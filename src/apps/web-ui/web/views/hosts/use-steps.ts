@@ -9,6 +9,7 @@ import type {
 import { useClient } from '../../calls/client.ts';
 import { storedToken, tokenHeaders } from '../../calls/token.ts';
 import { errorText } from '../../calls/use-request.ts';
+import { useSettled } from '../../use-settled.ts';
 
 type Step = MessageInitShape<typeof StepNodesRequestSchema>['step'];
 
@@ -20,6 +21,8 @@ export interface Steps {
   /** Whether to ask the visitor for the server's token. */
   readonly asksForToken: boolean;
   readonly onToken: (token: string) => void;
+  /** Whether a step is taking long. */
+  readonly isSlow: boolean;
   /** What went wrong in the latest step. */
   readonly problems: readonly string[];
   /** Whether rounds follow each other until they can change nothing more. */
@@ -31,18 +34,34 @@ export interface Steps {
 
 /** The pause between two rounds that play, in milliseconds. */
 const PAUSE_MS = 900;
-const SPLIT =
-  'the nodes cannot all agree: each has the value of its neighbors, but the nodes that answer are not all connected';
+/** A step that takes longer than this many milliseconds is announced. */
+const SLOW_MS = 1000;
 
 /** Sends the visitor's steps to the server. Their effects arrive with the next report. */
-export function useSteps({ readOnlyReason, needsToken }: WatchedNodes): Steps {
+export function useSteps({ readOnlyReason, needsToken, isDown }: WatchedNodes): Steps {
   const client = useClient();
   const [token, setToken] = useState(storedToken);
   const [isTokenMissing, setTokenMissing] = useState(token === '');
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [isPlaying, setPlaying] = useState(false);
+  const [pending, setPending] = useState(0);
+  const isSlow = useSettled(pending > 0, SLOW_MS) && pending > 0;
+  // A call that failed is out of date once the report says which nodes are down.
+  useEffect(() => setProblems([]), [isDown.join()]);
+  useEffect(() => {
+    // A link can bring the token while the view is open.
+    const read = (): void => {
+      if (storedToken() === token) return;
+      setToken(storedToken());
+      setTokenMissing(false);
+      setProblems([]);
+    };
+    addEventListener('hashchange', read);
+    return () => removeEventListener('hashchange', read);
+  }, [token]);
 
   async function send(step: Step): Promise<StepNodesResponse | null> {
+    setPending((count) => count + 1);
     try {
       const response = await client.stepNodes({ step }, { headers: tokenHeaders() });
       setProblems(response.problems);
@@ -53,6 +72,8 @@ export function useSteps({ readOnlyReason, needsToken }: WatchedNodes): Steps {
       setProblems([isRejected ? 'the server has another token' : errorText(error)]);
       if (isRejected) setTokenMissing(true);
       return null;
+    } finally {
+      setPending((count) => count - 1);
     }
   }
 
@@ -64,7 +85,6 @@ export function useSteps({ readOnlyReason, needsToken }: WatchedNodes): Steps {
       const response = await send({ case: 'round', value: true });
       if (isOver) return;
       if (response !== null && !response.isSettled) return void setTimeout(play, PAUSE_MS);
-      if (response?.agree === false) setProblems([SPLIT]);
       setPlaying(false);
     }
     void play();
@@ -78,6 +98,7 @@ export function useSteps({ readOnlyReason, needsToken }: WatchedNodes): Steps {
     readOnlyReason,
     asksForToken: readOnlyReason === '' && needsToken && isTokenMissing,
     onToken: setToken,
+    isSlow,
     problems,
     isPlaying,
     togglePlay: () => setPlaying(!isPlaying),
