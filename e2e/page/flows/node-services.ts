@@ -56,6 +56,8 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       if (!(await canvas!.evaluate((element) => element.isConnected)))
         wrong.push('a new value or a stop has reset the graph, and with it the zoom');
       await ann.controller.gossip();
+      await page.getByText('the nodes cannot all agree').waitFor();
+      await page.getByText('1 more problem').click();
       await page.getByText('ann got no answer from bob').waitFor();
       await page.getByRole('status').getByText(`127.0.0.1:${bob.port}`).waitFor();
 
@@ -70,6 +72,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       nodes.push(await serveNode({ ...PATH[1], ...shared, port: bob.port }, '127.0.0.1'));
       await showsBob('30');
       await showsMoment(page, /1 of 3 nodes hold 10\s*$/);
+      await page.getByText('the nodes cannot all agree').waitFor({ state: 'detached' });
       return wrong;
     });
   } finally {
