@@ -131,8 +131,9 @@ test('verify reports the lines that runs.csv lacks', async () => {
   assert.not.match(stdout, 'undefined');
 });
 
-test('warns if the order of lines decides the order of nodes', async () => {
-  assert.match((await run(`${CASES}/line-order.txt`)).stderr, 'order-nodes');
+test('says before a ranking that the order of lines decides the order of nodes', async () => {
+  const { stderr } = await run(`${CASES}/line-order.txt`, '--algorithm', 'default,default_memory');
+  assert.match(stderr, 'order-nodes');
 });
 
 test('an export rejects an unknown graph and a missing folder', async () => {
