@@ -11,8 +11,8 @@ import { drawNames, type NamedDisc, shortName } from './names.ts';
 import { drawMarks, locateNode, type Marks, RING_GAP } from './overlay.ts';
 
 /**
- * The 2D canvas layers around the nodes. Community areas, cut edges and flashes are drawn below the nodes; names, messages and
- * highlights are drawn above them.
+ * The 2D canvas layers around the nodes. Community areas, cut edges and flashes are drawn below the nodes; names,
+ * messages and highlights are drawn above them.
  */
 interface Drawings {
   /** Redraws all layers, as needed after the camera has moved. */

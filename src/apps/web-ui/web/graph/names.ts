@@ -1,5 +1,5 @@
 import type { Coordinates } from 'sigma/types';
-import type { Color } from '../../../../simulation/pictures/colors.ts';
+import { type Color, isLight } from '../../../../simulation/pictures/colors.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
 /** A node that is visible in the viewport. */
@@ -76,9 +76,7 @@ export function drawNames(
     context.font = `600 ${Math.min(FONT_SIZE + 1, Math.max(10, radius))}px ${family}`;
     if (color === null || radius < 8 || context.measureText(name).width > 1.6 * radius)
       return false;
-    // The luminance decides between dark and light text.
-    const isLight = 0.3 * color[0] + 0.59 * color[1] + 0.11 * color[2] > 135;
-    context.fillStyle = isLight ? 'rgb(16, 20, 28)' : 'rgb(255, 255, 255)';
+    context.fillStyle = isLight(color) ? 'rgb(16, 20, 28)' : 'rgb(255, 255, 255)';
     context.fillText(name, x, y + 0.5);
     return true;
   }
