@@ -5,6 +5,7 @@ import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import type { NodeClient } from '../node-service/client.ts';
+import { indexNames } from '../node-service/state.ts';
 import type { DrivenNode } from './simulation.ts';
 import { takeTurns } from './turns.ts';
 
@@ -37,7 +38,7 @@ export function createNodeGroup(
 ): NodeGroup {
   const nodes = connected.map(({ client }) => client);
   const areCheckable = start.length === nodes.length;
-  const indexByName = new Map(start.map(({ name }, index) => [name, index]));
+  const indexByName = indexNames(start);
   // What nodes say about their partners is of use only if each has a distinct name.
   if (indexByName.size < nodes.length) indexByName.clear();
   let round = 0;

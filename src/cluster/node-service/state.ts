@@ -12,6 +12,11 @@ export function describeHistory({ history, participations }: NodeState): string 
   return [...(history.length > participations ? [] : ['…']), ...history].join(', ');
 }
 
+/** Returns the index of each node by its name. Of nodes with the same name, the last one counts. */
+export function indexNames(nodes: readonly NodeState[]): Map<string, number> {
+  return new Map(nodes.map(({ name }, index) => [name, index]));
+}
+
 /**
  * Says whether the nodes that are up have the same value. They are settled if they do, or if nodes that are down keep
  * them from it. A neighbor that is not among `nodes` may still pass values on.
@@ -21,7 +26,7 @@ export function assessAgreement(
   isDown: readonly boolean[],
 ): { agree: boolean; isSettled: boolean } {
   const up = nodes.filter((_, node) => !isDown[node]);
-  const indexes = new Map(nodes.map(({ name }, node) => [name, node]));
+  const indexes = indexNames(nodes);
   const isStable = ({ value, neighbors }: NodeState): boolean =>
     neighbors.every(({ name }) => {
       const neighbor = indexes.get(name);

@@ -13,6 +13,7 @@ import {
   type NodeClient,
   SHORT_DEADLINE,
 } from '../../../cluster/node-service/client.ts';
+import { indexNames } from '../../../cluster/node-service/state.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
 import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { HostsGraph } from './host-graph.ts';
@@ -201,7 +202,7 @@ export function withoutDownNodes({ nodes, graph, addresses, isDown }: WatchedNod
 
 function buildNodesGraph(nodes: readonly NodeState[]): HostsGraph {
   const names = nodes.map(({ name }) => name);
-  const indexes = new Map(names.map((name, index) => [name, index]));
+  const indexes = indexNames(nodes);
   const sources: number[] = [];
   const targets: number[] = [];
   for (const [node, { neighbors }] of nodes.entries()) {

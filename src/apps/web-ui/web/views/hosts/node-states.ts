@@ -2,13 +2,18 @@
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { assessAgreement, pickProbabilities } from '../../../../../cluster/node-service/state.ts';
+import {
+  assessAgreement,
+  indexNames,
+  pickProbabilities,
+} from '../../../../../cluster/node-service/state.ts';
+import { formsRumor, markReceived } from '../../../../../simulation/pictures/paint.ts';
 import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import type { Flash } from '../../graph/flashes.ts';
 import { computeBounds } from '../../graph/geometry.ts';
 import { shortName } from '../../graph/names.ts';
-import { computePaint, JUST_NOW } from '../../graph/paint.ts';
+import { computePaint } from '../../graph/paint.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 
 /** The latest report of node services, which has at least one node, and the one before. */
@@ -25,16 +30,16 @@ export function toTrack({ report, before }: Services): StageTrack {
   const up = nodes.filter((_, node) => !isDown[node]);
   const values = Float64Array.from(nodes, ({ value }) => value);
   const [minimum, maximum] = computeBounds((up.length > 0 ? up : nodes).map(({ value }) => value));
-  const seen = new Set(nodes.flatMap(({ history }) => history));
-  const [low, high] = computeBounds([...seen]);
+  const seen = [...new Set(nodes.flatMap(({ history }) => history))];
+  const [low, high] = computeBounds(seen);
   const scale = { low, high };
   const paint = computePaint(values, scale, minimum);
-  for (const [node, state] of nodes.entries()) {
+  for (const node of nodes.keys()) if (isDown[node]) paint.held[node] = 0;
+  // Without an earlier state of the same run, it is unknown when a node got the minimum.
+  markReceived(paint.held, (node) => {
     const last = previous[node];
-    if (isDown[node]) paint.held[node] = 0;
-    else if (state.value === minimum && last && isSameRun(last, state) && last.value > minimum)
-      paint.held[node] = JUST_NOW;
-  }
+    return last === undefined || !isSameRun(last, nodes[node]) || last.value <= minimum;
+  });
   const holding = up.filter(({ value }) => value === minimum).length;
   const none = new Uint8Array();
   const down = createSet((node) => isDown[node], nodes.length);
@@ -45,7 +50,7 @@ export function toTrack({ report, before }: Services): StageTrack {
   return {
     shown: {
       values,
-      paint: { ...paint, affected, isRumor: seen.size === 2 && low === minimum },
+      paint: { ...paint, affected, isRumor: formsRumor(seen, false) && low === minimum },
       scale,
       final: minimum,
       isMean: false,
@@ -147,8 +152,4 @@ export function listNeighbors({ nodes, isDown }: WatchedNodes, of: number): Neig
     return { name, node, weight, chance: chances[slot], note };
   });
   return rows.sort((a, b) => b.chance - a.chance);
-}
-
-function indexNames(nodes: readonly NodeState[]): Map<string, number> {
-  return new Map(nodes.map(({ name }, index) => [name, index]));
 }
