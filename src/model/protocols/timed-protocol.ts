@@ -358,6 +358,8 @@ export interface MembershipProtocol<
   readonly membership: MembershipDeclaration;
   /** The maximum payload of an item, in bytes. Default: unlimited. */
   readonly mostItemBytes?: number;
+  /** The presets whose real software sends over TCP what the protocol sends as datagrams. An MTU does not split these. */
+  readonly tcpPresets?: readonly string[];
   /** Maps boolean parameters to the declarations that hold while they are true. */
   readonly whenEnabled?: { readonly [Name in keyof Values]?: Variant };
   /**

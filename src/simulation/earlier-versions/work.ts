@@ -10,7 +10,8 @@ import {
 import type { SimulationSpec } from '../../model/settings.ts';
 import { withRolloutSizes } from '../plan/model/fault-times.ts';
 import { resolveReadInterval } from '../plan/model/read-interval.ts';
-import { inferTimedKind, withTime } from '../plan/model/time-settings.ts';
+import { withTime } from '../plan/model/time-settings.ts';
+import { inferTimedKind } from '../plan/model/timed-kind.ts';
 import {
   maxDefaults,
   resolveItemCount,

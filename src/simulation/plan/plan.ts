@@ -40,12 +40,8 @@ import { listExecutions, withoutAliases } from './model/executions.ts';
 import { withRolloutSizes } from './model/fault-times.ts';
 import { isWithoutEffect, withoutSameAddress } from './model/faults.ts';
 import { resolveReadInterval } from './model/read-interval.ts';
-import {
-  createTimeSettings,
-  inferModeWith,
-  inferTimedKind,
-  withTime,
-} from './model/time-settings.ts';
+import { createTimeSettings, inferModeWith, withTime } from './model/time-settings.ts';
+import { inferTimedKind } from './model/timed-kind.ts';
 import { canBeCutOff, resolveUntil } from './model/until.ts';
 import { collectNotices } from './notices.ts';
 import {

@@ -3,22 +3,14 @@
  * simulations.
  */
 
-import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
-import {
-  checkFault,
-  hasNewAddress,
-  isAmnesia,
-  isLeave,
-  listFaults,
-} from '../../../model/faults/fault-list.ts';
+import { checkFault, hasNewAddress, listFaults } from '../../../model/faults/fault-list.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
-import { isPolled } from '../../../model/protocols/polled-protocol.ts';
 import { isProgram } from '../../../model/protocols/program-context.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
-import { storeDescription } from '../../../model/protocols/stored-description.ts';
 import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
 import {
@@ -33,14 +25,11 @@ import type { LoadedStrategy, Parameters } from '../../../model/strategies/index
 import {
   DEFAULT_ITEM_BYTES,
   DEFAULT_PERIODS,
-  hasWindow,
   type Latency,
   MAX_LIVE_MESSAGE_BYTES,
   MAX_TIME_MICROS,
   type TimeSettings,
 } from '../../../model/time/settings.ts';
-import { isReservedColumn } from '../../record/describe-runs.ts';
-import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
 import {
   ADDED_PARAMETERS,
@@ -48,17 +37,10 @@ import {
   hasFormerWindows,
   hasLateResets,
   hasRandomPhases,
-  hasUplinks,
 } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './fault-times.ts';
-import {
-  latestFault,
-  mergeVariants,
-  resolveProtocolDefaults,
-  resolveWorkload,
-  specError,
-} from './workload.ts';
+import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
 
 interface Planned {
   readonly spec: SimulationSpec;
@@ -334,58 +316,4 @@ export function createTimeSettings(
     ...(isProgram(protocol) &&
       rules < CORRECTIONS.programs.revision && { hasFormerPrograms: true }),
   };
-}
-
-/**
- * Returns the `TimedKind` of a planned timed spec, which determines its outcome columns.
- *
- * @throws GossipError `input` if one of the protocol's counters has the same name as another column
- */
-export function inferTimedKind(spec: SimulationSpec, loaded: LoadedProtocol): TimedKind {
-  const { protocol, file, sha256 } = loaded;
-  const isBroadcast = isTimedProtocol(protocol);
-  const { kinds = [] } = isBroadcast ? protocol : {};
-  const {
-    counters = {},
-    peakCounters = [],
-    supersedes,
-  } = isBroadcast ? mergeVariants(loaded, spec) : {};
-  const { membership } = isMembership(protocol) ? protocol : {};
-  const taken = Object.keys(counters).find((name) => isReservedColumn(name, !!membership, spec));
-  if (taken !== undefined) {
-    throw inputError(
-      `${file}: the counter ${taken} has the same name as another result column: rename the counter`,
-    );
-  }
-  // The item size does not matter here: even with small items, a protocol can send messages that are large enough to be
-  // limited by a congestion window.
-  const hasWindows = isBroadcast && hasWindow(spec.streams) && !spec.live;
-  const hasRegions = spec.regions !== undefined;
-  // Only custom protocols store a description. Built-in protocols use their current description when results are read.
-  const description = isBroadcast && sha256 !== null && storeDescription(protocol, spec.preset);
-  return withAddedOutcomes({
-    isBroadcast,
-    isMean: spec.aggregate === 'mean',
-    hasRegions,
-    ...(membership && { views: membership.views }),
-    ...(spec.items === 0 && { isWithoutItems: true }),
-    ...(spec.live && { isLive: true }),
-    // Some protocols had a counter called `backlog_bytes` before the built-in outcome of that name existed. Such a
-    // counter keeps its column, and the built-in outcome is omitted.
-    ...((hasUplinks(spec) || hasWindows) && !('backlog_bytes' in counters) && { hasBacklog: true }),
-    ...(supersedes &&
-      spec.items! > 1 &&
-      !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
-    ...(spec.deadline && { hasDeadline: true }),
-    ...(membership && listFaults(spec.faults).some(isLeave) && { hasLeaves: true }),
-    ...(isPolled(protocol) &&
-      !spec.live &&
-      spec.items! > 0 &&
-      listFaults(spec.faults).some(isAmnesia) && { hasForgetting: true }),
-    ...(CORRECTIONS.survivors.affects({ spec }) && { hasReturns: true }),
-    kinds,
-    counters,
-    ...(peakCounters.length > 0 && { peakCounters }),
-    ...(description && { description }),
-  });
 }

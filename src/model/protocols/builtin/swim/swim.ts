@@ -66,6 +66,7 @@ export default {
     "memberlist's protocol: a node probes the other members in turn, and gossips about who is alive",
   ...SETTINGS,
   membership: { views: 'full', bytesPerMember: 6, supersedes: true, addresses: true },
+  tcpPresets: ['mimir'],
   whenEnabled: {
     // memberlist's maxUserMsgBytes is the limit.
     broadcasts: {
