@@ -2,14 +2,15 @@
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
-// final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1 or
-// pictures-2.
+// final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
+// pictures-2, rules-9, rules-10, sweeps-9 or rollout-study.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
+  CHANGED_AFTER_RULES_9,
   CORRECTED,
   CORRECTED_STREAMS,
   EXACT_ROLLOUTS,
@@ -20,6 +21,7 @@ import {
   RETURNS,
   SCHEDULE,
   SCHEDULED_RESETS,
+  SWEEPS_OF_RULES_9,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
 } from '../../src/apps/cli/across-commands/corrected.fixture.ts';
@@ -42,6 +44,10 @@ try {
   else if (process.argv[4] === 'membership') makeMembership();
   else if (process.argv[4] === 'live') makeLive();
   else if (process.argv[4] === 'imports') makeWithImports();
+  else if (['rules-9', 'rules-10'].includes(process.argv[4]))
+    makeCorrected(process.argv[4], CHANGED_AFTER_RULES_9);
+  else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
+  else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
   else if (process.argv[4]?.endsWith('window')) makeCorrected(process.argv[4], CORRECTED_STREAMS);
   else if (process.argv[4] === 'study') makeStudy('blocks.yaml');

@@ -65,6 +65,28 @@ export const FORMER_SWEEPS: Readonly<Record<string, string>> = {
 export const EXACT_ROLLOUTS =
   '--nodes 8 --repetitions 2 --protocol flood,swim --rolling-restart 6@50s:wait=0s --rolling-restart 0';
 
+const FEW = '--nodes 4 --repetitions 2';
+const LARGE_ITEMS = '--items 3 --item-size 20kB --loss 0.1';
+
+/**
+ * The flags of simulations that changed after commit 143359ad. It began a rollout at an exact time, split the packets of
+ * the preset mimir, and ignored the grace period of a leave in its defaults.
+ */
+export const CHANGED_AFTER_RULES_9: Readonly<Record<string, string>> = {
+  rollout: `${FEW} --protocol swim --rolling-restart all@2s:down=1s:wait=2s`,
+  exchange: `${FEW} --latency 50ms --rolling-restart all@0s:down=1s:wait=0s`,
+  mimir: `${FEW} --protocol swim --preset mimir --mtu 1500B ${LARGE_ITEMS}`,
+  grace: `${FEW} --protocol swim --leave 1@10s:grace=90s`,
+};
+
+/** The same for sweeps. In `first-batch-items`, only the default duration of the second row has changed. */
+export const SWEEPS_OF_RULES_9: Readonly<Record<string, string>> = {
+  'first-batch': `${FEW} --protocol flood,swim --rolling-restart 3@52s:wait=0s`,
+  'first-batch-items': `${FEW} --protocol flood,swim --items 2 --rolling-restart 3@1s:wait=0s`,
+  'shared-mtu': `${FEW} --protocol swim,scuttlebutt --preset mimir,quickwit ${LARGE_ITEMS}`,
+  grace: `${FEW} --protocol flood,swim --leave 1@10s:grace=90s`,
+};
+
 /** The flags of simulations whose nodes return. Commit 753e9477 did not record `delivered_to_survivors` for them. */
 export const RETURNS: Readonly<Record<string, string>> = {
   restart: `${COMMON} --protocol gossipsub --source 0 --items 10 --duration 2min --restart name=3@1s-60s`,
