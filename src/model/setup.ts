@@ -201,7 +201,12 @@ const faults = z.strictObject({
       until: delay.optional(),
       grace: delay.optional(),
       rollout: z
-        .strictObject({ batch: count.min(1), interval: count, stagger: delay.optional() })
+        .strictObject({
+          batch: count.min(1),
+          interval: count,
+          stagger: delay.optional(),
+          staggersFirst: z.literal(true).optional(),
+        })
         .optional(),
     }),
   ),

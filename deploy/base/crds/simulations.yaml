@@ -1001,7 +1001,7 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         stagger:
-                          description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
+                          description: "the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: 1s)"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
@@ -1582,7 +1582,7 @@ spec:
                                 maxLength: 1000
                                 x-kubernetes-int-or-string: true
                               stagger:
-                                description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
+                                description: "the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: 1s)"
                                 minimum: -9007199254740991
                                 maximum: 9007199254740991
                                 maxLength: 1000

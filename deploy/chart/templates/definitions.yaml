@@ -1093,7 +1093,7 @@ spec:
                           minimum: 0
                           type: number
                         stagger:
-                          description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
+                          description: "the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: 1s)"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
@@ -1622,7 +1622,7 @@ spec:
                                 minimum: 0
                                 type: number
                               stagger:
-                                description: "the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s)"
+                                description: "the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: 1s)"
                                 maxLength: 1000
                                 maximum: 9007199254740991
                                 minimum: -9007199254740991

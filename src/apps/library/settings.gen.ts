@@ -234,7 +234,7 @@ export interface SettingOptions {
       readonly down?: number | string;
       /** the time from the start of one batch until the next batch stops, or begins to leave */
       readonly wait?: number | string;
-      /** the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s) */
+      /** the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: 1s) */
       readonly stagger?: number | string;
       /** nodes leave gracefully instead of crashing (default: false) */
       readonly leave?: boolean;
@@ -438,7 +438,7 @@ export interface SettingOptions {
         readonly down?: number | string;
         /** the time from the start of one batch until the next batch stops, or begins to leave */
         readonly wait?: number | string;
-        /** the longest random delay that is added to each wait; 0s gives an exact timetable (default: 1s) */
+        /** the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: 1s) */
         readonly stagger?: number | string;
         /** nodes leave gracefully instead of crashing (default: false) */
         readonly leave?: boolean;

@@ -25,6 +25,8 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
         const own = [];
         const last = warmUp + (outage.until ?? Infinity);
         let from = warmUp + (outage.from ?? 0) + draw(outage.first);
+        if (rollout?.staggersFirst)
+          from += Math.round(rollout.stagger * unit(late.k0, late.k1, 0, 0));
         for (let turn = 1; rollout && turn * rollout.batch <= nodes.indexOf(node); turn++)
           from +=
             rollout.interval + Math.round((rollout.stagger ?? 0) * unit(late.k0, late.k1, turn, 0));

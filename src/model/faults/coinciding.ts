@@ -32,7 +32,7 @@ function findTimes(
       const first = microseconds(fault.at);
       const firstEnd = first + step - microseconds(fault.wait);
       const isSized = (nodeCount ?? fault.count ?? fault.nodes) !== undefined;
-      // With a stagger, only the first batch has fixed times.
+      // With a stagger, only the first batch can have fixed times: it does in results from before revision 10.
       const last = stagger > 0 ? firstEnd : isSized ? end : Infinity;
       return {
         ends: { first: firstEnd, last, step },

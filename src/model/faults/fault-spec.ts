@@ -300,7 +300,7 @@ const nodeFaults = {
       stagger: duration
         .optional()
         .describe(
-          `the longest random delay that is added to each wait; 0s gives an exact timetable (default: ${DEFAULT_STAGGER})`,
+          `the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: ${DEFAULT_STAGGER})`,
         ),
       leave: z.boolean().default(false).describe('nodes leave gracefully instead of crashing'),
       grace,

@@ -1,8 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { strategiesWith } from '../../apps/library/plugins.ts';
+import { naiveFaults } from '../../engine/testing/naive-network.ts';
 import { resolveTarget } from '../../simulation/fuzz/target.ts';
+import { planOne } from '../../simulation/plan/plan.fixture.ts';
+import { plannedSetup } from '../../simulation/plan/plan.ts';
+import { simulationSpec } from '../settings.ts';
 import { createTimedFaults } from '../time/faults.ts';
+import { timeRollout } from './rollout.ts';
 
 const SWIM = { protocol: 'swim', nodes: 10, seed: 1 };
 const ROLLOUT = { at: '1s', down: '2s', wait: '1s' };
@@ -18,16 +23,48 @@ async function drawBatches(options, repetition = 1) {
     .sort((a, b) => a.from - b.from);
 }
 
-test('each wait gets its own delay of up to 1s, in each run', async () => {
+test('each batch gets its own delay of up to 1s, in each run', async () => {
   const delays = [];
   for (const repetition of [1, 2, 3]) {
     const batches = await drawBatches({}, repetition);
-    assert.equal(batches[0], { nodes: [0], from: 1, until: 3 });
+    delays.push(batches[0].from - 1);
     delays.push(...batches.slice(1).map(({ from }, at) => from - batches[at].until - 1));
   }
-  assert.is(new Set(delays).size, 27);
+  assert.is(new Set(delays).size, 30);
   const [min, max] = [Math.min(...delays), Math.max(...delays)];
   assert.ok(min >= 0 && min < 0.2 && max > 0.8 && max <= 1, `${delays}`);
+});
+
+test('before revision 10, the first batch is on time, and the later ones have the same delays', async () => {
+  const spec = simulationSpec.parse({ ...SWIM, faults: { rollingRestart: ROLLOUT } });
+  const plan = await planOne({ name: 's', spec, place: 'here' }, [], strategiesWith({}), 1);
+  const drawStarts = (rules) => {
+    const setup = plannedSetup({ ...plan, rules }, plan.graphs[0]);
+    const starts = [...createTimedFaults(setup, setup.time, 1).list()].map(({ from }) => from);
+    assert.equal(
+      naiveFaults(setup, 1).stops.map(({ from }) => from),
+      starts,
+    );
+    return starts.map((from) => from - setup.time.warmUp);
+  };
+  const former = drawStarts(9);
+  const current = drawStarts(plan.rules);
+  assert.is(former[0], 1e6);
+  assert.ok(current[0] > 1e6);
+  assert.is(new Set(current.map((from, at) => from - former[at])).size, 1);
+});
+
+test('the latest times allow for the delay of the first batch, unless its start is exact', () => {
+  const time = (options) => {
+    const { latestStart, end } = timeRollout(
+      { ...ROLLOUT, batch: 1, stagger: '1s', ...options },
+      2,
+    );
+    return [latestStart, end];
+  };
+  assert.equal(time({}), [2e6, 8e6]);
+  assert.equal(time({ hasExactStart: true }), [1e6, 7e6]);
+  assert.equal(time({ stagger: '0s' }), [1e6, 6e6]);
 });
 
 test('neither the stagger nor the address changes which nodes restart', async () => {
@@ -55,7 +92,7 @@ test('leaves without a grace period keep the timetable of crashes', async () => 
 
 test('a search allows for the longest that a rollout can take, which at 25% is on 7 nodes', async () => {
   const faults = { rollingRestart: { ...ROLLOUT, batch: '25%' } };
-  assert.is((await target({ protocol: 'swim', faults })).fixedFaults.end, 27_000);
+  assert.is((await target({ protocol: 'swim', faults })).fixedFaults.end, 28_000);
 });
 
 test.run();

@@ -1,6 +1,6 @@
 /** The size and timing of rolling restarts, which planning and analysis share. */
 import { microseconds } from '../../base/schema/units.ts';
-import { changeFaults } from './fault-list.ts';
+import { changeFaults, type FaultOf } from './fault-list.ts';
 import type { FaultSpec, SelectionSpec } from './fault-spec.ts';
 import { DEFAULT_GRACE, DEFAULT_STAGGER } from './settings.ts';
 
@@ -13,16 +13,21 @@ export interface RolloutTimes {
   /** The time between the beginnings of two batches, without the random delay of up to `stagger`. */
   readonly interval: number;
   readonly stagger: number;
+  /** When the first batch begins at the latest. At the earliest, it begins at `at`. */
+  readonly latestStart: number;
   /** When the last batch starts again: at the earliest, and at the latest. */
   readonly earliestEnd: number;
   readonly end: number;
 }
 
+/** A rolling restart of a spec, and the rules by which to time it. */
+type Rollout = FaultOf<'rollingRestart'> & {
+  /** Whether the first batch has no random delay, as before revision 10 of the rules. No spec stores this field. */
+  readonly hasExactStart?: boolean;
+};
+
 /** Returns the times of a rolling restart on a network of `nodeCount` nodes. */
-export function timeRollout(
-  rollout: NonNullable<FaultSpec['rollingRestart']>,
-  nodeCount: number,
-): RolloutTimes {
+export function timeRollout(rollout: Rollout, nodeCount: number): RolloutTimes {
   const [at, down, wait] = [rollout.at, rollout.down, rollout.wait].map(microseconds);
   const grace = rollout.leave ? microseconds(rollout.grace ?? DEFAULT_GRACE) : 0;
   const interval = grace + down + wait;
@@ -34,9 +39,10 @@ export function timeRollout(
       ? rollout.batch
       : Math.max(1, Math.floor((Number.parseInt(rollout.batch, 10) * affected) / 100));
   const batches = Math.max(1, Math.ceil(affected / batch));
+  const firstStagger = rollout.hasExactStart ? 0 : stagger;
   const earliestEnd = at + batches * interval - wait;
-  const end = earliestEnd + (batches - 1) * stagger;
-  return { batch, grace, interval, stagger, earliestEnd, end };
+  const end = earliestEnd + firstStagger + (batches - 1) * stagger;
+  return { batch, grace, interval, stagger, latestStart: at + firstStagger, earliestEnd, end };
 }
 
 /** Gives the rolling restarts of a new simulation the default `stagger`. In a stored spec, its absence means 0. */

@@ -65,6 +65,8 @@ export interface Outage extends NodeFault {
     readonly batch: number;
     readonly interval: number;
     readonly stagger?: number;
+    /** Whether the first batch has such a delay too, after the time `first`. */
+    readonly staggersFirst?: true;
   };
 }
 

@@ -46,14 +46,15 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
     hasNewAddress,
     isPause,
     grace,
-    rollout: { batch, interval, stagger = 0 } = { batch: 1, interval: 0 },
+    rollout: { batch, interval, stagger = 0, staggersFirst } = { batch: 1, interval: 0 },
   } = outage;
   const { k0, k1 } = deriveKey([0], key);
   const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
   const places = placeNodes(select(outage.nodes, nodeCount, deriveKey([1], key)));
   const affected = Uint32Array.from(places.keys()).sort();
+  const batches = Math.ceil(places.size / batch);
   const delays =
-    stagger > 0 ? drawDelays(Math.ceil(places.size / batch), stagger, deriveKey([2], key)) : null;
+    stagger > 0 ? drawDelays(batches, staggersFirst ? 0 : 1, stagger, deriveKey([2], key)) : null;
 
   function forEachStop(visit: (node: number, down: number, back: number) => void): void {
     for (const node of affected) {
@@ -88,11 +89,20 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
   return { kind: classify(outage), forgets, hasNewAddress, isPause, grace, nodes, times };
 }
 
-/** Draws how late each batch of a rollout is. A batch waits for the one before it, so the delays add up. */
-function drawDelays(batches: number, stagger: number, { k0, k1 }: Key): Float64Array {
+/**
+ * Draws how late each batch of a rollout is. A batch waits for the one before it, so the delays add up.
+ *
+ * @param first the index of the first batch that has a delay
+ */
+function drawDelays(
+  batches: number,
+  first: number,
+  stagger: number,
+  { k0, k1 }: Key,
+): Float64Array {
   const delays = new Float64Array(batches);
-  for (let turn = 1; turn < batches; turn++)
-    delays[turn] = delays[turn - 1] + Math.round(stagger * unit(k0, k1, turn, 0));
+  for (let turn = first; turn < batches; turn++)
+    delays[turn] = (delays[turn - 1] ?? 0) + Math.round(stagger * unit(k0, k1, turn, 0));
   return delays;
 }
 

@@ -4,13 +4,18 @@ import { hasWindow } from '../../model/time/settings.ts';
 import type { SimulationPlan, SimulationRequest } from '../plan/index.ts';
 import { ADDED_PARAMETERS, CORRECTIONS, LATEST_RULES, missingCorrections } from '../plan/rules.ts';
 import { planWithoutWindow, planWithPathNames, planWithRules } from './plan.ts';
-import { withFormerSharedWork, withoutSharedWork, withoutStagger } from './work.ts';
+import { listFormerWork } from './work.ts';
 
 const RESUME = setting('resume');
 
+/** A start of a simulation. `earlier` is the result of `findEarlierPlan` if its id has changed since. */
+interface Start {
+  readonly earlier?: SimulationPlan;
+}
+
 /** What is stored of a simulation. `starts` is empty if it never started. */
 interface Stored {
-  readonly starts: readonly unknown[];
+  readonly starts: readonly Start[];
 }
 
 type FindStored<T extends Stored> = (request: SimulationRequest) => Promise<T>;
@@ -25,13 +30,18 @@ export async function findStartedRequests<T extends Stored>(
   notice: (text: Message) => void,
 ): Promise<{ requests: readonly SimulationRequest[]; stored: T[] }> {
   const current = await withStoredNames(given, findStored);
-  const { requests, stored, exact } = await findSweep(current, findStored);
-  if (requests !== current && exact !== current) {
+  const { requests, stored, retimed, exact } = await findSweep(current, findStored);
+  if (requests === current) return { requests, stored };
+  if (requests === retimed) {
+    notice(
+      msg`${RESUME}: an earlier version of Gossip started this command, so it keeps the default items and duration of that version, which allow less time for its faults. Without ${RESUME}, this command uses the current defaults`,
+    );
+  } else if (exact !== retimed) {
     notice(
       msg`${RESUME}: an earlier version of Gossip started this command, so its rolling restarts keep their exact times, as with stagger=0s. Without ${RESUME}, this command starts a new simulation`,
     );
   }
-  if (requests !== current && requests !== exact) {
+  if (requests !== retimed && requests !== exact) {
     notice(
       msg`${RESUME}: an earlier version of Gossip started this command, so each row keeps the default items of that version, and rows with different items are not ranked. Without ${RESUME}, this command uses the current defaults`,
     );
@@ -43,12 +53,12 @@ export async function findStartedRequests<T extends Stored>(
  * Gives the plans of a command the rules and defaults that it was started with.
  *
  * @param plans the current plan of each request, with its stored seed
- * @param starts for each plan that has started, the result of `findEarlierPlan` if its id has changed since
+ * @param starts the start of each plan that has started
  */
 export function withStartedRules(
   requests: readonly SimulationRequest[],
   plans: readonly SimulationPlan[],
-  starts: readonly ({ readonly earlier?: SimulationPlan } | undefined)[],
+  starts: readonly (Start | undefined)[],
   notice: (text: Message) => void,
 ): SimulationPlan[] {
   const lacksWindow = starts.some(
@@ -87,8 +97,8 @@ async function withStoredNames(
 
 /**
  * Finds what is stored of each simulation of a command. If an earlier version started the command and gave its rows
- * other work, `requests` has that work, also for the rows that never started. `exact` differs from `current` only
- * in that its rolling restarts predate `stagger`.
+ * other work, `requests` has that work, also for the rows that never started. The result also has the versions of
+ * `listFormerWork`, which tell which one `requests` is.
  */
 async function findSweep<T extends Stored>(
   current: readonly SimulationRequest[],
@@ -99,8 +109,12 @@ async function findSweep<T extends Stored>(
     stored: await Promise.all(requests.map(findStored)),
   });
   let sweep = await find(current);
-  const exact = withoutStagger(current);
-  for (const former of [exact, withFormerSharedWork(exact), withoutSharedWork(exact)]) {
+  const versions = listFormerWork(current);
+  // A row whose defaults have not changed can still prove, by its rules, that the other rows had the former ones.
+  const hasFormerRules = sweep.stored.some(({ starts }, at) =>
+    starts.some(({ earlier }) => earlier && earlier.rules < current[at].plan.rules),
+  );
+  for (const former of Object.values(versions)) {
     const changed = [...current.keys()].filter(
       (at) => former[at].plan.id !== sweep.requests[at].plan.id,
     );
@@ -108,9 +122,9 @@ async function findSweep<T extends Stored>(
       changed.some((at) => stored[at].starts.length > 0);
     if (changed.length === 0 || hasStarted(sweep)) continue;
     const earlier = await find(former);
-    if (hasStarted(earlier)) sweep = earlier;
+    if (hasStarted(earlier) || (former === versions.retimed && hasFormerRules)) sweep = earlier;
   }
-  return { ...sweep, exact };
+  return { ...sweep, ...versions };
 }
 
 function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): Message {

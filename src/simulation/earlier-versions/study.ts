@@ -3,7 +3,7 @@ import { LATEST_RULES } from '../plan/rules.ts';
 import type { Storage } from '../storage/index.ts';
 import { runsCsvKey } from '../storage/layout.ts';
 import { planWithoutWindow, planWithPathNames, planWithRules } from './plan.ts';
-import { withFormerSharedWork, withoutSharedWork, withoutStagger } from './work.ts';
+import { listFormerWork } from './work.ts';
 
 type Simulations = readonly PlannedSimulation[];
 
@@ -34,13 +34,11 @@ export async function findEarlierStudy(
 
 /** Yields the simulations as each revision of the rules planned them, from the latest to the first. */
 function* listVersions(current: Simulations): Iterable<Simulations> {
-  const exact = withoutStagger(current);
-  const [shared, unshared] = [withFormerSharedWork(exact), withoutSharedWork(exact)];
-  yield exact;
+  const former = listFormerWork(current);
   for (let rules = LATEST_RULES - 1; rules >= 1; rules--) {
-    yield shared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
-    yield unshared.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
-    yield unshared.map((planned) => ({
+    for (const rows of Object.values(former))
+      yield rows.map((planned) => ({ ...planned, plan: planWithRules(planned.plan, rules) }));
+    yield former.unshared.map((planned) => ({
       ...planned,
       plan: planWithoutWindow(planned.plan, planned.simulation.spec, rules),
     }));

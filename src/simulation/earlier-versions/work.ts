@@ -2,6 +2,8 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { amountText, microseconds } from '../../base/schema/units.ts';
 import { changeFaults, listFaults } from '../../model/faults/fault-list.ts';
+import type { FaultSpec } from '../../model/faults/fault-spec.ts';
+import { withDefaultStagger } from '../../model/faults/rollout.ts';
 import {
   isMembership,
   isTimedProtocol,
@@ -30,33 +32,63 @@ type Row = Pick<PlannedSimulation, 'plan'> & Partial<PlannedSimulation>;
 /** Earlier versions ignored a fault if more items than this would have come before it. */
 const MAX_ITEMS_BEFORE_FAULT = 2000;
 
+/** The rows of a command with the defaults of earlier versions, from the latest version to the first. */
+export type FormerWork<T> = Record<'retimed' | 'exact' | 'shared' | 'unshared', readonly T[]>;
+
+/** Returns the rows with each former set of defaults. Their rules are still the current ones. */
+export function listFormerWork<T extends Row>(rows: readonly T[]): FormerWork<T> {
+  const faults = rows.flatMap(({ simulation }) => listFaults(simulation?.spec.faults));
+  const staggers = faults.flatMap(({ kind, fault }) =>
+    kind === 'rollingRestart' ? microseconds(fault.stagger ?? '0s') : [],
+  );
+  const retimed = staggers.length > 0 ? retime(rows, 'staggered') : rows;
+  const mayBeExact = staggers.length > 0 && staggers.every((stagger) => stagger === 0);
+  const exact = mayBeExact ? retime(rows, 'exact') : retimed;
+  return {
+    retimed,
+    exact,
+    shared: withFormerSharedWork(exact),
+    unshared: withoutSharedWork(exact),
+  };
+}
+
+/** Returns faults from which today's planning derives the default items and duration of versions before revision 10. */
+function withFormerTimes(faults: FaultSpec | undefined): FaultSpec | undefined {
+  return changeFaults(faults, ({ kind }) =>
+    kind === 'rollingRestart' ? { hasExactStart: true } : undefined,
+  );
+}
+
 /**
- * Returns the rows as versions planned them whose rolling restarts had no `stagger`, and so needed less time and fewer
- * items. Returns `rows` itself if they have no rolling restart, or ask for a stagger.
+ * Returns the rows with the items and durations that follow from `withFormerTimes`.
+ *
+ * @param rollouts `exact` for the versions whose rolling restarts had no `stagger` at all
  */
-export function withoutStagger<T extends Row>(rows: readonly T[]): readonly T[] {
-  const staggers = rows
-    .flatMap(({ simulation }) => listFaults(simulation?.spec.faults))
-    .flatMap(({ kind, fault }) =>
-      kind === 'rollingRestart' ? microseconds(fault.stagger ?? '0s') : [],
-    );
-  if (staggers.length === 0 || staggers.some((stagger) => stagger > 0)) return rows;
-  const findWork = (row: T) => findOwnWork(readGiven(row), row.plan.protocol);
-  return mapSweeps(rows, findWork, (row, work, shared) => {
-    const { plan } = row;
-    const given = { ...work.spec, ...shared };
-    const faults = changeFaults(plan.spec.faults, () => ({ stagger: undefined }));
-    const sized = { ...given, faults: withRolloutSizes(faults, listNodeCounts(plan)) };
+function retime<T extends Row>(rows: readonly T[], rollouts: 'staggered' | 'exact'): T[] {
+  const isExact = rollouts === 'exact';
+  const findWork = (row: T) => {
+    const given = readGiven(row);
+    const faults = withFormerTimes(isExact ? given.faults : withDefaultStagger(given.faults));
+    return findOwnWork({ ...given, faults }, row.plan.protocol);
+  };
+  return mapSweeps(rows, findWork, (row, _, shared) => {
+    const plan = isExact ? withoutStagger(row.plan) : row.plan;
+    const given = { ...readGiven(row), ...shared };
+    const sized = { ...given, faults: sizeFormerFaults(plan) };
     const { items, duration } = withTime(sized, plan.protocol, plan.algorithm);
     const readInterval = resolveReadInterval({ ...given, items }, plan.protocol, false);
-    const exact = { ...plan, graphs: plan.graphs.map(withExactRollouts) };
     return {
       ...row,
       shared,
       simulation: { ...row.simulation, spec: given },
-      plan: withSpec(exact, { ...plan.spec, faults, items, duration, readInterval }),
+      plan: withSpec(plan, { ...plan.spec, items, duration, readInterval }),
     };
   });
+}
+
+function withoutStagger(plan: SimulationPlan): SimulationPlan {
+  const faults = changeFaults(plan.spec.faults, () => ({ stagger: undefined }));
+  return { ...plan, spec: { ...plan.spec, faults }, graphs: plan.graphs.map(withExactRollouts) };
 }
 
 function withExactRollouts(graph: PlannedGraph): PlannedGraph {
@@ -69,11 +101,12 @@ function withExactRollouts(graph: PlannedGraph): PlannedGraph {
 }
 
 /** Returns the rows as versions planned them that shared the item size even without items. Unchanged rows keep their identity. */
-export function withFormerSharedWork<T extends Row>(rows: readonly T[]): T[] {
+function withFormerSharedWork<T extends Row>(rows: readonly T[]): T[] {
   const findWork = (row: T) => {
     const work = findOwnWork(readGiven(row), row.plan.protocol);
     if (!work || work.isExchange) return work;
-    return { ...work, items: resolveItemCount(work.spec, defaultsOf(row), MAX_ITEMS_BEFORE_FAULT) };
+    const former = { ...work.spec, faults: withFormerTimes(work.spec.faults) };
+    return { ...work, items: resolveItemCount(former, defaultsOf(row), MAX_ITEMS_BEFORE_FAULT) };
   };
   return mapSweeps(rows, findWork, (row, { spec }, shared, maxSize) =>
     replan(row, { ...spec, ...shared, itemSize: spec.itemSize ?? maxSize }, defaultsOf(row)),
@@ -100,7 +133,7 @@ function mapSweeps<T extends Row>(
 }
 
 /** Like `withFormerSharedWork`, for the versions before those, in which each row derived its own number of items. */
-export function withoutSharedWork<T extends Row>(rows: readonly T[]): T[] {
+function withoutSharedWork<T extends Row>(rows: readonly T[]): T[] {
   // Those versions shared only the protocols' defaults, and only in a list that had a membership protocol.
   const isList =
     new Set(rows.map(({ plan }) => plan.protocol.name)).size > 1 &&
@@ -124,8 +157,9 @@ function readGiven({ simulation, shared = {} }: Row): SimulationSpec {
   return given;
 }
 
-function listNodeCounts({ graphs }: SimulationPlan): number[] {
-  return graphs.map(({ source }) => source.graph.nodeCount);
+function sizeFormerFaults({ spec, graphs }: SimulationPlan): FaultSpec | undefined {
+  const nodeCounts = graphs.map(({ source }) => source.graph.nodeCount);
+  return withRolloutSizes(withFormerTimes(spec.faults), nodeCounts);
 }
 
 function withSpec(plan: SimulationPlan, spec: SimulationSpec): SimulationPlan {
@@ -138,7 +172,7 @@ function withSpec(plan: SimulationPlan, spec: SimulationSpec): SimulationPlan {
 function replan<T extends Row>(row: T, given: SimulationSpec, defaults: TimedDefaults): T {
   const { plan, simulation } = row;
   if (!plan.timedKind?.isBroadcast) return row;
-  const sized = { ...given, faults: withRolloutSizes(plan.spec.faults, listNodeCounts(plan)) };
+  const sized = { ...given, faults: sizeFormerFaults(plan) };
   const items = resolveItemCount(sized, defaults, MAX_ITEMS_BEFORE_FAULT);
   try {
     const spec = {

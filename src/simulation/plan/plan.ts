@@ -50,7 +50,7 @@ import {
   planGraph,
   withSelectedCounts,
 } from './plan-graph.ts';
-import { currentRules } from './rules.ts';
+import { applyFaultRules, currentRules } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 export type { PlannedGraph };
@@ -296,7 +296,7 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
     tolerance: spec.tolerance,
     ...(rates !== null && { rates }),
     ...(behavior !== null && { behavior }),
-    ...(faults !== null && { faults }),
+    ...(faults !== null && { faults: applyFaultRules(faults, plan.rules) }),
     ...(until !== null && { until }),
     ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
     ...(network && { time: createTimeSettings(plan, plan.executions[execution], network) }),

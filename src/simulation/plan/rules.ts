@@ -13,6 +13,7 @@ import { isModuleFile } from '../../base/plugins/registry.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { mayCoincideWithReset } from '../../model/faults/coinciding.ts';
 import { isReturning, listFaults } from '../../model/faults/fault-list.ts';
+import type { FaultSettings } from '../../model/faults/settings.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isProgram } from '../../model/protocols/program-context.ts';
@@ -112,6 +113,15 @@ export const CORRECTIONS = {
       loaded !== undefined &&
       (isProgram(loaded.protocol) || isModuleFile(loaded.file) || loaded.isExecutable === true),
   },
+  firstBatch: {
+    revision: 10,
+    problem:
+      'the first batch of its rolling restart has no random delay, so the timers of those nodes can stay in step with the items',
+    affects: ({ spec }) =>
+      listFaults(spec.faults).some(
+        ({ kind, fault }) => kind === 'rollingRestart' && microseconds(fault.stagger ?? '0s') > 0,
+      ),
+  },
 } as const satisfies Record<string, Correction>;
 
 /** Whether two of a single pause, restart and join end together. */
@@ -172,6 +182,17 @@ export function hasRandomPhases(spec: SimulationSpec, rules: number): boolean {
 /** Whether nodes lose their state as before the correction `resets`, under the revision `rules`. */
 export function hasLateResets(simulation: Simulation, rules: number): boolean {
   return rules < CORRECTIONS.resets.revision && CORRECTIONS.resets.affects(simulation);
+}
+
+/** Returns the planned faults of a graph as they happen under the revision `rules`. */
+export function applyFaultRules(faults: FaultSettings, rules: number): FaultSettings {
+  if (rules >= CORRECTIONS.firstBatch.revision) return faults;
+  const outages = faults.outages.map((outage) => {
+    if (!outage.rollout) return outage;
+    const { staggersFirst: _, ...rollout } = outage.rollout;
+    return { ...outage, rollout };
+  });
+  return { ...faults, outages };
 }
 
 /**

@@ -126,7 +126,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--rolling-restart <nodes@time>',
-    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2, plus a random delay of up to stagger; batch=25% is a quarter of the nodes, rounded down; with leave=true, they first leave gracefully, as with --leave; with address=new, they return with new addresses; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:stagger=${DEFAULT_STAGGER}:leave=false:grace=${DEFAULT_GRACE}:address=same)`,
+    `restart nodes batch by batch, so that they lose their state: all@10s:batch=2:down=5s:wait=30s:leave=true begins at 10s, takes 2 nodes down for 5s, and waits 30s before the next 2; each batch, including the first, begins after a random delay of up to stagger; batch=25% is a quarter of the nodes, rounded down; with leave=true, they first leave gracefully, as with --leave; with address=new, they return with new addresses; 0 means no rolling restart (default options: batch=1:down=5s:wait=30s:stagger=${DEFAULT_STAGGER}:leave=false:grace=${DEFAULT_GRACE}:address=same)`,
     faultFlag(
       'nodes@time with options, such as all@10s:batch=2:down=5s:wait=30s:leave=true; to compare several, separate whole values with commas',
       [

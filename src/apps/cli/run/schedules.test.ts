@@ -73,8 +73,8 @@ test('a rolling restart gives the runs of the schedule that it stands for, and l
 test('by default, a run outlasts a rolling restart of the nodes of a file or of a selection', () =>
   inFolder({ 'path.txt': 'a b\nb c\nc d\n' }, async (folder) => {
     for (const [nodes, duration] of [
-      ['all', '183s'],
-      ['name=a+b', '111s'],
+      ['all', '184s'],
+      ['name=a+b', '112s'],
     ]) {
       const flags = `--protocol swim --repetitions 1 --rolling-restart ${nodes}@10s`.split(' ');
       const { stdout } = await gossip(

@@ -99,7 +99,7 @@ test('a rollout that its delays may push past the end runs, but does not pass', 
       '--nodes 8 --protocol swim --seed 1 --repetitions 5 --duration 14s --rolling-restart all@1s:down=1s:wait=0s';
     const { code, stderr } = await run(folder, flags);
     assert.is(code, 0);
-    assert.match(stderr, 'may last until 16s, but runs end at 14s');
+    assert.match(stderr, 'may last until 17s, but runs end at 14s');
     const ask = (some, name) =>
       gossip(
         'compare',

@@ -265,7 +265,7 @@ function resolveRollingRestart(
     down: fixed(parseTime(rollout.down) - borrowed),
     up: FOREVER,
     forgets: true,
-    rollout: { batch, interval, ...(stagger > 0 && { stagger }) },
+    rollout: { batch, interval, ...(stagger > 0 && { stagger, staggersFirst: true }) },
     ...(rollout.leave && { grace: grace + borrowed }),
   };
 }
