@@ -165,6 +165,9 @@ const membershipFields = fields.extend({
     "it must be an object such as { views: 'full' }",
   ),
   mostItemBytes,
+  tcpPresets: z
+    .array(z.string('it must be the name of a preset'), 'it must be a list of names')
+    .optional(),
   whenEnabled: byName(
     z.string(),
     fields

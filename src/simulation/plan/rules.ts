@@ -17,6 +17,7 @@ import type { FaultSettings } from '../../model/faults/settings.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isProgram } from '../../model/protocols/program-context.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -122,7 +123,26 @@ export const CORRECTIONS = {
         ({ kind, fault }) => kind === 'rollingRestart' && microseconds(fault.stagger ?? '0s') > 0,
       ),
   },
+  tcpPackets: {
+    revision: 10,
+    problem:
+      'its MTU splits packets into fragments, although its preset stands for software that sends them over TCP',
+    affects: (simulation) => {
+      const { mtu = 'none', faults } = simulation.spec;
+      // Fragments make a difference only under loss.
+      const hasLoss =
+        Boolean(faults?.loss) || listFaults(faults).some(({ kind }) => kind === 'loss');
+      return mtu !== 'none' && hasLoss && hasTcpPreset(simulation);
+    },
+  },
 } as const satisfies Record<string, Correction>;
+
+/** Whether the preset is one of the protocol's `tcpPresets`. A manifest has no code, so those of swim are repeated here. */
+function hasTcpPreset({ spec, protocol: loaded }: Simulation): boolean {
+  if (!loaded?.protocol) return spec.protocol === 'swim' && spec.preset === 'mimir';
+  const { tcpPresets = [] } = isMembership(loaded.protocol) ? loaded.protocol : {};
+  return tcpPresets.some((preset) => preset === spec.preset);
+}
 
 /** Whether two of a single pause, restart and join end together. */
 function haveSameEnd({ spec, timedKind }: Simulation): boolean {
@@ -182,6 +202,11 @@ export function hasRandomPhases(spec: SimulationSpec, rules: number): boolean {
 /** Whether nodes lose their state as before the correction `resets`, under the revision `rules`. */
 export function hasLateResets(simulation: Simulation, rules: number): boolean {
   return rules < CORRECTIONS.resets.revision && CORRECTIONS.resets.affects(simulation);
+}
+
+/** Whether the network ignores the spec's MTU because of the correction `tcpPackets`, under the revision `rules`. */
+export function ignoresMtu(simulation: Simulation, rules: number): boolean {
+  return rules >= CORRECTIONS.tcpPackets.revision && CORRECTIONS.tcpPackets.affects(simulation);
 }
 
 /** Returns the planned faults of a graph as they happen under the revision `rules`. */

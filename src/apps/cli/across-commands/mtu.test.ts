@@ -7,7 +7,8 @@ import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 const BULKY = `export default {
   summary: 'sends large heartbeats, and gives up on silent peers',
   membership: { views: 'full' },
-  presets: { whole: {} },
+  presets: { whole: {}, tcp: {} },
+  tcpPresets: ['tcp'],
   defaults: (_, preset) => ({ items: 0, ...(preset !== 'whole' && { mtu: 1500 }) }),
   start(node) {
     node.setTimer(1000, 0);
@@ -25,12 +26,13 @@ const BULKY = `export default {
     node.state[from] = node.now;
   },
 };`;
+const SPREADING = BULKY.replace('start(node)', 'publish() {},\n  start(node)');
 const FLAGS = '--nodes 4 --loss 0.2 --crash 1@5s --seed 1 --repetitions 2';
 
 /** Declares a test that gets a folder of results, and functions that run commands on it and read its manifests. */
 function testWithBulky(name: string, use: (tools) => Promise<void>): void {
   test(name, () =>
-    inFolder({ 'code/bulky.js': BULKY }, (folder) => {
+    inFolder({ 'code/bulky.js': BULKY, 'code/spreading.js': SPREADING }, (folder) => {
       const results = join(folder, 'results');
       async function call(...words: string[]): Promise<string> {
         const { code, stdout, stderr } = await gossip(
@@ -95,6 +97,35 @@ testWithBulky(
     await simulate('run --protocol bulky --preset whole');
     await simulate('run --protocol flood+bulky');
     assert.equal(stored(), ['bulky undefined', 'flood+bulky 1500B']);
+  },
+);
+
+/** Counts the stored runs of a protocol, and how many of them differ in their numbers. */
+async function countRuns(results: string, protocol: string) {
+  const numbers = JSON.parse((await gossip('results', results, '--format', 'json')).stdout)
+    .filter((row) => row.protocol === protocol)
+    .map((row) => `${[row.mean_ms, row.bytes_per_s, row.false_deaths]}`);
+  return { all: numbers.length, distinct: new Set(numbers).size };
+}
+
+testWithBulky(
+  'mimir has the same numbers alone and under a shared MTU, and is still ranked',
+  async ({ results, simulate, stored }) => {
+    const items = '--items 5 --item-size 20kB';
+    const both = `compare --protocol swim,scuttlebutt --preset mimir,quickwit ${items}`;
+    assert.match(await simulate(both), RANKED);
+    await simulate(`run --protocol swim --preset mimir ${items}`);
+    assert.equal(stored(), ['scuttlebutt 1500B', 'swim 1500B', 'swim undefined']);
+    assert.equal(await countRuns(results, 'swim'), { all: 4, distinct: 2 });
+  },
+);
+
+testWithBulky(
+  'an MTU spares the tcpPresets of a custom protocol, but not of a stack',
+  async ({ results, simulate }) => {
+    await simulate('run --protocol spreading,flood+spreading --preset tcp --mtu none,1500B');
+    assert.equal(await countRuns(results, 'spreading'), { all: 4, distinct: 2 });
+    assert.equal(await countRuns(results, 'flood+spreading'), { all: 4, distinct: 4 });
   },
 );
 

@@ -37,6 +37,7 @@ import {
   hasFormerWindows,
   hasLateResets,
   hasRandomPhases,
+  ignoresMtu,
 } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
 import { faultTimes } from './fault-times.ts';
@@ -280,13 +281,14 @@ export function createTimeSettings(
 ): TimeSettings {
   const { protocol } = loaded;
   const time = (text = '0ms') => microseconds(text);
+  const { mtu = 'none' } = ignoresMtu({ spec, protocol: loaded }, rules) ? {} : spec;
   return {
     network: {
       latency,
       jitter: time(spec.jitter),
       upload: uploads ?? (spec.upload === undefined ? null : parseAmount(spec.upload, 'rate')),
       ...(spec.uplink && { uplink: spec.uplink }),
-      ...(spec.mtu && spec.mtu !== 'none' && { mtu: parseAmount(spec.mtu, 'size')! }),
+      ...(mtu !== 'none' && { mtu: parseAmount(mtu, 'size')! }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
       ...(hasFormerWindows(spec.streams, rules) && { hasFormerWindows: true }),
