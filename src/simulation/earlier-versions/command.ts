@@ -110,19 +110,18 @@ async function findSweep<T extends Stored>(
   });
   let sweep = await find(current);
   const versions = listFormerWork(current);
-  // A row whose defaults have not changed can still prove, by its rules, that the other rows had the former ones.
-  const hasFormerRules = sweep.stored.some(({ starts }, at) =>
-    starts.some(({ earlier }) => earlier && earlier.rules < current[at].plan.rules),
-  );
+  const hasEarlierStart = sweep.stored.some(({ starts }) => starts.some(({ earlier }) => earlier));
   for (const former of Object.values(versions)) {
     const changed = [...current.keys()].filter(
       (at) => former[at].plan.id !== sweep.requests[at].plan.id,
     );
+    // No earlier version had the current defaults. So if one started any row, the others are at least `retimed`.
+    const isImplied = former === versions.retimed && hasEarlierStart;
     const hasStarted = ({ stored }: typeof sweep) =>
-      changed.some((at) => stored[at].starts.length > 0);
+      changed.some((at) => stored[at].starts.some(({ earlier }) => !(isImplied && earlier)));
     if (changed.length === 0 || hasStarted(sweep)) continue;
     const earlier = await find(former);
-    if (hasStarted(earlier) || (former === versions.retimed && hasFormerRules)) sweep = earlier;
+    if (isImplied || hasStarted(earlier)) sweep = earlier;
   }
   return { ...sweep, ...versions };
 }

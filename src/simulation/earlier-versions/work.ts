@@ -41,7 +41,8 @@ export function listFormerWork<T extends Row>(rows: readonly T[]): FormerWork<T>
   const staggers = faults.flatMap(({ kind, fault }) =>
     kind === 'rollingRestart' ? microseconds(fault.stagger ?? '0s') : [],
   );
-  const retimed = staggers.length > 0 ? retime(rows, 'staggered') : rows;
+  const hasOtherTimes = staggers.length > 0 || faults.some(({ kind }) => kind === 'leave');
+  const retimed = hasOtherTimes ? retime(rows, 'staggered') : rows;
   const mayBeExact = staggers.length > 0 && staggers.every((stagger) => stagger === 0);
   const exact = mayBeExact ? retime(rows, 'exact') : retimed;
   return {
@@ -52,11 +53,15 @@ export function listFormerWork<T extends Row>(rows: readonly T[]): FormerWork<T>
   };
 }
 
-/** Returns faults from which today's planning derives the default items and duration of versions before revision 10. */
+/**
+ * Returns faults from which today's planning derives the default items and duration of versions before revision 10.
+ * Those allowed neither for a delay of a rollout's first batch nor for the grace period of a leave.
+ */
 function withFormerTimes(faults: FaultSpec | undefined): FaultSpec | undefined {
-  return changeFaults(faults, ({ kind }) =>
-    kind === 'rollingRestart' ? { hasExactStart: true } : undefined,
-  );
+  return changeFaults(faults, ({ kind }) => {
+    if (kind === 'rollingRestart') return { hasExactStart: true };
+    return kind === 'leave' ? { grace: undefined } : undefined;
+  });
 }
 
 /**

@@ -5,6 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 import {
+  CHANGED_AFTER_RULES_9,
   CORRECTED,
   CORRECTED_STREAMS,
   FORMER_STREAMS,
@@ -191,6 +192,7 @@ const OUTDATED = Object.entries({
   resets: LATE_RESETS,
   returns: RETURNS,
   'timely-resets': SCHEDULED_RESETS,
+  'rules-9': CHANGED_AFTER_RULES_9,
 }).flatMap(([group, commands]) =>
   Object.entries(commands).map(([name, flags]) => [`${group}-${name}`, flags]),
 );
@@ -209,7 +211,7 @@ for (const [name, flags] of OUTDATED) {
       assert.is(code, 0, stderr);
       assert.match(
         stderr,
-        /was started by an earlier version of Gossip and continues with its original settings, namely (version \d|"\w+: \w).*(1 of 2|9 of 10) runs/s,
+        /(was started by an earlier version of Gossip and continues with its original settings, namely (version \d|"\w+: \w)|keeps the default items and duration of that version).*(1 of 2|9 of 10) runs/s,
       );
       assert.equal(objectsIn(folder), objectsIn(before));
     }));

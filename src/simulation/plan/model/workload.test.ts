@@ -33,6 +33,15 @@ const problemOf = (fields: object, protocols?: object) =>
     (error) => spellError(error, spellFlag).message,
   );
 
+test('the default duration and items cover the grace period of a permanent leave', async () => {
+  const leave = (options) => ({ faults: { leave: { count: 1, at: '10s', ...options } } });
+  for (const grace of [undefined, '0s', '1s'])
+    assert.is(await workOf(leave({ grace })), '0 8B 70s 10s');
+  assert.is(await workOf(leave({ grace: '90s' })), '0 8B 160s 10s');
+  assert.is(await workOf(leave({ grace: '90s', until: '2min' })), '0 8B 180s 10s');
+  assert.is(await workOf({ protocol: 'flood', ...leave({ grace: '90s' }) }), '54 200B 172s 30s');
+});
+
 test('swim publishes nothing, and its runs outlast their faults', async () => {
   const crash = { count: 1, at: '10s' };
   assert.is(await workOf({}), '0 8B 60s 10s');

@@ -13,6 +13,7 @@ import {
 } from '../../../base/errors/index.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
 import { hasNewAddress, listFaults } from '../../../model/faults/fault-list.ts';
+import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { parseTimedValues, timedExecutions } from '../../../model/protocols/timed-parameters.ts';
@@ -267,9 +268,16 @@ export function resolveItemCount(
 
 /** Returns the points in time that the fault settings specify, in microseconds. */
 function faultMoments(spec: SimulationSpec): number[] {
-  return faultTimes(spec).flatMap(({ value, role }) =>
+  const named = faultTimes(spec).flatMap(({ value, role }) =>
     role === 'length' ? [] : microseconds(value),
   );
+  // The time that follows any fault covers the default grace period, and the end of a leave comes after its grace period.
+  const stops = listFaults(spec.faults).flatMap(({ kind, fault }) => {
+    if (kind !== 'leave' || fault.until !== undefined) return [];
+    const grace = microseconds(fault.grace ?? DEFAULT_GRACE);
+    return grace > microseconds(DEFAULT_GRACE) ? microseconds(fault.at) + grace : [];
+  });
+  return [...named, ...stops];
 }
 
 /** Returns the latest point in time that the fault settings specify, in microseconds; 0 if there is none. */
