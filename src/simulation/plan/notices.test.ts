@@ -3,10 +3,12 @@ import * as assert from 'uvu/assert';
 import { render } from '../../base/errors/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { openStrategies } from '../plugins/index.ts';
+import { parseRequest } from '../requests/parse-request.ts';
 import { parseResources } from '../requests/resources.ts';
 import { spellFlag } from '../requests/to-flags.ts';
 import { fileOrderNotices } from './notices.ts';
 import { planOne } from './plan.fixture.ts';
+import { planResources } from './plan-resources.ts';
 
 const strategies = openStrategies();
 
@@ -88,6 +90,30 @@ test('values that are reported as equivalent give the same weights', async () =>
     return out;
   });
   assert.equal(one, other);
+});
+
+test('a command says once if faults raise the default number of items far above the usual', async () => {
+  const notices = async (fields: object, lists = {}) => {
+    const spec = simulationSpec.parse({ nodes: 100, protocol: 'flood', ...fields });
+    const resources = { graphs: [], simulations: [{ name: 's', spec, place: 'here' }] };
+    const request = parseRequest(lists);
+    const { warnings, problems } = await planResources({ resources, strategies, request });
+    assert.equal(problems, []);
+    return warnings.map((warning) => render(warning, spellFlag)).join('\n');
+  };
+  const faults = { rollingRestart: { at: '10s' } };
+  const MANY = /^each run has 1,?214 items instead of the usual 20, .* raise --item-interval$/m;
+  assert.match(await notices({ faults }), MANY);
+  assert.match(await notices({ faults }, { protocol: ['flood', 'swim'] }), MANY);
+  assert.match(await notices({ faults }, { itemInterval: ['3s', '1min'] }), 'has up to 1');
+  for (const fields of [
+    {},
+    { faults, nodes: 12 },
+    { faults, items: 2000 },
+    { faults, itemInterval: '1min' },
+    { faults, protocol: 'swim' },
+  ])
+    assert.is(await notices(fields), '');
 });
 
 test.run();

@@ -7,13 +7,14 @@ import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import { isTimed, SETTINGS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
 import { hasRandomStart } from '../networks/start.ts';
 import { findUploadAttribute } from '../networks/uploads.ts';
 import { faultTimes } from './model/fault-times.ts';
+import { resolveProtocolDefaults } from './model/workload.ts';
 
 /** The parts of a plan that its notices depend on. */
 interface Planned {
@@ -32,6 +33,8 @@ interface Planned {
 const MAX_NAMED_GRAPHS = 3;
 /** The maximum number of late faults that get a notice of their own. */
 const MAX_LATE_FAULTS = 5;
+/** The factor by which faults may raise the default number of items without a notice. */
+const MAX_ITEMS_FACTOR = 50;
 
 /** Returns the notices about a plan, one sentence each. For example, they report which fields have no effect. */
 export function collectNotices(plan: Planned): Message[] {
@@ -91,6 +94,36 @@ export function fileOrderNotices(plans: readonly Ordered[]): Message[] {
   if (named.length === 0) return [];
   return [
     msg`${formatGraphNames(named)}: nodes take turns in the order in which the file lists them, so reordering the file can change the results; to sort nodes by name instead, set ${setting({ orderNodes: 'name' })}`,
+  ];
+}
+
+/** A row of a command. The spec of `simulation` includes the items that the row got to match the others. */
+interface Row {
+  readonly plan: Pick<Planned, 'spec' | 'protocol'>;
+  readonly simulation: { readonly spec: SimulationSpec };
+  readonly shared?: { readonly items?: number };
+}
+
+/**
+ * Returns a notice if faults raise the default number of items so far that the runs take much longer than usual. It
+ * covers a whole command, because a row without faults may get its items from another row.
+ */
+export function manyItemsNotices(rows: readonly Row[]): Message[] {
+  const plans = rows
+    .filter(({ simulation, shared }) => simulation.spec.items === shared?.items)
+    .map(({ plan }) => plan)
+    .filter(({ protocol }) => isTimedProtocol(protocol.protocol));
+  const usual = Math.max(
+    SETTINGS.items.assumed,
+    ...plans.map(({ protocol, spec }) => resolveProtocolDefaults(protocol, spec).items ?? 0),
+  );
+  const counts = plans.map(({ spec }) => spec.items!);
+  const max = Math.max(0, ...counts);
+  if (max <= MAX_ITEMS_FACTOR * usual) return [];
+  const upTo =
+    counts.length === rows.length && counts.every((count) => count === max) ? '' : 'up to ';
+  return [
+    msg`each run has ${upTo}${formatCount(max, 'item')} instead of the usual ${usual}, because publishing continues until after the last fault: to publish fewer and finish sooner, raise ${setting('itemInterval')}`,
   ];
 }
 

@@ -27,6 +27,7 @@ import { drawSeed } from './draw-seed.ts';
 import { drawMeasurement } from './measurement.ts';
 import { createMismatchFinder, judgeMismatches, type Mismatch } from './mismatches.ts';
 import { inferModeWith } from './model/time-settings.ts';
+import { manyItemsNotices } from './notices.ts';
 import { planOn, type SimulationPlan, withMeasurement } from './plan.ts';
 import { describeSweep, withoutRepeatedWarnings } from './sweep-notices.ts';
 
@@ -165,7 +166,11 @@ export async function planResources(input: PlanInput): Promise<Planning> {
     rows.map(({ plan }) => plan),
     input.baseline,
   );
-  warnings.push(...leftOut.warnings, ...describeSweep(rows, request, resources.simulations));
+  warnings.push(
+    ...leftOut.warnings,
+    ...describeSweep(rows, request, resources.simulations),
+    ...manyItemsNotices(rows),
+  );
   return {
     planned: withoutRepeatedWarnings(rows),
     warnings: distinctMessages(warnings),
