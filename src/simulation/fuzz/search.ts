@@ -1,4 +1,5 @@
 /** Searches for a case that breaks a property. Series count in their order, so any number of threads finds the same case. */
+import { inputError, msg } from '../../base/errors/index.ts';
 import { HANDLER_LIMIT_MS } from '../run/executors/watchdog.ts';
 import { addTried, NOTHING, SERIES_RUNS, type Series, type Tried } from './series.ts';
 
@@ -27,6 +28,7 @@ export interface SearchOptions<Worker> {
  * Runs series until the first of them that finds a violation is known.
  *
  * @returns what was tried up to there, and the worker that found the violation
+ * @throws GossipError `input` if no drawn case fits the fixed settings
  */
 export async function search<Worker extends SeriesWorker>({
   seed,
@@ -85,5 +87,8 @@ export async function search<Worker extends SeriesWorker>({
   } finally {
     clearTimeout(timer);
   }
-  return { tried: started.slice(0, end).reduce(addTried, NOTHING), finder };
+  const tried = started.slice(0, end).reduce(addTried, NOTHING);
+  if (tried.misfit !== null && tried.runs + tried.unfinished === 0 && !signal.aborted)
+    throw inputError(msg`no case fits the fixed settings, because ${tried.misfit.text}`);
+  return { tried, finder };
 }

@@ -2,7 +2,7 @@
  * The runs of a search form series. The cases of a series share their network and their workload, and each keeps most
  * faults of the one before, and adds a few. A series depends only on the seed and on its number.
  */
-import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError, msg } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import { observeChecks } from '../checks/check-run.ts';
@@ -10,6 +10,7 @@ import { countEvidence, findMissingEvidence } from '../evidence/evidence.ts';
 import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.ts';
 import { MAX_EXACT_ITEMS } from '../plan/model/read-interval.ts';
 import { type Aim, drawCase, redrawFaults } from './draw.ts';
+import { type Misfit, pickFurthest } from './misfit.ts';
 import type { Target } from './target.ts';
 import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
 
@@ -47,6 +48,8 @@ export interface Tried {
   readonly evidence: Evidence;
   /** Why the first of the other runs would not, or why a run's final state is unknown. */
   readonly objection: Objection | null;
+  /** Why cases were skipped, if a series has used up its draws. */
+  readonly misfit: Misfit | null;
   /** Whether the deadline prevented a run. */
   readonly isOutOfTime: boolean;
   /** How many runs were abandoned. */
@@ -62,6 +65,7 @@ export const NOTHING: Tried = {
   failing: null,
   evidence: sumEvidence([]),
   objection: null,
+  misfit: null,
   isOutOfTime: false,
   unfinished: 0,
   warnings: [],
@@ -82,6 +86,7 @@ export function addTried(before: Tried, next: Tried): Tried {
     failing: next.failing,
     evidence: sumEvidence([before.evidence, next.evidence]),
     objection: isStateUnknown(next) ? next.objection : (before.objection ?? next.objection),
+    misfit: pickFurthest(before.misfit, next.misfit),
     isOutOfTime: before.isOutOfTime || next.isOutOfTime,
     unfinished: before.unfinished + next.unfinished,
     warnings: [...new Set([...before.warnings, ...next.warnings])],
@@ -104,6 +109,10 @@ export async function runSeries(
   let { drawn, kinds } = drawCase(random, target);
   let messages: Aim[] = [];
   let tried = NOTHING;
+  let misfit: Misfit | null = null;
+  const onMisfit = (next: Misfit) => {
+    misfit = pickFurthest(misfit, next);
+  };
   for (let draws = 0; draws < SERIES_DRAWS && tried.runs < runs; draws++) {
     if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
     // The network itself may not fit the user's settings.
@@ -115,10 +124,9 @@ export async function runSeries(
     };
     const isSmall = Number(target.given.items ?? next.items) <= MAX_EXACT_ITEMS;
     const hasExactReads = isSmall && tried.runs === 0 && index % SERIES_PER_EXACT_RUN === 0;
-    const trial = await runCase(target, { ...next, hasExactReads }, { signal, onEvent });
+    const trial = await runCase(target, { ...next, hasExactReads }, { signal, onEvent, onMisfit });
     if (trial === null) continue;
-    const final = await confirm(target, trial, { signal });
-    if (final === null) throw createUnconfirmedError(trial);
+    const final = await confirmOrThrow(target, trial, signal);
     const most = {
       nodes: next.nodes,
       items: Number(trial.settings.items),
@@ -133,7 +141,7 @@ export async function runSeries(
     drawn = next;
     messages = sent.sort((a, b) => a.sent - b.sent);
   }
-  return tried;
+  return tried.runs < runs ? { ...tried, misfit } : tried;
 }
 
 function weigh(trial: Trial): Partial<Tried> {
@@ -142,8 +150,14 @@ function weigh(trial: Trial): Partial<Tried> {
   return objection ? { objection } : { evidence: countEvidence(observation) };
 }
 
-function createUnconfirmedError({ violations }: Trial): Error {
-  return inputError(
-    msg`in one case, ${violations[0].text}, but this cannot be confirmed, because a longer run would exceed the limits on items or time: lower ${setting('quiet')}, or raise ${setting('itemInterval')}`,
+async function confirmOrThrow(target: Target, trial: Trial, signal?: AbortSignal): Promise<Trial> {
+  let misfit: Misfit | undefined;
+  const onMisfit = (found: Misfit) => {
+    misfit = found;
+  };
+  const final = await confirm(target, trial, { signal, onMisfit });
+  if (final !== null) return final;
+  throw inputError(
+    msg`in one case, ${trial.violations[0].text}, but this cannot be confirmed with a longer quiet period, because ${misfit!.text}`,
   );
 }

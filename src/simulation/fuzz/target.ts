@@ -14,7 +14,12 @@ import { type CheckedRun, toScenario } from '../checks/check-run.ts';
 import { requireCheckable } from '../checks/checkable.ts';
 import { findFates } from '../checks/fates.ts';
 import type { Property } from '../checks/properties.ts';
-import { faultTimes, parseTime, withRolloutSizes } from '../plan/model/fault-times.ts';
+import {
+  type FaultTime,
+  faultTimes,
+  parseTime,
+  withRolloutSizes,
+} from '../plan/model/fault-times.ts';
 import { resolveProtocolDefaults } from '../plan/model/workload.ts';
 import { plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { type PlanInput, planResources } from '../plan/plan-resources.ts';
@@ -40,11 +45,17 @@ export interface Target {
   readonly fixedFaults: {
     readonly entries: readonly Settings[];
     readonly loss?: number;
+    /** By when they have ended in every case. */
     readonly end: number;
+    /** The latest time that they name, which does not depend on the case. */
+    readonly lastNamed: number;
+    /** Whether one of them repeats for as long as a run lasts. */
+    readonly isEndless: boolean;
   };
   readonly property: Property;
   readonly kinds: readonly FuzzedFault[];
   readonly quiet: number;
+  readonly isQuietGiven: boolean;
   readonly hasViews: boolean;
   /** Whether the protocol is a program that gets reads, and the user has not said how often. */
   readonly choosesReads: boolean;
@@ -86,7 +97,10 @@ export async function resolveTarget(
     throw inputError(
       msg`${setting('protocol')} is missing: name the broadcast or membership protocol to test`,
     );
-  const sample = await planOne({ nodes: MAX_NODES, ...settings });
+  // The default interval must not decide whether the items fit into the duration, because each case draws its own.
+  const isTight = Number(settings.items) > 1 && settings.duration !== undefined;
+  const itemInterval = settings.itemInterval ?? (isTight ? '1ms' : undefined);
+  const sample = await planOne({ nodes: MAX_NODES, ...settings, itemInterval });
   const property = check ?? chooseProperty(sample.protocol);
   // Unless the user has given their number, each case has the items that its property needs.
   requireCheckable(
@@ -102,13 +116,12 @@ export async function resolveTarget(
     fixedFaults: {
       entries: listFaults(fixed).map(({ kind, fault }) => ({ [kind]: fault })),
       loss: fixed.loss,
-      end: Math.ceil(
-        Math.max(findFates(host, repetition).lastChange, findRolloutEnd(sample, given)),
-      ),
+      ...timeFixedFaults(sample, given, findFates(host, repetition).lastChange),
     },
     property,
     kinds: FAULT_KINDS.filter((kind) => kinds.includes(kind)),
     quiet: quiet ?? Math.max(DEFAULT_QUIET_MS, afterFaults),
+    isQuietGiven: quiet !== undefined,
     hasViews: isMembership(host.timedProtocol),
     choosesReads: isPolled(host.timedProtocol!) && given.readInterval === undefined,
     plan: async (request) => toRun(await planOne(request), property),
@@ -116,16 +129,23 @@ export async function resolveTarget(
 }
 
 /**
- * Returns by when the fixed rolling restarts have ended in every case, in milliseconds. The draws of one sample cannot
- * tell, because that time depends on the seed and on the number of nodes.
+ * Returns the times of the fixed faults. The last change in the sample is not enough: its run may end before a fault, and
+ * the end of a rolling restart depends on the seed and on the number of nodes.
  */
-function findRolloutEnd({ spec }: SimulationPlan, given: Settings): number {
+function timeFixedFaults({ spec }: SimulationPlan, given: Settings, lastChange: number) {
   const sizes = given.nodes === undefined ? [...Array(MAX_NODES + 1).keys()] : [spec.nodes!];
-  const times = faultTimes({ faults: withRolloutSizes(spec.faults, sizes) })
-    .filter(({ listed }) => listed.kind === 'rollingRestart')
-    .map(({ value }) => parseTime(value));
-  const limit = given.duration === undefined ? Infinity : parseTime(spec.duration!);
-  return Math.min(limit, Math.max(0, ...times)) / 1000;
+  const times = faultTimes({ faults: withRolloutSizes(spec.faults, sizes) });
+  const findLatest = (...roles: FaultTime['role'][]) =>
+    Math.max(0, ...times.map(({ role, value }) => (roles.includes(role) ? parseTime(value) : 0))) /
+    1000;
+  const limit = given.duration === undefined ? Infinity : parseTime(spec.duration!) / 1000;
+  return {
+    end: Math.ceil(Math.max(lastChange, Math.min(limit, findLatest('start', 'end', 'last')))),
+    lastNamed: findLatest('start', 'end'),
+    isEndless: listFaults(spec.faults).some(
+      ({ kind, fault }) => kind === 'churn' || ('every' in fault && !('until' in fault)),
+    ),
+  };
 }
 
 /** Planning a case loads its protocol several times, and compiling a module takes longer than most runs. */

@@ -2,17 +2,14 @@
 import { GossipError } from '../../base/errors/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
 import { microseconds } from '../../base/schema/units.ts';
-import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import {
   type CheckedRun,
   type CheckOptions,
   checkRun,
   type RunCheck,
 } from '../checks/check-run.ts';
-import { findCutOff } from '../checks/connected.ts';
-import { findFates } from '../checks/fates.ts';
-import { readWorkload } from '../evidence/timeline.ts';
 import { type Case, formatTime, listChanges, toEntry } from './case.ts';
+import { explainRefusal, findUnfairness, type Misfit } from './misfit.ts';
 import type { Target } from './target.ts';
 
 /** A violation counts only if it is still there after this many quiet periods. Otherwise, the protocol is only slow. */
@@ -30,6 +27,12 @@ export interface Trial extends Finding, RunCheck {
   readonly run: CheckedRun;
 }
 
+/** How to run a case. */
+export interface CaseOptions extends CheckOptions {
+  /** Called with the reason if the case does not run. */
+  onMisfit?(misfit: Misfit): void;
+}
+
 /** Returns the plain data of a trial. */
 export function toFinding({ case: drawn, settings, violations, isStuck }: Trial): Finding {
   return { case: drawn, settings, violations, isStuck };
@@ -44,20 +47,25 @@ export function toFinding({ case: drawn, settings, violations, isStuck }: Trial)
 export async function runCase(
   target: Target,
   drawn: Case,
-  options: CheckOptions = {},
+  options: CaseOptions = {},
   periods = 1,
 ): Promise<Trial | null> {
   options.signal?.throwIfAborted();
   const settings = toSettings(target, drawn, periods);
   try {
     const run = await target.plan(settings);
-    if (!isFair(run, drawn)) return null;
+    const misfit = findUnfairness(target, run, drawn);
+    if (misfit !== null) {
+      options.onMisfit?.(misfit);
+      return null;
+    }
     const check = await checkRun(run, options);
     const isUndecided = check.observed.lacksReply && check.violations.length === 0;
     if (!isUndecided || !target.choosesReads) return { case: drawn, settings, run, ...check };
   } catch (error) {
-    if (error instanceof GossipError && error.code === 'input') return null;
-    throw error;
+    if (!(error instanceof GossipError && error.code === 'input')) throw error;
+    options.onMisfit?.(explainRefusal(target, settings, error));
+    return null;
   }
   // A final read has no time to wait for its reply. Exact reads tell a slow node from a deadlocked one.
   return runCase(
@@ -75,7 +83,7 @@ export async function runCase(
 export async function confirm(
   target: Target,
   trial: Trial | null,
-  options: CheckOptions = {},
+  options: CaseOptions = {},
 ): Promise<Trial | null> {
   if (trial === null || trial.violations.length === 0 || trial.isStuck) return trial;
   let shorter = trial;
@@ -156,24 +164,4 @@ function groupFaults(entries: readonly Settings[], loss: unknown): Settings {
     ...entries.filter(isSingle),
     schedule.length > 0 && { schedule },
   );
-}
-
-/**
- * Checks that a correct protocol can pass: at least two nodes survive, and they stay connected in the graph. With
- * membership, some node must keep its state throughout, or else there is no cluster to return to.
- */
-function isFair({ host, repetition, property, scenario }: CheckedRun, drawn: Case): boolean {
-  const { survivors, resetAt, lastChange } = findFates(host, repetition);
-  if (survivors.length < 2) return false;
-  // `lastChange` omits the end of a fault that outlasts the run.
-  const faultsEnd = Math.max(lastChange, ...listChanges(drawn));
-  const { duration, lastItem } = readWorkload(scenario);
-  // Only a duration that the user has given can be this short.
-  if (faultsEnd > duration / 2) return false;
-  if (property === 'recovery' && lastItem < lastChange) return false;
-  if (isMembership(host.timedProtocol))
-    return survivors.some((node) => resetAt[node] === -Infinity);
-  const { offsets, neighbors } = host.graph;
-  const peersOf = (node: number) => neighbors.subarray(offsets[node], offsets[node + 1]);
-  return findCutOff(survivors, peersOf).outside.length === 0;
 }
