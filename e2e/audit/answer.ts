@@ -33,3 +33,9 @@ export interface Row {
   >;
   readonly meanRounds?: number;
 }
+
+/** A line of the exported runs. A column is absent if the simulation or the version lacks it, and null if it is empty. */
+export type Run = Readonly<Partial<Record<string, number | null>>> & {
+  readonly nodes: number;
+  readonly duration_ms: number;
+};

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { shellWord } from '../../src/base/text/index.ts';
-import type { Candidate, Check, Row, Verdict } from './answer.ts';
+import type { Candidate, Check, Row, Run, Verdict } from './answer.ts';
 import { type Request, toArguments } from './request.ts';
 
 /** The command line of a checkout. */
@@ -21,6 +21,7 @@ export function createClient(cli: Cli, folder: string) {
   const commands: string[] = [];
   const accepted: Request[] = [];
   const diagram = ['--diagram', join(folder, 'violation.svg')];
+  const trace = join(folder, 'trace.jsonl');
   const results = () => ['--results', join(folder, `${commands.length}`)];
 
   async function execute(
@@ -45,6 +46,17 @@ export function createClient(cli: Cli, folder: string) {
       const { json, stderr } = await execute('run', request, results());
       return { rows: json.rows, notices: stderr };
     },
+    /** Returns the exported runs of a simulation, and the file in which the first is traced. */
+    async listRuns(request: Request, { isTraced = false } = {}) {
+      const stored = results();
+      await execute('run', request, [
+        ...stored,
+        ...(isTraced ? ['--trace', trace, '--trace-all'] : []),
+      ]);
+      const { code, stdout, stderr } = await cli('results', stored[1], '--format=json');
+      assert(code === 0, stderr);
+      return { runs: JSON.parse(stdout) as Run[], trace };
+    },
     async compare(request: Request): Promise<Candidate> {
       const { json } = await execute('compare', request, results());
       return json.choice.cases[0].candidates[0];
@@ -63,7 +75,6 @@ export function createClient(cli: Cli, folder: string) {
       return json.answer.headline;
     },
     async check(request: Request, { isTraced = false } = {}) {
-      const trace = join(folder, 'trace.jsonl');
       const files = [...results(), ...diagram, ...(isTraced ? ['--trace', trace] : [])];
       const { code, json } = await execute('run', request, files);
       return { ...readCheck(json.check, code), row: json.rows[0] as Row, trace };

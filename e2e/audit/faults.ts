@@ -70,11 +70,23 @@ const NOT_IN_ROUNDS = ['churn', ...TIMED_ONLY_FAULTS.map((path) => path.join())]
 
 /** Draws a fault that begins at `from` milliseconds. In rounds, each second is a round. */
 export function drawFault(random: Random, nodes: number, from: number, isTimed: boolean): Fault {
+  const kind = random.pick(FAULT_KINDS.filter((name) => isTimed || !NOT_IN_ROUNDS.includes(name)));
+  return drawFaultOf(random, kind, nodes, from, isTimed);
+}
+
+/** Draws a fault of one kind. If it is temporary, it has one of the `lengths`, in milliseconds. */
+export function drawFaultOf(
+  random: Random,
+  kind: FaultKind,
+  nodes: number,
+  from: number,
+  isTimed: boolean,
+  lengths = isTimed ? [1, 700, 8000, 50_000] : [1000, 8000],
+): Fault {
   const { pick, chance } = random;
-  const kind = pick(FAULT_KINDS.filter((name) => isTimed || !NOT_IN_ROUNDS.includes(name)));
   const form = isTimed ? pick(FORMS[kind]) : FORMS[kind][0];
   const format = (ms: number) => (isTimed ? `${ms}ms` : `${1 + Math.ceil(ms / 1000)}`);
-  const until = from + pick(isTimed ? [1, 700, 8000, 50_000] : [1000, 8000]);
+  const until = from + pick(lengths);
   const who = chance(0.1) ? '1.0' : pick(['1', '0.5', 'name=0', 'name=1']);
   const at = format(from);
   return { kind, ...form({ nodes, who, from, until, at, span: `${at}-${format(until)}` }, random) };

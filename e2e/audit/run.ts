@@ -17,9 +17,13 @@ import { type Cli, createClient, Refusal } from './client.ts';
 import { listUnknown, listUnused } from './coverage.ts';
 import { createRandom } from './random.ts';
 import { agreement } from './relations/agreement.ts';
+import { badEnd } from './relations/bad-end.ts';
 import { confidence } from './relations/confidence.ts';
+import { endState } from './relations/end-state.ts';
 import { fixes } from './relations/fixes.ts';
 import { lastFault } from './relations/last-fault.ts';
+import { matching } from './relations/matching.ts';
+import { recount } from './relations/recount.ts';
 import type { Relation } from './relations/relation.ts';
 import { reliable } from './relations/reliable.ts';
 import { rows } from './relations/rows.ts';
@@ -27,7 +31,18 @@ import { silent } from './relations/silent.ts';
 import { winners } from './relations/winners.ts';
 import type { Request } from './request.ts';
 
-const FAST = { silent, 'last-fault': lastFault, reliable, agreement, rows, fixes };
+const FAST = {
+  silent,
+  'last-fault': lastFault,
+  reliable,
+  agreement,
+  rows,
+  fixes,
+  'bad-end': badEnd,
+  matching,
+  'end-state': endState,
+  recount,
+};
 const RELATIONS: Readonly<Record<string, Relation>> = { ...FAST, confidence, winners };
 /** Ends the drawing if Gossip refuses nearly everything. */
 const MAX_DRAWS_PER_REQUEST = 10;

@@ -19,7 +19,7 @@ export const agreement: Relation = {
     const updates = supersedes && { items: 12, itemInterval: random.pick(['20ms', '2s']) };
     const request = withFlags(drawn, { ...updates, check: 'delivery', repetitions: 1 });
     const { row, trace, ...check } = await client.check(request, { isTraced: true });
-    const pairs = readPairs(trace, row, supersedes);
+    const pairs = readPairs(trace, row.nodes, row.settings!.max_duration_ms, supersedes);
     const owed = pairs.filter(({ isOwed }) => isOwed);
     assertCheck(check, owed);
     assertOutcomes(row, pairs, supersedes);
