@@ -21,7 +21,7 @@ export interface FuzzOptions extends Pick<TimedOptions, FuzzSetting | 'protocols
   readonly faults?: readonly FuzzedFault[];
   /** Faults that happen in every run, like the option `faults` of `simulate`. */
   readonly fixedFaults?: TimedOptions['faults'];
-  /** The most runs to try. Default: 5000. */
+  /** The most drawn cases to run. Up to three fixed extreme cases come on top. Default: 5000. */
   readonly runs?: number;
   /** The seed of the search. Default: random. */
   readonly seed?: number;

@@ -29,17 +29,22 @@ function drawSome<Entry>(random: Random, entries: readonly Entry[], share: numbe
   return entries.filter((entry) => entry === sure || random() < share);
 }
 
+const drawCaseSeed = (random: Random): number => 1 + Math.floor(random() * 1000);
+
+/** Returns the number of nodes that the user's settings allow instead of this one. */
+const fitNodes = ({ given }: Target, nodes: number): number =>
+  Number(given.nodes ?? Math.max(Number(given.peers ?? 0) + 1, nodes));
+
 /** Draws a case without faults, and the kinds of its faults. Half of the cases leave out kinds, so the others meet more often. */
 export function drawCase(random: Random, target: Target): { drawn: Case; kinds: FuzzedFault[] } {
-  const { given, kinds, hasViews } = target;
-  const least = Number(given.peers ?? 0) + 1;
+  const { kinds, hasViews } = target;
   const drawnNodes = random() < 0.75 ? pick(random, [2, 3, 3, 4]) : drawScale(random, 4, MAX_NODES);
-  const nodes = Number(given.nodes ?? Math.max(least, drawnNodes));
+  const nodes = fitNodes(target, drawnNodes);
   // Every edge has two ends, so an odd number of nodes needs an even degree.
   const degrees = [2, 3, 4].filter((degree) => degree < nodes - 1 && (nodes * degree) % 2 === 0);
   const isSparse = !hasViews && degrees.length > 0 && random() < 0.6;
   const drawn = {
-    seed: 1 + Math.floor(random() * 1000),
+    seed: drawCaseSeed(random),
     nodes,
     peers: isSparse ? pick(random, degrees) : undefined,
     latency: pick(random, [undefined, undefined, '5ms', '10ms..200ms']),
@@ -55,15 +60,19 @@ export function drawCase(random: Random, target: Target): { drawn: Case; kinds: 
 /** A burst fills queues and buffers. It needs only a few nodes, and would be slow on many. */
 const BURST = { share: 0.15, maxNodes: 5, minItems: 150, maxItems: 600, intervals: [1, 5, 20] };
 
-function drawItems(
-  random: Random,
-  { given, property }: Target,
-  nodes: number,
-): Pick<Case, 'items' | 'interval'> {
+function allowsBurst({ given, property }: Target, nodes: number): boolean {
   // A fixed duration may be too short to work off a burst.
   const isFixed = (given.items ?? given.itemInterval ?? given.duration) !== undefined;
-  const allowsBurst = property === 'delivery' && !isFixed && nodes <= BURST.maxNodes;
-  if (allowsBurst && random() < BURST.share) {
+  return property === 'delivery' && !isFixed && nodes <= BURST.maxNodes;
+}
+
+function drawItems(
+  random: Random,
+  target: Target,
+  nodes: number,
+): Pick<Case, 'items' | 'interval'> {
+  const { property } = target;
+  if (allowsBurst(target, nodes) && random() < BURST.share) {
     return {
       items: drawScale(random, BURST.minItems, BURST.maxItems),
       interval: pick(random, BURST.intervals),
@@ -74,6 +83,26 @@ function drawItems(
     // For `recovery`, items go on long after the faults.
     interval: pick(random, property === 'recovery' ? [3000, 10_000] : [10, 100, 300, 1000, 3000]),
   };
+}
+
+/**
+ * Lists the cases at the limits of what is drawn, which chance rarely reaches: the densest burst from one source, from
+ * all, and from all with datagrams that overtake each other. They have no faults, and only their seeds are drawn.
+ */
+export function listExtremes(random: Random, target: Target): Case[] {
+  const nodes = fitNodes(target, 3);
+  if (!allowsBurst(target, nodes)) return [];
+  const burst = {
+    nodes,
+    items: BURST.maxItems,
+    interval: Math.min(...BURST.intervals),
+    faults: [],
+  };
+  return [
+    { sources: [0] },
+    { sources: range(nodes) },
+    { sources: range(nodes), jitter: '200ms' },
+  ].map((variant) => ({ seed: drawCaseSeed(random), ...burst, ...variant }));
 }
 
 /** The longest delay of a fault after the moment that it is drawn near, in milliseconds. */

@@ -38,7 +38,7 @@ export type FuzzSetting = (typeof FUZZ_SETTINGS)[number];
 export interface FuzzResult {
   /** `meets` only if no run broke the property, all runs finished, and some had evidence. */
   readonly verdict: Verdict;
-  /** What the runs with evidence have tested. In such a run, something was owed, and every fault was applied. */
+  /** What the runs with evidence have tested. In such a run, something was owed, faults were drawn, and every fault was applied. */
   readonly evidence: Evidence;
   /** Why the verdict is `undecided`; otherwise null. */
   readonly objection: (Omit<Objection, 'fix'> & { readonly fix: string }) | null;
@@ -47,7 +47,7 @@ export interface FuzzResult {
   /** The kinds of faults that were drawn. */
   readonly faults: readonly FuzzedFault[];
   readonly seed: number;
-  /** How many runs were checked, up to the first violation. */
+  /** How many runs were checked, up to the first violation. The extreme cases count too. */
   readonly runs: number;
   /** How many of them broke the property after the quiet period, but no longer after five times as long. */
   readonly slowRuns: number;

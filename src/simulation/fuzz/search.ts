@@ -12,6 +12,7 @@ export interface SeriesWorker {
 /** The size of a search, and its workers. */
 export interface SearchOptions<Worker> {
   readonly seed: number;
+  /** The most runs of drawn cases. */
   readonly runs: number;
   /** The time in which runs may begin, and again for them to finish, in milliseconds. */
   readonly budget: number;
@@ -88,7 +89,9 @@ export async function search<Worker extends SeriesWorker>({
     clearTimeout(timer);
   }
   const tried = started.slice(0, end).reduce(addTried, NOTHING);
-  if (tried.misfit !== null && tried.runs + tried.unfinished === 0 && !signal.aborted)
+  // Only drawn cases have faults.
+  const isEmpty = tried.most.faults + tried.unfinished === 0 && tried.failing === null;
+  if (isEmpty && tried.misfit !== null && !signal.aborted)
     throw inputError(msg`no case fits the fixed settings, because ${tried.misfit.text}`);
   return { tried, finder };
 }

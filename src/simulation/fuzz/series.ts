@@ -2,14 +2,14 @@
  * The runs of a search form series. The cases of a series share their network and their workload, and each keeps most
  * faults of the one before, and adds a few. A series depends only on the seed and on its number.
  */
-import { inputError, msg } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
 import { observeChecks } from '../checks/check-run.ts';
 import { countEvidence, findMissingEvidence } from '../evidence/evidence.ts';
 import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.ts';
 import { MAX_EXACT_ITEMS } from '../plan/model/read-interval.ts';
-import { type Aim, drawCase, redrawFaults } from './draw.ts';
+import { type Aim, drawCase, listExtremes, redrawFaults } from './draw.ts';
 import { type Misfit, pickFurthest } from './misfit.ts';
 import type { Target } from './target.ts';
 import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
@@ -24,12 +24,18 @@ const MAX_AIMS = 5000;
 /** Final reads cannot show that a read does harm, so one series in this many begins with exact reads. */
 const SERIES_PER_EXACT_RUN = 4;
 
+/**
+ * The series that begins with the extreme cases. They are slow to run and to shrink, so small cases get the first chance
+ * to find a bug, and a tiny search ends before them.
+ */
+const EXTREME_SERIES = 3;
+
 /** A series to run. */
 export interface Series {
   readonly seed: number;
   /** Counted from 0. */
   readonly index: number;
-  /** The most runs that it may have. */
+  /** The most runs of drawn cases that it may have. */
   readonly runs: number;
   /** No run begins after this time, in milliseconds since the epoch. */
   readonly deadline: number;
@@ -44,9 +50,9 @@ export interface Tried {
   readonly most: Readonly<Record<'nodes' | 'items' | 'faults', number>>;
   /** The last run, if it breaks the property. */
   readonly failing: Finding | null;
-  /** The total of the runs that would pass a check on their own. */
+  /** The total of the runs with drawn faults that would pass a check on their own. */
   readonly evidence: Evidence;
-  /** Why the first of the other runs would not, or why a run's final state is unknown. */
+  /** Why the first of the other runs is no evidence, or why a run's final state is unknown. */
   readonly objection: Objection | null;
   /** Why cases were skipped, if a series has used up its draws. */
   readonly misfit: Misfit | null;
@@ -93,6 +99,12 @@ export function addTried(before: Tried, next: Tried): Tried {
   };
 }
 
+/** Returns the most runs of a search that draws this many cases. */
+export function countMostRuns(target: Target, drawnRuns: number): number {
+  const isReached = drawnRuns > EXTREME_SERIES * SERIES_RUNS;
+  return drawnRuns + (isReached ? listExtremes(() => 0, target).length : 0);
+}
+
 /**
  * Runs a series until it finds a violation.
  *
@@ -105,48 +117,70 @@ export async function runSeries(
   onRun: (tried: Tried) => void,
   signal?: AbortSignal,
 ): Promise<Tried> {
-  const random = sequence(deriveKey([...seedWords(seed), index]));
+  const startRandom = () => sequence(deriveKey([...seedWords(seed), index]));
+  let tried = NOTHING;
+
+  /** Confirms and counts a trial, and returns whether it has passed. */
+  async function count(trial: Trial): Promise<boolean> {
+    const final = await confirmOrThrow(target, trial, signal);
+    const { nodes, faults } = trial.case;
+    const most = { nodes, items: Number(trial.settings.items), faults: faults.length };
+    const counted = { ...NOTHING, runs: 1, most, warnings: final.warnings ?? [] };
+    if (final.violations.length > 0) {
+      tried = addTried(tried, { ...counted, failing: toFinding(final) });
+      return false;
+    }
+    const slow = trial.violations.length > 0 ? 1 : 0;
+    tried = addTried(tried, { ...counted, ...weigh(final), slow });
+    onRun(tried);
+    return true;
+  }
+
+  for (const extreme of index === EXTREME_SERIES ? listExtremes(startRandom(), target) : []) {
+    if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
+    const trial = await runCase(target, extreme, { signal });
+    if (trial !== null && !(await count(trial))) return tried;
+  }
+
+  const random = startRandom();
   let { drawn, kinds } = drawCase(random, target);
   let messages: Aim[] = [];
-  let tried = NOTHING;
+  let drawnRuns = 0;
   let misfit: Misfit | null = null;
   const onMisfit = (next: Misfit) => {
     misfit = pickFurthest(misfit, next);
   };
-  for (let draws = 0; draws < SERIES_DRAWS && tried.runs < runs; draws++) {
+  for (let draws = 0; draws < SERIES_DRAWS; draws++) {
     if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
     // The network itself may not fit the user's settings.
-    if (tried.runs === 0 && draws > 0) ({ drawn, kinds } = drawCase(random, target));
+    if (drawnRuns === 0 && draws > 0) ({ drawn, kinds } = drawCase(random, target));
     const next = redrawFaults(random, drawn, kinds, messages, target.hasViews);
     const sent: Aim[] = [];
     const onEvent = (event: TraceEvent) => {
       if (event.event === 'message' && event.sent >= 0 && sent.length < MAX_AIMS) sent.push(event);
     };
     const isSmall = Number(target.given.items ?? next.items) <= MAX_EXACT_ITEMS;
-    const hasExactReads = isSmall && tried.runs === 0 && index % SERIES_PER_EXACT_RUN === 0;
+    const hasExactReads = isSmall && drawnRuns === 0 && index % SERIES_PER_EXACT_RUN === 0;
     const trial = await runCase(target, { ...next, hasExactReads }, { signal, onEvent, onMisfit });
     if (trial === null) continue;
-    const final = await confirmOrThrow(target, trial, signal);
-    const most = {
-      nodes: next.nodes,
-      items: Number(trial.settings.items),
-      faults: next.faults.length,
-    };
-    const counted = { ...NOTHING, runs: 1, most, warnings: final.warnings ?? [] };
-    if (final.violations.length > 0)
-      return addTried(tried, { ...counted, failing: toFinding(final) });
-    const slow = trial.violations.length > 0 ? 1 : 0;
-    tried = addTried(tried, { ...counted, ...weigh(final), slow });
-    onRun(tried);
+    if (!(await count(trial)) || ++drawnRuns === runs) return tried;
     drawn = next;
     messages = sent.sort((a, b) => a.sent - b.sent);
   }
-  return tried.runs < runs ? { ...tried, misfit } : tried;
+  return { ...tried, misfit };
 }
+
+/** An extreme case can break a property, but a search must not pass on it: it shows nothing about the drawn faults. */
+const NO_DRAWN_FAULT: Objection = {
+  reason: 'missed-fault',
+  problem: 'no fault was drawn',
+  fix: msg`raise ${setting('runs')}`,
+};
 
 function weigh(trial: Trial): Partial<Tried> {
   const observation = observeChecks(trial.run, [trial]);
-  const objection = findMissingEvidence(observation);
+  const objection =
+    findMissingEvidence(observation) ?? (trial.case.faults.length === 0 ? NO_DRAWN_FAULT : null);
   return objection ? { objection } : { evidence: countEvidence(observation) };
 }
 

@@ -3,6 +3,7 @@ import { FUZZ_DEFAULTS, findViolation } from '../../../analysis/explain/finding.
 import { parseAmount } from '../../../base/schema/units.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../../simulation/fuzz/case.ts';
 import { FUZZ_SETTINGS, type FuzzResult } from '../../../simulation/fuzz/public.ts';
+import { countMostRuns } from '../../../simulation/fuzz/series.ts';
 import { resolveTarget } from '../../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../../simulation/plan/draw-seed.ts';
 import { parseRequest, readTables } from '../../../simulation/requests/index.ts';
@@ -68,7 +69,7 @@ export function fuzzCommand(done: (code: number) => void): Command {
         '--protocols': 'load custom protocols from this folder',
         '--faults': 'the kinds of faults to draw (default: all)',
         '--check': 'delivery, recovery or views',
-        '--runs': `maximum number of runs to try (default: ${FUZZ_DEFAULTS.runs})`,
+        '--runs': `maximum number of drawn cases to run (default: ${FUZZ_DEFAULTS.runs})`,
         '--budget': 'time limit of the search (default: 5min)',
         '--seed': 'the seed of the search (default: random)',
         '--nodes': 'keep this fixed, like any other setting that is given',
@@ -85,7 +86,12 @@ export function fuzzCommand(done: (code: number) => void): Command {
     command,
     'views for a membership protocol, recovery for a built-in broadcast, and otherwise delivery',
   )
-    .option('--runs <n>', 'maximum number of runs to try', integerFlag(1, 1e9), FUZZ_DEFAULTS.runs)
+    .option(
+      '--runs <n>',
+      'maximum number of drawn cases to run; up to three fixed extreme cases come on top',
+      integerFlag(1, 1e9),
+      FUZZ_DEFAULTS.runs,
+    )
     .option(
       '--seed <n>',
       'the seed of the search (default: random)',
@@ -151,7 +157,7 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
   });
   return withInterruption(async (signal) => {
     notice(`searching with --seed ${seed}`);
-    const progress = await createProgress(runs);
+    const progress = await createProgress(countMostRuns(target, runs));
     const result = await findViolation(target, {
       seed,
       runs,
