@@ -68,11 +68,6 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   );
 }
 
-/** Converts the fields of one fault as `settingValues` does, but without a prefix: `count`, `at_ms`. */
-export function faultValues(fault: object): SettingValues {
-  return Object.fromEntries(flattenFields(fault, ''));
-}
-
 /** Returns the default of every setting that has one, in the format of `settingValues`. */
 export function defaultValues(): SettingValues {
   const values = settingsWhere(() => true)

@@ -32,7 +32,7 @@ function logging(protocol, runs) {
   const watch = (node) =>
     new Proxy(node, {
       get: (_, name) =>
-        /^(send.*|dial|deliver|believe|accuse)$/.test(name)
+        /^(send.*|dial|deliver|merge|believe|accuse)$/.test(name)
           ? (...args) => {
               log(node, name, ...args);
               return node[name](...args);
@@ -73,10 +73,14 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
   const isDown = (node, at) =>
     node === fault.node && STOPS.includes(fault.kind) && at >= fault.from && at < fault.until;
   const survivors = [...Array(nodes).keys()].filter((node) => !isDown(node, duration));
-  const calls = (name) => events.filter(({ call }) => call === name);
+  const calls = (...names) => events.filter(({ call }) => names.includes(call));
   const sources = new Map(calls('publish').map(({ node, args }) => [args[0], node]));
   const copies = (node, item) =>
-    calls('deliver').filter((event) => event.node === node && event.args[0] === item);
+    calls('deliver', 'merge')
+      .filter((event) => event.node === node && event.args[0] === item)
+      .filter(
+        ({ call }, index) => call === 'deliver' || (index === 0 && node !== sources.get(item)),
+      );
   const perItem = [...Array(items).keys()].map((item) => {
     const delay = (node, copy) =>
       micros((copies(node, copy)[0]?.at ?? Infinity) - item * interval) / 1000;
@@ -115,6 +119,35 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
     bytes_per_item: bytes(() => true) / items,
     messages_per_item: sent.length / survivors.length / items,
     load_bytes_per_s: (1000 * bytes(({ at }) => at < items * interval)) / (items * interval),
+  };
+}
+
+/** Returns what the nodes hold at the end of one run, and how long the node of a restart or a leave took to catch up. */
+function measureHoldings(events, { nodes, duration, fault }, { keepsItems, membership }) {
+  if (!['restart', 'leave'].includes(fault.kind) || fault.until >= duration) return {};
+  const published = events.filter(({ call }) => call === 'publish');
+  const sourceOf = (item) => published.find(({ args }) => args[0] === item)?.node;
+  const supersedes = membership?.supersedes;
+  const heldSince = (node, { node: source, args: [item], at: publishedAt }) => {
+    const hasLapsed = supersedes && source === fault.node && publishedAt < fault.until;
+    const since = node === fault.node && !keepsItems && !hasLapsed ? fault.until : -Infinity;
+    const covers = (copy) =>
+      copy === item || (supersedes && copy > item && sourceOf(copy) === source);
+    const gains = events.filter(
+      (event) => event.node === node && /^(publish|deliver|merge)$/.test(event.call),
+    );
+    return gains.find(({ at, args }) => at >= since && covers(args[0]))?.at ?? Infinity;
+  };
+  const all = [...Array(nodes).keys()];
+  const isHeld = (node, item) => heldSince(node, item) < Infinity;
+  const owed = published.filter(
+    (item) => item.at < fault.until && all.some((node) => isHeld(node, item)),
+  );
+  const last = Math.max(...owed.map((item) => heldSince(fault.node, item)));
+  return {
+    held_at_end: mean(published.flatMap((item) => all.map((node) => +isHeld(node, item)))),
+    caught_up: last < fault.until ? null : +(last < Infinity),
+    catch_up_ms: last >= fault.until && last < Infinity ? last - fault.until : null,
   };
 }
 
@@ -174,6 +207,8 @@ function measureViews(events, { nodes, duration, fault }, protocol) {
     false_suspicions: views.falseSuspicions,
     false_deaths: views.falseDeaths,
     deaths_among_healthy: views.deathsAmongHealthy,
+    longest_exclusion_ms: views.longestExclusion,
+    false_deaths_per_restart: views.restarts === 0 ? null : views.falseDeaths / views.restarts,
     view_size: links.length / ends.size,
     one_sided: links.filter(([node, peer]) => !ends.get(peer).includes(node)).length / links.length,
     largest_part: Math.max(...[...ends.keys()].map(componentOf)) / ends.size,
@@ -191,7 +226,7 @@ function summarize(runs, id, deadline) {
   if (id === 'delivered_in_time') return [mean(times.map((time) => +(time <= deadline))), 0];
   assert.ok(id in runs[0], `this test does not know the column ${id}`);
   const values = runs.flatMap((run) => run[id] ?? []);
-  const isRate = /^false_|^deaths_/.test(id);
+  const isRate = /^false_[a-z]+$|^deaths_/.test(id);
   return [isRate ? sum(values) / sum(runs.map(({ hours }) => hours)) : mean(values), 0];
 }
 
@@ -221,7 +256,7 @@ test('each cell of the default table follows from the raw deliveries, sends and 
     }[kind] ?? { from: `${from}ms`, until: `${until}ms` };
     const [protocol, logs] = [withFlooding(TIMED_PROTOCOLS[name]), []];
     const { nodes, items, source, seed } = given;
-    const { tables } = await compare({
+    const { tables, rows: stored } = await compare({
       nodes,
       items,
       source,
@@ -244,8 +279,17 @@ test('each cell of the default table follows from the raw deliveries, sends and 
     assert.is(logs.length, 3);
     const runs = logs.map((events) => ({
       ...measureItems(events, settings, protocol.membership?.supersedes),
+      ...measureHoldings(events, settings, protocol),
       ...(protocol.membership && measureViews(events, settings, protocol)),
     }));
+    // The table has this column only if much was lost.
+    for (const [run, { held_at_end: held = null }] of runs.entries()) {
+      assert.ok(
+        Math.abs((stored[run].held_at_end ?? null) - held) < 1e-4,
+        `held_at_end is not ${held}`,
+      );
+      if (held !== null && held < 1) checked.add('held_at_end');
+    }
     const { columns, rows } = tables.at(-1);
     for (const [at, { id, type }] of columns.entries()) {
       const { value, text } = rows[0][at];

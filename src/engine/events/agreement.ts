@@ -147,8 +147,11 @@ export function createAgreement(
     const copies = survivors.reduce((sum, node) => sum + duplicates[node], 0);
     // If the nodes agreed while none was down, nothing would have changed in the rest of the run.
     const isSettled = agreedAt === null || survivors.every((node) => isUp(node, end));
+    const { queued: _, ...delivered } = deliveries.end(
+      isSettled ? time.warmUp + time.duration : end,
+    );
     return {
-      ...deliveries.end(isSettled ? time.warmUp + time.duration : end),
+      ...delivered,
       ...(!isPublished && { published: 0, delays: { arrived: [], missing: [] } }),
       hops: max > 0 ? { mean, max } : null,
       duplicates: copies,

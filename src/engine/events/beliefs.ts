@@ -90,15 +90,34 @@ export function createPartialBeliefs(count: number): Beliefs {
   };
 }
 
+/** Creates the connected components of nodes that have no links yet. */
+export function createComponents(nodeCount: number) {
+  /** A union-find structure, indexed by node: the node's parent or, for a root, the negated size of its set. */
+  const parents = new Int32Array(nodeCount).fill(-1);
+  const findRoot = (node: number): number => (parents[node] < 0 ? node : findRoot(parents[node]));
+  return {
+    join(node: number, peer: number): void {
+      const root = findRoot(node);
+      const other = findRoot(peer);
+      if (root === other) return;
+      const larger = parents[root] <= parents[other] ? root : other;
+      const smaller = root + other - larger;
+      parents[larger] += parents[smaller];
+      parents[smaller] = larger;
+    },
+    sizeOf: (node: number): number => -parents[findRoot(node)],
+    connects: (nodes: readonly number[]): boolean =>
+      nodes.every((node) => findRoot(node) === findRoot(nodes[0])),
+  };
+}
+
 /**
  * Summarizes the overlay: the directed graph that links each node to the peers in its view. Only the nodes marked with
  * 1 in `up` are included.
  */
 export function summarizeOverlay(beliefs: Beliefs, up: Uint8Array): OverlaySummary {
   const summary = { nodes: 0, links: 0, oneSided: 0, largestPart: 0 };
-  /** A union-find structure, indexed by node: the node's parent or, for a root, the negated size of its set. */
-  const parents = new Int32Array(up.length).fill(-1);
-  const findRoot = (node: number): number => (parents[node] < 0 ? node : findRoot(parents[node]));
+  const components = createComponents(up.length);
   for (let node = 0; node < up.length; node++) {
     if (up[node] === 0) continue;
     summary.nodes++;
@@ -106,14 +125,9 @@ export function summarizeOverlay(beliefs: Beliefs, up: Uint8Array): OverlaySumma
       if (up[peer] === 0) continue;
       summary.links++;
       if (beliefs.get(peer, node) > SUSPECT) summary.oneSided++;
-      const [larger, smaller] = [findRoot(node), findRoot(peer)].sort(
-        (a, b) => parents[a] - parents[b],
-      );
-      if (larger === smaller) continue;
-      parents[larger] += parents[smaller];
-      parents[smaller] = larger;
+      components.join(node, peer);
     }
-    summary.largestPart = Math.max(summary.largestPart, -parents[findRoot(node)]);
+    summary.largestPart = Math.max(summary.largestPart, components.sizeOf(node));
   }
   return summary;
 }

@@ -15,6 +15,7 @@ import type { Broadcast } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
 import type { Program } from './node.ts';
+import { findMarkedItems } from './queued-items.ts';
 import { createReads, type ReadContext } from './reads.ts';
 import type { RunContext } from './run-context.ts';
 import { createViews } from './views.ts';
@@ -28,12 +29,15 @@ export function createBroadcast(
   broadcast: Broadcast,
   factories = { createDeliveries, createViews },
 ): Workload {
-  const { configuration, time, faults } = run;
+  const { configuration, time, faults, keepsItems = () => true } = run;
   const { protocol: origin, parameters, items, interval } = broadcast;
   const protocol = configuration.timedProtocol!;
   const { supersedes } = resolveVariant(protocol, parameters);
   const { nodeCount } = configuration.graph;
-  const deliveries = factories.createDeliveries(nodeCount, faults, time, supersedes);
+  const deliveries = factories.createDeliveries(nodeCount, faults, time, {
+    supersedes,
+    keepsItems,
+  });
   const views = isMembership(protocol)
     ? factories.createViews(run, hasFullViews(protocol))
     : undefined;
@@ -63,11 +67,12 @@ export function createBroadcast(
         ...(isSilent && { unansweredSince: (Math.round(1000 * unanswered) - time.warmUp) / 1000 }),
       });
       const held = new Set(listed);
+      deliveries.keepOnly(node, held);
       for (const item of published.keys())
         if (!held.has(item) && !unpublished.has(item) && has(node, item)) forgotten++;
     },
   };
-  const driver: Driver = createDriver(run, {
+  const program: Program = {
     protocol,
     parameters,
     views,
@@ -77,7 +82,19 @@ export function createBroadcast(
     pick: throwPickUnsupported,
     ...(protocol.picks && createPicks(run, deliver)),
     ...(isPolled(protocol) && createReads(protocol, reading)),
-  });
+    merge(node, item, from, now) {
+      if (program.has(node, item)) deliveries.restore(node, item, from, now);
+      else program.deliver(node, item, from, now);
+    },
+    change(node, now, forgets) {
+      deliveries.change(node, now, forgets);
+      views?.change(node, now, forgets);
+    },
+  };
+  const driver: Driver = createDriver(run, program);
+  const marked = findMarkedItems(broadcast);
+  /** An item waits in a queue of the network, or in one of the protocol if no source sends its item at once. */
+  const queues = { midwayBytes: 0, isBacklogGrowing: false, isSentAtOnce: false };
 
   const publishTime = (item: number) => time.warmUp + item * interval;
 
@@ -85,10 +102,15 @@ export function createBroadcast(
     // Use the scheduled time rather than the current time, so that all hosts of a live run choose the same source even
     // if they are late.
     const source = chooseSource(run, item, publishTime(item));
+    if (item === marked.midway) queues.midwayBytes = driver.backlogBytes();
+    if (item === marked.atLast)
+      queues.isBacklogGrowing = driver.backlogBytes() > queues.midwayBytes;
+    const sent = driver.countSent();
     published.push(driver.now());
     deliveries.publish(source === null ? [] : [source], driver.now());
     if (source !== null && !faults.isAbsent(source, driver.now())) driver.publish(source, item);
     else unpublished.add(item);
+    queues.isSentAtOnce ||= driver.countSent() > sent;
   }
 
   faults.stoppedAt.forEach((when, node) => {
@@ -97,16 +119,24 @@ export function createBroadcast(
   for (let item = 0; item < items; item++) driver.at(publishTime(item), publish, item);
   const recovery = faults.lastRecovery;
   if (views && recovery !== null) driver.at(recovery, () => views.recover(recovery), 0);
-  const end: Workload['end'] = () => ({
-    spread: {
-      ...deliveries.end(time.warmUp + time.duration),
-      ...(protocol.reportsDuplicates === false && { duplicates: null, firstDuplicates: null }),
-      ...(forgotten > 0 && { forgotten }),
-    },
-    value: null,
-    meanError: null,
-    ...(views && { membership: views.end(time.warmUp + time.duration) }),
-  });
+
+  function end(): ReturnType<Workload['end']> {
+    const endTime = time.warmUp + time.duration;
+    const { queued, ...spread } = deliveries.end(endTime);
+    return {
+      spread: {
+        ...spread,
+        ...(protocol.reportsDuplicates === false && { duplicates: null, firstDuplicates: null }),
+        ...(forgotten > 0 && { forgotten }),
+        ...((queues.isBacklogGrowing || !queues.isSentAtOnce) && { queued }),
+      },
+      value: null,
+      meanError: null,
+      ...(faults.temporaryUntil >= endTime && { isInFault: true }),
+      ...(views && { membership: views.end(endTime) }),
+    };
+  }
+
   return { driver, views, deliveries, end };
 }
 

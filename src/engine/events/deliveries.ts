@@ -1,8 +1,10 @@
 import type { TimedFaults } from '../../model/time/faults.ts';
 import type { TimeSettings } from '../../model/time/settings.ts';
 import { createDeliveryTimes } from './delivery-times.ts';
+import { createHoldings, type ItemRules } from './holdings.ts';
 import { curveTime, type Spread, type Updates } from './measurements.ts';
 import { listOwed, listRecipients, type Publication } from './owed.ts';
+import { createPendingItems } from './queued-items.ts';
 
 /** Tracks which nodes have which items, and when they received them. Times are microseconds since the nodes started. */
 export interface Deliveries {
@@ -22,10 +24,19 @@ export interface Deliveries {
    * copy, throws unless `from` is the index of another node, or null for an unknown sender.
    */
   deliver(node: number, item: number, from: number | null, time: number): boolean;
+  /**
+   * Records that a node holds an item that it has had before, without counting a copy. Returns whether the node had lost
+   * the item.
+   */
+  restore(node: number, item: number, from: number | null, time: number): boolean;
+  /** Records that a node may have stopped or started, and whether it has lost its state. */
+  change(node: number, time: number, forgets: boolean): void;
+  /** Records that a node holds no other items than these. */
+  keepOnly(node: number, items: ReadonlySet<number>): void;
   /** Records that a node has crashed permanently, so that items can count as finished without reaching that node. */
   leave(node: number): void;
   /**
-   * Returns how the items have spread. Nothing may be recorded afterward.
+   * Returns how the items have spread, with all items that were on their way as `queued`. Nothing may be recorded afterward.
    *
    * @param time until when missing deliveries were watched
    */
@@ -67,18 +78,50 @@ const QUANTILES = { p50: 50, p90: 90, p99: 99, max: 100 } as const;
 /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
 type ItemSums = Record<keyof typeof QUANTILES | 'mean' | 'hops' | 'maxHops' | 'items', number>;
 
-/**
- * Creates the delivery tracker for a run, with no items yet.
- *
- * @param supersedes whether an item replaces earlier items from the same source
- */
+const LASTING_ITEMS: ItemRules = { supersedes: false, keepsItems: () => true };
+
+/** Creates the delivery tracker for a run, with no items yet. */
 export function createDeliveries(
   nodeCount: number,
   faults: TimedFaults,
   settings: TimeSettings,
-  supersedes = false,
+  rules = LASTING_ITEMS,
 ): Deliveries {
+  const copies = createCopies(nodeCount, faults, settings, rules.supersedes);
+  const { workload } = settings;
+  if (!faults.hasOutages || workload.kind !== 'broadcast' || workload.items === 0)
+    return { ...copies, restore: () => false, change() {}, keepOnly() {} };
+  const holdings = createHoldings(faults, workload.items, rules);
+  return {
+    ...copies,
+    publish(sources, time) {
+      copies.publish(sources, time);
+      holdings.publish(
+        sources.find((source) => !faults.isAbsent(source, time)),
+        time,
+      );
+    },
+    deliver(node, item, from, time) {
+      const isFirst = copies.deliver(node, item, from, time);
+      holdings.gain(node, item, time);
+      return isFirst;
+    },
+    restore: (node, item, _, time) => holdings.gain(node, item, time),
+    change: holdings.change,
+    keepOnly: holdings.keepOnly,
+    end: (time) => ({ ...copies.end(time), held: holdings.end() }),
+  };
+}
+
+/** Creates the part of the tracker that counts copies, which a node's loss of state does not undo. */
+function createCopies(
+  nodeCount: number,
+  faults: TimedFaults,
+  settings: TimeSettings,
+  supersedes: boolean,
+): Omit<Deliveries, 'restore' | 'change' | 'keepOnly'> {
   const { hasOutages, goneAt } = faults;
+  const pending = createPendingItems(settings);
   /** The state of each item, or null once the item is finished. */
   const items: (Unfinished | null)[] = [];
   const unfinished = new Set<number>();
@@ -116,6 +159,7 @@ export function createDeliveries(
     deliveryTimes.finish(item, times);
     if (times.length === 0) return;
     addToCurve(steps, times);
+    pending.add(state.published, times);
     counts.delivered += times.length;
     addToSums(sums, state);
   }
@@ -211,6 +255,7 @@ export function createDeliveries(
         ...deliveryTimes.end(time),
         ...(owed && { owed }),
         ...(updates && { updates }),
+        queued: pending.counts,
       };
     },
   };

@@ -9,7 +9,7 @@ import type { Deliveries } from './deliveries.ts';
 import { createLateErrors, type LateErrors, locateError } from './handler-errors.ts';
 import type { TimedMeasurements } from './measurements.ts';
 import { createNodeView, type Program } from './node.ts';
-import { createPost } from './post.ts';
+import { createPost, type Post } from './post.ts';
 import { earliest, pop, popDue } from './queue.ts';
 import type { RunContext } from './run-context.ts';
 import {
@@ -32,7 +32,7 @@ import {
 import type { Views } from './views.ts';
 
 /** Processes the events of one run. Times are microseconds since the nodes started. */
-export interface Driver {
+export interface Driver extends Pick<Post, 'countSent' | 'backlogBytes'> {
   /** Returns the current simulation time, in microseconds. */
   now(): number;
   /** Schedules `action(argument)` at `time`, which must not be in the past. `argument` must be a 32-bit integer. */
@@ -80,7 +80,7 @@ export interface Workload {
   readonly views?: Views;
   readonly deliveries?: Deliveries;
   readonly agreement?: Agreement;
-  end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError' | 'membership'>;
+  end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError' | 'isInFault' | 'membership'>;
 }
 
 /**
@@ -105,7 +105,7 @@ export function createDriver(
   const outages = hosting === undefined ? scheduler : createScheduler(scheduler.end);
   const { event } = scheduler.queue;
   const late = createLateErrors(run, program.file);
-  const { call, publish, onChange, end, close, exit, latest } = createNodes(
+  const { call, publish, onChange, end, close, exit, latest, post } = createNodes(
     run,
     program,
     scheduler,
@@ -166,6 +166,8 @@ export function createDriver(
   return {
     now: () => event.time,
     at: (when, action, argument) => scheduleAction(scheduler, when, action, argument),
+    countSent: post.countSent,
+    backlogBytes: post.backlogBytes,
     publish,
     read: (id) => call(READ, id, 0, 0),
     stop() {
@@ -288,7 +290,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler, la
     const isCrashed = faults.isCrashed(id, event.time);
     statuses[id] = isCrashed ? CRASHED : faults.isPaused(id, event.time) ? PAUSED : UP;
     if (isCrashed) post.discard(id);
-    program.views?.change(id, event.time, forgets);
+    program.change?.(id, event.time, forgets);
     if (statuses[id] === UP || forgets) resume(id, forgets);
     if (!leaves || isCrashed || hasLeft[id] === 1) return;
     hasLeft[id] = 1;
@@ -340,6 +342,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler, la
     close: () => abandonStates(protocol, states),
     exit,
     latest,
+    post,
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
   };
 }

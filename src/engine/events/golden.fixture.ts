@@ -196,8 +196,10 @@ export function goldenTraces() {
     delete measured.counters.dropped_frames;
     delete measured.traffic.backlogBytes;
     delete measured.traffic.load;
-    delete measured.membership?.deathsAmongHealthy;
-    for (const field of ['updates', 'published', 'delays', 'inTime', 'owed'])
+    delete measured.isInFault;
+    for (const field of ['deathsAmongHealthy', 'isSplit', 'longestExclusion', 'restarts'])
+      delete measured.membership?.[field];
+    for (const field of ['updates', 'published', 'delays', 'inTime', 'owed', 'held', 'queued'])
       delete measured.spread[field];
     return [name, { messages: trace.length, trace: hash(trace), measurements: hash(measured) }];
   });

@@ -29,6 +29,8 @@ export interface TimedMeasurements {
    * values. Null for other protocols, or if no node is running.
    */
   readonly meanError: number | null;
+  /** Set if a run of a timed protocol ended before its temporary faults were over. */
+  readonly isInFault?: true;
   /** Only with a membership protocol. */
   readonly membership?: Membership;
   /** Only in a live run. */
@@ -118,7 +120,29 @@ export interface Spread {
   readonly owed?: Pick<Spread, 'pairs' | 'delivered'>;
   /** Present only if an item supersedes earlier items from the same source. */
   readonly updates?: Updates;
+  /** Present only for a timed protocol with items, if faults stop nodes. */
+  readonly held?: Held;
+  /** Absent if no queue held an item back, as opposed to the time that messages take to travel. */
+  readonly queued?: QueuedItems;
 }
+
+/** What the nodes that are up at the end hold, and how the nodes that came back or joined have caught up. */
+export interface Held {
+  /** The pairs of a published item and a node, and those in which the node holds the item or one that supersedes it. */
+  readonly pairs: number;
+  readonly held: number;
+  /**
+   * The returns and joins at which a node lacked items, and those after which it got them all before it stopped again or
+   * the run ended.
+   */
+  readonly returns: number;
+  readonly caughtUp: number;
+  /** The mean time that the latter took. Null if there are none. */
+  readonly catchUpTime: number | null;
+}
+
+/** A number of items at the publication of the middle item, and at that of the last. See queued-items.ts. */
+export type QueuedItems = Readonly<Record<'midway' | 'atLast', number>>;
 
 /**
  * Delivery counts for a protocol in which each item updates its source's state, and so supersedes older items from that
@@ -195,6 +219,12 @@ export interface Membership {
    * partial views, it means that the overlay is connected.
    */
   readonly isWhole: boolean;
+  /** Whether running nodes have lost each other at the end, and not just for a moment. See split.ts. */
+  readonly isSplit: boolean;
+  /** With full views: the longest time for which a node that was up held a peer that was up dead or left. */
+  readonly longestExclusion: number;
+  /** How many times a node came back. */
+  readonly restarts: number;
 }
 
 /**
@@ -301,6 +331,8 @@ export interface TimedRun {
    * membership protocol.
    */
   viewOf(node: number): number[] | null;
+  /** Whether a node keeps its items when it loses its state. See engine-memory.ts. */
+  keepsItems(): boolean;
   /** Whether a peer has a new address that a node has not learned. */
   lacksAddress(node: number, peer: number): boolean;
 }

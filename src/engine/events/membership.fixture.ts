@@ -8,6 +8,7 @@ import type {
   Outage,
   Partition,
 } from '../../model/index.ts';
+import type { Belief, MembershipNode } from '../../model/protocols/timed-protocol.ts';
 import { type BroadcastChanges, broadcastOf } from './run.fixture.ts';
 
 type ClusterChanges = Omit<BroadcastChanges, 'faults'> & { faults?: Partial<FaultSettings> };
@@ -100,4 +101,23 @@ export function randomFaults(
     },
     { requiredKeys: ['outages', 'partitions'] },
   );
+}
+
+/** What a node reports: the second, the node, a peer, and a belief or `accuse`. */
+type Step = readonly [number, number, number, Belief | 'accuse'];
+
+/** Returns a protocol in which nodes report what a script says. */
+export function scripted(script: readonly Step[], views = 'full'): object {
+  return {
+    membership: { views },
+    start(node: MembershipNode) {
+      for (const step of script) {
+        const delay = 1000 * step[0] - node.now;
+        if (step[1] === node.id && delay >= 0) node.setTimer(delay, step);
+      }
+    },
+    receive() {},
+    timeout: (node: MembershipNode, [, , peer, what]: Step) =>
+      what === 'accuse' ? node.accuse(peer) : node.believe(peer, what),
+  };
 }

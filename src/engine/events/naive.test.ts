@@ -175,7 +175,9 @@ const broadcasts = fc
   }));
 
 /** Sums are rounded differently in another order. All other numbers must be equal. */
-function assertSame({ trace, ...fast }, { trace: expected, ...naive }): void {
+function assertSame({ trace, isInFault, ...fast }, { trace: expected, ...naive }): void {
+  // raw-events.test.ts and the tests of these trackers recompute them.
+  for (const field of ['held', 'queued']) delete fast.spread[field];
   for (const [index, message] of expected.entries()) deepStrictEqual(trace[index], message);
   assert.is(trace.length, expected.length);
   const close = (got, wanted) => {
@@ -191,7 +193,8 @@ function assertSame({ trace, ...fast }, { trace: expected, ...naive }): void {
 function compare(create, changes): void {
   const [fast, naive] = [runTraced, naiveBroadcast].map((simulate) => {
     const calls = [];
-    const protocol = { ...create((...seen) => calls.push(seen)) };
+    // Without a declaration, the fast engine would call the handlers in further runs to find out.
+    const protocol = { keepsItems: true, ...create((...seen) => calls.push(seen)) };
     for (const [name, handler] of Object.entries(protocol)) {
       if (typeof handler !== 'function') continue;
       protocol[name] = (node, ...given) => {

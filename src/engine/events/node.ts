@@ -27,7 +27,11 @@ export interface Program {
   readonly views?: Views;
   has(node: number, item: number): boolean;
   deliver(node: number, item: number, from: number | null, time: number): boolean;
+  /** Only with a timed protocol. */
+  merge?(node: number, item: number, from: number | null, time: number): void;
   pick(node: number): number | undefined;
+  /** Called when a node may have stopped or started, before its handlers. */
+  change?(node: number, time: number, forgets: boolean): void;
   /** Records the deliveries that are still unknown. Called before any node stops or resumes, and before the run ends. */
   flush?(): void;
 }
@@ -53,7 +57,7 @@ export interface NodeView {
  */
 export function createNodeView(
   run: RunContext,
-  { protocol, parameters, views, has, deliver, pick }: Program,
+  { protocol, parameters, views, has, deliver, merge, pick }: Program,
   { send, backlog }: Post,
   onLate: (error: Error) => void,
   addTimer: (time: number, node: number, timer: unknown) => void,
@@ -157,6 +161,9 @@ export function createNodeView(
     },
     has: (item) => has(current.id, item),
     deliver: (item, from) => mayAct('deliver') && deliver(current.id, item, from, current.time),
+    merge(item, from) {
+      if (mayAct('merge')) merge!(current.id, item, from, current.time);
+    },
     count(counter, amount = 1) {
       if (!mayAct('count')) return;
       const isMeasured = current.time >= time.warmUp && faults.goneAt[current.id] === Infinity;

@@ -27,6 +27,10 @@ export interface Post {
   ): void;
   /** Returns the number of messages on the persistent stream to a peer that have not been completely sent. */
   backlog(from: number, to: number): number;
+  /** Returns how many messages handlers have sent so far. */
+  countSent(): number;
+  /** Returns the size of the messages that wait for an uplink or a congestion window. */
+  backlogBytes(): number;
   /** Drops the messages that a node has queued but not sent yet. */
   discard(node: number): void;
   /** Returns the traffic of a run that ends at `time`. Messages sent afterward are ignored. */
@@ -77,7 +81,9 @@ export function createPost(
   });
   const sendAtOnce = connections?.sendAtOnce;
   const tracer = createMessageTracer(run, network, kinds);
+  const backlogBytes = () => (connections?.backlogBytes() ?? 0) + (uplinks?.backlogBytes() ?? 0);
   let isOver = false;
+  let sentCount = 0;
 
   function onSent(outgoing: Outgoing, arrival: number, waits?: readonly Wait[]): void {
     const { from, to, transport, message, bytes, kind } = outgoing;
@@ -124,6 +130,7 @@ export function createPost(
       const message = immutableMessages ? original : copyMessage(original);
       const kind = typeof original === 'number' ? 0 : findKindIndex(original, kinds);
       if (isOver) return;
+      sentCount++;
       const sent = event.time;
       if (transport === 'stream' && sendAtOnce?.(from, to, bytes)) {
         const arrival = complete(from, to, transport, sent);
@@ -143,6 +150,8 @@ export function createPost(
     },
     backlog: (from, to) =>
       (connections?.backlog(from, to) ?? 0) + (uplinks?.backlog(from, to) ?? 0),
+    countSent: () => sentCount,
+    backlogBytes,
     discard(node) {
       connections?.discard(node);
       uplinks?.discard(node);
@@ -151,8 +160,8 @@ export function createPost(
     end(when) {
       isOver = true;
       tracer?.end();
-      const backlogBytes = (connections?.backlogBytes() ?? 0) + (uplinks?.backlogBytes() ?? 0);
-      return { ...end(when), ...(backlogBytes > 0 && { backlogBytes }) };
+      const backlog = backlogBytes();
+      return { ...end(when), ...(backlog > 0 && { backlogBytes: backlog }) };
     },
   };
 }

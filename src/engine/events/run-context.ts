@@ -22,6 +22,8 @@ export interface RunContext {
   readonly onEvent?: (event: TraceEvent) => void;
   /** See `ProgramContext`. Default: 1. */
   readonly limitShare?: number;
+  /** See `ItemRules`. Default: nodes keep their items. */
+  readonly keepsItems?: () => boolean;
   /** Only in a live run. */
   readonly hosting?: Hosting;
 }

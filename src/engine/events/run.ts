@@ -4,6 +4,7 @@ import type { createAgreement } from './agreement.ts';
 import { createBroadcast } from './broadcast.ts';
 import type { createDeliveries } from './deliveries.ts';
 import type { Instrument } from './driver.ts';
+import { createMemoryProbe } from './engine-memory.ts';
 import { createExchanges } from './exchanges.ts';
 import type { LogEntry, TimedRun, TracedMessage } from './measurements.ts';
 import { createTracingMeters } from './tracing/meters.ts';
@@ -44,7 +45,17 @@ export function createTimedRun(
 ): TimedRun {
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
-  const run = { configuration, time, repetition, faults, onMessage, onEvent, ...observer };
+  const keepsItems = createMemoryProbe(configuration, repetition);
+  const run = {
+    configuration,
+    time,
+    repetition,
+    faults,
+    keepsItems,
+    onMessage,
+    onEvent,
+    ...observer,
+  };
   if (onEvent) for (const fault of listFaultEvents(faults, time.warmUp)) onEvent(fault);
   const { workload } = time;
   const { driver, end, views } =
@@ -57,6 +68,7 @@ export function createTimedRun(
     fail: driver.fail,
     close: driver.close,
     progress: () => driver.now() / (time.warmUp + time.duration),
+    keepsItems,
     lacksAddress: (node, peer) => views?.lacksAddress(node, peer) ?? false,
     viewOf: (node) => (views?.isUp(node) ? views.neighbors(node) : null),
   };

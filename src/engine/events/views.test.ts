@@ -4,22 +4,9 @@ import * as assert from 'uvu/assert';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import { naiveMembership } from '../testing/naive-views.ts';
 import { runsOf } from '../theory.fixture.ts';
-import { clusterOf, cutOff, outage, randomFaults } from './membership.fixture.ts';
+import { clusterOf, cutOff, outage, randomFaults, scripted } from './membership.fixture.ts';
 import { runTraced } from './run.fixture.ts';
 
-/** Returns a protocol in which nodes report what a script says: by second, a node, a peer, and a belief or `accuse`. */
-const scripted = (script, views = 'full') => ({
-  membership: { views },
-  start(node) {
-    for (const step of script) {
-      const delay = 1000 * step[0] - node.now;
-      if (step[1] === node.id && delay >= 0) node.setTimer(delay, step);
-    }
-  },
-  receive() {},
-  timeout: (node, [, , peer, what]) =>
-    what === 'accuse' ? node.accuse(peer) : node.believe(peer, what),
-});
 const simulate = (protocol, nodes, faults = {}, changes = {}) =>
   runTraced(clusterOf(protocol, nodes, { duration: 10e6, faults, ...changes })).membership;
 
@@ -43,6 +30,9 @@ test('a crash is timed until one suspects it, one believes it dead, and all do',
     agreed: null,
     overlay: null,
     isWhole: true,
+    isSplit: false,
+    longestExclusion: 0,
+    restarts: 0,
   });
   const { detected, times, isWhole } = simulate(scripted(script.slice(0, 2)), 3, crash);
   assert.equal([detected, times.firstDead, times.allDead, isWhole], [0, 3000, null, false]);
@@ -185,14 +175,14 @@ test('running totals equal a count of all pairs after each report', () => {
       },
     };
     const configuration = clusterOf(protocol, nodes, { duration: 10e6, ...changes });
-    const { overlay: _, isWhole, ...ours } = runTraced(configuration).membership;
+    const { overlay: _, isWhole, isSplit, ...ours } = runTraced(configuration).membership;
     const faults = createTimedFaults(configuration, configuration.time, 1);
     assert.equal(ours, naiveMembership(configuration, faults, log));
     for (const [name, value] of Object.entries(ours)) if (value > 0) seen.add(name);
     for (const [name, value] of Object.entries(ours.leaves ?? {})) if (value > 0) seen.add(name);
   });
   fc.assert(property, { seed: 40, numRuns: runsOf(300, 5000) });
-  assert.is(seen.size, 13, `only ${[...seen]} were ever above 0`);
+  assert.is(seen.size, 15, `only ${[...seen]} were ever above 0`);
 });
 
 test.run();

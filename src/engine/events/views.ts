@@ -13,10 +13,12 @@ import {
   UNKNOWN,
 } from './beliefs.ts';
 import { ALL_DEAD, createDetections, FIRST_DEAD, FIRST_SUSPECT } from './detections.ts';
+import { createExclusions } from './exclusions.ts';
 import { createLeaves } from './leaves.ts';
 import type { Membership } from './measurements.ts';
 import { createOutdatedAddresses } from './outdated-addresses.ts';
 import type { RunContext } from './run-context.ts';
+import { areFullViewsSplit, arePartialViewsSplit } from './split.ts';
 
 /**
  * Tracks what the nodes believe about each other. It has the methods of `MembershipNode`, with the calling node as an
@@ -86,6 +88,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const isRight = () => tally.isRight() && !outdated.exist();
   const detections = createDetections();
   const leaves = createLeaves();
+  const exclusions = createExclusions(up, faults.goneAt, warmUp);
   const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
   const healthy = Uint8Array.from(up, (_, node) => +faults.isHealthy(node));
   /** For each healthy node, how many healthy nodes consider it dead. These never stop, so only `believe` changes it. */
@@ -151,6 +154,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       // A node that is leaving still runs, but it is no member, and so its beliefs do not count.
       if (up[node] === 0) return void beliefs.set(node, peer, belief);
       if (belief === DEAD) onDeath(peer, time);
+      if (isFull) exclusions.believe(node, peer, belief, time);
       if (isFull && healthy[node] === 1 && healthy[peer] === 1) {
         if (before === DEAD) healthyAccusers[peer]--;
         if (belief === DEAD && healthyAccusers[peer]++ === 0 && time >= warmUp)
@@ -173,6 +177,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       const [wasUp, isUp] = [up[node] === 1, !faults.isAbsent(node, time)];
       if (wasUp === isUp && !forgets) return;
       tally.advance(time);
+      exclusions.change(node, time, forgets);
       if (wasUp) countView(node, -1, time);
       if (forgets) {
         beliefs.clear(node);
@@ -193,6 +198,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     end(time) {
       tally.advance(time);
       const overlay = isFull ? null : summarizeOverlay(beliefs, up);
+      const isWhole = overlay === null ? isRight() : overlay.largestPart === overlay.nodes;
+      const final = { time, up, beliefs, lacksAddress: outdated.has, since: exclusions.since };
       return {
         ...detections.end(),
         ...alarms,
@@ -201,7 +208,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
         overlay,
         upTime: tally.upTime() / 1000,
         wrongShare: isFull ? tally.wrongShare() : null,
-        isWhole: overlay === null ? isRight() : overlay.largestPart === overlay.nodes,
+        isWhole,
+        isSplit: !isWhole && (isFull ? areFullViewsSplit : arePartialViewsSplit)(final, faults),
+        longestExclusion: exclusions.findLongest(time) / 1000,
+        restarts: tally.restarts(),
       };
     },
   };
@@ -253,6 +263,8 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
   const entries = [0, 0];
   let upCount = up.reduce((sum, flag) => sum + flag, 0);
   let [suspects, since, upTime, wrongTime] = [0, warmUp, 0, 0];
+  const hasJoined = up.slice();
+  let restarts = 0;
   const wrong = () => upCount * (upCount - 1) - entries[1] + entries[0];
 
   function add(node: number, belief: number, amount: number): void {
@@ -273,6 +285,8 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
       up[node] ^= 1;
       entries[up[node]] += listing(node);
       upCount += up[node] === 1 ? 1 : -1;
+      restarts += up[node] & hasJoined[node];
+      hasJoined[node] = 1;
     },
     /** Accumulates the time-weighted totals up to `time`. Call this before changing the tally. */
     advance(time: number): void {
@@ -284,6 +298,7 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
     isRight: () => wrong() === 0,
     hasSuspects: () => suspects > 0,
     upTime: () => upTime,
+    restarts: () => restarts,
     wrongShare: () => wrongTime && wrongTime / upTime / (up.length - 1),
   };
 }

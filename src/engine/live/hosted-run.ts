@@ -197,8 +197,13 @@ function recordDeliveries(
   items: number,
 ): typeof createDeliveries {
   return (nodeCount) => {
-    const had = new Set<number>();
+    /** For each item that a node has had, the incarnation in which it last got it. */
+    const had = new Map<number, number>();
+    const incarnations = new Uint32Array(nodeCount);
     let published = 0;
+
+    const isNode = (from: number | null): from is number =>
+      from !== null && from >>> 0 === from && from < nodeCount;
 
     function toDeliveryKey(node: number, item: number): number {
       if (item >>> 0 === item && item < items) return item * nodeCount + node;
@@ -208,21 +213,31 @@ function recordDeliveries(
     return {
       publish(sources) {
         for (const source of sources.filter(holds)) {
-          had.add(toDeliveryKey(source, published));
+          had.set(toDeliveryKey(source, published), incarnations[source]);
           record(FACT.publish, source, 0, published, 0);
         }
         published++;
       },
       has: (node, item) => had.has(toDeliveryKey(node, item)),
       deliver(node, item, from) {
-        const isFirst = had.size < had.add(toDeliveryKey(node, item)).size;
-        const isNode = from !== null && from >>> 0 === from && from < nodeCount;
-        if (isFirst && from !== null && (!isNode || from === node))
+        const isFirst = had.size < had.set(toDeliveryKey(node, item), incarnations[node]).size;
+        if (isFirst && from !== null && (!isNode(from) || from === node))
           throw invalidSender(item, from, nodeCount);
         if (isFirst) counts.delivered++;
-        record(FACT.deliver, node, isNode ? from : node, item, 0);
+        record(FACT.deliver, node, isNode(from) ? from : node, item, 0);
         return isFirst;
       },
+      restore(node, item, from) {
+        const key = toDeliveryKey(node, item);
+        if (had.get(key) === incarnations[node]) return false;
+        had.set(key, incarnations[node]);
+        record(FACT.deliver, node, isNode(from) ? from : node, item, 1);
+        return true;
+      },
+      change(node, _, forgets) {
+        if (forgets) incarnations[node]++;
+      },
+      keepOnly() {},
       leave() {},
       postpone: throwJudgeOnly,
       end: throwJudgeOnly,

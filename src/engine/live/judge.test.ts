@@ -22,8 +22,10 @@ const outcomesOf = ({
   timekeeping,
   events,
   traffic: { backlogBytes, ...traffic },
+  // A live run cannot see the queues of its sockets, and so counts every item on its way as queued.
+  spread: { queued, ...spread },
   ...outcomes
-}) => ({ ...outcomes, traffic });
+}) => ({ ...outcomes, spread, traffic });
 const predict = (configuration, hosts = hostsOf(configuration)) =>
   createTimedRun(withMeasuredLatencies(configuration, hosts), 1).advance(Infinity);
 const factsOf = ({ trace }) =>

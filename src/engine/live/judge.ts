@@ -11,6 +11,7 @@ import type { Transport } from '../../model/time/network.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
+import { createMemoryProbe } from '../events/engine-memory.ts';
 import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
 import type { TimedMeasurements, Timekeeping } from '../events/measurements.ts';
 import type { Observer } from '../events/run.ts';
@@ -158,7 +159,8 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
   const last = time.warmUp + time.duration - 1;
   const faults = createTimedFaults(configuration, time, repetition);
   const hosting = { holds: () => false, carry() {}, onTimer() {} };
-  const run = { configuration, time, repetition, faults, hosting };
+  const keepsItems = createMemoryProbe(configuration, repetition);
+  const run = { configuration, time, repetition, faults, keepsItems, hosting };
   const { driver, deliveries, views, agreement, end } =
     time.workload.kind === 'broadcast'
       ? createBroadcast(run, time.workload, observer?.meters)
@@ -197,9 +199,15 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     const isSize = amount >= 0 && amount <= MAX_LIVE_MESSAGE_BYTES;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {
       traffic.add(node, peer, FACTS[type] as Transport, detail, amount, now);
-    } else if (deliveries && type === FACT.deliver)
-      deliveries.deliver(node, detail, peer === node ? null : peer, now);
-    else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);
+    } else if (deliveries && type === FACT.deliver) {
+      const isRestored = amount === 1 && deliveries.has(node, detail);
+      deliveries[isRestored ? 'restore' : 'deliver'](
+        node,
+        detail,
+        peer === node ? null : peer,
+        now,
+      );
+    } else if (deliveries && type === FACT.publish) deliveries.postpone(detail, now);
     else if (views && type === FACT.believe)
       views.believe(node, peer, BELIEFS[detail], now, amount);
     else if (views && type === FACT.accuse) views.accuse(node, peer, now);

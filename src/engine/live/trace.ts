@@ -13,7 +13,8 @@ import type { NodeRange } from '../rounds/shards/shards.ts';
  * The types of facts, indexed by their numeric code. Fields that a type does not mention are 0.
  * - stream, dialed, datagram: `node` sent `amount` bytes to `peer`; `detail` is the index of the message's kind
  * - publish: `node` published the item `detail`
- * - deliver: `node` received a copy of the item `detail` from `peer`, which equals `node` if the sender is unknown
+ * - deliver: `node` received a copy of the item `detail` from `peer`, which equals `node` if the sender is unknown.
+ *   `amount` is 1 if the node has merged an item that it had lost with its state, which counts as no copy
  * - believe: `node` now believes `peer` to be alive, suspect, dead, unknown or to have left (`detail` 0 to 4), at the
  *   address `amount`
  * - accuse: a probe of `peer` by `node` failed

@@ -28,7 +28,7 @@ export function naiveMembership(
   { graph, time: settings, timedProtocol }: HostConfiguration,
   faults: TimedFaults,
   reports: readonly Report[],
-): Omit<Membership, 'overlay' | 'isWhole'> {
+): Omit<Membership, 'overlay' | 'isWhole' | 'isSplit'> {
   const { warmUp, duration } = settings!;
   const isFull = timedProtocol!.membership!.views === 'full';
   const nodes = Array.from({ length: graph.nodeCount }, (_, node) => node);
@@ -45,10 +45,20 @@ export function naiveMembership(
   const counts = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
   let [since, upTime, wrongTime, hasRecovered] = [warmUp, 0, 0, false];
   let agreed: number | null = null;
+  const hasJoined = [...up];
+  let [restarts, longestExclusion] = [0, 0];
+  /** For each node and each peer that it has declared dead or left: for how long both have been up since, without a break. */
+  const exclusions = nodes.map(() => new Map<number, number>());
 
   function change(node: number, time: number, forgets: boolean): void {
     const isUp = !faults.isAbsent(node, time);
     if (forgets) held[node].fill('unknown');
+    if (forgets) exclusions[node].clear();
+    if (forgets || isUp !== up[node])
+      for (const [holder, peers] of exclusions.entries())
+        for (const peer of peers.keys()) if (holder === node || peer === node) peers.set(peer, 0);
+    if (isUp && !up[node] && hasJoined[node]) restarts++;
+    hasJoined[node] ||= isUp;
     const isLeave = !faults.isCrashed(node, time);
     if (up[node] && !isUp) departures.push({ node, at: time, isLeave, times: [] });
     for (const departure of departures) departure.isOver ||= isUp && departure.node === node;
@@ -70,6 +80,9 @@ export function naiveMembership(
     const areHealthy = isFull && faults.isHealthy(node) && faults.isHealthy(peer);
     if (isFalse && what === 'dead' && areHealthy && accusers.length === 0)
       counts.deathsAmongHealthy++;
+    if (isNews && ['alive', 'suspect'].includes(what)) exclusions[node].delete(peer);
+    if (isNews && isFull && ['dead', 'left'].includes(what) && !exclusions[node].has(peer))
+      exclusions[node].set(peer, 0);
     if (what !== 'accuse')
       held[node][peer] = ['dead', 'left'].includes(what) && !isFull ? 'unknown' : what;
   }
@@ -83,6 +96,12 @@ export function naiveMembership(
     const reported = up[node!] ? peer : undefined;
     upTime += up.filter(Boolean).length * Math.max(0, time - since);
     wrongTime += wrong() * Math.max(0, time - since);
+    for (const [holder, peers] of exclusions.entries()) {
+      for (const [excluded, length] of peers) {
+        if (up[holder] && up[excluded]) peers.set(excluded, length + Math.max(0, time - since));
+        longestExclusion = Math.max(longestExclusion, peers.get(excluded)! / 1000);
+      }
+    }
     since = Math.max(since, time);
     if (what !== undefined) report(step as Report);
     else if (node !== undefined) change(node, time, step.forgets!);
@@ -116,6 +135,8 @@ export function naiveMembership(
       leaves: { count: left.length, known: known.length, time: meanOf(known), mistaken },
     }),
     agreed,
+    longestExclusion,
+    restarts,
     times: { firstSuspect, firstDead, allDead },
     upTime: upTime / 1000,
     wrongShare: isFull ? wrongTime && wrongTime / upTime / (nodes.length - 1) : null,

@@ -42,6 +42,7 @@ export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol
     membership: { views, bytesPerMember, addresses },
     ...(isProgram(lower) && { runsProgram: true }),
     reportsDuplicates: upper.reportsDuplicates,
+    keepsItems: upper.keepsItems,
     immutableMessages: upper.immutableMessages && lower.immutableMessages,
     libraryLimits: upper.libraryLimits,
     description: joinDescriptions(

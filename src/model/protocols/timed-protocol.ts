@@ -91,6 +91,11 @@ export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, 
    * @returns true for the node's first copy of the item, and false for a duplicate
    */
   deliver(item: Item, from: number | null): boolean;
+  /**
+   * Like `deliver`, for an item in a full state that peers exchange again and again. It counts no duplicate, but tells
+   * that a node which has lost its state holds the item again.
+   */
+  merge(item: Item, from: number | null): void;
   /** Increments one of the protocol's `counters` by `amount` (default: 1). */
   count(counter: string, amount?: number): void;
   /**
@@ -287,6 +292,11 @@ export interface TimedProtocol<
   readonly picks?: boolean;
   /** Whether the protocol calls `node.deliver` for duplicates too. If not, their number is empty. Default: true. */
   readonly reportsDuplicates?: boolean;
+  /**
+   * Whether a node still holds its items after it has lost its state. Default: true if the protocol acts on `node.has`
+   * or on the result of `node.deliver`, which remember items across restarts.
+   */
+  readonly keepsItems?: boolean;
   /**
    * Whether no node changes a message, or anything in it, once it has been sent. The receiver then gets the sender's
    * object instead of a copy, which is faster. `gossip protocols check` verifies this. Default: false.

@@ -5,6 +5,7 @@ import type { FaultsConfiguration } from '../faults/faults.ts';
 import { select } from '../faults/outages.ts';
 import type { Partition, Selection, SlowNodes } from '../faults/settings.ts';
 import { type Downtime, hasStops, mergeDowntime, stopsAt, upAt } from './downtime.ts';
+import { findOutageEnd, listStillHit } from './fault-ends.ts';
 import type { TimeSettings } from './settings.ts';
 import { afterGrace, drawJoins, drawOutages, groupStops, type Stops } from './stops.ts';
 
@@ -33,6 +34,13 @@ export interface TimedFaults {
   readonly lastRecovery: number | null;
   /** The last time in the run at which a node joins; 0 if no node joins. */
   readonly lastJoin: number;
+  /**
+   * When the temporary faults that begin during the run are over, and the last node has joined. This may be after the
+   * run. It is -Infinity without such faults.
+   */
+  readonly temporaryUntil: number;
+  /** Returns the nodes that a fault without an end, such as churn, has stopped or slowed after this time. */
+  findStillHit(since: number): ReadonlySet<number>;
   /** The node through which other nodes join; null means any running node. */
   readonly contact: number | null;
   /** Whether a node is present from the start. A node that joins later counts as crashed until it joins. */
@@ -164,6 +172,14 @@ export function createTimedFaults(
   const unjoined = mergeDowntime(joins, nodeCount);
   const spans = [...partitions, ...slowdowns].filter(({ from }) => from < end);
   const openAt = createOpenAt(partitions);
+  const lastJoin = findLastRecovery(joins, [], end);
+  const given = faults?.outages ?? [];
+  const ends = [
+    ...given.map((outage, index) => findOutageEnd(outage, outages[index], warmUp)),
+    ...[...spans, ...bursts]
+      .filter(({ from, until }) => from < end && until < Infinity)
+      .map(({ until }) => until),
+  ];
 
   return {
     hasOutages: outages.length > 0,
@@ -173,7 +189,13 @@ export function createTimedFaults(
     goneAt: findPermanentStops(crashes, nodeCount),
     stoppedAt: findPermanentStops(exits, nodeCount),
     lastRecovery: findLastRecovery(outages, [...spans, ...bursts], end),
-    lastJoin: findLastRecovery(joins, [], end) ?? 0,
+    lastJoin: lastJoin ?? 0,
+    temporaryUntil: Math.max(lastJoin ?? -Infinity, ...ends),
+    findStillHit: (since) =>
+      new Set([
+        ...given.flatMap((outage, index) => [...listStillHit(outage, outages[index], since)]),
+        ...spans.flatMap(({ until, side }) => (until === Infinity ? listNodes(side) : [])),
+      ]),
     contact: faults?.join?.find(({ contact }) => contact !== null)?.contact ?? null,
     isFounder: (node) => upAt(unjoined, node, 0) === 0,
     isHealthy: (node) =>

@@ -17,7 +17,7 @@ import {
   withStoredParameters,
 } from '../plan/rules.ts';
 import { simulationId } from '../plan/simulation-id.ts';
-import { withAddedOutcomes } from '../record/outcomes.ts';
+import { type OutcomeName, withAddedOutcomes } from '../record/outcomes.ts';
 import { isYaml } from '../requests/read-file.ts';
 import { simulationFolder } from '../storage/layout.ts';
 
@@ -92,7 +92,12 @@ export function findEarlierPlan(
 }
 
 /** Returns the plan that a version of Gossip would have made whose latest revision of the rules was `latestRules`. */
-export function planWithRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
+export function planWithRules(current: SimulationPlan, latestRules: number): SimulationPlan {
+  const plan = withEarlierRules(current, latestRules);
+  return latestRules < CORRECTIONS.firstBatch.revision ? withoutEndState(plan) : plan;
+}
+
+function withEarlierRules(plan: SimulationPlan, latestRules: number): SimulationPlan {
   const rules = currentRules(plan, latestRules);
   const executions = withoutLaterParameters(plan, latestRules);
   if (rules >= plan.rules && executions === plan.executions) return plan;
@@ -101,6 +106,26 @@ export function planWithRules(plan: SimulationPlan, latestRules: number): Simula
   const timedKind = rules < CORRECTIONS.tails.revision ? kind : withAddedOutcomes(kind);
   const id = simulationId(plan.spec, executions, { ...plan, rules }, plan.graphs);
   return { ...plan, rules, executions, timedKind, id, folder: simulationFolder(plan.name, id) };
+}
+
+/** The outcomes that came with revision 10 of the rules. */
+const END_STATE_OUTCOMES: readonly string[] = [
+  'held_at_end',
+  'catch_up_ms',
+  'caught_up',
+  'longest_exclusion_ms',
+  'false_deaths_per_restart',
+  'ended_in_fault',
+  'ended_split',
+  'queued_midway',
+  'queued_at_last',
+] satisfies OutcomeName[];
+
+function withoutEndState(plan: SimulationPlan): SimulationPlan {
+  if (plan.timedKind === undefined) return plan;
+  const { addedOutcomes: all, ...kind } = plan.timedKind;
+  const addedOutcomes = all?.filter((name) => !END_STATE_OUTCOMES.includes(name));
+  return { ...plan, timedKind: addedOutcomes?.length ? { ...kind, addedOutcomes } : kind };
 }
 
 /**

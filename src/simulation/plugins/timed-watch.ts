@@ -39,6 +39,7 @@ const METHODS = [
   'pick',
   'has',
   'deliver',
+  'merge',
   'count',
   'log',
   'addressOf',

@@ -172,6 +172,7 @@ export function createProgramProtocol(
     ...protocol,
     ...declared,
     runsProgram: true,
+    keepsItems: false,
     ...(needsReads(declaration) && polling),
     ...(defaults && { defaults: () => defaults }),
     ...(broadcasts(declaration) && { publish }),

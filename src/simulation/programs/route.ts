@@ -72,7 +72,7 @@ function send(
   else node.sendDatagram(peer, packet, bytes);
 }
 
-/** Records the items of a `read_ok` that are new to the node, and returns all of them. */
+/** Records the items of a `read_ok`, and returns them. */
 export function recordItems(node: Node, messages: unknown): readonly number[] {
   // Go encodes an empty list as null.
   if (messages === null) return [];
@@ -80,14 +80,17 @@ export function recordItems(node: Node, messages: unknown): readonly number[] {
     throw new Error(
       `the program wrote a read_ok without a list named "messages". ${BROADCAST_ONLY}`,
     );
-  for (const item of messages) if (!hasItem(node, item)) node.deliver(item, null);
+  for (const item of messages) node.merge(requireItem(node, item), null);
   return messages;
 }
 
-/** Checks whether a node has an item that its program has named. Throws if there is no such item. */
-function hasItem(node: Node, item: unknown): boolean {
+/** Returns an item that a program has named. Throws if there is no such item. */
+function requireItem(node: Node, item: unknown): number {
   try {
-    if (typeof item === 'number' && item >>> 0 === item) return node.has(item);
+    if (typeof item === 'number' && item >>> 0 === item) {
+      node.has(item);
+      return item;
+    }
   } catch {
     // The error below speaks in the program's terms.
   }
@@ -103,9 +106,9 @@ function recordReport(node: Node, body: Message['body']): void {
   else if (report.type === 'accuse') node.accuse(requireNode(node, report.peer));
   else if (report.type === 'count') node.count(report.counter, report.amount);
   else {
-    // This rejects an unknown item. The source gets its item from a client, which is not a copy.
-    hasItem(node, report.message);
-    if (!isClient(report.from)) node.deliver(report.message, requireNode(node, report.from));
+    const item = requireItem(node, report.message);
+    // The source gets its item from a client, which is not a copy.
+    if (!isClient(report.from)) node.deliver(item, requireNode(node, report.from));
   }
 }
 

@@ -29,6 +29,7 @@ export const SUBJECTS = [
   'load',
   'delivery share',
   'delivery time',
+  'holdings',
   'detection',
   'leaves',
   'agreement',
@@ -52,6 +53,7 @@ export interface EndedRun {
   readonly detected?: number | null;
   readonly leaves?: number;
   readonly leaves_known?: number | null;
+  readonly caught_up?: number | null;
   readonly delivery_histogram?: string;
 }
 
@@ -106,6 +108,8 @@ export interface OutcomeDeclaration {
    * The outcome that measures what this outcome's name suggests. Answers show that one instead, if the runs record it.
    */
   readonly replacedBy?: string;
+  /** Whether the outcome describes the end of a run, and so means nothing if a temporary fault was not over by then. */
+  readonly isEndState?: true;
   /** Number of decimal places in stored rows (default: full precision). */
   readonly storedDecimals?: number;
   /** Whether the outcome appears only in files, and not in the web UI's runs table. */

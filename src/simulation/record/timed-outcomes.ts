@@ -4,6 +4,7 @@ import { countDelays, delayQuantile } from '../../base/statistics/delays.ts';
 import type { LateCount } from '../../base/statistics/index.ts';
 import type {
   Membership,
+  QueuedItems,
   Spread,
   TimedMeasurements,
   Timekeeping,
@@ -286,6 +287,37 @@ const WITH_RETURNS = {
   isAdded: true,
 } as const;
 
+const HOLDINGS = {
+  ...WITH_RETURNS,
+  subject: 'holdings',
+  priority: 1,
+  isEndState: true,
+  isNullable: true,
+} as const;
+
+const ENDING = {
+  type: 'integer',
+  dimension: 'number',
+  min: 0,
+  max: 1,
+  unit: '0 or 1',
+  lessIsBetter: true,
+  isDetail: true,
+  isAdded: true,
+} as const;
+
+const queuedItems = (moment: keyof QueuedItems, which: string) =>
+  ({
+    ...AMOUNT,
+    ...WITH_BROADCASTS,
+    heading: `queued at the ${which} item`,
+    unit: 'items',
+    definition: `items that are still on their way when the ${which} item is published, each counted by the share of its deliveries that are yet to come; 0 if sources send their items at once and the backlog does not grow`,
+    isDetail: true,
+    isAdded: true,
+    of: ({ spread }: TimedMeasurements) => spread.queued?.[moment] ?? 0,
+  }) as const;
+
 const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(2) } as const;
 const HOPS = {
   ...AMOUNT,
@@ -539,6 +571,7 @@ export const TIMED_OUTCOMES = {
     ...TIME,
     ...withViews('full'),
     heading: 'views agree',
+    isEndState: true,
     label: 'time until views agree',
     subject: 'agreement',
     priority: 1,
@@ -564,6 +597,7 @@ export const TIMED_OUTCOMES = {
     ...AMOUNT,
     ...withViews('partial'),
     heading: 'neighbors',
+    isEndState: true,
     subject: 'overlay',
     priority: 3,
     unit: 'nodes',
@@ -576,6 +610,7 @@ export const TIMED_OUTCOMES = {
     ...SHARE,
     ...withViews('partial'),
     heading: 'one-sided',
+    isEndState: true,
     label: 'share of one-sided links',
     subject: 'overlay',
     priority: 4,
@@ -589,6 +624,7 @@ export const TIMED_OUTCOMES = {
     ...SHARE,
     ...withViews('partial'),
     heading: 'connected',
+    isEndState: true,
     label: 'share of nodes connected',
     subject: 'overlay',
     priority: 1,
@@ -645,6 +681,7 @@ export const TIMED_OUTCOMES = {
   newest_delivered: {
     ...UPDATE_OUTCOME,
     heading: 'newest delivered',
+    isEndState: true,
     subject: 'delivery share',
     definition:
       'share of the expected deliveries that happened, counting only the newest item of each source',
@@ -783,6 +820,7 @@ export const TIMED_OUTCOMES = {
   forgotten: {
     ...SHARE,
     heading: 'forgotten',
+    isEndState: true,
     label: 'share of items forgotten',
     unit: 'share of pairs',
     definition:
@@ -797,6 +835,7 @@ export const TIMED_OUTCOMES = {
     ...SHARE,
     ...WITH_RETURNS,
     heading: 'to survivors',
+    isEndState: true,
     label: 'share delivered to survivors',
     subject: 'delivery share',
     priority: 1,
@@ -826,6 +865,97 @@ export const TIMED_OUTCOMES = {
     definition: 'number of the deliveries that delivered_to_survivors is a share of',
     of: ({ spread }) => spread.owed!.pairs,
   },
+  held_at_end: {
+    ...SHARE,
+    ...HOLDINGS,
+    heading: 'held at end',
+    label: 'share held at the end',
+    unit: 'share of pairs',
+    definition:
+      'share of the published items that a node holds when the run ends, averaged over the nodes that are up. Unlike a delivery, this is undone if the node loses its state. A superseded item counts as held if a newer one is',
+    lessIsBetter: false,
+    of: ({ spread: { held } }) => (held!.pairs === 0 ? null : held!.held / held!.pairs),
+    summary: interval(1),
+  },
+  catch_up_ms: {
+    ...TIME,
+    ...HOLDINGS,
+    heading: 'catch-up',
+    label: 'time to catch up',
+    missing: {
+      policy: 'partial',
+      reason: 'had a node that did not catch up',
+      // As with crashes, the nodes that never get there are the slowest.
+      isUnfinished: ({ caught_up }: EndedRun) => (caught_up ?? 1) < 1,
+      isMoot: ({ caught_up }: EndedRun) => caught_up === null,
+    },
+    definition:
+      'time from when a node joins or comes back until it holds all items that were published before, except those that no node holds anymore; averaged over the nodes that lacked items and caught up',
+    of: ({ spread }) => spread.held!.catchUpTime,
+    summary: interval(0),
+  },
+  caught_up: {
+    ...SHARE,
+    ...HOLDINGS,
+    heading: 'caught up',
+    label: 'share of returns that catch up',
+    unit: 'share of returns',
+    definition:
+      'among the joins and returns of nodes that lacked items, the share after which the node caught up before it stopped again or the run ended',
+    lessIsBetter: false,
+    of: ({ spread: { held } }) => (held!.returns === 0 ? null : held!.caughtUp / held!.returns),
+    summary: { ...interval(1), omittedAt: 1 },
+  },
+  longest_exclusion_ms: {
+    ...TIME,
+    ...withViews('full'),
+    heading: 'longest exclusion',
+    subject: 'alarms',
+    priority: 2,
+    definition:
+      'longest time for which a running node holds a running peer dead, or believes that it has left. This includes a peer that was rightly declared dead and has come back, which is no false death',
+    isAdded: true,
+    of: ({ membership }) => membership!.longestExclusion,
+    summary: { ...interval(0), omittedAt: 0 },
+  },
+  false_deaths_per_restart: {
+    ...AMOUNT,
+    ...withViews('full'),
+    heading: 'false deaths/restart',
+    label: 'false deaths per restart',
+    noun: 'number of false deaths per restart',
+    subject: 'alarms',
+    priority: 2,
+    unit: 'per restart',
+    definition:
+      'number of false deaths, divided by the number of times that a node came back after a crash or a leave; empty if none did',
+    isAdded: true,
+    isNullable: true,
+    storedDecimals: SHARE.storedDecimals,
+    of: ({ membership }) =>
+      membership!.restarts === 0 ? null : membership!.falseDeaths / membership!.restarts,
+    summary: { ...interval(3), omittedAt: 0 },
+  },
+  ended_in_fault: {
+    ...ENDING,
+    heading: 'ended in a fault',
+    definition:
+      'whether the run ended before its temporary faults were over, including the grace period of a leave',
+    lessIsBetter: null,
+    exists: ({ isBroadcast }) => isBroadcast,
+    existsWith: 'a timed protocol',
+    of: ({ isInFault }) => (isInFault ? 1 : 0),
+  },
+  ended_split: {
+    ...ENDING,
+    ...WITH_MEMBERSHIP,
+    heading: 'ended split',
+    isEndState: true,
+    definition: 'whether running nodes had lost each other at the end, and not just for a moment',
+    of: ({ membership }) => +membership!.isSplit,
+  },
+  queued_midway: queuedItems('midway', 'middle'),
+  queued_at_last: queuedItems('atLast', 'last'),
 } as const satisfies Record<string, TimedOutcomeDeclaration>;
 
 /** Returns the outcomes that a timed protocol declares, by the names of their columns. */

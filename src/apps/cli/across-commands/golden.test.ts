@@ -65,6 +65,9 @@ const typeOf = (value) => (value === null ? 'null' : Array.isArray(value) ? 'arr
 function findChanges(golden, actual, path, hasFixedValues = true): string[] {
   const [type, actualType] = [typeOf(golden), typeOf(actual)];
   if (type !== actualType) return [`${path} was of type ${type}, and is ${actualType}`];
+  // This lists the columns that are new, so it grows with them.
+  if (path.endsWith('.addedOutcomes'))
+    return golden.flatMap((name) => (actual.includes(name) ? [] : `${path} lacks ${name}`));
   if (type === 'array') {
     if (hasFixedValues && golden.length !== actual.length)
       return [`${path} had ${golden.length} entries, and has ${actual.length}`];

@@ -27,6 +27,11 @@ export function createTracingMeters(
           onEvent({ event: 'deliver', time: ms(time), node, item, from });
           return isFirst;
         },
+        restore(node, item, from, time) {
+          const restored = deliveries.restore(node, item, from, time);
+          if (restored) onEvent({ event: 'deliver', time: ms(time), node, item, from, restored });
+          return restored;
+        },
       };
     },
     createViews: (...given) =>

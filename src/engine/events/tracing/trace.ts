@@ -31,7 +31,13 @@ export interface FaultEvent extends DrawnFault {
 /** Something that happens at one node. An item whose source is down has no `publish`. */
 export type NodeEvent = { readonly time: number; readonly node: number } & (
   | { readonly event: 'publish'; readonly item: number }
-  | { readonly event: 'deliver'; readonly item: number; readonly from: number | null }
+  /** With `restored`, the node has merged an item that it had lost with its state, which counts as no copy. */
+  | {
+      readonly event: 'deliver';
+      readonly item: number;
+      readonly from: number | null;
+      readonly restored?: true;
+    }
   | { readonly event: 'believe'; readonly peer: number; readonly belief: Belief }
   /** A handler has thrown, which ends the run. */
   | { readonly event: 'fail' }

@@ -5,6 +5,7 @@ import { GO_LIMITS, messageBytes } from './frames.ts';
 export default {
   summary: 'a node forwards a new item to all its neighbors',
   immutableMessages: true,
+  keepsItems: true,
   libraryLimits: GO_LIMITS,
   description: {
     title: 'flooding',

@@ -187,6 +187,7 @@ export default {
     dropped_frames: 'frames that a node dropped because the outbound queue to a peer was full',
   },
   immutableMessages: true,
+  keepsItems: true,
   libraryLimits: GO_LIMITS,
   description: {
     title: 'GossipSub',

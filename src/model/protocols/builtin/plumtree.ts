@@ -109,6 +109,7 @@ export default {
       'peers to which a node pushes items at the end of the run; the mean is just under 2 if the links form a tree',
   },
   immutableMessages: true,
+  keepsItems: true,
   libraryLimits: {
     library: 'iroh-gossip',
     itemBytes: MAX_MESSAGE_BYTES - (gossipBytes(MAX_MESSAGE_BYTES) - MAX_MESSAGE_BYTES),

@@ -102,6 +102,7 @@ export function startNode<State, Message, Timer, Values>(
       items.add(item);
       return isNew;
     },
+    merge: (item) => void items.add(item),
     believe: (peer, belief) => beliefs.set(peer, belief),
     beliefOf: (peer) => beliefs.get(peer) ?? 'unknown',
     topology: () => [],

@@ -36,6 +36,7 @@ export default {
   membership: { views: 'full', bytesPerMember: MEMBER_BYTES },
   kinds: ['syn', 'syn_ack', 'ack', 'echo', 'shutdown'],
   immutableMessages: true,
+  keepsItems: false,
   description: DESCRIPTION,
   estimateCost: ({ interval, fanout, window, nameBytes, cassandraRules }) => ({
     heap: { node: 1500 },

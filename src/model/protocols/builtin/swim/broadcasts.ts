@@ -38,7 +38,7 @@ export function onItems(node: Node, from: number, items: readonly Item[]): void 
   }
 }
 
-/** Merges the application's state from a push-pull. It repeats each item forever, so these are not counted as duplicates. */
+/** Merges the application's state from a push-pull. */
 export function mergeItems(
   node: Node,
   from: number,
@@ -46,7 +46,7 @@ export function mergeItems(
 ): void {
   for (let item = 0; item < held.length; item++) {
     if (held[item] === 0 || !hold(node.state.broadcasts!, item)) continue;
-    if (!node.has(item)) node.deliver(item, from);
+    node.merge(item, from);
     if (!isOversized(node, count)) queueItem(node, item);
   }
 }

@@ -78,6 +78,7 @@ export default {
   },
   kinds: ['ping', 'ack', 'ping_req', 'nack', 'gossip', 'tcp_ping', 'tcp_ack', 'push_pull'],
   immutableMessages: true,
+  keepsItems: false,
   description: DESCRIPTION,
   estimateCost: ({ probeInterval }) => ({
     heap: { node: 1700 },

@@ -109,7 +109,7 @@ export function onAlive(node: Node, from: number, news: MembershipUpdate): void 
   accept(node, news);
   if (item === NO_UPDATE) node.state.updates.delete(member);
   else node.state.updates.set(member, item);
-  if (item !== NO_UPDATE && !node.has(item)) node.deliver(item, from);
+  if (item !== NO_UPDATE) node.merge(item, from);
 }
 
 /** Handles the claim that a member is suspect (memberlist's suspectNode). */
