@@ -41,7 +41,7 @@ const rollout: Form = ({ nodes, from, until }, { pick }) => {
   // A late start becomes a long rollout.
   const wait = Math.max(pick([0, 8000]), Math.floor(from / nodes));
   const start = Math.min(from, wait);
-  const last = start + (Math.ceil(nodes / batch) - 1) * (down + wait + stagger);
+  const last = start + stagger + (Math.ceil(nodes / batch) - 1) * (down + wait + stagger);
   const value = `all@${start}ms:batch=${batch}:down=${down}ms:wait=${wait}ms:stagger=${stagger}ms`;
   return { value, from: last, until: last + down, isReset: true };
 };

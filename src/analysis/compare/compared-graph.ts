@@ -20,7 +20,7 @@ import type { Sample } from './samples.ts';
 import { defaultStatistic, type Statistic } from './statistic.ts';
 import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
-import { exceedsUplink } from './support/scope.ts';
+import { exceedsUplink } from './support/queues.ts';
 
 /** The results of one algorithm and its parameters on one graph, compared with the other rows of the table. */
 export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditions'> {

@@ -60,6 +60,14 @@ export function isDeliveredShare({
   );
 }
 
+/** Checks whether an outcome measures when nodes get items, which sparse reads blur. */
+export function isDeliveryTime({
+  subject,
+  dimension,
+}: Partial<Pick<Claim, 'subject' | 'dimension'>> = {}): boolean {
+  return subject === 'delivery time' || (subject === 'holdings' && dimension === 'time');
+}
+
 /** Returns the runs in which a delivery was expected. The list is empty unless all runs record the outcome. */
 export function readDeliveries(
   experiments: readonly Experiment[],
@@ -78,7 +86,9 @@ export function readDeliveries(
  * that many more late deliveries. A slow source or a badly timed fault delays one item. But if the publishers are fixed
  * and a fault may hit them, it can delay all items.
  */
-export function outlierShare(experiments: readonly Pick<Experiment, 'settings'>[]): number {
+export function outlierShare(
+  experiments: readonly Pick<Experiment, 'settings' | 'faultSpec'>[],
+): number {
   const shares = experiments.map((experiment) => {
     const isExposed =
       (experiment.settings.source ?? 'random') !== 'random' && readFaults(experiment).length > 0;

@@ -6,13 +6,13 @@ import { parseAmount } from '../../base/schema/units.ts';
 import { NODE_FAULTS } from '../../model/faults/fault-list.ts';
 import type { Caveat, ConditionalText, RunConditions } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
-import { changesAddresses, readFaults } from '../../simulation/evidence/faults.ts';
+import { changesAddresses, readFaults, type WithFaults } from '../../simulation/evidence/faults.ts';
 import { type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import { listText } from '../answer/format.ts';
 
 /** The row fields that determine which statements in a protocol's description apply. */
-export interface DescribedRow {
+export interface DescribedRow extends WithFaults {
   readonly timedKind?: TimedKind;
   readonly settings: Readonly<Record<string, number | string>>;
   readonly parameterValues: Readonly<Record<string, number | string>>;
@@ -30,14 +30,12 @@ function readNumber(row: Omit<DescribedRow, 'timedKind'>, name: string): number 
   const faults = readFaults(row);
   if (name === 'loss')
     return Math.max(
-      Number(settings.loss ?? 0),
-      ...faults.map(({ values }) => Number(values.probability ?? 0)),
+      row.faultSpec.loss ?? 0,
+      ...faults.map(({ fields }) => fields.probability ?? 0),
     );
   if (NODE_FAULTS.some((kind) => kind === name))
     return Number(
-      faults.some(
-        ({ kind, isRolling }) => kind === name || (isRolling && name === 'rollingRestart'),
-      ),
+      faults.some(({ kind, rollout }) => kind === name || (rollout && name === 'rollingRestart')),
     );
   return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? settings.preset === name);
 }

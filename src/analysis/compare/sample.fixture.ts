@@ -1,3 +1,4 @@
+import { settingValues } from '../../model/setting-values.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import type { Sample } from './samples.ts';
 
@@ -22,6 +23,7 @@ export function sampleOf(
     parameters: '',
     parameterValues: {},
     settings: {},
+    faultSpec: {},
     behavior: PLAIN_TEXTS,
     knows: 'nothing',
     seed: 1,
@@ -51,9 +53,23 @@ export function sampleOf(
   };
 }
 
+function listFaultColumns(faults) {
+  const others = settingValues({});
+  return Object.fromEntries(
+    Object.entries(settingValues({ faults })).filter(([name]) => !(name in others)),
+  );
+}
+
+/** For tests: returns the settings of `timed` for a partition from 1 s until this many milliseconds. */
+export const cutUntil = (ms = 9000) => ({
+  faults: { partition: { share: 0.5, from: '1s', until: `${ms}ms` } },
+});
+
 /** For tests: returns 12 runs of a broadcast protocol, whose times vary a little around `time`. */
-export function timed(protocol, { time, delivered = 1, bytes = 1000, ...settings }) {
-  const base = sampleOf('default', []);
+export function timed(protocol, { time, delivered = 1, bytes = 1000, faults = {}, ...given }) {
+  const faultSpec = { ...(given.loss && { loss: given.loss }), ...faults };
+  const base = sampleOf('default', [], { faultSpec });
+  const settings = { ...given, ...listFaultColumns(faults) };
   return {
     ...base,
     folder: `${protocol}-${JSON.stringify(settings)}`,

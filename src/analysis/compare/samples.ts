@@ -1,3 +1,4 @@
+import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import { settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
@@ -30,6 +31,8 @@ export interface Sample extends Combination {
   readonly conditions: Conditions;
   /** The inputs that no setting shows. Absent for runs without a manifest. */
   readonly inputs?: Inputs;
+  /** The faults of the runs. Omitted from the JSON output, whose `settings` have them as columns. */
+  readonly faultSpec: FaultSpec;
   /** The properties that determine which outcomes timed runs have. Absent for round-based runs. */
   readonly timedKind?: TimedKind;
   /** Set only if `conditions.isNetwork`: the name of the graph in the sample's simulation. */
@@ -147,6 +150,7 @@ function describeSample(
   const correction = missing.find(({ onlyAdds }) => !onlyAdds);
   return {
     conditions,
+    faultSpec: (isKnown && manifest.spec.faults) || {},
     ...(isKnown && { inputs: readInputs(manifest, index) }),
     ...(correction && { correctedIn: correction.revision }),
     ...(conditions.isTimed && { timedKind: resolveDescribedKind(manifest) }),

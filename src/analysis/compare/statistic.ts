@@ -15,6 +15,7 @@ import {
   EXAMPLE_FAULTS,
   hasEndingFault,
   hasFault,
+  hasRecoveries,
   hasReturns,
 } from '../../simulation/evidence/faults.ts';
 import type {
@@ -110,7 +111,8 @@ export const SHARE_ROUNDING_NODE_COUNT = 2 * 10 ** OUTCOME.reached.storedDecimal
  * Checks whether all nodes hold the final value at the end of a run. Returns null if the stored row cannot determine
  * this.
  */
-function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boolean | null {
+function reachesAll(run: ComparedRun, experiment: Experiment): boolean | null {
+  const { conditions, settings } = experiment;
   const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
   const { nodes } = conditions;
   if (reached !== 1 || (nodes ?? 0) < SHARE_ROUNDING_NODE_COUNT) return reached === 1;
@@ -118,7 +120,7 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
   const has = (names: RegExp) => Object.keys(settings).some((name) => names.test(name));
   // With these faults, the result is unknown: nodes that are down are not required to agree, and may have forgotten the
   // value.
-  if (has(/^(crash|churn|pause)_/)) return null;
+  if (hasFault(experiment, 'crash', 'churn', 'pause')) return null;
   if (time100 !== undefined) return true;
   if (!has(/^(interest_|until_(coverage|fixed))/)) return converged;
   const { source, sources, schedule, aggregate } = settings;
@@ -348,9 +350,14 @@ export function isDetection({ subject, dimension }: Statistic): boolean {
   return subject === 'detection' && dimension === 'time';
 }
 
+/** Checks whether an outcome is empty in a run in which no node came back, or none lacked an item. */
+function isAboutReturns({ outcome, subject }: Statistic): boolean {
+  return subject === 'holdings' || (subject === 'alarms' && outcome === 'false_deaths_per_restart');
+}
+
 /**
  * Returns the outcome's value in each run. The value is Infinity if the run ended before the outcome could be measured,
- * and NaN if it is unknown. Runs without a crash or leave are skipped for the outcomes of those, and runs without a
+ * and NaN if it is unknown. Runs without a crash, leave or return are skipped for the outcomes of those, and runs without a
  * published item for pooled outcomes, unless no other run is left.
  */
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
@@ -373,7 +380,8 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
     statistic.subject === 'leaves' ||
     (isDeliveredShare(statistic) &&
       experiments.every((runs) => hasOutcome(runs, statistic.outcome) || !hasReturns(runs))) ||
-    (isPooled(source) && experiments.every((runs) => hasOutcome(runs, statistic.outcome)));
+    ((isPooled(source) || isAboutReturns(statistic)) &&
+      experiments.every((runs) => hasOutcome(runs, statistic.outcome)));
   const known = skipsMoot ? values.filter((value) => !Number.isNaN(value)) : values;
   return known.length > 0 ? known : values;
 }
@@ -441,14 +449,17 @@ export function checkOutcome(
  * Checks whether at least one sample has the faults that a statistic needs; for example, a detection time needs a
  * crash. Uses only the settings, so it works before anything is simulated.
  */
-export function hasFaultsFor({ subject }: Statistic, samples: () => readonly Sample[]): boolean {
+export function hasFaultsFor(statistic: Statistic, samples: () => readonly Sample[]): boolean {
+  const { subject } = statistic;
+  if (isAboutReturns(statistic))
+    return samples().some(subject === 'alarms' ? hasRecoveries : hasReturns);
   if (subject === 'agreement') return samples().some(hasEndingFault);
   const crashes = (sample: Sample) => hasFault(sample, 'crash', 'churn', 'restart');
   return subject !== 'detection' || samples().some(crashes);
 }
 
 /** How to get an outcome that stored runs lack. */
-export const RUN_AGAIN = msg`repeat the original command without ${setting('resume')} or ${setting('from')}`;
+export const RUN_AGAIN = msg`repeat the original command without ${setting('resume')} or ${setting('from')}, with another ${setting('results')} folder`;
 
 /** Explains why the runs lack a statistic's outcome, and how to obtain it. */
 export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Message {
@@ -470,6 +481,10 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
       return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
     if (outcome === 'load_bytes_per_s')
       return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;
+    if (statistic.subject === 'holdings')
+      return msg`no node lacks an item when it joins or comes back in these runs: publish items before that, and use a ${setting('duration')} that outlasts it`;
+    if (isAboutReturns(statistic))
+      return msg`no node comes back in these runs: add ${setting('faults.rollingRestart')} or ${setting('faults.restart')}, and use a ${setting('duration')} that outlasts it`;
     if (statistic.dimension === 'hops')
       return 'hop counts are undefined in these runs, since nodes received items from relays that did not have those items themselves';
     if (statistic.subject === 'leaves')

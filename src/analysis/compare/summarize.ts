@@ -1,5 +1,6 @@
 /** Estimates all outcomes of a set of runs, and maps the estimates to the fields of the JSON output. */
 import { type Interval, MIN_VALUES_FOR_INTERVAL, median } from '../../base/statistics/index.ts';
+import { readEnding } from '../../simulation/evidence/ending.ts';
 import {
   hasOutcome,
   isPooled,
@@ -100,6 +101,8 @@ export interface RunsSummary {
   readonly reached?: number;
   /** Set only if some items of timed runs were never published, because their source was down. */
   readonly unpublished?: Unpublished;
+  /** The number of runs that ended split, although their faults were over. Absent if there are none. */
+  readonly split?: number;
   /** The remaining outcomes that all runs have. Absent if there are none. */
   readonly outcomes?: Means;
 }
@@ -123,7 +126,12 @@ interface RumorSummary {
 
 /** Summarizes one or more round-based runs. Omits the results that would require knowing the settings or the graph. */
 export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
-  const experiment = { runs: runs as ComparedRun[], settings: {}, conditions: { nodes: null } };
+  const experiment = {
+    runs: runs as ComparedRun[],
+    settings: {},
+    faultSpec: {},
+    conditions: { nodes: null },
+  };
   return summarizeOutcomes([experiment], SUMMARIZED);
 }
 
@@ -181,6 +189,10 @@ function summarizeOutcomes(
     roundMeans;
   const unpublished = countUnpublished(experiments);
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
+  const split = experiments
+    .filter(({ timedKind }) => timedKind?.views)
+    .flatMap((experiment) => experiment.runs.map((run) => readEnding(experiment, run)))
+    .filter(({ isSplit, isInFault }) => isSplit && !isInFault).length;
   const middle = num_rounds ? median(runs.map(roundsOf)) : Number.NaN;
   return {
     estimates,
@@ -205,6 +217,7 @@ function summarizeOutcomes(
     ...(reached && { reached: reached.mean! }),
     ...(time100 && { time: time100.mean }),
     ...(unpublished && { unpublished }),
+    ...(split > 0 && { split }),
     ...(Object.keys(outcomes).length > 0 && { outcomes }),
   };
 }

@@ -1,5 +1,5 @@
 /** Runs a search for faults from start to end: it finds a failing case, shrinks it, and explains it. */
-import { inputError, msg, render, type Spelling, setting } from '../../base/errors/index.ts';
+import { msg, render, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { judgeCheck, type Objection } from '../../simulation/evidence/verdict.ts';
 import type { FuzzResult } from '../../simulation/fuzz/public.ts';
@@ -45,7 +45,6 @@ export async function findViolation(target: Target, options: FindOptions): Promi
   let result: FuzzResult | undefined;
   try {
     const { tried, finder } = await search({ ...options, signal });
-    if (tried.runs === 0 && !tried.isOutOfTime && !signal.aborted) throw inputError(NO_CASE_FITS);
     result = summarize(target, tried, options);
     if (tried.failing === null) return result;
     options.onFound?.(result);
@@ -89,8 +88,6 @@ function summarize(
     diagram: null,
   };
 }
-
-const NO_CASE_FITS = msg`no case fits the fixed settings, because faults must end in the first half of a run and leave two nodes, and all items must fit into the run: raise or remove ${setting('duration')}, or remove the fixed faults`;
 
 /** A search passes on its runs with evidence, unless another run did not finish or could not be checked. */
 function findObjection(tried: Tried, isInterrupted: boolean): Objection | null {

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { compare } from '../compare/index.ts';
-import { timed } from '../compare/sample.fixture.ts';
+import { cutUntil, timed } from '../compare/sample.fixture.ts';
 import { NOTHING, read } from './figures.fixture.ts';
 import { createFigures } from './figures.ts';
 import { reportText } from './index.ts';
@@ -157,7 +157,7 @@ test('false alarms after a passing fault are said to depend on the duration', ()
       compare([swim('a', given), swim('b', { ...given, deaths: 3 })]),
       'false-alarms',
     ).figure.notes.join(' ');
-  assert.match(captionOf({ partition_from_ms: 1, partition_until_ms: 9 }), 'on the duration');
+  assert.match(captionOf(cutUntil()), 'on the duration');
   assert.not.match(captionOf({}), 'on the duration');
 });
 

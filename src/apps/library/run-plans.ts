@@ -164,9 +164,10 @@ function warnAboutProblems(
   notice: (text: Message) => void,
 ): void {
   const settings = settingValues(plan.spec);
+  const faultSpec = plan.spec.faults ?? {};
   const conditions = { nodes: plan.graphs[0].source.graph.nodeCount };
   for (const runs of Map.groupBy(rows, ({ execution }) => execution).values()) {
-    const experiment = { settings, conditions, timedKind: plan.timedKind, runs };
+    const experiment = { settings, faultSpec, conditions, timedKind: plan.timedKind, runs };
     const finding = findObjection([experiment], defaultStatistic(OUTCOME.bytes_per_item));
     if (finding !== null) notice(`${plan.name}: ${finding.problem}`);
   }

@@ -1,17 +1,20 @@
 /** Simulates a timed run, and checks its final state. */
 import { GossipError, render, spellOption, withPlace } from '../../base/errors/index.ts';
-import type { TimedRun } from '../../engine/events/measurements.ts';
+import type { TimedMeasurements, TimedRun } from '../../engine/events/measurements.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { isStuck } from '../../model/protocols/node-failure.ts';
 import { hasFullViews, resolveVariant } from '../../model/protocols/timed-protocol.ts';
 import { settingValues } from '../../model/setting-values.ts';
+import { findBadEnd } from '../evidence/bad-ends.ts';
+import type { Ending } from '../evidence/ending.ts';
+import { findMissingEvidence } from '../evidence/evidence.ts';
 import { OUTAGES, readFaults } from '../evidence/faults.ts';
 import type { Observation, ObservedRun } from '../evidence/observation.ts';
 import { readWorkload, type Scenario } from '../evidence/timeline.ts';
+import type { Objection } from '../evidence/verdict.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { executeTimedRun, type TimedListeners } from '../run/executors/execute-run.ts';
 import { HANDLER_LIMIT_MS } from '../run/executors/watchdog.ts';
-import { reliesOnEngineMemory } from './engine-memory.ts';
 import { findFates, type NodeFates } from './fates.ts';
 import { createItemCheck } from './items.ts';
 import type { Property, Violation } from './properties.ts';
@@ -45,8 +48,9 @@ export interface RunCheck {
 }
 
 /** Returns what the runs of a plan on a graph have in common. */
-export function toScenario({ spec, timedKind }: SimulationPlan, nodes: number): Scenario {
-  return { settings: settingValues(spec), timedKind, conditions: { nodes } };
+export function toScenario({ spec, timedKind, rules }: SimulationPlan, nodes: number): Scenario {
+  const settings = { ...settingValues(spec), rules };
+  return { settings, faultSpec: spec.faults ?? {}, timedKind, conditions: { nodes } };
 }
 
 /** Returns what checked runs of one execution have tested. */
@@ -57,8 +61,14 @@ export function observeChecks(
   return {
     ...scenario,
     runs: checks.map(({ observed }) => observed),
+    isAboutEnd: true,
     isAfterFaults: property === 'recovery',
   };
+}
+
+/** Returns why checked runs without a violation are still no pass, or null if they are one. */
+export function findCheckObjection(observation: Observation): Objection | null {
+  return findMissingEvidence(observation) ?? findBadEnd(observation);
 }
 
 /** How to follow and to limit a checked run. */
@@ -85,10 +95,10 @@ export async function checkRun(
   const faults = { end: host.time!.duration / 1000, stops: assignStops(scenario, fates) };
   const reads: LastRead[] = [];
   let run: TimedRun;
-  let warnings: RunCheck['warnings'];
+  let measured: TimedMeasurements;
   let failure: Pick<Violation, 'node'> = {};
   try {
-    const measured = await executeTimedRun(host, repetition, {
+    measured = await executeTimedRun(host, repetition, {
       signal,
       handlerLimit: HANDLER_LIMIT_MS,
       limitShare,
@@ -102,41 +112,46 @@ export async function checkRun(
         run = ended;
       },
     });
-    warnings = measured.warnings;
   } catch (error) {
     if (!(error instanceof GossipError) || signal?.aborted) throw error;
     return {
       violations: [{ kind: 'error', text: render(withPlace(error), spellOption), ...failure }],
-      observed: { ...faults, deliveries: 0 },
+      observed: { ...faults, ending: toEnding({}), deliveries: 0 },
       isStuck: isStuck(error),
     };
   }
+  const { warnings } = measured;
+  const ended = { ...faults, ending: toEnding(measured) };
   const unanswered = checkReads(reads, fates, nameOf);
   const lacksReply =
     host.time!.hasFinalReads && reads.some(({ unansweredSince }) => unansweredSince !== undefined);
   if (lacksReply)
-    return { violations: unanswered, observed: { ...faults, deliveries: 0, lacksReply }, warnings };
+    return { violations: unanswered, observed: { ...ended, deliveries: 0, lacksReply }, warnings };
+  // What is wrong inside a fault may be right once the fault is over.
+  const listViolations = (ofState: Iterable<Violation>) =>
+    take(unanswered, items.listUnpublished(), ended.ending.isInFault ? [] : ofState);
   if (property === 'views') {
     const check = hasFullViews(protocol) ? checkFullViews : checkPartialViews;
     const { length } = fates.survivors;
     return {
-      violations: take(unanswered, items.listUnpublished(), check(run!, nodeCount, nameOf)),
-      observed: { ...faults, views: length > 1 ? length : 0 },
+      violations: listViolations(check(run!, nodeCount, nameOf)),
+      observed: { ...ended, views: length > 1 ? length : 0 },
       warnings,
     };
   }
-  let isDurable: boolean | undefined;
   const since = property === 'recovery' ? findRecoveryStart(scenario, fates) : 0;
-  const { lost, spreadsUntil, ...counts } = items.judge(
-    since,
-    () => (isDurable ??= reliesOnEngineMemory(host, repetition)),
-  );
+  const { lost, spreadsUntil, ...counts } = items.judge(since, run!.keepsItems);
   return {
-    violations: take(unanswered, items.listUnpublished(), lost),
+    violations: listViolations(lost),
     // `recovery` is about what faults leave behind, so no item has to meet them.
-    observed: { ...faults, ...counts, ...(property === 'delivery' && { spreadsUntil }) },
+    observed: { ...ended, ...counts, ...(property === 'delivery' && { spreadsUntil }) },
     warnings,
   };
+}
+
+/** Returns what a stored row has as `ended_in_fault` and `ended_split`. */
+function toEnding({ isInFault, membership }: Partial<TimedMeasurements>): Ending {
+  return { isInFault: isInFault === true, isSplit: membership?.isSplit === true, isWrong: false };
 }
 
 /** A configuration lists its outages in the order of the faults that cause them. */

@@ -6,7 +6,6 @@
 import { findFirst } from '../../base/statistics/bisection.ts';
 import { listOwed, type Publication } from '../../engine/events/owed.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
-import { losesState } from '../evidence/faults.ts';
 import type { ObservedRun } from '../evidence/observation.ts';
 import type { NodeFates } from './fates.ts';
 import type { Violation } from './properties.ts';
@@ -99,15 +98,22 @@ export function createItemCheck(
       }
     },
     judge(since, isDurable) {
-      const isKept = (copy: number) => copy === HELD || (copy === FORMER && isDurable());
+      // See holdings.ts for items that lapse.
+      const hasLapsed = ({ source, time }: Published) =>
+        supersedes && (resetAt[source] > time || !survivors.includes(source));
+      const isKept = (published: Published, copy: number) =>
+        copy === HELD || (copy === FORMER && (hasLapsed(published) || isDurable()));
       const due = [...publications.values()].filter(({ time }) => time >= since);
       const { owed = [], vanished = [] } = Object.groupBy(
         [...listOwed(due, supersedes, (item) => copies.get(item)!)].sort(
           ([a], [b]) => a.item - b.item,
         ),
-        ([{ source, time }, ofItem]) => {
+        ([published, ofItem]) => {
+          const { source, time } = published;
           const keeps = (node: number) =>
-            node === source ? ofItem[node] === HELD || resetAt[node] <= time : isKept(ofItem[node]);
+            node === source
+              ? ofItem[node] === HELD || resetAt[node] <= time
+              : isKept(published, ofItem[node]);
           return survivors.some(keeps) ? 'owed' : 'vanished';
         },
       );
@@ -118,9 +124,10 @@ export function createItemCheck(
         );
 
       function* listLost(): Iterable<Violation> {
-        for (const [{ item }, ofItem] of owed)
+        for (const [published, ofItem] of owed)
           for (const node of survivors)
-            if (!isKept(ofItem[node])) yield describeLoss(node, item, ofItem[node]);
+            if (!isKept(published, ofItem[node]))
+              yield describeLoss(node, published.item, ofItem[node]);
       }
 
       return {
@@ -144,6 +151,6 @@ function indexSpreading(items: readonly Published[]): ObservedRun['spreadsUntil'
   );
   return (time, fault) => {
     const end = ends[findFirst(times.length, (at) => times[at] >= time) - 1] ?? -Infinity;
-    return losesState(fault) ? Math.max(end, restored) : end;
+    return fault.losesState ? Math.max(end, restored) : end;
   };
 }

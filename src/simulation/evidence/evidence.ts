@@ -5,7 +5,8 @@
 import { msg, setting } from '../../base/errors/index.ts';
 import { gamma } from '../../base/random/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { isRecovering, losesState, OUTAGES, SCHEDULE } from './faults.ts';
+import { findEndInFault } from './bad-ends.ts';
+import { OUTAGES, SCHEDULE } from './faults.ts';
 import type { Observation, ObservedRun } from './observation.ts';
 import {
   describeIdleFault,
@@ -62,6 +63,7 @@ export function findMissingEvidence(observation: Observation): Objection | null 
   return (
     findMissedFault({ ...observation, runs }, true) ??
     findIdleFault(observation) ??
+    findEndInFault(observation) ??
     findUnreturned(observation)
   );
 }
@@ -90,8 +92,10 @@ export function findMissedFault(observation: Observation, isForPass = false): Ob
 
 /** Counts what runs have tested. */
 export function countEvidence(observation: Observation): Evidence {
-  const runs = observation.runs.filter(isOwedAnything);
-  const uncounted = observation.settings.loss ? ['loss'] : [];
+  const runs = observation.runs.filter(
+    (run) => isOwedAnything(run) && !(observation.isAboutEnd && run.ending.isInFault),
+  );
+  const uncounted = observation.faultSpec.loss ? ['loss'] : [];
   const faults: FaultCount[] = [];
   const windows = faultWindows(observation);
   const countRemoved = trackRemovals(windows);
@@ -124,7 +128,7 @@ function isApplied(
   if (!timedKind) return from <= Math.max(1, run.end);
   if (from >= Number(settings.max_duration_ms)) return false;
   // A node that has lost its state affects later items too.
-  return from <= (run.spreadsUntil?.(losesState(window) ? Infinity : until, window) ?? run.end);
+  return from <= (run.spreadsUntil?.(window.losesState ? Infinity : until, window) ?? run.end);
 }
 
 /** Returns how many runs did not apply a fault or its last batch; 0 if enough others did. */
@@ -159,10 +163,10 @@ function findRarity(observation: Observation, window: FaultWindow, index: number
 }
 
 /** Returns H, such that a random fault spares all its nodes for `time` with the probability exp(-H). */
-function cumulativeHazard({ meanWait, nodes, values }: FaultWindow, time: number): number {
-  const shape = Number(values.session_shape ?? 1);
+function cumulativeHazard({ meanWait, nodes, fields }: FaultWindow, time: number): number {
+  const shape = fields.session?.shape ?? 1;
   const sessions = time / (meanWait! * nodes);
-  return values.session_distribution === 'pareto'
+  return fields.session?.distribution === 'pareto'
     ? nodes * shape * Math.log(Math.max(1, (sessions * shape) / (shape - 1)))
     : nodes * (shape === 1 ? sessions : (sessions * gamma(1 + 1 / shape)) ** shape);
 }
@@ -177,11 +181,12 @@ function findIdleFault(observation: Observation): Objection | null {
 
 /** A node that is still down is owed nothing, so a run that ends before its return has not tested that return. */
 function findUnreturned(observation: Observation): Objection | null {
-  const [{ deliveries, views }] = observation.runs;
-  if (!observation.timedKind?.isBroadcast || (deliveries ?? views) === undefined) return null;
+  const [{ deliveries }] = observation.runs;
+  const { timedKind, isAboutEnd } = observation;
+  if (!timedKind?.isBroadcast || isAboutEnd || deliveries === undefined) return null;
   const { duration } = readWorkload(observation);
   const window = faultWindows(observation).find(
-    (fault) => isRecovering(fault) && fault.until >= duration && fault.until < Infinity,
+    (fault) => fault.isRecovering && fault.until >= duration && fault.until < Infinity,
   );
   return window ? { reason: 'cut-short', ...describeUnreturned(observation, window) } : null;
 }

@@ -1,18 +1,29 @@
-/** Determines the faults of a simulation from its settings, which are keyed by column name. */
+/** What the faults of a simulation are. Times are milliseconds in a timed simulation, and otherwise rounds. */
 import { setting } from '../../base/errors/index.ts';
+import { microseconds } from '../../base/schema/units.ts';
 import {
-  FAULT_COLUMNS,
   type FaultKind,
+  type FaultOf,
+  hasNewAddress,
+  isAmnesia,
+  isLeave,
+  isReturning,
+  type ListedFault,
   listFaults,
-  NODE_FAULTS,
 } from '../../model/faults/fault-list.ts';
-import type { ScheduleEntry } from '../../model/faults/fault-spec.ts';
-import { type RolloutTimes, timeRollout } from '../../model/faults/rollout.ts';
-import { faultValues } from '../../model/setting-values.ts';
+import type { FaultSpec, LengthsSpec, SelectionSpec } from '../../model/faults/fault-spec.ts';
+import { timeRollout } from '../../model/faults/rollout.ts';
+import type { SettingValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
-interface WithSettings {
-  readonly settings: Readonly<Record<string, unknown>>;
+/** A simulation, or the runs of one of its executions. */
+export interface WithFaults {
+  readonly faultSpec: FaultSpec;
+}
+
+interface WithSettings extends WithFaults {
+  readonly settings: SettingValues;
+  readonly timedKind?: Partial<TimedKind>;
 }
 
 /** A single fault or an entry of a schedule. Steady loss is neither. */
@@ -21,84 +32,98 @@ export interface Fault {
   readonly kind: Exclude<FaultKind, 'rollingRestart'>;
   /** The setting that contains the fault, such as `faults.crash` or `faults.schedule`. */
   readonly path: string;
-  readonly isRolling: boolean;
-  /** The fault's columns without their prefix, such as `count` and `at_ms`. */
-  readonly values: Readonly<Record<string, unknown>>;
+  /** The fault as the spec has it. */
+  readonly fields: FaultFields;
+  /** Set for a rolling restart. */
+  readonly rollout?: FaultOf<'rollingRestart'>;
+  readonly from: number;
+  /** Its fixed end, or that of the first batch of a rolling restart. Infinity if it has none. */
+  readonly until: number;
+  /** Set if it strikes repeatedly at random times: the mean time for which it spares a node. */
+  readonly meanUp?: number;
+  /** Set if it is over at random times: the mean time for which a node is down. */
+  readonly meanDown?: number;
+  /** The longest time for which a repeated pause or a slow node holds a message back. */
+  readonly delay: number;
+  /** Whether its nodes crash or leave, and then come back. */
+  readonly isRecovering: boolean;
+  /** Whether its nodes come back without their state, and whether with a new address. */
+  readonly losesState: boolean;
+  readonly hasNewAddress: boolean;
 }
+
+type Time = number | string;
+
+/** The fields of all kinds of faults. */
+type FaultFields = SelectionSpec &
+  Partial<Record<'at' | 'from' | 'until' | 'recover' | 'length' | 'every', Time>> &
+  Partial<Record<'delay' | 'over' | 'grace' | 'peers', string>> &
+  Partial<Record<'rate' | 'probability', number>> &
+  Partial<Record<'session' | 'pause', LengthsSpec>> &
+  Partial<Record<'inbound' | 'datagrams', boolean>>;
 
 /** The path of the entries of a schedule. */
 export const SCHEDULE = 'faults.schedule';
 
-const known = new WeakMap<object, readonly Fault[]>();
+/** A schedule can have thousands of entries, and each question about a row reads them. */
+const known = new WeakMap<FaultSpec, readonly Fault[]>();
 
 /** Returns the faults of a simulation. */
-export function readFaults({ settings }: WithSettings): readonly Fault[] {
-  if (known.has(settings)) return known.get(settings)!;
-  const singles = FAULT_COLUMNS.flatMap((prefix, index) => {
-    const columns = Object.entries(settings).filter(([name]) => name.startsWith(`${prefix}_`));
-    const values = columns.map(([name, value]) => [name.slice(prefix.length + 1), value]);
-    const kind = NODE_FAULTS[index];
-    return values.length === 0 ? [] : toFault(kind, `faults.${kind}`, Object.fromEntries(values));
-  });
-  const entries = listFaults({ schedule: parseSchedule(settings.fault_schedule) }).map(
-    ({ kind, fault }) => toFault(kind, SCHEDULE, faultValues(fault)),
-  );
-  known.set(settings, [...singles, ...entries]);
-  return known.get(settings)!;
+export function readFaults({ faultSpec }: WithFaults): readonly Fault[] {
+  if (!known.has(faultSpec)) known.set(faultSpec, listFaults(faultSpec).map(toFault));
+  return known.get(faultSpec)!;
+}
+
+/** Converts a duration to milliseconds. A number of rounds stays as it is. */
+export function toTime(time: Time): number {
+  return typeof time === 'number' ? time : microseconds(time) / 1000;
+}
+
+function toFault(listed: ListedFault): Fault {
+  const fields: FaultFields = listed.fault;
+  const rollout = listed.kind === 'rollingRestart' ? listed.fault : undefined;
+  const meanUp = fields.session?.mean ?? fields.every;
+  const meanDown = fields.recover ?? fields.pause?.mean ?? fields.length;
+  return {
+    kind: isLeave(listed) ? 'leave' : listed.kind === 'rollingRestart' ? 'restart' : listed.kind,
+    path: listed.isScheduled ? SCHEDULE : listed.path,
+    fields,
+    rollout,
+    from: toTime(fields.at ?? fields.from ?? 0),
+    until: rollout
+      ? timeRollout({ ...rollout, count: 1 }, 1).end / 1000
+      : toTime(fields.until ?? Infinity),
+    meanUp: meanUp === undefined ? undefined : toTime(meanUp),
+    meanDown: meanDown === undefined ? undefined : toTime(meanDown),
+    delay: toTime(fields.delay ?? fields.length ?? 0),
+    isRecovering: listed.kind !== 'join' && isReturning(listed),
+    losesState: isAmnesia(listed),
+    hasNewAddress: hasNewAddress(listed),
+  };
 }
 
 /** Whether any nodes return with a new address. */
-export function changesAddresses(simulation: WithSettings): boolean {
-  return readFaults(simulation).some(({ values }) => values.address === 'new');
-}
-
-/** Parses a cell of the column `fault_schedule`. Any other value, such as `none`, is an empty schedule. */
-export function parseSchedule(cell: unknown): ScheduleEntry[] {
-  return typeof cell === 'string' && cell.startsWith('[') ? JSON.parse(cell) : [];
-}
-
-function toFault(kind: FaultKind, path: string, values: Fault['values']): Fault {
-  if (kind !== 'rollingRestart') return { kind, path, values, isRolling: false };
-  return { kind: values.leave === 'true' ? 'leave' : 'restart', path, values, isRolling: true };
-}
-
-/**
- * Returns the latest time at which a timed fault ends, in milliseconds; Infinity if it specifies no end.
- *
- * @param nodes how many nodes of a rolling restart to wait for
- */
-export function endOf(fault: Fault, nodes = 1): number {
-  if (!fault.isRolling) return Number(fault.values.until_ms ?? Infinity);
-  return readRolloutTimes(fault, nodes).end / 1000;
-}
-
-/** Returns the times of a rolling restart of this many nodes. */
-export function readRolloutTimes({ kind, values }: Fault, nodes = 1): RolloutTimes {
-  const [at, down, wait] = ['at', 'down', 'wait'].map((name) => `${values[`${name}_ms`]}ms`);
-  const [grace, stagger] = ['grace_ms', 'stagger_ms'].map((name) =>
-    name in values ? `${values[name]}ms` : undefined,
-  );
-  const batch = Number(values.batch) || String(values.batch);
-  return timeRollout({ at, down, wait, stagger, grace, batch, leave: kind === 'leave' }, nodes);
+export function changesAddresses(simulation: WithFaults): boolean {
+  return readFaults(simulation).some((fault) => fault.hasNewAddress);
 }
 
 /** Checks whether a simulation has a fault of one of these kinds. */
-export function hasFault(simulation: WithSettings, ...kinds: Fault['kind'][]): boolean {
+export function hasFault(simulation: WithFaults, ...kinds: Fault['kind'][]): boolean {
   return readFaults(simulation).some(({ kind }) => kinds.includes(kind));
 }
 
 /** Checks whether a simulation has a rolling restart. */
-export function hasRollout(simulation: WithSettings): boolean {
-  return readFaults(simulation).some(({ isRolling }) => isRolling);
+export function hasRollout(simulation: WithFaults): boolean {
+  return readFaults(simulation).some(({ rollout }) => rollout);
 }
 
 /** Checks whether a simulation loses messages at random, all the time or in bursts. */
-export function hasLoss(simulation: WithSettings): boolean {
-  return Number(simulation.settings.loss) > 0 || hasFault(simulation, 'loss');
+export function hasLoss(simulation: WithFaults): boolean {
+  return Boolean(simulation.faultSpec.loss) || hasFault(simulation, 'loss');
 }
 
 /** Checks whether a simulation has any fault, including loss. */
-export function hasAnyFault(simulation: WithSettings): boolean {
+export function hasAnyFault(simulation: WithFaults): boolean {
   return hasLoss(simulation) || readFaults(simulation).length > 0;
 }
 
@@ -108,14 +133,19 @@ export const STOPS: readonly Fault['kind'][] = ['crash', 'churn', 'restart', 'jo
 /** The faults that take running nodes down, if only for a while. */
 export const OUTAGES: readonly Fault['kind'][] = ['crash', 'churn', 'pause', 'restart', 'leave'];
 
-/** Checks whether the nodes of a fault come back without their state. */
-export function losesState({ kind, values }: Fault): boolean {
-  return kind === 'restart' || kind === 'leave' || values.amnesia === 'true';
+/** Checks whether the nodes of a fault crash or leave permanently. */
+export function isRemoval({ kind, isRecovering }: Fault): boolean {
+  return (kind === 'crash' || kind === 'leave') && !isRecovering;
+}
+
+/** Checks whether a fault strikes at random times. */
+export function isRandom({ meanUp, fields }: Fault): boolean {
+  return (meanUp ?? fields.rate) !== undefined;
 }
 
 /** Returns how many nodes a fault selects by name, attribute or count. Undefined for any other selection. */
-export function countSelected({ values: { nodes, count } }: Fault): number | undefined {
-  return nodes?.toString().split(' ').length ?? (typeof count === 'number' ? count : undefined);
+export function countSelected({ fields: { nodes, count } }: Fault): number | undefined {
+  return nodes ? new Set(nodes).size : count;
 }
 
 /**
@@ -123,36 +153,27 @@ export function countSelected({ values: { nodes, count } }: Fault): number | und
  *
  * @param nodeCount the size of the network, or null if it is unknown or varies
  */
-export function hasFaultOnAllNodes(simulation: WithSettings, nodeCount: number | null): boolean {
+export function hasFaultOnAllNodes(simulation: WithFaults, nodeCount: number | null): boolean {
   return readFaults(simulation).some((fault) => {
     const count = countSelected(fault);
     if (count !== undefined) return count === nodeCount;
-    return fault.values.share === undefined ? fault.isRolling : fault.values.share === 1;
+    return fault.fields.share === undefined ? fault.rollout : fault.fields.share === 1;
   });
 }
 
-/** Checks whether the nodes of a timed fault crash or leave, and then come back. */
-export function isRecovering(fault: Fault): boolean {
-  return STOPS.includes(fault.kind) && (endOf(fault) < Infinity || isEndRandom(fault));
-}
-
 /** Checks whether nodes that have crashed or left come back. */
-export function hasRecoveries(simulation: WithSettings): boolean {
-  return readFaults(simulation).some(isRecovering);
+export function hasRecoveries(simulation: WithFaults): boolean {
+  return readFaults(simulation).some(({ isRecovering }) => isRecovering);
 }
 
 /** Checks whether nodes come back or join, so that they are owed items that were published without them. */
-export function hasReturns(simulation: WithSettings): boolean {
+export function hasReturns(simulation: WithFaults): boolean {
   return hasRecoveries(simulation) || hasFault(simulation, 'join');
 }
 
-function isEndRandom({ values }: Fault): boolean {
-  return ['recover_ms', 'pause_mean_ms', 'length_ms'].some((name) => name in values);
-}
-
 /** Checks whether a fault ends at a random time, so that it may still be active at the end of some runs. */
-export function endsAtRandom(simulation: WithSettings): boolean {
-  return readFaults(simulation).some(isEndRandom);
+export function endsAtRandom(simulation: WithFaults): boolean {
+  return readFaults(simulation).some(({ meanDown }) => meanDown);
 }
 
 /**
@@ -160,36 +181,29 @@ export function endsAtRandom(simulation: WithSettings): boolean {
  * both hold can a missing `agreed_ms` mean that the views had not agreed yet. If nodes recover at random times, the
  * fault may end in only some of the runs.
  */
-export function hasEndingFault(
-  simulation: WithSettings & { readonly timedKind?: Partial<TimedKind> },
-): boolean {
+export function hasEndingFault(simulation: WithSettings): boolean {
   const duration = Number(simulation.settings.max_duration_ms);
-  const isEnding = (fault: Fault) =>
-    isEndRandom(fault) ||
-    (fault.kind === 'join' ? Number(fault.values.at_ms) : endOf(fault)) < duration;
+  const isEnding = ({ kind, from, until, meanDown }: Fault) =>
+    meanDown || (kind === 'join' ? from : until) < duration;
   return simulation.timedKind?.views === 'full' && readFaults(simulation).some(isEnding);
 }
 
 /** Checks whether a fault that disturbs the nodes' views, such as message loss, stays active until the runs end. */
 export function hasLastingFault(simulation: WithSettings): boolean {
-  const { loss, max_duration_ms: duration } = simulation.settings;
-  const isLasting = (fault: Fault) =>
-    ['loss', 'churn', 'slow', 'pause', 'partition'].includes(fault.kind) &&
-    !(endOf(fault) < Number(duration));
-  return Number(loss) > 0 || readFaults(simulation).some(isLasting);
+  const duration = Number(simulation.settings.max_duration_ms);
+  const isLasting = ({ kind, until }: Fault) =>
+    ['loss', 'churn', 'slow', 'pause', 'partition'].includes(kind) && !(until < duration);
+  return Boolean(simulation.faultSpec.loss) || readFaults(simulation).some(isLasting);
 }
 
 /**
  * Checks whether the faults that cause false alarms last for the whole run, so that longer runs would have the same
  * false alarm rates. A node that is gone permanently causes none.
  */
-export function isSteady(simulation: WithSettings): boolean {
-  return readFaults(simulation).every((fault) => {
-    const { from_ms: from, at_ms: at } = fault.values;
-    return (
-      endOf(fault) === Infinity && !from && !(at && (fault.kind === 'join' || isRecovering(fault)))
-    );
-  });
+export function isSteady(simulation: WithFaults): boolean {
+  return readFaults(simulation).every(
+    (fault) => fault.until === Infinity && (fault.from === 0 || isRemoval(fault)),
+  );
 }
 
 /** The faults that messages suggest for timed runs. */

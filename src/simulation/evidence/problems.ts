@@ -1,13 +1,15 @@
 /** Says what runs have failed to test, and which settings would test it. */
 import { type Message, msg, setting } from '../../base/errors/index.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { DEFAULT_TAIL_MS, MAX_ITEMS, MAX_TIME_MICROS } from '../../model/time/settings.ts';
-import { endsAtRandom, losesState, STOPS } from './faults.ts';
+import { endsAtRandom, STOPS } from './faults.ts';
 import type { Observation } from './observation.ts';
 import {
   type FaultWindow,
   fallsBetweenItems,
   faultWindows,
   findLastChange,
+  findUnfinishedWindow,
   isStaggered,
   listOccurrences,
   minutesText,
@@ -63,9 +65,10 @@ export function describeMiss(
   missed: number,
 ): Problem {
   const { runs, timedKind } = observation;
-  const { from, until } = listOccurrences(window).at(-1)!;
-  const isStaged = from > window.from;
-  const stage = window.isRolling ? 'last batch of the ' : 'last ';
+  const occurrences = listOccurrences(window);
+  const { from, until } = occurrences.at(-1)!;
+  const isStaged = occurrences.length > 1;
+  const stage = window.rollout ? 'last batch of the ' : 'last ';
   const latest = isStaggered(window) ? 'latest start of the ' : '';
   const fault = `the ${latest}${isStaged ? stage : ''}${windowName(window)} ${timedKind ? `at ${timeText(from)}` : `in round ${from}`}`;
   if (runs[0].spreadsUntil === undefined) {
@@ -145,6 +148,19 @@ export function describeUnreturned(observation: Observation, window: FaultWindow
   };
 }
 
+/** Describes a temporary fault that was not over at the end of `count` runs. */
+export function describeUnfinishedFault(observation: Observation, count: number): Problem {
+  const window = findUnfinishedWindow(observation);
+  if (window) return describeUnreturned(observation, window);
+  // All but one in 20,000 nodes are back after ten times the mean.
+  const ends = faultWindows(observation).map(({ from, meanDown = 0 }) => from + 10 * meanDown);
+  const { duration } = readWorkload(observation);
+  return {
+    problem: `${count} of ${formatCount(observation.runs.length, 'run')} ended at ${timeText(duration)}, before all crashed nodes had recovered`,
+    fix: msg`use ${setting({ duration: minutesText(Math.max(duration, ...ends) + AFTER_FAULT_MS) })}`,
+  };
+}
+
 /** A source that is down from the start would never publish its item. */
 function meetOnlyItem(observation: Observation, window: FaultWindow): Message {
   return STOPS.includes(window.kind) && observation.settings.source !== 'random'
@@ -153,7 +169,7 @@ function meetOnlyItem(observation: Observation, window: FaultWindow): Message {
 }
 
 /** Suggests runs that outlast all faults and, if the question is about items, publish during each and after the last. */
-function outlastFaults(observation: Observation): Message {
+export function outlastFaults(observation: Observation): Message {
   const { runs, isAfterFaults } = observation;
   const lastChange = findLastChange(faultWindows(observation));
   if (lastChange + 2 * AFTER_FAULT_MS > MAX_TIME_MICROS / 1000)
@@ -163,7 +179,7 @@ function outlastFaults(observation: Observation): Message {
   const { interval: given, duration } = readWorkload(observation);
   const windows = isAfterFaults
     ? []
-    : faultWindows(observation).filter((window) => !losesState(window));
+    : faultWindows(observation).filter((window) => !window.losesState);
   const interval = windows.some((window) => fallsBetweenItems(window, given))
     ? Math.max(
         0.001,

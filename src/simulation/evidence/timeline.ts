@@ -6,22 +6,25 @@
 import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { durationText } from '../../base/schema/units.ts';
 import { faultName } from '../../model/faults/fault-names.ts';
+import { type RolloutTimes, timeRollout } from '../../model/faults/rollout.ts';
+import { parseSelection } from '../../model/faults/selection.ts';
+import { DEFAULT_GRACE } from '../../model/faults/settings.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
+import { CORRECTIONS } from '../plan/rules.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import {
   countSelected,
-  endOf,
   type Fault,
-  isRecovering,
-  losesState,
+  isRemoval,
   readFaults,
-  readRolloutTimes,
   SCHEDULE,
   STOPS,
+  toTime,
+  type WithFaults,
 } from './faults.ts';
 
 /** What all runs of an execution have in common. Both a plan and stored results provide it. */
-export interface Scenario {
+export interface Scenario extends WithFaults {
   readonly settings: SettingValues;
   readonly timedKind?: Partial<TimedKind>;
   readonly conditions: { readonly nodes: number | null };
@@ -40,9 +43,10 @@ export interface Workload {
 export interface FaultWindow extends Fault {
   /** How many nodes it selects. */
   readonly nodes: number;
-  readonly from: number;
-  /** Infinity if the fault specifies no end. */
+  /** When its last nodes are back, at the latest. Infinity if the fault specifies no end. */
   readonly until: number;
+  /** Set for a rolling restart. */
+  readonly times?: RolloutTimes;
   /** Set only for a fault that occurs at random: the mean time until it first affects any node. */
   readonly meanWait?: number;
 }
@@ -57,26 +61,37 @@ export function readWorkload({ settings }: Pick<Scenario, 'settings'>): Workload
 
 /** Returns the faults of a scenario. */
 export function faultWindows(scenario: Scenario): FaultWindow[] {
-  const { timedKind, conditions } = scenario;
+  const { timedKind, conditions, settings } = scenario;
+  const hasExactStart = Number(settings.rules ?? 1) < CORRECTIONS.firstBatch.revision;
   return readFaults(scenario).map((fault) => {
-    const { values } = fault;
-    const field = (name: string): number | undefined => {
-      const value = values[name] ?? values[`${name}_ms`];
-      return typeof value === 'number' ? value : undefined;
-    };
+    const { fields, rollout } = fault;
     const nodes =
       countSelected(fault) ??
-      Math.max(1, Math.round((field('share') ?? 1) * (conditions.nodes ?? 1)));
-    const rate = field('rate');
-    const upTime = rate ? (timedKind ? 1000 : 1) / rate : (field('session_mean') ?? field('every'));
+      Math.max(1, Math.round((fields.share ?? 1) * (conditions.nodes ?? 1)));
+    const meanUp = fields.rate ? (timedKind ? 1000 : 1) / fields.rate : fault.meanUp;
+    const times = rollout && timeRollout({ ...rollout, count: nodes, hasExactStart }, nodes);
     return {
       ...fault,
       nodes,
-      from: field('at') ?? field('from') ?? 0,
-      until: field('until') ?? endOf(fault, nodes),
-      meanWait: upTime && upTime / nodes,
+      times,
+      until: times ? times.end / 1000 : fault.until,
+      meanWait: meanUp && meanUp / nodes,
     };
   });
+}
+
+/** Returns when a fault is over, which for a permanent leave is after its grace period. Infinity if it has no such time. */
+function findEnd({ kind, from, until, fields }: FaultWindow): number {
+  if (kind !== 'leave' || until < Infinity) return until;
+  return from + toTime(fields.grace ?? DEFAULT_GRACE);
+}
+
+/** Returns a fault that has begun when timed runs end, and whose fixed end, as `until`, they do not outlast. */
+export function findUnfinishedWindow(scenario: Scenario): FaultWindow | undefined {
+  const { duration } = readWorkload(scenario);
+  return faultWindows(scenario)
+    .map((window) => ({ ...window, until: findEnd(window) }))
+    .find(({ from, until }) => from < duration && duration <= until && until < Infinity);
 }
 
 /** One time that a fault strikes. */
@@ -90,42 +105,47 @@ export interface Occurrence extends Pick<FaultWindow, 'from' | 'until'> {
  * Staggered batches have their latest times, so that a run which outlasts them has had them all.
  */
 export function listOccurrences(window: FaultWindow): Occurrence[] {
-  const { kind, from, until, nodes, values, isRolling } = window;
-  if (!isRolling && !values.over_ms)
+  const { kind, from, until, nodes, fields, times } = window;
+  const over = toTime(fields.over ?? 0);
+  if (!times && !over)
     return [{ from, until, count: kind === 'pause' || STOPS.includes(kind) ? nodes : 1 }];
-  const rollout = isRolling ? readRolloutTimes(window, nodes) : null;
-  const batch = rollout?.batch ?? 1;
-  const firstEnd = endOf(window);
-  const step = rollout
-    ? (rollout.interval + rollout.stagger) / 1000
-    : Number(values.over_ms) / Math.max(1, nodes - 1);
-  return Array.from({ length: Math.ceil(nodes / batch) }, (_, index) => ({
-    from: from + index * step,
+  const batch = times?.batch ?? 1;
+  const step = times ? (times.interval + times.stagger) / 1000 : over / Math.max(1, nodes - 1);
+  const length = Math.ceil(nodes / batch);
+  const first = times ? times.latestStart / 1000 : from;
+  const firstEnd = until - (length - 1) * step;
+  return Array.from({ length }, (_, index) => ({
+    from: first + index * step,
     until: firstEnd + index * step,
     count: Math.min(batch, nodes - index * batch),
   }));
 }
 
-/** Whether the later batches of a rollout come at random times, so that its `until` is only an upper bound. */
-export function isStaggered(window: FaultWindow): boolean {
-  return Number(window.values.stagger_ms) > 0 && window.until > endOf(window);
+/** Whether the batches of a rollout come at random times, so that its `until` is only an upper bound. */
+export function isStaggered({ times }: FaultWindow): boolean {
+  return times !== undefined && times.earliestEnd < times.end;
 }
 
 /** Whether no item is due while a fault lasts, and it leaves nothing behind that a later item could feel. */
 export function fallsBetweenItems(window: FaultWindow, interval: number): boolean {
-  return !losesState(window) && Math.ceil(window.from / interval) * interval >= window.until;
+  return !window.losesState && Math.ceil(window.from / interval) * interval >= window.until;
+}
+
+/** Returns the names of the nodes that a fault selects, if it names them. */
+function listNames({ fields: { nodes, where = '' } }: Fault): readonly string[] | undefined {
+  const selection = parseSelection(where);
+  const isByName = selection?.attribute === 'name' && !selection.isNegated;
+  return nodes ?? (isByName ? selection.values.split('+') : undefined);
 }
 
 /** Returns a function that tells how many of a fault's nodes earlier faults have stopped permanently. */
 export function trackRemovals(
   windows: readonly FaultWindow[],
 ): (window: FaultWindow) => 'none' | 'unknown' | 'all' {
-  const listNames = ({ values: { nodes, where } }: Fault) =>
-    nodes?.toString().split(' ') ?? /^name=([^=:,]+)$/.exec(`${where}`)?.[1].split('+');
   const removedAt = new Map<string, number>();
   let [first, firstUnnamed] = [Infinity, Infinity];
   for (const window of windows) {
-    if (!['crash', 'leave'].includes(window.kind) || isRecovering(window)) continue;
+    if (!isRemoval(window)) continue;
     const names = window.meanWait === undefined ? listNames(window) : undefined;
     for (const name of names ?? [])
       removedAt.set(name, Math.min(window.from, removedAt.get(name) ?? Infinity));
@@ -145,8 +165,11 @@ export function trackRemovals(
 
 /** Returns the last fixed time at which one of these faults begins or ends; 0 without faults. */
 export function findLastChange(windows: readonly FaultWindow[]): number {
-  const lasts = windows.map((window) => listOccurrences(window).at(-1)!);
-  return Math.max(0, ...lasts.map(({ from, until }) => (until < Infinity ? until : from)));
+  const changes = windows.map((window) => {
+    const end = findEnd(window);
+    return end < Infinity ? end : listOccurrences(window).at(-1)!.from;
+  });
+  return Math.max(0, ...changes);
 }
 
 /** Formats milliseconds as the value of a setting: "57s". */
@@ -160,19 +183,19 @@ export function minutesText(ms: number): string {
 }
 
 /** Returns the name of a window's fault. */
-export function windowName({ kind, isRolling }: FaultWindow): string {
-  return faultName(isRolling ? 'rollingRestart' : kind);
+export function windowName({ kind, rollout }: FaultWindow): string {
+  return faultName(rollout ? 'rollingRestart' : kind);
 }
 
 /** Returns advice on how to move a fault to the start of the runs. */
 export function startEarlyText(
   { timedKind }: Scenario,
-  { path, isRolling, from, until }: FaultWindow,
+  { path, rollout, from, until }: FaultWindow,
 ): Message {
-  const moments = (until < Infinity && !isRolling ? [0, until - from] : [0]).map((time) =>
+  const moments = (until < Infinity && !rollout ? [0, until - from] : [0]).map((time) =>
     timedKind ? (time === 0 ? '0s' : timeText(time)) : time + 1,
   );
-  return msg`start the fault at the beginning of the run, by changing ${path === SCHEDULE ? 'its' : 'the'} time in ${setting(path)} to ${moments.join('-')}`;
+  return msg`start the fault at the beginning of the run, by changing ${path === SCHEDULE ? 'its' : 'the'} time in ${setting(path)} to ${moments.join('-')}${toTime(rollout?.stagger ?? 0) > 0 ? ', with stagger=0s' : ''}`;
 }
 
 /** Says that a fault outlasts the runs. */

@@ -5,8 +5,8 @@
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import type { TraceEvent } from '../../engine/events/tracing/trace.ts';
-import { observeChecks } from '../checks/check-run.ts';
-import { countEvidence, findMissingEvidence } from '../evidence/evidence.ts';
+import { findCheckObjection, observeChecks } from '../checks/check-run.ts';
+import { countEvidence } from '../evidence/evidence.ts';
 import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.ts';
 import { MAX_EXACT_ITEMS } from '../plan/model/read-interval.ts';
 import { type Aim, drawCase, listExtremes, redrawFaults } from './draw.ts';
@@ -180,7 +180,7 @@ const NO_DRAWN_FAULT: Objection = {
 function weigh(trial: Trial): Partial<Tried> {
   const observation = observeChecks(trial.run, [trial]);
   const objection =
-    findMissingEvidence(observation) ?? (trial.case.faults.length === 0 ? NO_DRAWN_FAULT : null);
+    findCheckObjection(observation) ?? (trial.case.faults.length === 0 ? NO_DRAWN_FAULT : null);
   return objection ? { objection } : { evidence: countEvidence(observation) };
 }
 

@@ -14,9 +14,11 @@ import { lacksTimes, readResolution } from '../pooled.ts';
 import { findItemLabel } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import { knownMean, type RunsSummary } from '../summarize.ts';
+import { MISS_TOLERANCE } from '../support/claim.ts';
+import { findForgottenShare } from './holdings.ts';
 
 type Row = Pick<RunsSummary, 'estimates' | 'outcomes' | 'runs' | 'unpublished'> &
-  Pick<Sample, 'name' | 'timedKind' | 'settings' | 'parameterValues'>;
+  Pick<Sample, 'name' | 'timedKind' | 'settings' | 'faultSpec' | 'parameterValues'>;
 
 /** Returns the caveats that change what the values of these rows mean, one sentence each. */
 export function caveatSentences(rows: readonly Row[]): Message[] {
@@ -76,10 +78,12 @@ export function describeSurvivors(rows: readonly Row[]): string | null {
   return `${where} nodes got ${share('delivered_to_survivors')} of all published items${count}${rival}; "delivered" is ${share('delivered')}${isRival ? ` with ${worst.name}` : ''}, and ${difference}.`;
 }
 
-/** Warns that delivered items were lost again. The number comes from the row that lost the most. */
+/** Warns that delivered items were lost again, unless the answer leads with that. The number is that of the worst row. */
 function forgottenSentences(rows: readonly Row[]): string[] {
   const share = (row: Row) => (hasOutcome(row, 'forgotten') && row.outcomes?.forgotten?.mean) || 0;
-  const [worst, ...others] = rows.filter(share).sort((a, b) => share(b) - share(a));
+  const [worst, ...others] = rows
+    .filter((row) => share(row) && findForgottenShare(row) <= MISS_TOLERANCE)
+    .sort((a, b) => share(b) - share(a));
   if (worst === undefined) return [];
   const where =
     rows.length === 1

@@ -41,7 +41,7 @@ import { kindOf } from '../kinds/index.ts';
 import { isDeliveredShare } from '../pooled.ts';
 import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { findFailures } from './findings/failures.ts';
+import { findFailures, LONG_EXCLUSION_MS } from './findings/failures.ts';
 import { answerWith, type Failure } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { describeCases } from './findings/list.ts';
@@ -363,6 +363,7 @@ function suggestLimit(failure: Failure): string {
   if (failure.kind === 'unfinished') return 'converged>=0.9';
   const { statistic, ranked } = failure.standings;
   const { value } = ranked.at(-1)!;
+  if (statistic.name === 'longest_exclusion_ms') return `${statistic.name}<=${LONG_EXCLUSION_MS}`;
   if (statistic.lessIsBetter)
     return `${statistic.name}<${Number(`1e${Math.floor(Math.log10(value)) - 1}`)}`;
   return `${statistic.name}>=${[0.9, 0.999].find((limit) => limit > value) ?? 0.99999}`;

@@ -15,7 +15,7 @@ import {
 import { type Cell, type ColumnSpec, explanations, type Note } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
-import { lacksTimes, poolsRuns } from '../pooled.ts';
+import { isDeliveryTime, lacksTimes, poolsRuns } from '../pooled.ts';
 import { findUnmet, isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import { defaultStatistic, type Statistic, statisticName } from '../statistic.ts';
@@ -51,7 +51,7 @@ export function hasRates(rows: readonly Pick<OutcomeRow, 'timedKind' | 'settings
  * healthy nodes, it is 0 by definition, which would read as a finding.
  */
 export function differsFromFalseDeaths(
-  rows: readonly Pick<OutcomeRow, 'estimates' | 'settings' | 'conditions'>[],
+  rows: readonly Pick<OutcomeRow, 'estimates' | 'faultSpec' | 'conditions'>[],
   name: OutcomeName,
 ): boolean {
   if (rows.some((row) => hasFaultOnAllNodes(row, row.conditions.nodes))) return false;
@@ -65,7 +65,7 @@ const WIDE_INTERVAL_FRACTION = 0.05;
 
 /** Returns a row's estimate of an outcome, or undefined if the outcome does not apply to the row. */
 function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined {
-  if (lacksTimes(row) && OUTCOME[name]?.subject === 'delivery time') return undefined;
+  if (lacksTimes(row) && isDeliveryTime(OUTCOME[name])) return undefined;
   if (findUnmet(row, row.timedKind?.description?.outcomes?.[name]?.when)) return undefined;
   return isMeaningful(row, name) ? estimateIn(row, name) : undefined;
 }

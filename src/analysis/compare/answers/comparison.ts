@@ -14,7 +14,7 @@ import { createNames, type Names, samplesInTables } from '../distinguish/names.t
 import { byLevels } from '../distinguish/variables.ts';
 import { defaultOutcome } from '../kinds/index.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
-import { EXCESS_LOAD } from '../support/scope.ts';
+import { EXCESS_LOAD } from '../support/queues.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
@@ -175,7 +175,7 @@ function alarmParts(graphs: readonly ComparedGraph[]): AnswerParts {
   const rows = graphs.flatMap(rowsIn);
   const columns = wordingOf(rows[0])
     .columns(rows)
-    .filter(({ statistic }) => statistic.subject === 'alarms');
+    .filter(({ statistic }) => statistic.dimension === 'event rate');
   const title = 'False alarms per node and hour (95 % CI)';
   return {
     objections: [],

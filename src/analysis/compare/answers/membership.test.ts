@@ -11,7 +11,7 @@ import {
 import { formatComparisonCsv } from '../csv.ts';
 import { compare } from '../index.ts';
 import { mainOutcomes } from '../kinds/main-outcomes.ts';
-import { members, NO_CRASH, timed } from '../sample.fixture.ts';
+import { cutUntil, members, NO_CRASH, timed } from '../sample.fixture.ts';
 
 const MISSED = { detected: 0, all_dead_ms: null, converged: false };
 const quiet = (name, given = {}, more = (_run) => ({})) =>
@@ -28,8 +28,8 @@ test('samples are ranked by an outcome that all of them have', () => {
     [[members('a'), quiet('b')], 'all_dead_ms'],
     [[flood], 'mean_ms'],
     [[flood, members('a')], 'bytes_per_s'],
-    [[quiet('a', { partition_until_ms: 9000 })], 'agreed_ms'],
-    [[quiet('a', { partition_until_ms: 9e9 })], 'bytes_per_s'],
+    [[quiet('a', cutUntil())], 'agreed_ms'],
+    [[quiet('a', cutUntil(9e9))], 'bytes_per_s'],
     [[quiet('a'), quiet('b', {}, () => ({ false_deaths: 0.1 }))], 'false_deaths'],
   ])
     assert.is(mainOutcomes(samples).ranked, ranked);
@@ -105,15 +105,18 @@ test('false deaths are counted for a day, unless a passing fault causes them', (
   const deaths = () => ({ false_deaths: 0.5, healthy_deaths: 0.1 });
   const textOf = (given) => summaryOf([quiet('a', given, deaths)]).text;
   // 0.5 per hour at each of 9 nodes.
-  assert.match(textOf({ slow_count: 1 }), '108 a day in the whole cluster.');
-  const cut = textOf({ partition_from_ms: 1000, partition_until_ms: 9000 });
+  assert.match(
+    textOf({ faults: { slow: { count: 1, delay: '1s' } } }),
+    '108 a day in the whole cluster.',
+  );
+  const cut = textOf(cutUntil());
   assert.match(cut, 'declared dead 5 times per run');
   assert.match(cut, /In 12 of 12 runs, views had not agreed by the end.* A longer --duration/);
 });
 
 test('rows with a passing fault have the number of false deaths, whatever their lengths', () => {
   const cut = (until, hours) =>
-    quiet('a', { partition_from_ms: 1000, partition_until_ms: until, hours }, () => ({
+    quiet('a', { ...cutUntil(until), hours }, () => ({
       false_deaths: 4 / hours,
     }));
   const table = summaryOf([cut(5000, 2), cut(9000, 8)]);
@@ -128,15 +131,19 @@ test('rows with a passing fault have the number of false deaths, whatever their 
 
 test('views that did not agree are explained by the faults', () => {
   const textOf = (given) => summaryOf([quiet('a', given)]).text;
-  const cut = { partition_from_ms: 1000, partition_until_ms: 9000 };
+  const cut = cutUntil();
   assert.match(textOf(cut), 'gives these runs more time.');
   assert.match(textOf({ ...cut, loss: 0.3 }), 'may never agree while loss');
-  assert.match(textOf({ pause_length_ms: 5000 }), 'no fault had ended yet, or views');
+  assert.match(
+    textOf({ faults: { pause: { count: 1, length: '5s', every: '1min' } } }),
+    'no fault had ended yet, or views',
+  );
 });
 
 test('wrong views after one crash are said to depend on the duration', () => {
-  const once = (at) => members('a', { crash_at_ms: at, of: () => ({ wrong_views: 0.01 }) });
-  const { choice } = compare([once(1000)], { minimize: 'wrong_views' });
+  const once = (at) =>
+    members('a', { faults: { crash: { count: 1, at } }, of: () => ({ wrong_views: 0.01 }) });
+  const { choice } = compare([once('1s')], { minimize: 'wrong_views' });
   assert.match(choice.setting.join(' '), 'wrong_views is a mean over whole runs');
 });
 

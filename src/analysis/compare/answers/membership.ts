@@ -2,18 +2,18 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { formatCount, splitCamelCase } from '../../../base/text/index.ts';
+import { isTooMany } from '../../../simulation/evidence/bad-ends.ts';
 import {
   changesAddresses,
-  endOf,
   endsAtRandom,
   hasEndingFault,
   hasFault,
-  hasFaultOnAllNodes,
   hasLastingFault,
   hasRecoveries,
   hasRollout,
   readFaults,
 } from '../../../simulation/evidence/faults.ts';
+import { faultWindows, listOccurrences } from '../../../simulation/evidence/timeline.ts';
 import {
   OUTCOME,
   type OutcomeName,
@@ -25,10 +25,11 @@ import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
-import { describeCollapse } from '../support/alarms.ts';
 import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
+import { LONG_EXCLUSION_MS } from './findings/failures.ts';
 import { chooseAlarmUnit } from './findings/standings.ts';
+import { describeCatchUp } from './holdings.ts';
 import { hasSuperseded } from './reading-aids.ts';
 
 /** Formats the mean of an outcome, with its unit, over the runs that have a value. Null if no run has a value. */
@@ -57,9 +58,21 @@ export function describeMembership(row: OutcomeRow): DraftNote<string>[] {
   const isUnagreed = knownMean(row, 'agreed_ms').runs < row.runs;
   const agreement = conclude('agreement', 'agreed_ms', agreementText(row), isUnagreed);
   const delivery = conclude('delivery', 'delivered', deliveryText(row), isBelowOne('delivered'));
-  let all = [...departures, ...agreement, ...delivery, ...health];
-  if (changesAddresses(row)) all = [...agreement, ...health, ...departures, ...delivery];
-  else if (isRollout) all = [...health, ...departures, ...agreement, ...delivery];
+  const exclusion = conclude('exclusion', 'longest_exclusion_ms', exclusionText(row), true);
+  const catchUp = conclude(
+    'catch-up',
+    'catch_up_ms',
+    describeCatchUp(row),
+    isBelowOne('caught_up'),
+  );
+  let all = [...departures, ...agreement, ...exclusion, ...delivery, ...health];
+  if (changesAddresses(row))
+    all = [...agreement, ...exclusion, ...health, ...departures, ...delivery];
+  else if (isRollout) all = [...exclusion, ...health, ...departures, ...agreement, ...delivery];
+  // Views that agree suggest that a node is ready, which it is not while it lacks items.
+  const lagsViews =
+    (knownMean(row, 'catch_up_ms').value ?? 0) > (knownMean(row, 'agreed_ms').value ?? Infinity);
+  all = lagsViews && !isRollout ? [...catchUp, ...all] : [...all, ...catchUp];
   const others = all.slice(1).sort((a, b) => Number(b.isFailure) - Number(a.isFailure));
   return [...all.slice(0, 1), ...others].map(({ note }) => note);
 }
@@ -89,31 +102,38 @@ function restartsText(row: OutcomeRow): string | null {
     : `Some peers reported restarts as failures in ${runsText(runs, row)}.`;
 }
 
-/** Warns about a rollout that raises no alarm only because no node is left to raise one. */
+/** A node that comes back was rightly declared dead, so no false death shows that it stays dead for its peers. */
+function exclusionText(row: OutcomeRow): string | null {
+  const { value } = knownMean(row, 'longest_exclusion_ms');
+  if (!hasRecoveries(row) || (value ?? 0) <= LONG_EXCLUSION_MS) return null;
+  return `In an average run, some peer holds a running node dead for ${meanText(row, 'longest_exclusion_ms')}.`;
+}
+
+/** Warns about a rollout that raises no alarm only because few nodes are left to raise one. */
 export function describeBlackout(rows: readonly OutcomeRow[]): string | null {
   for (const row of isAboutRollouts(rows) ? rows : []) {
-    const { nodes } = row.conditions;
-    const rollout = readFaults(row).find(
-      ({ values: { batch } }) => batch === '100%' || Number(batch) >= nodes!,
-    );
-    if (rollout && hasFaultOnAllNodes(row, nodes))
-      return `But a batch of ${rollout.values.batch} takes all ${nodes} nodes down at once.`;
+    const nodes = row.conditions.nodes!;
+    const rollouts = faultWindows(row).filter(({ rollout }) => rollout);
+    const batch = Math.max(...rollouts.map((window) => listOccurrences(window)[0].count));
+    if (batch >= nodes) return `But one batch takes all ${nodes} nodes down at once.`;
+    if (2 * batch > nodes)
+      return `But one batch takes ${batch} of the ${nodes} nodes down at once, and leaves only ${nodes - batch} running.`;
   }
   return null;
 }
 
-function findCollapse(row: OutcomeRow): string | null {
-  if (row.timedKind?.views !== 'full') return null;
-  const meanOf = (name: OutcomeName) => knownMean(row, name).value ?? 0;
-  return describeCollapse(row, meanOf('wrong_views'), meanOf('false_deaths'));
+/** Checks whether runs with full views ended split, and the time until views agree does not already show it. */
+function hasUnreportedSplit(row: OutcomeRow): boolean {
+  const unagreed = hasEndingFault(row) ? row.runs - knownMean(row, 'agreed_ms').runs : 0;
+  return row.timedKind?.views === 'full' && isTooMany(row.split ?? 0, row.runs) && unagreed === 0;
 }
 
 /** Warns about a cluster that has fallen apart, whose detection times and false alarms both look good. */
-export function collapseText(rows: readonly OutcomeRow[]): string | null {
-  const [row, ...others] = rows.filter(findCollapse);
+export function describeSplit(rows: readonly OutcomeRow[]): string | null {
+  const [row, ...others] = rows.filter(hasUnreportedSplit);
   if (row === undefined) return null;
   const more = others.length > 0 ? `, one of ${others.length + 1} such rows` : '';
-  return `With ${row.name}${more}, ${findCollapse(row)}.`;
+  return `With ${row.name}${more}, ${runsText(row.split!, row)} ended split: running nodes stayed declared dead, which raises no further false alarm.`;
 }
 
 function leavesText(row: OutcomeRow): string | null {
@@ -138,7 +158,7 @@ function leavesText(row: OutcomeRow): string | null {
 export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): Message[] {
   const isRestarted = (row: OutcomeRow) =>
     hasRecoveries(row) &&
-    readFaults(row).every((fault) => fault.kind !== 'crash' || endOf(fault) < Infinity);
+    readFaults(row).every((fault) => fault.kind !== 'crash' || fault.until < Infinity);
   const isExplained = (outcome: OutcomeName) => (row: OutcomeRow) =>
     absenceCaveats([row], outcome).length > 0;
   const needsTime =
@@ -178,7 +198,7 @@ function pluralize(count: number, noun: string): string {
 
 function falseDeathsText(row: OutcomeRow): string | null {
   const { value, interval, events, nodeHours } = row.estimates.false_deaths ?? {};
-  if (!interval || findCollapse(row)) return null;
+  if (!interval || hasUnreportedSplit(row)) return null;
   const per = chooseAlarmUnit([row]);
   const isRate = per === 'node and hour';
   if (!events)

@@ -61,6 +61,7 @@ export function assembleAnswer(
   const objections = warnings('objection', ...parts.objections);
   const conclusions = [
     ...weigh('objection', objections.slice(0, 1)),
+    ...weigh('decisive', wording.leads?.(rows, parts.objected) ?? []),
     // An objection already says why the answer is partial, so no failure needs to come before that.
     ...parts.conclusions.map(
       (conclusion): Conclusion =>

@@ -1,7 +1,12 @@
 /** The table columns and sentences for timed runs. */
 
 import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
-import { EXAMPLE_FAULTS, hasAnyFault, isSteady } from '../../../simulation/evidence/faults.ts';
+import {
+  EXAMPLE_FAULTS,
+  hasAnyFault,
+  hasRecoveries,
+  isSteady,
+} from '../../../simulation/evidence/faults.ts';
 import {
   OUTCOME,
   type OutcomeName,
@@ -32,6 +37,7 @@ import { lacksTimes, poolsRuns } from '../pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
 import { defaultStatistic, listProtocolOutcomes, type Statistic } from '../statistic.ts';
 import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
+import { MISS_TOLERANCE } from '../support/claim.ts';
 import {
   caveatSentences,
   describeSurvivors,
@@ -49,11 +55,12 @@ import {
   outcomeColumns,
   rowsWithGaps,
 } from './columns.ts';
+import { describeCatchUp, describeForgetting, findForgottenShare } from './holdings.ts';
 import {
-  collapseText,
   configSentences,
   describeBlackout,
   describeMembership,
+  describeSplit,
   describeTrafficKinds,
   explainMissingTimes,
   wrongViewsText,
@@ -77,7 +84,15 @@ const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind
  */
 const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
 
+const hasCatchUps = (rows: Rows) =>
+  rows.some((row) => knownMean(row, 'catch_up_ms').value !== null);
+
 const RULES: ColumnRules = {
+  held_at_end: (rows) => rows.some((row) => findForgottenShare(row) > MISS_TOLERANCE),
+  catch_up_ms: hasCatchUps,
+  caught_up: hasCatchUps,
+  // Otherwise, it only says how long the false deaths lasted.
+  longest_exclusion_ms: (rows) => rows.some(hasRecoveries),
   delivered_to_survivors: (rows) => rows.some(findSurvivorGap),
   p50_ms: hasVaryingTimes,
   p99_ms: hasVaryingTimes,
@@ -113,9 +128,12 @@ export const TIMED_WORDING: Wording = {
     const inTime = inTimeText(row);
     const deadline = (text: string) => about('delivered_in_time', findings('delivery', text));
     if (!row.timedKind!.views) {
-      return inTime
-        ? deadline(`On ${place}, with ${name}, ${inTime}.`)
-        : findings('delivery', `On ${place}, ${name} ${deliveryText(row)}.`);
+      return [
+        ...(inTime
+          ? deadline(`On ${place}, with ${name}, ${inTime}.`)
+          : findings('delivery', `On ${place}, ${name} ${deliveryText(row)}.`)),
+        ...about('catch_up_ms', findings('catch-up', isAlone && describeCatchUp(row))),
+      ];
     }
     const all = [
       ...(inTime ? deadline(`${capitalized(inTime)}.`) : []),
@@ -126,10 +144,20 @@ export const TIMED_WORDING: Wording = {
       .slice(0, 1)
       .map((note) => ({ ...note, text: `On ${place}, with ${name}, ${uncapitalized(note.text)}` }));
   },
+  leads: (rows, objected) =>
+    about(
+      'held_at_end',
+      warnings(
+        'holdings',
+        !objected.some(({ objection }) => objection?.reason === 'forgotten') &&
+          describeForgetting(rows, MISS_TOLERANCE),
+      ),
+    ),
   restrictions: (rows, objected) =>
     warnings(
       'caveat',
-      !objected.some(({ objection }) => objection?.isCollapse) && collapseText(rows),
+      !objected.some(({ objection }) => objection?.isCollapse || objection?.reason === 'bad-end') &&
+        describeSplit(rows),
       describeBlackout(rows),
       describeSurvivors(rows),
       ...supersededSentences(rows),

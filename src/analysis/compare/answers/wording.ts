@@ -24,6 +24,8 @@ export interface Wording {
   describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): Note[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
+  /** Returns what matters more than the answer to the question, and so comes before it. It repeats no objection. */
+  leads?(rows: readonly OutcomeRow[], objected: readonly Pick<Disputed, 'objection'>[]): Note[];
   /** Returns the caveats without which the first conclusion would mislead. They follow it at once, and repeat no objection. */
   restrictions?(
     rows: readonly OutcomeRow[],

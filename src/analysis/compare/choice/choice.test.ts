@@ -9,10 +9,15 @@ const around = (center, runs = 30) =>
   Array.from({ length: runs }, (_, at) => center + (at % 3) - 1);
 
 /** Returns a sample that sends `fanOut`² messages per round, so that a higher fan-out costs more. */
-function sample(fanOut, rounds, { settings = {}, nodes = 9, row = (_) => ({}) } = {}) {
+function sample(
+  fanOut,
+  rounds,
+  { settings = {}, faultSpec = {}, nodes = 9, row = (_) => ({}) } = {},
+) {
   const one = sampleOf('default', rounds, {
     folder: JSON.stringify([fanOut, settings]),
     settings: { fan_out: fanOut, ...settings },
+    faultSpec,
   });
   return {
     ...one,
@@ -93,9 +98,9 @@ test('runs that are all alike do not show a mean close to their value', () => {
 });
 
 test('allows for rare runs that wait for a node to recover', () => {
-  const settings = { crash_rate: 0.001, crash_recover: 100 };
+  const faultSpec = { crash: { rate: 0.001, recover: 100 } };
   assert.equal(verdicts([sample(1, around(6))], 'rounds<=8'), ['meets']);
-  assert.equal(verdicts([sample(1, around(6), { settings })], 'rounds<=8'), ['undecided']);
+  assert.equal(verdicts([sample(1, around(6), { faultSpec })], 'rounds<=8'), ['undecided']);
 });
 
 test('a run that did not converge fails a mean, and counts against a quantile', () => {

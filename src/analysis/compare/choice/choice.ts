@@ -37,6 +37,7 @@ import { findMissingGraphs, findObjections } from '../support/support.ts';
 import {
   type Exposure,
   evaluateRequirement,
+  findAccepted,
   isUpper,
   type Judgment,
   parseRequirement,
@@ -254,18 +255,13 @@ function evaluateCandidates(
 ): Candidate[] {
   const { requirements, cost, outcome, ofCandidates } = question;
   // Without requirements, the user wants the cheapest candidate, regardless of how much it delivers.
-  const acceptsMisses =
-    requirements.length === 0 ||
-    requirements.some((requirement) => {
-      const { subject } = requirement.statistic;
-      return subject === 'reach' || (subject === 'delivery share' && !isUpper(requirement));
-    });
+  const accepts = requirements.length === 0 ? { misses: true } : findAccepted(requirements);
   const missingGraphs = findMissingGraphs(parts.map(samplesIn));
   const tested = parts.map((part, index) => {
     const samples = samplesIn(part);
     const checks = requirements.map((requirement) => ({
       ...estimate(samples, requirement.statistic),
-      ...evaluateRequirement(samples, requirement, level, acceptsMisses),
+      ...evaluateRequirement(samples, requirement, level, accepts),
     }));
     const objection = missingGraphs[index];
     const gaps: Judgment[] = objection
@@ -291,7 +287,7 @@ function evaluateCandidates(
   const meeting = tested.filter(({ verdict }) => verdict === 'meets');
   const objections = findObjections(
     meeting.map(({ samples }) => samples),
-    { ...cost, acceptsMisses },
+    { ...cost, accepts },
   );
   const all = withChosen(
     cost,

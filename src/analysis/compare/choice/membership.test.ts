@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { conclusionsOf, saidOf, tablesOf, warningsOf } from '../answer.fixture.ts';
 import { compare } from '../index.ts';
-import { members, NO_CRASH } from '../sample.fixture.ts';
+import { cutUntil, members, NO_CRASH } from '../sample.fixture.ts';
 
 const SAFE = { require: ['false_deaths<0.001'], minimize: 'all_dead_ms' };
 const candidatesOf = (samples, asked) => compare(samples, asked).choice.cases[0].candidates;
@@ -23,7 +23,7 @@ test('too few node-hours are named, with the repetitions and the duration that a
 });
 
 test('a longer run is no advice if it would dilute a fault', () => {
-  const cut = members('swim', { partition_from_ms: 1000, partition_until_ms: 9000 });
+  const cut = members('swim', cutUntil());
   const comparison = compare([cut], SAFE);
   assert.not.match(saidOf(comparison), '--duration');
   assert.match(saidOf(comparison), 'rates depend on the duration');
@@ -92,7 +92,7 @@ test('runs without a crash have no time to detect one', () => {
 });
 
 test('views that never agreed are told from runs in which no fault ends', () => {
-  const cut = { partition_from_ms: 1000, partition_until_ms: 9000 };
+  const cut = cutUntil();
   const samples = [
     members('lost', { ...cut, of: (run) => ({ agreed_ms: run === 1 ? null : 10 }) }),
     members('back', { ...cut, of: (run) => ({ agreed_ms: 900 + run }) }),

@@ -11,8 +11,9 @@ import {
 } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
+import { describeBadEnd, listBadEnds } from '../../../simulation/evidence/bad-ends.ts';
 import { countEvidence } from '../../../simulation/evidence/evidence.ts';
-import { isSteady, readFaults } from '../../../simulation/evidence/faults.ts';
+import { isSteady, readFaults, toTime } from '../../../simulation/evidence/faults.ts';
 import { type Evidence, sumEvidence, type Verdict } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -20,6 +21,7 @@ import { settingAmount } from '../../answer/format.ts';
 import { estimate, estimateText, eventsIn } from '../estimate.ts';
 import {
   isDeliveredShare,
+  isDeliveryTime,
   outlierShare,
   poolsRuns,
   readResolution,
@@ -37,7 +39,7 @@ import {
   type Statistic,
   valuesIn,
 } from '../statistic.ts';
-import type { Objection } from '../support/claim.ts';
+import type { Accepted, Objection } from '../support/claim.ts';
 import { isVacuous, observe } from '../support/observe.ts';
 import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
@@ -160,7 +162,9 @@ function achievableExample({ outcome, kind, subject, lessIsBetter, dimension }: 
 /** Names the check that demands perfection of the runs at hand. Only timed protocols have checks. */
 function suggestCheck({ outcome, subject }: Statistic): Message {
   const isAboutItems =
-    subject.startsWith('delivery') || ['converged', 'forgotten'].includes(outcome);
+    subject.startsWith('delivery') ||
+    subject === 'holdings' ||
+    ['converged', 'forgotten'].includes(outcome);
   const isAboutViews =
     ['detection', 'leaves', 'agreement', 'alarms', 'overlay'].includes(subject) ||
     outcome === 'wrong_views';
@@ -208,14 +212,13 @@ export function assumesNoOutliers({ statistic }: Requirement): boolean {
  * test.
  *
  * @param level the significance level of each of the two tests
- * @param acceptsMisses whether incomplete delivery is acceptable, because another requirement specifies how much must
- * be delivered
+ * @param accepts see `findAccepted`
  */
 export function evaluateRequirement(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
-  acceptsMisses = false,
+  accepts: Accepted = findAccepted([requirement]),
 ): Judgment {
   const judgment = testRequirement(samples, requirement, level);
   const { isPromising } = judgment;
@@ -223,24 +226,50 @@ export function evaluateRequirement(
   const side = isPromising === isUpper(requirement) ? { below: limit } : { above: limit };
   // A value that is unknown shows no failure either, so look for the evidence that it lacks.
   const isPass = isPromising || valuesIn(samples, statistic).every(Number.isNaN);
-  const claim = { ...statistic, ...side, acceptsMisses, isPass };
+  const claim = { ...statistic, ...side, accepts, isPass };
   const found = findObjection(samples, claim);
   // If the runs suit the question but a mean flatters them, the counterpart's number says more than a reason does.
   const isFlattered = isPromising && (found === null || MEANS_ONLY.includes(found.reason));
   const objection =
-    (isFlattered ? checkCounterpart(samples, requirement, level) : null) ??
+    (isFlattered ? checkCounterpart(samples, requirement, level, accepts) : null) ??
     found ??
     judgment.objection ??
     checkVacuousRuns(samples, requirement, level, judgment) ??
     checkResolution(samples, requirement, level, judgment);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
-  if (judgment.verdict !== 'meets' || !samples[0].timedKind) return judgment;
+  if (judgment.verdict !== 'meets') return judgment;
   const isMean = statistic.kind === 'mean' && requirement.counterpart === undefined;
-  const provisos = distinctMessages(
-    samples.flatMap((sample) => findProvisos(sample, statistic, isMean)),
-  );
-  const evidence = sumEvidence(samples.map((sample) => countEvidence(observe(sample, claim))));
-  return { ...judgment, evidence, ...(provisos.length > 0 && { provisos }) };
+  const observations = samples.map((sample) => observe(sample, claim));
+  const all = { ...observations[0], runs: observations.flatMap(({ runs }) => runs) };
+  const provisos = distinctMessages([
+    ...listBadEnds(all).map((end) => describeBadEnd(all, end)),
+    ...samples.flatMap((sample) => findProvisos(sample, statistic, isMean)),
+  ]);
+  return {
+    ...judgment,
+    ...(samples[0].timedKind && { evidence: sumEvidence(observations.map(countEvidence)) }),
+    ...(provisos.length > 0 && { provisos }),
+  };
+}
+
+/** Returns the shortcomings that these requirements accept, because they say how much of them is acceptable. */
+export function findAccepted(requirements: readonly Requirement[]): Accepted {
+  const limited = requirements
+    .filter((requirement) => isUpper(requirement) === requirement.statistic.lessIsBetter)
+    .map(({ statistic }) => statistic)
+    .filter(({ subject }) => subject !== 'counter');
+  const hasLimitOn = (...outcomes: string[]) =>
+    limited.some(({ outcome }) => outcomes.includes(outcome));
+  const limitsReach = requirements.some(({ statistic }) => statistic.subject === 'reach');
+  return {
+    misses:
+      limitsReach ||
+      hasLimitOn('held_at_end') ||
+      limited.some(({ subject }) => subject === 'delivery share'),
+    split: hasLimitOn('converged', 'largest_part', 'ended_split'),
+    wrongValue: limitsReach || hasLimitOn('mean_error'),
+    forgetting: hasLimitOn('held_at_end', 'forgotten'),
+  };
 }
 
 /** Objects if a limit is met only thanks to runs that count as complete because no delivery was expected. */
@@ -280,7 +309,7 @@ function checkResolution(
   const { statistic, limit } = requirement;
   const isBelow = isPromising === isUpper(requirement);
   let worst: Judgment;
-  if (statistic.subject === 'delivery time') {
+  if (isDeliveryTime(statistic)) {
     const moved = { ...requirement, limit: isBelow ? limit - resolution : limit + resolution };
     worst = testRequirement(samples, moved, level);
   } else if (statistic.outcome === 'delivered_in_time' && isBelow) {
@@ -303,6 +332,7 @@ function checkCounterpart(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
+  accepts: Accepted,
 ): Objection | null {
   const { statistic: mean, counterpart, ...limit } = requirement;
   const isRate = mean.subject === 'traffic rate';
@@ -330,7 +360,10 @@ function checkCounterpart(
     const problem = `${lead}, in which all items are published at once`;
     return { reason: 'averaged', problem, fix: `limit bytes_per_item instead, ${orMean}` };
   }
-  const judgment = evaluateRequirement(samples, { ...limit, statistic }, level, true);
+  const judgment = evaluateRequirement(samples, { ...limit, statistic }, level, {
+    ...accepts,
+    misses: true,
+  });
   if (judgment.isPromising) return judgment.objection ?? null;
   const { exceeding } = judgment;
   const runs = valuesIn(samples, statistic).length;
@@ -426,7 +459,7 @@ function computeExposure(samples: readonly Sample[], factor: number): Exposure {
   const nodeHours = runs.reduce((sum, run) => sum + run.node_hours!, 0);
   const duration = factor * runs[0].duration_ms!;
   // Crashed nodes accumulate no node-hours, so node-hours would not grow in proportion to the duration.
-  const isShrinking = samples.flatMap(readFaults).some(({ values }) => values.rate);
+  const isShrinking = samples.flatMap(readFaults).some(({ fields }) => fields.rate);
   const isPossible = samples.every(isSteady) && !isShrinking && duration < MAX_TIME_MICROS / 2000;
   return {
     nodeHours,
@@ -565,14 +598,11 @@ function estimateOutlierMargin(
  * fault of random length counts as 3 times its mean length.
  */
 function maxFaultDelay(sample: Sample): number {
-  const delays = readFaults(sample).flatMap(({ kind, values }) => {
-    const read = (name: string) => Number(values[name] ?? values[`${name}_ms`] ?? 0);
-    const isHolding = kind !== 'slow' && kind !== 'loss';
-    return [
-      ...['recover', 'pause_mean'].map((name) => 3 * read(name)),
-      ...['length', 'delay', 'down'].map(read),
-      isHolding ? read('until') - read('from') - read('at') : 0,
-    ];
+  const delays = readFaults(sample).flatMap((fault) => {
+    const { kind, from, until, meanDown = 0, delay, rollout } = fault;
+    if (rollout) return toTime(rollout.down);
+    const isHolding = kind !== 'slow' && kind !== 'loss' && until < Infinity;
+    return [kind === 'pause' ? 0 : 3 * meanDown, delay, isHolding ? until - from : 0];
   });
   return Math.max(1, ...delays);
 }

@@ -1,6 +1,9 @@
 import { describeEntries } from '../../../model/settings.ts';
-import { parseSchedule } from '../../../simulation/evidence/faults.ts';
 import type { Level } from './variables.ts';
+
+/** Returns the JSON of each entry of a schedule, given the JSON of the whole. */
+const splitEntries = (schedule: string): string[] =>
+  JSON.parse(schedule).map((entry: object) => JSON.stringify(entry));
 
 /**
  * Gives the level `none` to the samples without a schedule of faults, if others have one, and returns a text for each
@@ -12,7 +15,7 @@ export function completeSchedules(all: readonly Record<string, Level>[]): Map<st
   for (const levels of all) levels.fault_schedule ??= 'none';
   const schedules = [...new Set(all.map((levels) => String(levels.fault_schedule)))];
   const entries = schedules.map(
-    (schedule) => new Set(parseSchedule(schedule).map((entry) => JSON.stringify(entry))),
+    (schedule) => new Set(schedule === 'none' ? [] : splitEntries(schedule)),
   );
   const shared =
     entries.length > 1 ? entries.reduce((some, own) => some.intersection(own)) : new Set<string>();

@@ -6,7 +6,8 @@ import {
   hasRollout,
   readFaults,
 } from '../../../simulation/evidence/faults.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { readWorkload } from '../../../simulation/evidence/timeline.ts';
+import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 
@@ -23,15 +24,16 @@ export interface MainOutcomes {
  * of them:
  * 1. the time until views agree, if nodes return with a new address
  * 2. the time until all nodes know of a crash, if all protocols have full views
- * 3. the mean delivery time of items
- * 4. the time until all nodes know of a crash, with full or partial views
- * 5. the time until all nodes know of a leave
- * 6. the time until views agree after a fault
- * 7. false deaths, if there were any
- * 8. traffic
+ * 3. the time to catch up, if members join after the last item
+ * 4. the mean delivery time of items
+ * 5. the time until all nodes know of a crash, with full or partial views
+ * 6. the time until all nodes know of a leave
+ * 7. the time until views agree after a fault
+ * 8. false deaths, if there were any
+ * 9. traffic
  */
 export function mainOutcomes(
-  samples: readonly Pick<Sample, 'timedKind' | 'settings' | 'runs'>[],
+  samples: readonly Pick<Sample, 'timedKind' | 'settings' | 'faultSpec' | 'runs'>[],
 ): MainOutcomes {
   type Test = (sample: (typeof samples)[number]) => boolean;
   const hasItems: Test = ({ timedKind }) => !timedKind?.isWithoutItems;
@@ -46,10 +48,19 @@ export function mainOutcomes(
     hasViews(sample) && sample.runs.some(({ false_deaths }) => false_deaths);
   const hasUnhealthy: Test = (sample) =>
     hasViews(sample) && sample.runs.some((run) => run.healthy_deaths !== run.false_deaths);
+  const catchesUp: Test = (sample) =>
+    hasViews(sample) &&
+    hasOutcome(sample, 'catch_up_ms') &&
+    sample.runs.some((run) => run.catch_up_ms !== null);
+  const joinsLate: Test = (sample) =>
+    readFaults(sample).some(
+      ({ kind, from }) => kind === 'join' && from > readWorkload(sample).lastItem,
+    );
   const when = (test: Test, ...names: OutcomeName[]) => (samples.some(test) ? names : []);
   const rankings: [OutcomeName, all: Test, some: Test][] = [
     ['agreed_ms', isFull, changesAddresses],
     ['all_dead_ms', isFull, hasCrashes],
+    ['catch_up_ms', catchesUp, joinsLate],
     ['mean_ms', hasItems, hasItems],
     ['all_dead_ms', hasViews, hasCrashes],
     ['all_left_ms', hasLeaves, hasLeaves],
@@ -61,6 +72,7 @@ export function mainOutcomes(
     ranked: ranking?.[0] ?? 'bytes_per_s',
     shown: [
       ...when(hasItems, 'delivered', 'mean_ms'),
+      ...when(catchesUp, 'catch_up_ms'),
       ...when(
         (sample) => hasStages(sample) && isMeaningful(sample, 'first_suspect_ms'),
         'first_suspect_ms',
@@ -86,10 +98,10 @@ export function mainOutcomes(
  * unnoticed, so its answer is about false deaths, and not about speed.
  */
 export function isAboutRollouts(
-  samples: readonly Pick<Sample, 'timedKind' | 'settings'>[],
+  samples: readonly Pick<Sample, 'timedKind' | 'faultSpec'>[],
 ): boolean {
   if (!samples.every(({ timedKind }) => timedKind?.views === 'full')) return false;
-  const others = samples.flatMap(readFaults).filter(({ isRolling }) => !isRolling);
+  const others = samples.flatMap(readFaults).filter(({ rollout }) => !rollout);
   return (
     samples.some(hasRollout) &&
     !others.some(({ kind }) => ['crash', 'churn', 'restart'].includes(kind))

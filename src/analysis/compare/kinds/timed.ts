@@ -7,7 +7,9 @@ import { findUncountedAlarms } from '../support/alarms.ts';
 import { checkEach } from '../support/claim.ts';
 import { findCutShort } from '../support/cut-short.ts';
 import { findDilutedFault, findIdleTail } from '../support/dilution.ts';
+import { findForgotten, findUnfinishedCatchUp } from '../support/holdings.ts';
 import { completeShare, findIncomplete } from '../support/incomplete.ts';
+import { findGrowingQueues } from '../support/queues.ts';
 import type { Kind } from './kind.ts';
 import { mainOutcomes, typicalOutcomes } from './main-outcomes.ts';
 import {
@@ -59,10 +61,13 @@ export const TIMED: Kind = {
   },
   supportChecks: [
     checkEach(findCutShort),
+    checkEach(findUnfinishedCatchUp),
     checkEach(findUncountedAlarms),
+    checkEach(findForgotten),
     findIncomplete,
     checkEach(findIdleTail),
     checkEach(findDilutedFault),
+    checkEach(findGrowingQueues),
   ],
   completeShare,
   readLevels,

@@ -1,11 +1,6 @@
 /** Describes the workloads of timed runs in sentences. */
 
-import {
-  hasAnyFault,
-  isRecovering,
-  isSteady,
-  readFaults,
-} from '../../../simulation/evidence/faults.ts';
+import { hasAnyFault, isSteady, readFaults } from '../../../simulation/evidence/faults.ts';
 import { joinWithOr, listText, settingAmount } from '../../answer/format.ts';
 import type { Design } from '../distinguish/variables.ts';
 import { generalCaveats } from '../protocol-descriptions.ts';
@@ -87,11 +82,9 @@ function exchangeText(samples: readonly Sample[]): string {
       ? 'a rumor'
       : 'the final value, which several nodes may hold from the start';
   const faults = samples.flatMap(readFaults);
-  const isLate = faults.some(
-    ({ kind, values }) => kind !== 'join' && (values.at_ms ?? values.from_ms),
-  );
+  const isLate = faults.some(({ kind, from }) => kind !== 'join' && from > 0);
   const joined = faults.some(({ kind }) => kind === 'join') ? ' and all nodes have joined' : '';
-  const mayBeDown = faults.some((fault) => fault.kind === 'pause' || isRecovering(fault));
+  const mayBeDown = faults.some((fault) => fault.kind === 'pause' || fault.isRecovering);
   return `With ${listText(listSettingValues(samples, 'protocol'))}, each node ${knows}takes a turn every ${settingText('period_ms')}, and a run has one item: ${item}. A run ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or at the latest after ${settingText('max_duration_ms')}. Bytes per item are counted only until the run ends; real nodes keep sending at the reported bytes per second.`;
 }
 
@@ -102,14 +95,16 @@ export const UNSTEADY_RATE_CAVEAT =
 /** Returns caveats for the statistics that depend on the run duration because a fault is transient. */
 export function durationSentences(
   statistics: readonly Pick<Statistic, 'kind' | 'outcome'>[],
-  samples: readonly Pick<Sample, 'settings'>[],
+  samples: readonly Pick<Sample, 'faultSpec'>[],
 ): string[] {
   const isTransient = !samples.every(isSteady);
   // A permanent crash causes no false alarms, so it does not affect rates. It does make `wrong_views` depend on the
   // duration, because views are wrong only until the crash is detected.
   const isOnce =
     isTransient ||
-    samples.flatMap(readFaults).some(({ kind, values }) => kind !== 'join' && 'at_ms' in values);
+    samples
+      .flatMap(readFaults)
+      .some(({ kind, fields }) => kind !== 'join' && fields.at !== undefined);
   return [
     ...(isTransient && statistics.some(({ kind }) => kind === 'rate')
       ? [UNSTEADY_RATE_CAVEAT]

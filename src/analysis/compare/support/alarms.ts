@@ -1,66 +1,40 @@
 /** Objections to a low number of false alarms, in runs that could not have counted more. */
 import { msg, setting } from '../../../base/errors/index.ts';
-import { mean } from '../../../base/statistics/index.ts';
 import { findBuiltIn } from '../../../model/protocols/protocols.ts';
 import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
 import { isMembership } from '../../../model/protocols/timed-protocol.ts';
+import { findBadEnd } from '../../../simulation/evidence/bad-ends.ts';
 import {
   type FaultWindow,
   faultWindows,
+  findUnfinishedWindow,
   minutesText,
   readWorkload,
-  type Scenario,
   timeText,
   windowName,
 } from '../../../simulation/evidence/timeline.ts';
-import { percentText } from '../../answer/format.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
-
-/** A false death is taken to explain wrong entries in all views for at most this long, in hours. */
-const MAX_DEATH_HOURS = 1 / 60;
-/** A collapse takes one unexplained wrong entry per view or, in a small cluster, this share of them. */
-const MIN_COLLAPSE = 0.1;
+import { observe } from './observe.ts';
 
 const isEndless = ({ kind, until }: FaultWindow): boolean =>
   until === Infinity && ['loss', 'slow', 'partition'].includes(kind);
 
 /**
- * A node that some peer holds dead cannot die again, so a cluster that has fallen apart has few false deaths. Returns a
- * clause that says so if neither the faults nor the counted deaths explain the wrong views, and null otherwise.
- *
- * @param wrongViews the mean of `wrong_views`
- * @param deaths the false deaths per node and hour
+ * Objects to a claim about false alarms, unless it is that they exceed a limit. A node that some peer holds dead cannot
+ * die again, so a cluster that has fallen apart has few false deaths.
  */
-export function describeCollapse(
-  scenario: Scenario,
-  wrongViews: number,
-  deaths: number,
-): string | null {
-  const nodes = scenario.conditions.nodes!;
-  const faulty = faultWindows(scenario)
-    .filter((window) => window.kind !== 'loss' || !isEndless(window))
-    .reduce((sum, window) => sum + window.nodes, 0);
-  // A faulty node can be wrong about all others, and they about it.
-  const unexplained = wrongViews - (2 * faulty) / nodes - deaths * MAX_DEATH_HOURS;
-  if (!(unexplained > Math.min(MIN_COLLAPSE, 1 / nodes))) return null;
-  return `${percentText(wrongViews)} of the entries in views were wrong, because running nodes stayed declared dead, which raises no further false alarm`;
-}
-
-/** Objects to a claim about false alarms, unless it is that they exceed a limit. */
 export function findUncountedAlarms(experiment: Experiment, claim: Claim): Objection | null {
   if (claim.subject !== 'alarms' || claim.above !== undefined) return null;
-  const [wrongViews, deaths] = (['wrong_views', 'false_deaths'] as const).map((name) =>
-    mean(experiment.runs.map((run) => run[name] ?? 0)),
-  );
-  const problem = describeCollapse(experiment, wrongViews, deaths);
-  if (problem)
-    return {
-      reason: 'not-applicable',
-      problem,
-      fix: 'use the outcome wrong_views',
-      isCollapse: true,
-    };
-  return claim.below === undefined ? null : findLateFault(experiment);
+  // Without a limit, a split during a partition is what the user asked to see.
+  if (claim.below === undefined && findUnfinishedWindow(experiment)) return null;
+  const split = findBadEnd(observe(experiment, claim));
+  if (split === null) return claim.below === undefined ? null : findLateFault(experiment);
+  return {
+    reason: 'not-applicable',
+    problem: `${split.problem}, which raises no further false alarm`,
+    fix: claim.below === undefined ? 'use the outcome wrong_views' : split.fix,
+    isCollapse: true,
+  };
 }
 
 /** Objects if a fault without an end has lasted for less time than a built-in detector may need to react. */

@@ -47,14 +47,14 @@ export interface Claim {
    * delivered or detected. `activeShare` is the highest result of the function `activeShare` for any candidate.
    */
   readonly standard?: { readonly completeShare: number; readonly activeShare: number };
-  /**
-   * Whether the question itself specifies how much must be delivered, in which case incomplete delivery raises no
-   * objection.
-   */
-  readonly acceptsMisses?: boolean;
+  /** What the question accepts, because it has a limit on it. */
+  readonly accepts?: Accepted;
   /** Whether the claim is that a requirement is met, which needs more evidence than a rank or a failure. */
   readonly isPass?: boolean;
 }
+
+/** The shortcomings that raise no objection once a limit says how much of them is acceptable. */
+export type Accepted = Partial<Record<'misses' | 'split' | 'wrongValue' | 'forgetting', boolean>>;
 
 /** The subjects of the claims that are about items. */
 export const ITEM_SUBJECTS: readonly Subject[] = ['delivery time', 'delivery share', 'item cost'];

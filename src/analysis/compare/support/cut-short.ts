@@ -13,7 +13,8 @@ import {
   hasFault,
   hasLoss,
   hasRecoveries,
-  isRecovering,
+  isRemoval,
+  toTime,
 } from '../../../simulation/evidence/faults.ts';
 import {
   faultWindows,
@@ -260,9 +261,9 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
   const { settings } = experiment;
   const readMs = (name: string) => Number(settings[`${name}_ms`] ?? 0);
   const windows = faultWindows(experiment);
-  const longest = (name: string) =>
-    Math.max(0, ...windows.map(({ values }) => Number(values[name] ?? 0)));
-  const delays = longest('delay_ms') + longest('length_ms');
+  const longest = (kind: string) =>
+    Math.max(0, ...windows.filter((window) => window.kind === kind).map(({ delay }) => delay));
+  const delays = longest('slow') + longest('pause');
   // Until its timeout, a stream resends what was lost, or blocked by a fault that has just ended.
   const { duration } = readWorkload(experiment);
   const retrying = duration - readMs('stream_timeout');
@@ -273,7 +274,7 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
     return end < Infinity && end > Math.max(0, retrying) && !isRepaired;
   });
   const isRetrying =
-    Boolean(settings.loss) ||
+    Boolean(experiment.faultSpec.loss) ||
     endsLate ||
     windows.some(({ kind, until }) => kind === 'loss' && until > retrying) ||
     endsAtRandom(experiment);
@@ -352,7 +353,7 @@ function findUnsettledLeaves(experiment: Experiment, claim: Claim): Problem | nu
   const unsettled = runs.filter((run) => (run.leaves_known ?? 1) < 1);
   const leaves = faultWindows(experiment).filter(({ kind }) => kind === 'leave');
   // Once a node is back, its leave can no longer be mistaken, however long the run lasts.
-  if (unsettled.length === 0 || leaves.some(isRecovering)) return null;
+  if (unsettled.length === 0 || !leaves.every(isRemoval)) return null;
   const { duration } = readWorkload(experiment);
   return {
     problem: `${unsettled.length} of ${runs.length} runs ended at ${timeText(duration)}, before all nodes knew of each leave`,
@@ -369,9 +370,9 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   if (claim.subject !== 'detection' || dimension !== 'time' || above === undefined) return null;
   const { runs } = experiment;
   const { duration } = readWorkload(experiment);
-  const canBeShort = faultWindows(experiment).some(({ kind, from, until, meanWait, values }) => {
+  const canBeShort = faultWindows(experiment).some(({ kind, from, until, meanWait, rollout }) => {
     if (kind === 'restart')
-      return Number(values.down_ms ?? Math.min(duration, until) - from) < above;
+      return (rollout ? toTime(rollout.down) : Math.min(duration, until) - from) < above;
     return (
       kind === 'churn' ||
       (kind === 'crash' && (meanWait !== undefined || hasRecoveries(experiment)))

@@ -3,11 +3,12 @@
 import { joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
-import { isRecovering } from '../../../simulation/evidence/faults.ts';
+import { isRemoval, toTime } from '../../../simulation/evidence/faults.ts';
 import {
   type FaultWindow,
   faultWindows,
   findLastChange,
+  listOccurrences,
   readWorkload,
   startEarlyText,
   timeText,
@@ -93,24 +94,21 @@ function findMostDilutedFault(
       : Math.max(1, items - Math.ceil(windows[0].from / interval)) / items;
   const all = faultWindows(experiment)
     // A node that is gone permanently causes no false alarms.
-    .filter(
-      (window) =>
-        !isAboutAlarms || !['crash', 'leave'].includes(window.kind) || isRecovering(window),
-    );
+    .filter((window) => !isAboutAlarms || !isRemoval(window));
   return Array.from(Map.groupBy(all, ({ path }) => path).values(), (windows) => ({
     windows,
     share: affectedShare(windows),
   })).sort((a, b) => a.share - b.share)[0];
 }
 
-/** Returns how many of a run's milliseconds lie in one of the windows, or up to `aftermath` after one. */
+/** Returns how many of a run's milliseconds lie in a strike of one of the faults, or up to `aftermath` after one. */
 function measureUnion(
   windows: readonly FaultWindow[],
   aftermath: number,
   duration: number,
 ): number {
   let [total, covered] = [0, 0];
-  for (const { from, until } of windows) {
+  for (const { from, until } of windows.flatMap(listOccurrences).sort((a, b) => a.from - b.from)) {
     const end = Math.min(duration, until + aftermath);
     total += Math.max(0, end - Math.max(from, covered));
     covered = Math.max(covered, end);
@@ -124,8 +122,8 @@ function measureUnion(
  */
 export function findDilutedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;
-  const { subject } = claim;
-  const isAboutAlarms = subject === 'alarms';
+  const { subject, dimension } = claim;
+  const isAboutAlarms = subject === 'alarms' && dimension === 'event rate';
   const isShare = isDeliveredShare(claim) || outcome === 'delivered_in_time';
   const isMeanOverRun =
     isAboutAlarms || isShare || (subject === 'delivery time' && !poolsRuns(claim));
@@ -142,6 +140,16 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
     isAboutAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
   if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;
   const { items, duration } = readWorkload(experiment);
+  const waiting = windows.find(({ rollout }) => rollout && toTime(rollout.wait) > AFTERMATH_MS);
+  if (isAboutAlarms && waiting && listOccurrences(waiting).length > 1) {
+    return {
+      reason: 'diluted',
+      problem: `the waits of ${timeText(toTime(waiting.rollout!.wait))} between the batches dilute the rate, which is per hour of the whole run`,
+      fix: standard
+        ? 'compare by false_deaths_per_restart'
+        : 'limit false_deaths_per_restart instead',
+    };
+  }
   const isSingle = windows.length === 1;
   const name = isSingle ? windowName(windows[0]) : 'faults of the schedule';
   const shortened = isAboutAlarms && isSingle ? until - from + AFTERMATH_MS : Infinity;

@@ -1,7 +1,7 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
-import { hasFault } from '../../../simulation/evidence/faults.ts';
+import { hasFault, isRemoval, readFaults } from '../../../simulation/evidence/faults.ts';
 import { faultWindows } from '../../../simulation/evidence/timeline.ts';
 import { percentText } from '../../answer/format.ts';
 import type { ComparedRun } from '../samples.ts';
@@ -20,12 +20,12 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
   if (
     !isLimited ||
     hasCustomEnd(experiment) ||
-    claim.acceptsMisses ||
+    claim.accepts?.misses ||
     settings.aggregate === 'mean'
   )
     return null;
   const partial = runs.filter((run) => run.converged && run.reached! < 1);
-  const isPermanent = hasFault(experiment, 'crash') && !('crash_recover' in settings);
+  const isPermanent = readFaults(experiment).some(isRemoval);
   if (partial.length > 0 && !isPermanent && hasFault(experiment, 'pause', 'churn', 'crash')) {
     return {
       reason: 'cut-short',
@@ -44,8 +44,8 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
 
 /** Objects if too few nodes were informed. Nodes that agree on a wrong value, or on having no rumor, finish early. */
 export function findUninformed(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { dimension, below, standard, acceptsMisses } = claim;
-  if (acceptsMisses || !['rounds', 'messages'].includes(dimension)) return null;
+  const { dimension, below, standard, accepts } = claim;
+  if (accepts?.misses || !['rounds', 'messages'].includes(dimension)) return null;
   const needed = standard?.completeShare ?? (below === undefined ? 0 : 1);
   if (meanInformedShare(experiments) >= needed - MISS_TOLERANCE) return null;
   const reached = mean(experiments.flatMap(({ runs }) => runs.map((run) => run.reached ?? 1)));
@@ -85,12 +85,8 @@ function informedShare(experiment: Experiment, run: ComparedRun): number {
   const { reached = 1, converged, cut_off: cutOff } = run;
   if (hasCustomEnd(experiment) || !(converged || cutOff)) return 1;
   if (settings.aggregate !== 'mean' && !cutOff) return Number(!hasLostRumor(experiment, run));
-  const [crash] = faultWindows(experiment).filter(({ kind }) => kind === 'crash');
-  const isGone =
-    crash &&
-    crash.meanWait === undefined &&
-    !('crash_recover' in settings) &&
-    crash.from <= run.num_rounds!;
+  const crash = faultWindows(experiment).find(isRemoval);
+  const isGone = crash && crash.meanWait === undefined && crash.from <= run.num_rounds!;
   const surviving = isGone ? 1 - crash.nodes / conditions.nodes! : 1;
   return surviving > 0 ? Math.min(1, reached / surviving) : 0;
 }

@@ -25,11 +25,11 @@ export function completeShare(experiments: readonly Experiment[], { subject }: C
  * looks faster and cheaper.
  */
 export function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { subject, dimension, below, standard, acceptsMisses } = claim;
+  const { subject, dimension, below, standard, accepts } = claim;
   const isAboutCrashes = subject === 'detection' && dimension === 'time';
   const benefitsFromMisses =
     isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
-  if (!benefitsFromMisses || acceptsMisses || poolsRuns(claim)) return null;
+  if (!benefitsFromMisses || accepts?.misses || poolsRuns(claim)) return null;
   const share = completeShare(experiments, claim);
   const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
   const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);

@@ -1,9 +1,10 @@
 /** Reads from stored rows what their runs have tested. */
 
+import { readEnding } from '../../../simulation/evidence/ending.ts';
 import { STOPS } from '../../../simulation/evidence/faults.ts';
 import type { Observation, ObservedRun } from '../../../simulation/evidence/observation.ts';
 import { faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
-import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { countExpected, findFastest } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
 import { type Claim, type Experiment, ITEM_SUBJECTS } from './claim.ts';
@@ -13,20 +14,36 @@ export function observe(experiment: Experiment, claim: Claim): Observation {
   const { runs, timedKind, planned, lateRuns = 0 } = experiment;
   const { isBroadcast, isWithoutItems, views } = timedKind ?? {};
   // A membership protocol sends messages and updates its views even without items.
+  const { subject, accepts = {} } = claim;
   const isAboutItems =
-    timedKind && !isWithoutItems && (!views || ITEM_SUBJECTS.includes(claim.subject));
+    timedKind &&
+    !isWithoutItems &&
+    (!views || ITEM_SUBJECTS.includes(subject) || subject === 'holdings');
+  // What a node holds depends on its return, whether or not an item was on its way.
   const observeItems =
-    isAboutItems && isBroadcast ? createItemObserver(experiment, claim) : undefined;
+    isAboutItems && isBroadcast && subject !== 'holdings'
+      ? createItemObserver(experiment, claim)
+      : undefined;
+  // In a timed run, a minimum or maximum is the item, so a limit on its delivery says how often it may be lost.
+  const isWrong = accepts.wrongValue || (timedKind && !timedKind.isMean && accepts.misses);
   return {
     ...experiment,
+    isAboutEnd: isEndState(claim),
+    accepts: { isSplit: accepts.split, isWrong },
     unfinished: (planned ?? 0) - runs.length - lateRuns,
     runs: runs.map((run) => ({
       end: run.duration_ms ?? run.num_rounds!,
+      ending: readEnding(experiment, run),
       deliveries:
         isAboutItems && claim.isPass ? countDeliveries(experiment, run, claim) : undefined,
       spreadsUntil: observeItems?.(run),
     })),
   };
+}
+
+function isEndState({ outcome, subject }: Claim): boolean {
+  if (subject === 'counter') return false;
+  return outcome === 'converged' || OUTCOME[outcome as OutcomeName]?.isEndState === true;
 }
 
 /** Whether a run's delivered share is 1 only because no delivery was expected. */
@@ -37,10 +54,10 @@ export function isVacuous({ delivered, mean_ms }: ComparedRun): boolean {
 function countDeliveries(
   experiment: Experiment,
   run: ComparedRun,
-  { outcome }: Claim,
+  { outcome, subject }: Claim,
 ): number | undefined {
-  if (outcome === 'delivered_to_survivors' && hasOutcome(experiment, 'owed_deliveries'))
-    return run.owed_deliveries;
+  const isOwed = outcome === 'delivered_to_survivors' || subject === 'holdings';
+  if (isOwed && hasOutcome(experiment, 'owed_deliveries')) return run.owed_deliveries;
   return isVacuous(run) ? 0 : countExpected(experiment, run)?.total;
 }
 
@@ -50,7 +67,7 @@ function countDeliveries(
  */
 function createItemObserver(
   experiment: Experiment,
-  { outcome, isPass }: Claim,
+  { outcome, subject, isPass }: Claim,
 ): (run: ComparedRun) => ObservedRun['spreadsUntil'] {
   const { items, interval } = readWorkload(experiment);
   const countBefore = (time: number) => Math.min(items, Math.ceil(time / interval) || 0);
@@ -70,8 +87,13 @@ function createItemObserver(
     const unpublished = skipsUnpublished ? Math.round((1 - run.published!) * items) : 0;
     const [first, end] = stops.find(([from, until]) => until - from === unpublished) ?? [0, 0];
     const spread = isMeanSafe ? run.max_ms : findFastest(experiment, run);
-    return (time, { kind }) => {
-      if (kind === 'join' && outcome === 'delivered_to_survivors') return run.duration_ms!;
+    // A node that fetches the items from before its start adds to what survivors get, and to what that costs.
+    const hasFetched = hasOutcome(experiment, 'catch_up_ms') && run.catch_up_ms !== null;
+    const isOwed = outcome === 'delivered_to_survivors';
+    const feelsFetching = hasFetched && (isOwed || subject === 'item cost');
+    return (time, { kind, losesState }) => {
+      if (kind === 'join' ? isOwed || feelsFetching : losesState && feelsFetching)
+        return run.duration_ms!;
       const due = countBefore(time);
       const count = due <= end ? Math.min(due, first) : due;
       return count === 0 ? -Infinity : (count - 1) * interval + (spread ?? 0);

@@ -1,9 +1,8 @@
 /** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
-import { mean } from '../../../base/statistics/index.ts';
 import { faultWindows, readWorkload, windowName } from '../../../simulation/evidence/timeline.ts';
 import { type Claim, type Experiment, findCounter } from './claim.ts';
-import { uplinkRate } from './cut-short.ts';
+import { EXCESS_LOAD, exceedsUplink } from './queues.ts';
 
 /**
  * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which meeting
@@ -36,17 +35,4 @@ export function findProvisos(experiment: Experiment, claim: Claim, isMean: boole
       : `no item was published during the ${windowName(window)}`;
   });
   return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;
-}
-
-/** The proviso for delivery times if `exceedsUplink` is true. */
-export const EXCESS_LOAD = msg`items were published faster than the busiest uplink could send them, so delivery may be slower if you raise ${setting('items')}`;
-
-/**
- * Checks whether items were published faster than the busiest uplink could send them. Its queue then grew with each
- * item, even if it drained before the run ended.
- */
-export function exceedsUplink(experiment: Experiment): boolean {
-  const { items, interval, duration } = readWorkload(experiment);
-  const bytesPerSecond = mean(experiment.runs.map((run) => run.busiest_bytes_per_s!));
-  return items > 1 && (bytesPerSecond * duration) / (items * interval) > uplinkRate(experiment);
 }

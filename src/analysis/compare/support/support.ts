@@ -5,11 +5,12 @@
  */
 
 import { msg, setting } from '../../../base/errors/index.ts';
+import { findBadEnd, findEndInFault } from '../../../simulation/evidence/bad-ends.ts';
 import { findMissedFault, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
 import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { listText } from '../../answer/format.ts';
 import { kindOf } from '../kinds/index.ts';
-import { lacksTimes } from '../pooled.ts';
+import { isDeliveryTime, lacksTimes } from '../pooled.ts';
 import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
 import {
   type Claim,
@@ -34,13 +35,18 @@ const COMMON_CHECKS: readonly SupportCheck[] = [
   findUntested,
 ].map(checkEach);
 
+/** A pass needs runs that ended well. This comes last, because any other objection may be the cause of the bad end. */
+const END_CHECK = checkEach((experiment, claim) =>
+  claim.isPass ? findBadEnd(observe(experiment, claim)) : null,
+);
+
 /**
  * Returns the first reason why the runs do not support a claim, or null if they support it.
  *
  * @param experiments the samples of one candidate, which differ at most in their graph
  */
 export function findObjection(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  for (const check of [...COMMON_CHECKS, ...kindOf(experiments[0]).supportChecks]) {
+  for (const check of [...COMMON_CHECKS, ...kindOf(experiments[0]).supportChecks, END_CHECK]) {
     const objection = check(experiments, claim);
     if (objection) return objection;
   }
@@ -141,8 +147,8 @@ function findUnusedCounter(experiment: Experiment, claim: Claim): Objection | nu
   };
 }
 
-function findUntimed(experiment: Experiment, { subject }: Claim): Objection | null {
-  if (subject !== 'delivery time' || !lacksTimes(experiment)) return null;
+function findUntimed(experiment: Experiment, claim: Claim): Objection | null {
+  if (!isDeliveryTime(claim) || !lacksTimes(experiment)) return null;
   return {
     reason: 'sparse-reads',
     problem: 'nodes were read too rarely to tell when items arrived',
@@ -161,8 +167,10 @@ function findNoHealthyNode(experiment: Experiment, { outcome, subject }: Claim):
   };
 }
 
-/** Objects if the runs missed a fault or, for a pass, lack any other evidence. */
+/** Objects if the runs missed a fault, if they fail a limit on their end inside one, or if a pass lacks evidence. */
 function findUntested(experiment: Experiment, claim: Claim): Objection | null {
   const observation = observe(experiment, claim);
-  return claim.isPass ? findMissingEvidence(observation) : findMissedFault(observation);
+  if (claim.isPass) return findMissingEvidence(observation);
+  const isFailure = (claim.below ?? claim.above) !== undefined;
+  return findMissedFault(observation) ?? (isFailure ? findEndInFault(observation) : null);
 }

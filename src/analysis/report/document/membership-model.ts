@@ -1,4 +1,5 @@
-import { hasEndingFault } from '../../../simulation/evidence/faults.ts';
+import { hasEndingFault, hasRecoveries } from '../../../simulation/evidence/faults.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
 import { isMeaningful } from '../../compare/protocol-descriptions.ts';
 import { detectedShare } from '../charts/membership.ts';
@@ -29,6 +30,8 @@ export function describeMembershipModel(all: readonly ModeledRow[]): (string | f
       has('false_suspicions') && 'A false suspicion is a failed probe of a node that is up.',
       hasViews('full') &&
         'A false death occurs when a node that is up is declared dead, and no other node already considers it dead. A node counts as healthy if no fault other than message loss affects it during the run. A rate is the total number of events divided by the total hours for which nodes were up. The 95 % confidence intervals of rates are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters. These intervals give an upper bound even if no event occurred.',
+      rows.some((row) => hasRecoveries(row) && hasOutcome(row, 'longest_exclusion_ms')) &&
+        'The longest exclusion of a run is the longest time for which a node that is up considers a peer that is up dead or gone.',
       rows.some(hasEndingFault) &&
         'Views agree once every view contains exactly the nodes that are up, and none of these nodes is suspected. This is checked only after the last fault has ended.',
       hasViews('partial') &&

@@ -1,16 +1,18 @@
 import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
 import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import {
   type Fault,
   hasFault,
   hasLoss,
-  isRecovering,
+  hasRollout,
   readFaults,
   STOPS,
+  toTime,
 } from '../../../simulation/evidence/faults.ts';
-import { CORRECTIONS } from '../../../simulation/plan/rules.ts';
+import { CORRECTIONS, ignoresMtu } from '../../../simulation/plan/rules.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
 import { methodSentences } from '../../compare/protocol-descriptions.ts';
@@ -59,10 +61,13 @@ function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
   );
 }
 
-function describeFaultModel(faults: readonly Fault[]): (string | false)[] {
+function describeFaultModel(rows: readonly ModeledRow[]): (string | false)[] {
+  const faults = rows.flatMap(readFaults);
+  const staggersFirst = rows.some(
+    (row) => hasRollout(row) && Number(row.settings.rules) >= CORRECTIONS.firstBatch.revision,
+  );
   const has = (...kinds: Fault['kind'][]) => faults.some(({ kind }) => kinds.includes(kind));
-  const hasField = (name: string) =>
-    faults.some(({ values }) => (values[name] ?? 'false') !== 'false');
+  const hasField = (name: keyof Fault['fields']) => faults.some(({ fields }) => fields[name]);
   return [
     has('loss') && 'During a burst of loss, the highest of the loss probabilities applies.',
     has('crash', 'churn', 'restart') && 'A crashed node is silent.',
@@ -74,23 +79,28 @@ function describeFaultModel(faults: readonly Fault[]): (string | false)[] {
     has('leave') &&
       `A node that leaves can tell its peers, and stops after a grace period (by default ${DEFAULT_GRACE}). From the beginning of that period, it counts as down.`,
     faults.some(
-      (fault) => fault.kind === 'restart' || (fault.kind === 'leave' && isRecovering(fault)),
+      (fault) => fault.kind === 'restart' || (fault.kind === 'leave' && fault.isRecovering),
     ) && "A node that restarts has lost its protocol's state.",
-    faults.some(({ isRolling }) => isRolling) &&
+    faults.some(({ rollout }) => rollout) &&
       'A rolling restart follows a timetable, and does not wait for nodes to rejoin.',
-    faults.some(({ values }) => Number(values.stagger_ms) > 0) &&
-      'Each wait between two batches is extended by a uniformly random delay of up to the stagger.',
-    faults.some(({ values }) => String(values.batch).endsWith('%')) &&
+    faults.some(({ rollout }) => toTime(rollout?.stagger ?? 0) > 0) &&
+      `Each batch${staggersFirst ? '' : ' but the first'} is delayed by a further uniformly random time of up to the stagger.`,
+    faults.some(({ rollout }) => typeof rollout?.batch === 'string') &&
       'A batch that is a percentage of the restarting nodes is rounded down, but has at least one node.',
-    hasField('address') &&
+    faults.some(({ hasNewAddress }) => hasNewAddress) &&
       'A node that returns with a new address gets no message that is sent to a former one.',
     has('pause') && 'A paused node does no work, and messages to it wait until the pause ends.',
-    hasField('every_ms') &&
+    hasField('every') &&
       'The time before each of the repeated pauses is exponentially distributed.',
     has('slow') &&
       'A slow node handles each message a fixed delay after it has arrived. Its timers and its outgoing messages are not delayed.',
     has('join') && 'A node that joins late is absent until it joins, including during the warm-up.',
   ];
+}
+
+function isFragmented({ settings: { protocol, preset, rules }, faultSpec }: ModeledRow): boolean {
+  const spec = { protocol, preset, mtu: '1500B', faults: faultSpec } as SimulationSpec;
+  return !ignoresMtu({ spec }, Number(rules));
 }
 
 /**
@@ -141,7 +151,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         (windowed.length > 0
           ? 'On streams with a congestion window, random loss applies to each segment. Otherwise, loss applies to each whole message.'
           : 'Random loss applies to each whole message, regardless of its size.'),
-      has(/^mtu_bytes$/, rows.filter(hasLoss)) &&
+      has(/^mtu_bytes$/, rows.filter(hasLoss).filter(isFragmented)) &&
         'The exception is a datagram that exceeds the MTU, with its 28 bytes of headers. It is split into IPv4 fragments, which are lost independently, and it arrives only if all of them do. Fragments add nothing to the byte counts.',
       exchanges.some(hasLoss) &&
         'Exchange protocols use datagrams, which are not retransmitted if they are lost.',
@@ -149,7 +159,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         broadcasts.some((row) => hasFault(row, 'partition', ...STOPS))) &&
         `Streams deliver messages in order. If a whole message is lost, it is retransmitted after ${windowed.some(isQuic) ? '200 ms (26 ms with "quic")' : '200 ms'} plus one round-trip time${windowed.length > 0 ? ', or earlier if the acknowledgment of a later segment reveals the loss' : ''}. This wait doubles with each attempt, until the stream timeout is reached.`,
       reliable.some(hasLoss) && 'Loss does not affect streams of the type "reliable".',
-      ...describeFaultModel(rows.flatMap(readFaults)),
+      ...describeFaultModel(rows),
       has(/^warm_up_ms$/) &&
         'During the warm-up, nothing is published, nothing fails and nothing is counted.',
       has(
@@ -173,6 +183,8 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         'Delivery times are measured from when an item is published until a node first receives it. The mean time, and quantiles that are labeled as means, are computed for each item over the nodes that received it, and then averaged over the items of a run.',
       rows.some((row) => hasOutcome(row, 'delivery_p99_ms')) &&
         'Quantiles (nearest rank) and the maximum of the delivery time cover all expected deliveries of all runs together. A missing delivery counts as later than any other, and items that were never published do not count. Quantiles are read from histograms, and are less than 1 % too high.',
+      rows.some((row) => hasOutcome(row, 'held_at_end')) &&
+        'A node that loses its state no longer holds its items, unless its protocol keeps them. The time to catch up is measured from a join or a return until the node holds all earlier items that any node still holds.',
       'Byte counts are the average amount sent per surviving node, excluding transport headers and retransmissions.',
     ],
   ];

@@ -8,6 +8,7 @@ import { labelOf } from '../../../graph/index.ts';
 import {
   type CheckedRun,
   checkRun,
+  findCheckObjection,
   observeChecks,
   type RunCheck,
   toScenario,
@@ -17,7 +18,7 @@ import {
   type Property,
   type Violation,
 } from '../../../simulation/checks/properties.ts';
-import { countEvidence, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
+import { countEvidence } from '../../../simulation/evidence/evidence.ts';
 import {
   describeEvidence,
   type Evidence,
@@ -78,7 +79,7 @@ export async function checkRuns(
     tested.evidence = sumEvidence([tested.evidence, countEvidence(observation)]);
     const { violations } = checks.at(-1)!;
     if (violations.length === 0) {
-      const missing = findMissingEvidence(observation);
+      const missing = findCheckObjection(observation);
       const place = executions.size > 1 ? `in ${describeExecution(selected)}, ` : '';
       objection ??= missing && { ...missing, problem: `${place}${missing.problem}` };
       continue;

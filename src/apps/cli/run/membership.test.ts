@@ -147,7 +147,7 @@ test('a new address is answered with the time until views agree, or refused', as
   await simulated(`--protocol swim ${flags}`, (text) =>
     assert.match(
       text,
-      /^On average, views agree \d\d\.\d s after.*\nRunning nodes were declared dead/,
+      /^On average, views agree \d\d\.\d s after.*\n.* holds a running node dead for \d\d\.\d s/,
     ),
   );
   for (const protocol of ['hyparview', 'flood', 'push-pull']) {

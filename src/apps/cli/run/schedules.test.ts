@@ -108,7 +108,10 @@ test('a leave is neither a crash nor a false death, unless nobody hears of it', 
       stdout,
       /^No leave was taken for a failure, and all nodes knew of it after \d+ ms/,
     );
-    assert.match(stdout, /false deaths +load\n.*\n.* 0 \(at most [\d.]+\) +\d+ B\/s$/m);
+    assert.match(
+      stdout,
+      /false deaths +longest exclusion +load\n.*\n.* 0 \(at most [\d.]+\) +\d+ ±/,
+    );
   }));
 
 test('a time until all know says so if it leaves out some leaves', () =>

@@ -60,10 +60,10 @@ test('a cluster that fell apart in the warm-up meets no limit on false deaths', 
   const limited = (interval) =>
     call(`compare ${flags} --parameter interval=${interval} --require false_deaths<=5`);
   assert.match((await limited('3s')).stdout, /^With 95 % confidence/);
-  assert.match((await limited('60s')).stdout, /^No verdict: .* stayed declared dead/);
+  assert.match((await limited('60s')).stdout, /^No verdict: 10 of 10 runs ended split/);
   for (const fault of ['0', '1@10s']) {
     const { stdout } = await call(`run ${flags} --parameter interval=60s --crash ${fault}`);
-    assert.is(stdout.split('\n\n')[0].match(/stayed declared dead/g).length, 1);
+    assert.is(stdout.split('\n\n')[0].match(/ended split/g).length, 1);
     assert.not.match(stdout, 'No running node');
   }
 });

@@ -1,5 +1,9 @@
 /** Finds what went wrong in runs, so that a good time or a low cost cannot hide it. */
-import { endsAtRandom, hasEndingFault } from '../../../../simulation/evidence/faults.ts';
+import {
+  endsAtRandom,
+  hasEndingFault,
+  hasRecoveries,
+} from '../../../../simulation/evidence/faults.ts';
 import { OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
 import { estimate } from '../../estimate.ts';
 import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
@@ -16,6 +20,9 @@ import {
   samplesOf,
   spreadOf,
 } from './standings.ts';
+
+/** Peers take a moment to hear that a node is back. An exclusion counts as a failure if it lasts longer than this. */
+export const LONG_EXCLUSION_MS = 10_000;
 
 /** A failure, and whether it sets some sides apart from the others. */
 export type FoundFailure = Failure & { readonly weight: Weight; readonly isUnequal: boolean };
@@ -56,6 +63,9 @@ export function findFailures(
       : toFailure(rank('residue') ?? rank('reached', isMean ? RIGHT_MEAN : {}))),
     ...toFailure(rank('largest_part')),
     ...toFailure(rank('false_deaths')),
+    ...(samples.some(hasRecoveries)
+      ? toFailure(rank('longest_exclusion_ms'), LONG_EXCLUSION_MS)
+      : []),
     ...(isRollout
       ? findNoticedRestarts(rank('mistaken_leaves'), rank('detected', NOTICED_RESTARTS), worst)
       : [...toFailure(rank('mistaken_leaves')), ...toFailure(rank('detected'))]),
@@ -71,7 +81,7 @@ const NOTICED_RESTARTS = {
   lessIsBetter: true,
 };
 
-/** The outcome must be one that is 0 or 100 % if nothing goes wrong. */
+/** The outcome must be one that is within `tolerance` of 0 or 100 % if nothing goes wrong. */
 function toFailure(standings: Standings | null, tolerance = 0): FoundFailure[] {
   if (standings === null) return [];
   const { statistic, ranked } = standings;

@@ -96,8 +96,7 @@ test('a threshold ends before the first level that fails', () => {
 test('a longer run does not win on the false deaths of a passing fault', () => {
   const burst = (until, hours) =>
     members('swim', {
-      slow_from_ms: 1000,
-      slow_until_ms: until,
+      faults: { slow: { count: 1, delay: '1s', from: '1s', until: `${until}ms` } },
       of: () => ({ node_hours: hours, false_deaths: 4 / hours }),
     });
   assert.match(

@@ -107,7 +107,7 @@ export function listSides({ placed, variables }: Pick<Design, 'placed' | 'variab
 }
 
 /** Returns what to count false alarms by. A transient fault causes the same number however long a run lasts. */
-export function chooseAlarmUnit(samples: readonly Pick<Sample, 'settings'>[]): AlarmUnit {
+export function chooseAlarmUnit(samples: readonly Pick<Sample, 'faultSpec'>[]): AlarmUnit {
   if (samples.every(isSteady)) return 'node and hour';
   return samples.every(hasRollout) ? 'rollout' : 'run';
 }

@@ -1,0 +1,51 @@
+/** Objections that concern what the nodes hold at the end, as opposed to what they once received. */
+import { msg, setting } from '../../../base/errors/index.ts';
+import { mean } from '../../../base/statistics/index.ts';
+import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
+import { endsAtRandom } from '../../../simulation/evidence/faults.ts';
+import {
+  faultWindows,
+  findLastChange,
+  minutesText,
+  readWorkload,
+  timeText,
+} from '../../../simulation/evidence/timeline.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { percentText } from '../../answer/format.ts';
+import type { Claim, Experiment, Objection } from './claim.ts';
+
+/** Objects to a pass of the share delivered to survivors, if the share that they still hold misses the limit. */
+export function findForgotten(experiment: Experiment, claim: Claim): Objection | null {
+  const { outcome, above, isPass, accepts } = claim;
+  const applies = outcome === 'delivered_to_survivors' && isPass && !accepts?.forgetting;
+  if (!applies || above === undefined || !hasOutcome(experiment, 'held_at_end')) return null;
+  const meanOf = (name: 'held_at_end' | 'delivered_to_survivors') =>
+    mean(experiment.runs.flatMap((run) => run[name] ?? []));
+  const held = meanOf('held_at_end');
+  if (!(held < Math.min(above, meanOf(outcome)))) return null;
+  return {
+    reason: 'forgotten',
+    problem: `surviving nodes hold only ${percentText(held)} of the published items at the end, because they lost others with their state`,
+    fix: 'limit held_at_end instead',
+  };
+}
+
+/** Objects to a failure if the last node to come back may only have needed more time than the runs left it. */
+export function findUnfinishedCatchUp(experiment: Experiment, claim: Claim): Objection | null {
+  const { subject, dimension, above, below } = claim;
+  const isTime = dimension === 'time';
+  if (subject !== 'holdings' || (isTime ? above : below) === undefined) return null;
+  const { runs } = experiment;
+  const unfinished = runs.filter((run) => (run.caught_up ?? 1) < 1);
+  const measured = mean(runs.flatMap((run) => run.catch_up_ms ?? []));
+  if (unfinished.length === 0 || (isTime && measured > above!)) return null;
+  const needed = isTime ? above! : Math.max(DEFAULT_TAIL_MS, measured || 0);
+  const { items, duration } = readWorkload(experiment);
+  const lastChange = findLastChange(faultWindows(experiment));
+  const problem = `${unfinished.length} of ${runs.length} runs ended at ${timeText(duration)} with a node that may not have had the time to catch up`;
+  if (isTime && endsAtRandom(experiment))
+    return { reason: 'cut-short', problem, fix: 'give the faults fixed times, or limit caught_up' };
+  if (lastChange + needed <= duration) return null;
+  const fix = msg`use ${setting({ duration: minutesText(lastChange + 2 * needed), items })}`;
+  return { reason: 'cut-short', problem, fix };
+}
