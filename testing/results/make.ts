@@ -3,7 +3,7 @@
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
-// pictures-2, rules-9, rules-10, sweeps-9 or rollout-study.
+// pictures-2, rules-9, rules-10, sweeps-9, rollout-study or end-states.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -46,6 +46,7 @@ try {
   else if (process.argv[4] === 'imports') makeWithImports();
   else if (['rules-9', 'rules-10'].includes(process.argv[4]))
     makeCorrected(process.argv[4], CHANGED_AFTER_RULES_9);
+  else if (process.argv[4] === 'end-states') makeEndStates();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
   else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
@@ -194,6 +195,15 @@ function makeWithAddresses(): void {
       ' ',
     ),
   );
+}
+
+/** These record how runs end and what nodes hold. The live trace has items that a restarted node merges again. */
+function makeEndStates(): void {
+  const flags =
+    '--nodes 6 --protocol swim --preset mimir --items 4 --item-interval 200ms --restart 1@1s-2s --join 1@1s --repetitions 2';
+  const live = '--live --on processes --processes 2 --latency 20ms --warm-up 1s --duration 4s';
+  simulate('time-end-states', ...`${flags} --partition 0.5@10s-130s`.split(' '));
+  simulate('live-end-states', ...`${flags} ${live}`.split(' '));
 }
 
 /** These also have an MTU: the protocol's default, none, and one that splits every digest. */
