@@ -92,6 +92,15 @@ const CASES: readonly Case[] = [
     outcomes: ['delivered', 'mean_ms', 'queue_peak'],
     isSlow: true,
   },
+  // The state of 40 kB exceeds TCP's first window. The node joins after periodic push-pulls have repaired what gossip
+  // missed, or the few runs whose contact lacks an item would decide the mean. It is not n0, through which the program
+  // forms its cluster.
+  {
+    flags: `${BROADCASTS} --items 200 --item-interval 100ms --join name=9@90s --duration 100s`,
+    outcomes: ['caught_up', 'catch_up_ms'],
+    isSlow: true,
+    runs: 20,
+  },
   ...[
     '--restart 1@2s-4s:address=new',
     '--restart 1@2s-4s:address=new --parameter reclaimTime=1s',
