@@ -43,19 +43,22 @@ export function countHoldings(trace: Trace, rules: ItemRules, lossTime: 'from' |
       .map(({ time_ms }) => time_ms)
       .sort((a, b) => a - b);
 
+  /** Whether an update has gone with the state of its source. */
+  const hasLapsed = (publication: Publication, time: number) =>
+    rules.supersedes &&
+    absences[publication.node].some(
+      (absence) =>
+        absence.from > publication.time_ms &&
+        (absence.until === Infinity
+          ? absence.from <= time
+          : absence.isReset && absence[lossTime] <= time),
+    );
+
   /** Whether a node that has an item at time `since` is without it at `time`. */
   function isLost(node: number, publication: Publication, since: number, time: number): boolean {
-    const hasLapsed =
-      rules.supersedes &&
-      absences[publication.node].some(
-        (absence) =>
-          absence.from > publication.time_ms &&
-          (absence.until === Infinity
-            ? absence.from <= time
-            : absence.isReset && absence[lossTime] <= time),
-      );
     const loses = (absence: Absence) =>
-      absence.until === Infinity || (absence.isReset && rules.forgets && !hasLapsed);
+      absence.until === Infinity ||
+      (absence.isReset && rules.forgets && !hasLapsed(publication, time));
     return absences[node].some(
       (absence) => since < absence.until && absence[lossTime] <= time && loses(absence),
     );
@@ -91,7 +94,9 @@ export function countHoldings(trace: Trace, rules: ItemRules, lossTime: 'from' |
   const counted = returns.filter(({ isBehind, delay }) => isBehind || delay >= 0);
   return {
     held_at_end: mean(
-      survivors.flatMap((node) => publications.map((item) => +holds(node, item, end))),
+      survivors.flatMap((node) =>
+        publications.map((item) => +(!hasLapsed(item, end) && holds(node, item, end))),
+      ),
     ),
     catch_up_ms: mean(counted.filter(({ isBehind }) => !isBehind).map(({ delay }) => delay)),
     caught_up: mean(counted.map(({ isBehind }) => +!isBehind)),

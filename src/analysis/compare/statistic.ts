@@ -482,7 +482,7 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
     if (outcome === 'load_bytes_per_s')
       return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;
     if (statistic.subject === 'holdings')
-      return msg`no node lacks an item when it joins or comes back in these runs: publish items before that, and use a ${setting('duration')} that outlasts it`;
+      return msg`no node that joins or comes back in these runs lacks an item that another still holds: publish items before that, use a ${setting('duration')} that outlasts it, and see held_at_end for items that all nodes have lost`;
     if (isAboutReturns(statistic))
       return msg`no node comes back in these runs: add ${setting('faults.rollingRestart')} or ${setting('faults.restart')}, and use a ${setting('duration')} that outlasts it`;
     if (statistic.dimension === 'hops')

@@ -128,9 +128,11 @@ function measureHoldings(events, { nodes, duration, fault }, { keepsItems, membe
   const published = events.filter(({ call }) => call === 'publish');
   const sourceOf = (item) => published.find(({ args }) => args[0] === item)?.node;
   const supersedes = membership?.supersedes;
-  const heldSince = (node, { node: source, args: [item], at: publishedAt }) => {
-    const hasLapsed = supersedes && source === fault.node && publishedAt < fault.until;
-    const since = node === fault.node && !keepsItems && !hasLapsed ? fault.until : -Infinity;
+  const hasLapsed = ({ node, at }) => supersedes && node === fault.node && at < fault.until;
+  const heldSince = (node, publication) => {
+    const [source, item] = [publication.node, publication.args[0]];
+    const since =
+      node === fault.node && !keepsItems && !hasLapsed(publication) ? fault.until : -Infinity;
     const covers = (copy) =>
       copy === item || (supersedes && copy > item && sourceOf(copy) === source);
     const gains = events.filter(
@@ -145,7 +147,9 @@ function measureHoldings(events, { nodes, duration, fault }, { keepsItems, membe
   );
   const last = Math.max(...owed.map((item) => heldSince(fault.node, item)));
   return {
-    held_at_end: mean(published.flatMap((item) => all.map((node) => +isHeld(node, item)))),
+    held_at_end: mean(
+      published.flatMap((item) => all.map((node) => +(!hasLapsed(item) && isHeld(node, item)))),
+    ),
     caught_up: last < fault.until ? null : +(last < Infinity),
     catch_up_ms: last >= fault.until && last < Infinity ? last - fault.until : null,
   };

@@ -67,7 +67,7 @@ test('a newer update stands for an older one, and an update lapses with the stat
     timeout: (node, [peer, item]) => item === 3 && node.sendDatagram(peer, item, 1),
   });
   assert.is(simulate(onlyNewest, restart([2], 5, 5)).held.held, 12);
-  assert.is(simulate(fetching(updates), restart([0, 1, 2], 5, 5)).held.held, 12);
+  assert.is(simulate(fetching(updates), restart([0], 5, 5)).held.held, 0);
 });
 
 test.run();

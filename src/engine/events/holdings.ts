@@ -55,15 +55,16 @@ export function createHoldings(
   const newest = new Map<number, number>();
   const held = createItemSets(itemCount, nodes.length);
   /**
-   * An item that supersedes others is the state of its source, and lapses when the source loses that state. Nobody passes
-   * it on after that, so it is enough to have had it. The items of a node below `lapsedBelow[node]` have lapsed.
+   * An item that supersedes others is the state of its source, and lapses when the source loses that state. No node holds
+   * it at the end, and to catch up it is enough to have had it. The items of a node below `lapsedBelow[node]` have lapsed.
    */
   const had = supersedes ? createItemSets(itemCount, nodes.length) : held;
   const lapsedBelow = new Uint32Array(nodes.length);
   const returns = new Map<number, Return>();
   const catchUps = { returns: 0, caughtUp: 0, totalTime: 0 };
 
-  const setsOf = (item: number) => (item < lapsedBelow[items[item]!.source] ? had : held);
+  const hasLapsed = (item: number) => item < lapsedBelow[items[item]!.source];
+  const setsOf = (item: number) => (hasLapsed(item) ? had : held);
 
   function gain(node: number, given: number, time: number): boolean {
     if (time >= goneAt[node]) return false;
@@ -133,9 +134,9 @@ export function createHoldings(
       const counts = { pairs: 0, held: 0 };
       for (const [item, published] of items.entries()) {
         if (published === undefined) continue;
-        const sets = setsOf(item);
         counts.pairs += survivors.length;
-        for (const node of survivors) if (sets.has(item, node)) counts.held++;
+        if (hasLapsed(item)) continue;
+        for (const node of survivors) if (held.has(item, node)) counts.held++;
       }
       const { returns: count, caughtUp, totalTime } = catchUps;
       const catchUpTime = caughtUp === 0 ? null : totalTime / caughtUp / 1000;

@@ -297,7 +297,7 @@ const HOLDINGS = {
 
 const ENDING = {
   type: 'integer',
-  dimension: 'number',
+  dimension: 'share',
   min: 0,
   max: 1,
   unit: '0 or 1',
@@ -872,7 +872,7 @@ export const TIMED_OUTCOMES = {
     label: 'share held at the end',
     unit: 'share of pairs',
     definition:
-      'share of the published items that a node holds when the run ends, averaged over the nodes that are up. Unlike a delivery, this is undone if the node loses its state. A superseded item counts as held if a newer one is',
+      'share of the published items that a node holds when the run ends, averaged over the nodes that are up. Unlike a delivery, this is undone if the node loses its state. An item that supersedes others counts as held if a newer one is, but not once its source has lost its state',
     lessIsBetter: false,
     of: ({ spread: { held } }) => (held!.pairs === 0 ? null : held!.held / held!.pairs),
     summary: interval(1),
@@ -939,6 +939,7 @@ export const TIMED_OUTCOMES = {
   ended_in_fault: {
     ...ENDING,
     heading: 'ended in a fault',
+    label: 'share of runs that end in a fault',
     definition:
       'whether the run ended before its temporary faults were over, including the grace period of a leave',
     lessIsBetter: null,
@@ -950,6 +951,7 @@ export const TIMED_OUTCOMES = {
     ...ENDING,
     ...WITH_MEMBERSHIP,
     heading: 'ended split',
+    label: 'share of runs that end split',
     isEndState: true,
     definition: 'whether running nodes had lost each other at the end, and not just for a moment',
     of: ({ membership }) => +membership!.isSplit,

@@ -310,12 +310,29 @@ function nearestText(choice: Choice, all: readonly Alternative[]): Message {
     return msg`So far, ${which} estimates meet the limits; ${effortText([promising])}.`;
   }
   const nearest = findClosest(all);
-  if (nearest === undefined) return 'The table shows which values are unknown.';
+  if (nearest === undefined) return describeUnknown(choice, all[0]);
   const which = isAlone
     ? 'The runs have'
     : `The closest is ${formatCandidateName(choice, nearest)}, with`;
   const effort = nearest.verdict === 'undecided' ? msg`; ${effortText([nearest])}` : '';
   return msg`${which} ${missedText(choice, nearest)}${effort}.`;
+}
+
+/** Says why a combination has no value to hold against a limit. */
+function describeUnknown(choice: Choice, alternative: Alternative): string {
+  const [reason] = choice.cases
+    .flatMap(({ candidates }) => candidates.filter(({ name }) => name === alternative.name))
+    .flatMap(({ checks }) =>
+      checks.flatMap(({ unfinished, runs }, at) => {
+        const { missing, name } = choice.requirements[at].statistic;
+        return unfinished > 0 && missing
+          ? `${unfinished} of ${runs} runs ${missing.reason}, so ${name} is unknown.`
+          : [];
+      }),
+    );
+  if (reason === undefined) return 'The table shows which values are unknown.';
+  const isAlone = choice.ofCandidates.length === 0;
+  return isAlone ? reason : `With ${formatCandidateName(choice, alternative)}, ${reason}`;
 }
 
 /** Says what went wrong in the runs of the chosen combination. It is a warning unless a limit accepts it. */
@@ -366,7 +383,7 @@ function suggestLimit(failure: Failure): string {
   if (statistic.name === 'longest_exclusion_ms') return `${statistic.name}<=${LONG_EXCLUSION_MS}`;
   if (statistic.lessIsBetter)
     return `${statistic.name}<${Number(`1e${Math.floor(Math.log10(value)) - 1}`)}`;
-  return `${statistic.name}>=${[0.9, 0.999].find((limit) => limit > value) ?? 0.99999}`;
+  return `${statistic.name}>=${[0.9, 0.999].find((limit) => limit > Number(value.toFixed(3))) ?? 0.99999}`;
 }
 
 /** Formats an estimate without its delivered share, for use where another sentence or column shows that share. */

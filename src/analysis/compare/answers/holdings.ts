@@ -4,12 +4,14 @@ import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
 import { lacksTimes } from '../pooled.ts';
 import { knownMean } from '../summarize.ts';
+import { canForget } from '../support/holdings.ts';
 import type { OutcomeRow } from './columns.ts';
 
-/** Returns the share of the items that a row's nodes got, but no longer hold. It is 0 unless the row records both. */
+/** Returns the share of the items that a row's nodes got, but no longer hold. It is 0 unless the row can show that. */
 export function findForgottenShare(
-  row: Pick<OutcomeRow, 'estimates' | 'outcomes' | 'runs'>,
+  row: Pick<OutcomeRow, 'estimates' | 'outcomes' | 'runs' | 'timedKind'>,
 ): number {
+  if (!canForget(row)) return 0;
   const held = knownMean(row, 'held_at_end').value;
   const got = knownMean(row, 'delivered_to_survivors').value;
   return held === null || got === null ? 0 : Math.max(0, got - held);

@@ -115,9 +115,9 @@ export function describeBlackout(rows: readonly OutcomeRow[]): string | null {
     const nodes = row.conditions.nodes!;
     const rollouts = faultWindows(row).filter(({ rollout }) => rollout);
     const batch = Math.max(...rollouts.map((window) => listOccurrences(window)[0].count));
-    if (batch >= nodes) return `But one batch takes all ${nodes} nodes down at once.`;
+    if (batch >= nodes) return `One batch takes all ${nodes} nodes down at once.`;
     if (2 * batch > nodes)
-      return `But one batch takes ${batch} of the ${nodes} nodes down at once, and leaves only ${nodes - batch} running.`;
+      return `One batch takes ${batch} of the ${nodes} nodes down at once, and leaves only ${nodes - batch} running.`;
   }
   return null;
 }

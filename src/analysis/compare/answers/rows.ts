@@ -59,9 +59,12 @@ export function assembleAnswer(
 ): Answer {
   const wording = wordingOf(rows[0]);
   const objections = warnings('objection', ...parts.objections);
+  const leads = (wording.leads?.(rows, parts.objected) ?? []).filter(
+    ({ about }) => about !== parts.conclusions[0]?.about,
+  );
   const conclusions = [
     ...weigh('objection', objections.slice(0, 1)),
-    ...weigh('decisive', wording.leads?.(rows, parts.objected) ?? []),
+    ...weigh('decisive', leads),
     // An objection already says why the answer is partial, so no failure needs to come before that.
     ...parts.conclusions.map(
       (conclusion): Conclusion =>

@@ -204,6 +204,12 @@ export const TIMED_WORDING: Wording = {
         rows.some(({ timedKind, conditions }) => timedKind!.views && !conditions.isNetwork) &&
           'A membership protocol ignores the edges of the graph.',
       ),
+      ...warnings(
+        'holdings',
+        outcomes.includes('held_at_end') &&
+          rows.some(({ timedKind }) => timedKind!.hasUpdates) &&
+          'An update that supersedes others is the state of its source, so no node holds it once the source has lost that state.',
+      ),
       ...readingAids(rows, statistics),
       ...explanations(
         'bytes',

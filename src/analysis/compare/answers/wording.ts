@@ -25,7 +25,10 @@ export interface Wording {
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
   /** Returns what matters more than the answer to the question, and so comes before it. It repeats no objection. */
-  leads?(rows: readonly OutcomeRow[], objected: readonly Pick<Disputed, 'objection'>[]): Note[];
+  leads?(
+    rows: readonly OutcomeRow[],
+    objected: readonly Pick<Disputed, 'objection'>[],
+  ): DraftNote[];
   /** Returns the caveats without which the first conclusion would mislead. They follow it at once, and repeat no objection. */
   restrictions?(
     rows: readonly OutcomeRow[],

@@ -28,7 +28,9 @@ export function findUncountedAlarms(experiment: Experiment, claim: Claim): Objec
   // Without a limit, a split during a partition is what the user asked to see.
   if (claim.below === undefined && findUnfinishedWindow(experiment)) return null;
   const split = findBadEnd(observe(experiment, claim));
-  if (split === null) return claim.below === undefined ? null : findLateFault(experiment);
+  // A split makes an exclusion longer, not shorter.
+  if (split === null || claim.dimension === 'time')
+    return claim.below === undefined ? null : findLateFault(experiment);
   return {
     reason: 'not-applicable',
     problem: `${split.problem}, which raises no further false alarm`,

@@ -328,7 +328,7 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
   if (window === undefined) return null;
   return {
     problem: unfinishedText(experiment, window),
-    fix: msg`use ${setting({ duration: minutesText(window.until) })}`,
+    fix: msg`use ${setting({ duration: minutesText(window.until + 1) })}`,
   };
 }
 

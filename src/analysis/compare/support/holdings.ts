@@ -12,21 +12,33 @@ import {
 } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
-import type { Claim, Experiment, Objection } from './claim.ts';
+import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 
-/** Objects to a pass of the share delivered to survivors, if the share that they still hold misses the limit. */
+/** Whether rows show lost items. An update is the state of its source, so it is no loss if it goes with that state. */
+export function canForget(row: Pick<Experiment, 'timedKind'>): boolean {
+  return hasOutcome(row, 'held_at_end') && !row.timedKind?.hasUpdates;
+}
+
+/**
+ * Objects to a pass that lost items flatter: that of the share delivered to survivors, if the share that they still hold
+ * misses the limit, and that of catching up, which does not wait for items that all nodes have lost.
+ */
 export function findForgotten(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, above, isPass, accepts } = claim;
-  const applies = outcome === 'delivered_to_survivors' && isPass && !accepts?.forgetting;
-  if (!applies || above === undefined || !hasOutcome(experiment, 'held_at_end')) return null;
+  if (!isPass || accepts?.forgetting || !canForget(experiment)) return null;
   const meanOf = (name: 'held_at_end' | 'delivered_to_survivors') =>
     mean(experiment.runs.flatMap((run) => run[name] ?? []));
   const held = meanOf('held_at_end');
-  if (!(held < Math.min(above, meanOf(outcome)))) return null;
+  const got = meanOf('delivered_to_survivors');
+  const isFlattered =
+    outcome === 'delivered_to_survivors'
+      ? above !== undefined && held < Math.min(above, got)
+      : claim.subject === 'holdings' && outcome !== 'held_at_end' && held < got - MISS_TOLERANCE;
+  if (!isFlattered) return null;
   return {
     reason: 'forgotten',
     problem: `surviving nodes hold only ${percentText(held)} of the published items at the end, because they lost others with their state`,
-    fix: 'limit held_at_end instead',
+    fix: 'say what share is enough, with a limit on held_at_end',
   };
 }
 
@@ -44,7 +56,11 @@ export function findUnfinishedCatchUp(experiment: Experiment, claim: Claim): Obj
   const lastChange = findLastChange(faultWindows(experiment));
   const problem = `${unfinished.length} of ${runs.length} runs ended at ${timeText(duration)} with a node that may not have had the time to catch up`;
   if (isTime && endsAtRandom(experiment))
-    return { reason: 'cut-short', problem, fix: 'give the faults fixed times, or limit caught_up' };
+    return {
+      reason: 'cut-short',
+      problem,
+      fix: 'give the faults fixed times, or limit caught_up instead',
+    };
   if (lastChange + needed <= duration) return null;
   const fix = msg`use ${setting({ duration: minutesText(lastChange + 2 * needed), items })}`;
   return { reason: 'cut-short', problem, fix };

@@ -8,7 +8,8 @@ import { uplinkRate } from './cut-short.ts';
 
 /**
  * Under overload, the queues at the last item are twice as long as midway, and in a steady state just as long. They
- * count as growing if they have gained over this share of their length, and over one item.
+ * count as growing if they have gained over this share of their length, and over one item. Any growth counts if the
+ * items exceed an uplink.
  */
 const MIN_GROWTH = 0.25;
 
@@ -34,7 +35,8 @@ function areQueuesGrowing(experiment: Experiment): boolean {
   const meanOf = (name: string) => mean(runs.map((run) => run[name as OutcomeName] ?? 0));
   if (hasOutcome(experiment, 'queued_at_last')) {
     const length = meanOf('queued_at_last');
-    return length - meanOf('queued_midway') > Math.max(1, MIN_GROWTH * length);
+    const growth = length - meanOf('queued_midway');
+    return growth > (exceedsUplink(experiment) ? 0 : Math.max(1, MIN_GROWTH * length));
   }
   // Older rows have only the traffic, and the peak of a protocol's queue.
   const { items } = readWorkload(experiment);

@@ -1,6 +1,9 @@
 /** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import { isRemoval, readFaults } from '../../../simulation/evidence/faults.ts';
 import { faultWindows, readWorkload, windowName } from '../../../simulation/evidence/timeline.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { type Claim, type Experiment, findCounter } from './claim.ts';
 import { EXCESS_LOAD, exceedsUplink } from './queues.ts';
 
@@ -15,6 +18,7 @@ export function findProvisos(experiment: Experiment, claim: Claim, isMean: boole
   if (proviso !== undefined) return [proviso];
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
+  if (timedKind?.isMean) return describeShiftedMeans(experiment, claim);
   if (!timedKind?.isBroadcast || items === 0) return [];
   const { subject } = claim;
   if (subject === 'detection' && timedKind.views === 'partial')
@@ -34,5 +38,26 @@ export function findProvisos(experiment: Experiment, claim: Claim, isMean: boole
       ? `${lead}, so the ${during} item${during === 1 ? '' : 's'} published during the ${windowName(window)} may still miss the limit`
       : `no item was published during the ${windowName(window)}`;
   });
-  return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;
+  const mayHideLosses =
+    claim.outcome === 'delivered_to_survivors' &&
+    !hasOutcome(experiment, 'held_at_end') &&
+    readFaults(experiment).some(({ losesState }) => losesState);
+  return [
+    ...provisos,
+    ...(exceedsUplink(experiment) ? [EXCESS_LOAD] : []),
+    ...(mayHideLosses ? [UNRECORDED_LOSSES] : []),
+  ];
+}
+
+const UNRECORDED_LOSSES =
+  'these runs were stored before Gossip recorded held_at_end, so nodes may have lost delivered items with their state';
+
+/** Nodes that stop permanently take their values with them, so a wrong mean is no bad end then, but still worth knowing. */
+function describeShiftedMeans(experiment: Experiment, { accepts }: Claim): string[] {
+  const { runs, settings } = experiment;
+  const { length } = runs.filter((run) => run.mean_error! > Number(settings.tolerance));
+  if (length === 0 || accepts?.wrongValue || !readFaults(experiment).some(isRemoval)) return [];
+  return [
+    `in ${length} of ${formatCount(runs.length, 'run')}, the surviving nodes ended away from the mean of all start values (mean_error)`,
+  ];
 }

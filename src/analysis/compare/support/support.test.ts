@@ -87,6 +87,13 @@ test('growing queues prevent a pass on times, but steady ones and a single burst
   assert.is(outcome('mean_ms<=1s', growing, burst), 'meets');
 });
 
+test('queues that grow slowly prevent a pass if the items exceed an uplink', () => {
+  const slow = { queued_midway: 2, queued_at_last: 2.7, busiest_bytes_per_s: 100_000 };
+  const at = (upload_mbit) => ({ faults: {}, settings: { upload_mbit } });
+  assert.is(outcome('mean_ms<=1s', slow, at(0.5)), 'growing-queues');
+  assert.is(outcome('mean_ms<=1s', slow, at(100)), 'meets');
+});
+
 test('older runs show growing queues by the peak of a queue', () => {
   const description = { outcomes: { queue_peak: { proviso: 'it may grow' } } };
   const older = {
@@ -103,6 +110,21 @@ test('items that survivors got and lost again do not meet a limit on what they a
   assert.is(outcome(limit, { held_at_end: 0.95 }), 'meets');
   assert.is(outcome(`${limit} held_at_end>=0.3`, { held_at_end: 0.4 }), 'meets');
   assert.is(outcome('held_at_end>=0.9', { held_at_end: 0.4 }), 'fails');
+});
+
+test('catching up is no pass if there was little left to catch up on', () => {
+  for (const limit of ['catch_up_ms<=1min', 'caught_up>=0.5']) {
+    assert.is(outcome(limit, { held_at_end: 0.4 }), 'forgotten');
+    assert.is(outcome(`${limit} held_at_end>=0.3`, { held_at_end: 0.4 }), 'meets');
+  }
+});
+
+test('updates that went with their source are no loss, and older runs say what they cannot show', () => {
+  const limit = 'delivered_to_survivors>=0.9';
+  const updates = { kind: { hasUpdates: true } };
+  assert.is(outcome(limit, { held_at_end: 0, superseded: 0 }, updates), 'meets');
+  const kind = { addedOutcomes: ['delivered_to_survivors', 'owed_deliveries'] };
+  assert.match(judge(limit, {}, { kind }).provisos.join(), 'before Gossip recorded held_at_end');
 });
 
 test('a node that never catches up fails a limit only if the run has lasted that long', () => {

@@ -110,6 +110,30 @@ test('an answer leads with the items that a rollout has wiped out, and they can 
   assert.equal((await ask(`compare ${flags} --require held_at_end>=0.6`)).verdicts, ['chosen']);
 });
 
+test('no node holds the updates of swim after all have restarted', async () => {
+  const { verdicts, answer } = await ask(
+    `compare --nodes 3 ${SWIM} --items 5 --rolling-restart all@30s:batch=100% --require held_at_end>=0.5 --repetitions 10`,
+  );
+  assert.equal(verdicts, ['fails']);
+  assert.match(JSON.stringify(answer.notes), 'is the state of its source');
+});
+
+test('a limit on catching up says why it fails if some nodes never do', async () => {
+  const { verdicts, answer } = await ask(
+    'compare --nodes 6 --protocol flood --latency 1ms --items 60 --item-interval 1s --restart 1@1s-55s --restart 1@56s-58s --require catch_up_ms<=5s --repetitions 10',
+  );
+  assert.equal(verdicts, ['fails']);
+  assert.match(JSON.stringify(answer), '10 of 10 runs had a node that did not catch up');
+});
+
+test('a pass mentions a mean that is off after a permanent crash', async () => {
+  const { verdicts, answer } = await ask(
+    'compare --nodes 6 --latency 1ms --aggregate mean --protocol pull --crash 1@100ms --require duration_ms<=100s --repetitions 10',
+  );
+  assert.equal(verdicts, ['chosen']);
+  assert.match(JSON.stringify(answer), 'away from the mean of all start values');
+});
+
 test('the headline of a join gives the time until the node has all keys', async () => {
   const [first] = await run(
     '--nodes 4 --protocol scuttlebutt --latency 1ms --items 200 --item-size 10kB --item-interval 100ms --join 1@60s --repetitions 1',
