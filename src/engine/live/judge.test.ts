@@ -80,6 +80,19 @@ test('the same holds for peaks, and for views with a former address', () => {
   assert.ok(measured.membership.agreed > 30_000);
 });
 
+test('hosts measure how a restarted node gets its items again, and how long it was held dead', () => {
+  const faults = { outages: [outage([1], 5, 20, { forgets: true })] };
+  const changes = { faults, items: 3, interval: 1e6, parameters: { broadcasts: true } };
+  const configuration = comparable(clusterOf(swim, 6, changes), true);
+  const { spread, membership, trace } = runOnHosts(configuration, {});
+  assert.equal([spread.held.held, spread.held.caughtUp], [18, 1]);
+  assert.ok(spread.held.catchUpTime > 0 && membership.longestExclusion > 0);
+  for (const other of [predict(configuration), judgeTrace(configuration, 1, trace)]) {
+    assert.equal(other.spread.held, spread.held);
+    assert.is(other.membership.longestExclusion, membership.longestExclusion);
+  }
+});
+
 test('the same holds under random faults, and the facts of late hosts with wrong clocks can be judged too', () => {
   const skews = fc.array(fc.integer({ min: -200_000, max: 200_000 }), {
     minLength: 3,
