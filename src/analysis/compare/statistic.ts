@@ -266,6 +266,7 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
   const { heading, label = heading, subject = 'other', isShare, missing } = source;
   const { definition, dimension, unit, lessIsBetter } = source;
   const kind = isShare ? 'share' : source.summary?.kind === 'rate' ? 'rate' : 'mean';
+  const ownDecimals = dimension === 'number' ? source.summary?.decimals : undefined;
   return {
     name,
     outcome: name,
@@ -278,7 +279,7 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
     unit,
     subject,
     lessIsBetter,
-    decimals: isShare ? 3 : source.max === 1 ? 4 : 2,
+    decimals: isShare ? 3 : source.max === 1 ? 4 : Math.max(2, ownDecimals ?? 0),
     ...(missing && { missing: { policy: missing.policy, reason: missing.reason } }),
   };
 }

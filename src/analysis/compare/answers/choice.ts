@@ -350,7 +350,7 @@ function describeFailures(choice: Choice, { name }: Alternative): DraftNote[] {
     requirements.some(({ statistic: { outcome, subject } }) =>
       failure.kind === 'unfinished'
         ? ['converged', 'reached_all'].includes(outcome)
-        : outcome === failure.standings.statistic.outcome ||
+        : [outcome, SAME_EVENTS[outcome]].includes(failure.standings.statistic.outcome) ||
           (subject === failure.standings.statistic.subject && SHARES.includes(subject)),
     );
   return [
@@ -371,6 +371,9 @@ function describeFailures(choice: Choice, { name }: Alternative): DraftNote[] {
     ),
   ];
 }
+
+/** A limit on one of these outcomes also covers the outcome that counts the same events. */
+const SAME_EVENTS: Readonly<Record<string, string>> = { false_deaths_per_restart: 'false_deaths' };
 
 /** The subjects whose outcomes all measure one share, so that a limit on any of them covers the others. */
 const SHARES: readonly Subject[] = ['reach', 'delivery share'];

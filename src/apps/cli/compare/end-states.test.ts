@@ -86,6 +86,14 @@ test("the guide's limits fail a rollout whose nodes stay dead, or die again, how
   assert.is(verdictsOf(await gate('down=1s:wait=5min:address=new'))[1], 'fails');
 });
 
+test('a limit per restart covers the rate of false deaths', async () => {
+  const { verdicts, headline } = await ask(
+    `compare --nodes 6 ${SWIM} --rolling-restart all@10s:down=5s --require false_deaths_per_restart<=2 --repetitions 20`,
+  );
+  assert.equal(verdicts, ['chosen']);
+  assert.match(headline, 'With the chosen combination, the number of false deaths');
+});
+
 test('an answer says how few nodes a batch leaves running', async () => {
   const rollout = '--rolling-restart all@10s:batch=11:down=1s --repetitions 1';
   assert.match((await run(`--nodes 12 ${SWIM} ${rollout}`)).join(), 'leaves only 1 running');
