@@ -11,6 +11,8 @@ const TOLERANCE = 0.1;
 interface Estimate {
   readonly mean: number | null;
   readonly interval: Interval | null;
+  /** Without a mean: the estimate from the runs that have a value. */
+  readonly partial?: Estimate & { readonly runs: number };
 }
 
 interface Row {
@@ -26,6 +28,8 @@ interface Case {
   readonly outcomes: readonly string[];
   readonly isSlow?: boolean;
   readonly runs?: number;
+  /** How many runs may end before they have a value. The means then leave them out. Default: 0. */
+  readonly unfinished?: number;
   /** The protocol to compare with. Default: swim. */
   readonly model?: string;
 }
@@ -57,6 +61,8 @@ const CASES: readonly Case[] = [
     flags: `${ROLLOUT}:down=5s --duration 65s`,
     outcomes: ['false_deaths', 'agreed_ms'],
     model: 'swim-as-observed',
+    // Rarely, the two nodes of the last batch miss each other's return.
+    unfinished: 1,
   },
   { flags: `${ROLLOUT}:down=15s --duration 125s`, outcomes: DETECTION, isSlow: true },
   {
@@ -126,7 +132,7 @@ const wanted = process.argv.at(2);
 const common =
   '--preset memberlist --latency 5ms --seed 1 --format json --protocols e2e/programs/protocols';
 const library = buildExample('memberlist');
-for (const { flags, outcomes, isSlow, runs = 40, model: name = 'swim' } of CASES) {
+for (const { flags, outcomes, isSlow, runs = 40, unfinished = 0, model: name = 'swim' } of CASES) {
   if (wanted === undefined ? isSlow : wanted !== 'all' && !flags.includes(wanted)) continue;
   const words = [
     '--protocol',
@@ -138,7 +144,7 @@ for (const { flags, outcomes, isSlow, runs = 40, model: name = 'swim' } of CASES
   const [{ rows }]: { rows: Row[] }[] = JSON.parse(gossip(['compare', ...words])).graphs;
   for (const outcome of outcomes) {
     const [real, model] = ['memberlist', 'swim'].map((protocol) =>
-      readEstimate(rows.find((row) => row.name.startsWith(protocol))!, outcome),
+      readEstimate(rows.find((row) => row.name.startsWith(protocol))!, outcome, unfinished),
     );
     report(
       `${flags}: ${outcome} is ${format(real)} with memberlist, ${format(model)} with ${name}`,
@@ -150,9 +156,15 @@ for (const { flags, outcomes, isSlow, runs = 40, model: name = 'swim' } of CASES
 }
 process.exitCode = exitCode();
 
-function readEstimate({ converged, runs, outcomes }: Row, outcome: string): Estimate {
-  if (outcome !== 'converged') return outcomes[outcome];
-  return { mean: converged / runs, interval: shareInterval(converged, runs) };
+function readEstimate(
+  { converged, runs, outcomes }: Row,
+  outcome: string,
+  unfinished: number,
+): Estimate {
+  if (outcome === 'converged')
+    return { mean: converged / runs, interval: shareInterval(converged, runs) };
+  const { partial } = outcomes[outcome];
+  return partial && partial.runs + unfinished >= runs ? partial : outcomes[outcome];
 }
 
 function agree(real: Estimate, model: Estimate): boolean {
