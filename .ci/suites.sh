@@ -100,7 +100,7 @@ suite_theory() {
   check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
   check 'timed exchanges without latency have the distribution of the schedule asynchronous' env GOSSIP_RUNS=full node src/engine/events/exchanges.test.ts
   check 'the event engine equals a naive one in thousands of random runs' env GOSSIP_RUNS=full node src/engine/events/naive.test.ts
-  check 'the outcomes of membership equal a count of all pairs' env GOSSIP_RUNS=full node src/engine/events/views.test.ts
+  check 'the outcomes of membership equal a count of all pairs' env GOSSIP_RUNS=full node src/engine/events/membership/views.test.ts
   check "swim's views agree after a thousand random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/swim/swim.test.ts
   check "hyparview's views are symmetric after thousands of random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/hyparview/hyparview.test.ts
   check 'verdicts of random commands hold in other lists and longer runs' env GOSSIP_RUNS=full node src/apps/cli/compare/metamorphic.test.ts

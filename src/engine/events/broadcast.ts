@@ -14,11 +14,11 @@ import {
 import type { Broadcast } from '../../model/time/settings.ts';
 import { createDeliveries } from './deliveries.ts';
 import { createDriver, type Driver, type Workload } from './driver.ts';
+import { createViews } from './membership/views.ts';
 import type { Program } from './node.ts';
 import { findMarkedItems } from './queued-items.ts';
 import { createReads, type ReadContext } from './reads.ts';
 import type { RunContext } from './run-context.ts';
-import { createViews } from './views.ts';
 
 /**
  * Creates the workload of a run and schedules the publication of its items. In a live run, each host passes its own

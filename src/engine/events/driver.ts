@@ -8,6 +8,7 @@ import type { Agreement } from './agreement.ts';
 import type { Deliveries } from './deliveries.ts';
 import { createLateErrors, type LateErrors, locateError } from './handler-errors.ts';
 import type { TimedMeasurements } from './measurements.ts';
+import type { Views } from './membership/views.ts';
 import { createNodeView, type Program } from './node.ts';
 import { createPost, type Post } from './post.ts';
 import { earliest, pop, popDue } from './queue.ts';
@@ -29,7 +30,6 @@ import {
   TIMEOUT,
   UNREACHABLE,
 } from './scheduler.ts';
-import type { Views } from './views.ts';
 
 /** Processes the events of one run. Times are microseconds since the nodes started. */
 export interface Driver extends Pick<Post, 'countSent' | 'backlogBytes'> {

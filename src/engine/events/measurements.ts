@@ -219,7 +219,7 @@ export interface Membership {
    * partial views, it means that the overlay is connected.
    */
   readonly isWhole: boolean;
-  /** Whether running nodes have lost each other at the end, and not just for a moment. See split.ts. */
+  /** Whether running nodes have lost each other at the end, and not just for a moment. See membership/split.ts. */
   readonly isSplit: boolean;
   /** With full views: the longest time for which a node that was up held a peer that was up dead or left. */
   readonly longestExclusion: number;

@@ -13,9 +13,9 @@ import {
 } from '../../model/protocols/timed-protocol.ts';
 import { createDraws } from '../../model/time/network.ts';
 import type { TimedMeasurements } from './measurements.ts';
+import type { Views } from './membership/views.ts';
 import type { Post } from './post.ts';
 import type { RunContext } from './run-context.ts';
-import type { Views } from './views.ts';
 
 /** The protocol that the nodes run, and the methods of `TimedNode` that depend on the workload. */
 export interface Program {

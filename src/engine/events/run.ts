@@ -7,9 +7,9 @@ import type { Instrument } from './driver.ts';
 import { createMemoryProbe } from './engine-memory.ts';
 import { createExchanges } from './exchanges.ts';
 import type { LogEntry, TimedRun, TracedMessage } from './measurements.ts';
+import type { createViews } from './membership/views.ts';
 import { createTracingMeters } from './tracing/meters.ts';
 import { listFaultEvents, type TraceEvent } from './tracing/trace.ts';
-import type { createViews } from './views.ts';
 
 /**
  * Hooks for observing a run. `meters` replaces the factories of the trackers for deliveries, views and agreement. Each

@@ -11,12 +11,12 @@ import { createTimedFaults } from '../../model/time/faults.ts';
 import { createDelay } from '../../model/time/latency.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { createAgreement } from '../events/agreement.ts';
-import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { type createDeliveries, invalidSender } from '../events/deliveries.ts';
 import { createExchanges } from '../events/exchanges.ts';
+import { BELIEFS } from '../events/membership/beliefs.ts';
+import { createViews, watchBeliefs } from '../events/membership/views.ts';
 import type { Hosting } from '../events/run-context.ts';
-import { createViews, watchBeliefs } from '../events/views.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 import { createFactList, FACT, type Lateness, tracedCounters } from './trace.ts';
 

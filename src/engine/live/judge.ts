@@ -9,11 +9,11 @@ import { resolveVariant } from '../../model/protocols/timed-protocol.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import type { Transport } from '../../model/time/network.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
-import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { createMemoryProbe } from '../events/engine-memory.ts';
 import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
 import type { TimedMeasurements, Timekeeping } from '../events/measurements.ts';
+import { BELIEFS } from '../events/membership/beliefs.ts';
 import type { Observer } from '../events/run.ts';
 import { createTrafficMeter } from '../events/traffic.ts';
 import {

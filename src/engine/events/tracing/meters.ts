@@ -1,6 +1,6 @@
 import { createDeliveries } from '../deliveries.ts';
+import { createViews, watchBeliefs } from '../membership/views.ts';
 import type { RunContext } from '../run-context.ts';
-import { createViews, watchBeliefs } from '../views.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Returns the meters of a broadcast run that also report what they record to `onEvent`. */

@@ -11,10 +11,10 @@ import {
   type RecordingSchema,
 } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { createAgreement } from '../../../../engine/events/agreement.ts';
-import { BELIEFS, UNKNOWN } from '../../../../engine/events/beliefs.ts';
 import { createDeliveries } from '../../../../engine/events/deliveries.ts';
+import { BELIEFS, UNKNOWN } from '../../../../engine/events/membership/beliefs.ts';
+import { createViews, watchBeliefs } from '../../../../engine/events/membership/views.ts';
 import type { Observer } from '../../../../engine/events/run.ts';
-import { createViews, watchBeliefs } from '../../../../engine/events/views.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { hasFullViews, isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createTimedFaults, type TimedFaults } from '../../../../model/time/faults.ts';

@@ -2,7 +2,7 @@
  * Decides whether a cluster is split at the end of a run. Under steady loss or churn, some node is always being lost or
  * found, and that alone is no split. Times are microseconds since the nodes started.
  */
-import type { TimedFaults } from '../../model/time/faults.ts';
+import type { TimedFaults } from '../../../model/time/faults.ts';
 import { type Beliefs, createComponents, SUSPECT } from './beliefs.ts';
 
 /** How long a node may take to be found again. It is the interval of memberlist's push-pull, which repairs views. */

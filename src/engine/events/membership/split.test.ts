@@ -1,8 +1,8 @@
 /** How a cluster ends: its exclusions, whether it is split, and whether its faults are over. Times are in seconds. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { clusterOf, cutOff, outage, scripted } from './membership.fixture.ts';
-import { runTraced } from './run.fixture.ts';
+import { clusterOf, cutOff, outage, scripted } from '../membership.fixture.ts';
+import { runTraced } from '../run.fixture.ts';
 
 const run = (script, faults = {}, views = 'full') =>
   runTraced(clusterOf(scripted(script, views), 3, { duration: 100e6, faults }));

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createTimedFaults } from '../../model/time/faults.ts';
-import { naiveMembership } from '../testing/naive-views.ts';
-import { runsOf } from '../theory.fixture.ts';
-import { clusterOf, cutOff, outage, randomFaults, scripted } from './membership.fixture.ts';
-import { runTraced } from './run.fixture.ts';
+import { createTimedFaults } from '../../../model/time/faults.ts';
+import { naiveMembership } from '../../testing/naive-views.ts';
+import { runsOf } from '../../theory.fixture.ts';
+import { clusterOf, cutOff, outage, randomFaults, scripted } from '../membership.fixture.ts';
+import { runTraced } from '../run.fixture.ts';
 
 const simulate = (protocol, nodes, faults = {}, changes = {}) =>
   runTraced(clusterOf(protocol, nodes, { duration: 10e6, faults, ...changes })).membership;

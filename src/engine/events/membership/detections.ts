@@ -1,4 +1,4 @@
-import type { Membership } from './measurements.ts';
+import type { Membership } from '../measurements.ts';
 
 /** The stages of detecting a crash. Reaching a stage implies all earlier stages. */
 export const [FIRST_SUSPECT, FIRST_DEAD, ALL_DEAD] = [0, 1, 2];

@@ -1,4 +1,4 @@
-import type { TimedFaults } from '../../model/time/faults.ts';
+import type { TimedFaults } from '../../../model/time/faults.ts';
 import { type Beliefs, SUSPECT } from './beliefs.ts';
 
 /**

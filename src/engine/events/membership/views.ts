@@ -1,7 +1,9 @@
 /** The views of a membership protocol: what nodes believe about each other, compared with what is true. */
-import { deriveStreamKey, Purpose } from '../../base/random/index.ts';
-import type { Belief } from '../../model/protocols/timed-protocol.ts';
-import { createDraws } from '../../model/time/network.ts';
+import { deriveStreamKey, Purpose } from '../../../base/random/index.ts';
+import type { Belief } from '../../../model/protocols/timed-protocol.ts';
+import { createDraws } from '../../../model/time/network.ts';
+import type { Membership } from '../measurements.ts';
+import type { RunContext } from '../run-context.ts';
 import {
   ALIVE,
   BELIEFS,
@@ -15,9 +17,7 @@ import {
 import { ALL_DEAD, createDetections, FIRST_DEAD, FIRST_SUSPECT } from './detections.ts';
 import { createExclusions } from './exclusions.ts';
 import { createLeaves } from './leaves.ts';
-import type { Membership } from './measurements.ts';
 import { createOutdatedAddresses } from './outdated-addresses.ts';
-import type { RunContext } from './run-context.ts';
 import { areFullViewsSplit, arePartialViewsSplit } from './split.ts';
 
 /**

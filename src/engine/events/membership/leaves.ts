@@ -1,4 +1,4 @@
-import type { Membership } from './measurements.ts';
+import type { Membership } from '../measurements.ts';
 
 /**
  * Measures how the members learn that nodes have left. Times are microseconds since the nodes started. `know`,

@@ -2,9 +2,9 @@
  * Stores what each node believes about its peers during a run. If every node tracks all other nodes (full views), this
  * takes one byte per pair of nodes. If nodes track only some peers (partial views), each node has a map.
  */
-import type { Belief } from '../../model/protocols/timed-protocol.ts';
-import { MAX_FULL_VIEW_NODES } from '../../model/time/settings.ts';
-import type { OverlaySummary } from './measurements.ts';
+import type { Belief } from '../../../model/protocols/timed-protocol.ts';
+import { MAX_FULL_VIEW_NODES } from '../../../model/time/settings.ts';
+import type { OverlaySummary } from '../measurements.ts';
 
 /**
  * The beliefs, indexed by their numeric code. `alive` has the code 0, and a new typed array is filled with zeros. In a
