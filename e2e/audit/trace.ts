@@ -107,8 +107,9 @@ export function findOpenFault({ faults, nodes, end }: Trace, request: Request): 
     const restarted = begun.flatMap((fault) => fault.nodes).length;
     if (kind === 'rollingRestart' && restarted > 0 && restarted < nodes.length) return true;
     const grace = Number(/grace=(\d+)ms/.exec(value)?.[1] ?? DEFAULT_GRACE_MS);
+    // What is due at the very end of a run no longer happens.
     return begun.some(
-      ({ from_ms, until_ms }) => end < (until_ms ?? from_ms + (kind === 'leave' ? grace : 0)),
+      ({ from_ms, until_ms }) => end <= (until_ms ?? from_ms + (kind === 'leave' ? grace : 0)),
     );
   })?.kind;
 }

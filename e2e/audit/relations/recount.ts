@@ -24,6 +24,8 @@ export const recount: Relation = {
     const traced = await client.listRuns(request, { isTraced: true });
     const [run] = traced.runs;
     const trace = readTrace(traced.trace, run);
+    // A node that is due back at the very end may or may not count as up.
+    if (trace.absences.flat().some(({ until }) => until === trace.end)) return false;
     const expected = {
       ...recountFaults(trace, request),
       ...recountViews(trace, request, run),
@@ -56,10 +58,18 @@ function recountViews(trace: Trace, { faults }: Request, run: Run): Outcomes {
   const returns = trace.absences.flat().filter(({ isJoin, until }) => !isJoin && until < trace.end);
   // Between whole and cut, and under faults that repeat, a split depends on causes that a trace does not show.
   const isSplit = views.isCut && faults.every(({ from }) => from !== undefined);
+  // Nor does it show whether a view has the new address of a peer.
+  const isWhole = views.isWhole && !faults.some(({ value }) => value.includes('address=new'));
+  // If a node is declared dead at the instant of its return, the order of the two is open.
+  const isTied = trace.beliefs.some(
+    ({ belief, peer, time_ms }) =>
+      belief === 'dead' && trace.absences[peer].some(({ until }) => until === time_ms),
+  );
+  const perRestart = returns.length === 0 ? null : views.falseDeaths / returns.length;
   return {
     longest_exclusion_ms: views.longestExclusion,
-    false_deaths_per_restart: returns.length === 0 ? null : views.falseDeaths / returns.length,
-    ended_split: views.isWhole || isSplit ? +isSplit : undefined,
+    false_deaths_per_restart: isTied ? undefined : perRestart,
+    ended_split: isWhole || isSplit ? +isSplit : undefined,
   };
 }
 
