@@ -45,7 +45,7 @@ const FLAGS = [
   '--duration',
   '4s',
   '--rolling-restart',
-  '4@1s:batch=2:down=300ms:wait=200ms:leave=true:grace=100ms',
+  '4@1s:batch=2:down=300ms:wait=200ms:leave=true:grace=100ms:stagger=500ms',
   '--loss',
   '0.1@1s-2s',
   '--repetitions',

@@ -284,7 +284,7 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
       .click();
 
     await page
-      .getByRole('img', { name: /^rolling restart. From 30.0 s, node \d+ is away/ })
+      .getByRole('img', { name: /^rolling restart. From 3[01]\.\d s, node \d+ is away/ })
       .waitFor();
     const lanes = await page.locator('.lane > span').allInnerTexts();
     if (`${lanes}` !== 'partition,burst of loss,rolling restart,leave')
