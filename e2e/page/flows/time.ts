@@ -295,6 +295,11 @@ export async function timedFaults(stage: Stage): Promise<string[]> {
       .getByRole('button', { name: /leaving/ })
       .click();
     await page.getByLabel('Arrange nodes').selectOption('disc');
+    // A long list starts collapsed.
+    await page
+      .locator('details', { hasText: 'What happens to it' })
+      .last()
+      .evaluate((list) => list.setAttribute('open', ''));
     await press(page, entry('removed from all views').getByRole('button'));
     await page.getByText(/39 believe that node \d+ has left, 0 consider it dead/).waitFor();
     wrong.push(...(await auditPage(tab, 'time-leave')));
