@@ -106,7 +106,7 @@ test('draws only the kinds of faults that a protocol claims to tolerate', async 
   assert.equal([options.nodes, Object.keys(options.faults).sort()], [3, ['crash', 'partition']]);
   assert.is(violations[0].kind, 'missing');
   const passed = await search(keepsAcked, { faults: ['partition', 'pause'], runs: 100 });
-  assert.equal([passed.runs, passed.violations, passed.args], [103, [], null]);
+  assert.equal([passed.runs, passed.violations, passed.args], [100, [], null]);
 });
 
 test('a correct protocol passes', async () => {

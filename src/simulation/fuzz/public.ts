@@ -47,7 +47,7 @@ export interface FuzzResult {
   /** The kinds of faults that were drawn. */
   readonly faults: readonly FuzzedFault[];
   readonly seed: number;
-  /** How many runs were checked, up to the first violation. The extreme cases count too. */
+  /** How many runs were checked, up to the first violation. An extreme case counts only if it has the violation. */
   readonly runs: number;
   /** How many of them broke the property after the quiet period, but no longer after five times as long. */
   readonly slowRuns: number;

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createTarget } from './fuzz.fixture.ts';
 import { search } from './search.ts';
-import { countMostRuns, runSeries } from './series.ts';
+import { runSeries } from './series.ts';
 
 /** Searches a protocol that passes, and returns the settings of every case that was planned. */
 async function record(runs, settings = {}) {
@@ -28,7 +28,7 @@ async function record(runs, settings = {}) {
     signal: new AbortController().signal,
     startWorker: () => ({ runSeries: (series, onRun) => runSeries(recording, series, onRun) }),
   });
-  assert.equal([tried.failing, tried.runs], [null, countMostRuns(target, runs)]);
+  assert.equal([tried.failing, tried.runs], [null, runs]);
   return {
     tried,
     planned,
@@ -39,7 +39,7 @@ async function record(runs, settings = {}) {
 test('extreme cases come on top of the drawn ones, and are no evidence', async () => {
   const before = await record(18);
   const { tried, planned, extremes } = await record(19);
-  assert.equal([before.tried.runs, tried.runs, tried.most.items], [18, 22, 600]);
+  assert.equal([before.tried.runs, tried.runs, tried.most.items], [18, 19, 600]);
   assert.equal(planned.slice(0, -1), [...before.planned, ...extremes]);
   assert.ok(tried.evidence.runs <= before.tried.evidence.runs + 1);
 });

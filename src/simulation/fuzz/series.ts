@@ -99,12 +99,6 @@ export function addTried(before: Tried, next: Tried): Tried {
   };
 }
 
-/** Returns the most runs of a search that draws this many cases. */
-export function countMostRuns(target: Target, drawnRuns: number): number {
-  const isReached = drawnRuns > EXTREME_SERIES * SERIES_RUNS;
-  return drawnRuns + (isReached ? listExtremes(() => 0, target).length : 0);
-}
-
 /**
  * Runs a series until it finds a violation.
  *
@@ -120,8 +114,8 @@ export async function runSeries(
   const startRandom = () => sequence(deriveKey([...seedWords(seed), index]));
   let tried = NOTHING;
 
-  /** Confirms and counts a trial, and returns whether it has passed. */
-  async function count(trial: Trial): Promise<boolean> {
+  /** Confirms a trial, and returns whether it has passed. If so, it counts as `passedRuns` runs. */
+  async function count(trial: Trial, passedRuns = 1): Promise<boolean> {
     const final = await confirmOrThrow(target, trial, signal);
     const { nodes, faults } = trial.case;
     const most = { nodes, items: Number(trial.settings.items), faults: faults.length };
@@ -131,7 +125,12 @@ export async function runSeries(
       return false;
     }
     const slow = trial.violations.length > 0 ? 1 : 0;
-    tried = addTried(tried, { ...counted, ...weigh(final), slow });
+    tried = addTried(tried, {
+      ...counted,
+      ...weigh(final),
+      slow: passedRuns * slow,
+      runs: passedRuns,
+    });
     onRun(tried);
     return true;
   }
@@ -139,7 +138,8 @@ export async function runSeries(
   for (const extreme of index === EXTREME_SERIES ? listExtremes(startRandom(), target) : []) {
     if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
     const trial = await runCase(target, extreme, { signal });
-    if (trial !== null && !(await count(trial))) return tried;
+    // A search reports no more runs than it was asked for.
+    if (trial !== null && !(await count(trial, 0))) return tried;
   }
 
   const random = startRandom();

@@ -3,7 +3,6 @@ import { FUZZ_DEFAULTS, findViolation } from '../../../analysis/explain/finding.
 import { parseAmount } from '../../../base/schema/units.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../../simulation/fuzz/case.ts';
 import { FUZZ_SETTINGS, type FuzzResult } from '../../../simulation/fuzz/public.ts';
-import { countMostRuns } from '../../../simulation/fuzz/series.ts';
 import { resolveTarget } from '../../../simulation/fuzz/target.ts';
 import { drawSeed } from '../../../simulation/plan/draw-seed.ts';
 import { parseRequest, readTables } from '../../../simulation/requests/index.ts';
@@ -157,7 +156,7 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
   });
   return withInterruption(async (signal) => {
     notice(`searching with --seed ${seed}`);
-    const progress = await createProgress(countMostRuns(target, runs));
+    const progress = await createProgress(runs);
     const result = await findViolation(target, {
       seed,
       runs,
