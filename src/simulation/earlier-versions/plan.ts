@@ -121,7 +121,8 @@ const END_STATE_OUTCOMES: readonly string[] = [
   'queued_at_last',
 ] satisfies OutcomeName[];
 
-function withoutEndState(plan: SimulationPlan): SimulationPlan {
+/** Returns a plan that records none of these. */
+export function withoutEndState(plan: SimulationPlan): SimulationPlan {
   if (plan.timedKind === undefined) return plan;
   const { addedOutcomes: all, ...kind } = plan.timedKind;
   const addedOutcomes = all?.filter((name) => !END_STATE_OUTCOMES.includes(name));

@@ -26,6 +26,7 @@ import { currentRules } from '../plan/rules.ts';
 import { simulationId } from '../plan/simulation-id.ts';
 import { findOwnWork, type OwnWork, type SharedWork, shareWork } from '../requests/shared-work.ts';
 import { simulationFolder } from '../storage/layout.ts';
+import { withoutEndState } from './plan.ts';
 
 type Row = Pick<PlannedSimulation, 'plan'> & Partial<PlannedSimulation>;
 
@@ -86,7 +87,7 @@ function retime<T extends Row>(rows: readonly T[], rollouts: 'staggered' | 'exac
       ...row,
       shared,
       simulation: { ...row.simulation, spec: given },
-      plan: withSpec(plan, { ...plan.spec, items, duration, readInterval }),
+      plan: withoutEndState(withSpec(plan, { ...plan.spec, items, duration, readInterval })),
     };
   });
 }
