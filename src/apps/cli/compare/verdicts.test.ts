@@ -215,6 +215,10 @@ test('a limit that is met says on what in the workload that depends', async () =
   for (const [flags, proviso] of [
     [
       'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require p99_ms<=9s',
+      /^No verdict: queues were still growing .* raise --items/,
+    ],
+    [
+      'flood --item-size 100kB --upload 6Mbit --item-interval 1s --require delivered>=0.5',
       'if you raise --items',
     ],
     [

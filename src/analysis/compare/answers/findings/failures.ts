@@ -63,12 +63,12 @@ export function findFailures(
       : toFailure(rank('residue') ?? rank('reached', isMean ? RIGHT_MEAN : {}))),
     ...toFailure(rank('largest_part')),
     ...toFailure(rank('false_deaths')),
-    ...(samples.some(hasRecoveries)
-      ? toFailure(rank('longest_exclusion_ms'), LONG_EXCLUSION_MS)
-      : []),
     ...(isRollout
       ? findNoticedRestarts(rank('mistaken_leaves'), rank('detected', NOTICED_RESTARTS), worst)
       : [...toFailure(rank('mistaken_leaves')), ...toFailure(rank('detected'))]),
+    ...(samples.some(hasRecoveries)
+      ? toFailure(rank('longest_exclusion_ms'), LONG_EXCLUSION_MS)
+      : []),
     ...(statistic.name === 'agreed_ms' ? [] : findDisagreement(sides)),
     // In a rollout, a node may well be back before all know that it left.
     ...(isRollout ? [] : toFailure(rank('leaves_known'))),
