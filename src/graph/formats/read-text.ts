@@ -1,4 +1,5 @@
 import { type GossipError, inputError } from '../../base/errors/index.ts';
+import { HEAP_VARIABLE, heapLimit, oldSpaceLimit } from '../../base/runtime/memory.ts';
 
 /**
  * Reads the text of a UTF-8 file without its byte order mark.
@@ -29,6 +30,25 @@ export async function readText(
 export function tooLarge(file: string, maxBytes: number): GossipError {
   return inputError(
     `files of this format can have at most ${maxBytes >> 20} MiB; convert a larger graph to an edge list`,
+    { place: file },
+  );
+}
+
+/** The heap that Gossip itself needs, in bytes. */
+const BASE_BYTES = 24 << 20;
+
+/** Returns the heap that the content of a file may take, in bytes. */
+export function availableMemory(): number {
+  const limit = Math.min(oldSpaceLimit(), heapLimit());
+  return Math.max(limit / 4, limit - BASE_BYTES);
+}
+
+/** Throws GossipError `input` if reading a file needs more bytes of heap than there are. V8 would abort the process. */
+export function checkMemory(file: string, bytes: number): void {
+  const available = availableMemory();
+  if (bytes <= available) return;
+  throw inputError(
+    `the file is too large for the ${Math.floor(available / 2 ** 20)} MiB of memory that are available: write it as CSV, or raise --max-old-space-size in ${HEAP_VARIABLE}`,
     { place: file },
   );
 }

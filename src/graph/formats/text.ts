@@ -1,6 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { Collector } from './collector.ts';
-import { joinBytes, tooLarge } from './read-text.ts';
+import { checkMemory, joinBytes, tooLarge } from './read-text.ts';
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
@@ -120,6 +120,8 @@ export async function wholeText(
   let text = '';
   for await (const block of textBlocks(chunks, origin)) {
     if (text.length + block.length > maxLength) throw tooLarge(origin.file, maxLength);
+    // The blocks are copied into one string when the text is first read.
+    if (text !== '') checkMemory(origin.file, 2 * (text.length + block.length));
     text += block;
   }
   return text;

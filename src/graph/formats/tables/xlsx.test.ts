@@ -43,6 +43,27 @@ test('rejects other archives, damaged files, and small files that claim much mem
     assert.match(await messageOf(read(bytes)), message);
 });
 
+test('a sheet that is read in batches keeps its rows, their lines and their width', async () => {
+  const cell = (address: string) => `<c r="${address}"><v>${address.slice(1)}</v></c>`;
+  const rows = [1, 131_072, 131_073, 400_000].map(
+    (row) => `<row r="${row}">${cell(`A${row}`)}${row === 131_073 ? cell(`C${row}`) : ''}</row>`,
+  );
+  const lines = (await read(withRows(rows.join('')))).split('\n');
+  assert.equal(
+    lines.flatMap((line, at) => (line === '' ? [] : `${at + 1}: ${line}`)),
+    ['1: 1,,', '131072: 131072,,', '131073: 131073,,131073', '400000: 400000,,'],
+  );
+});
+
+slow(test)('reads 600,000 rows', async () => {
+  const rows = Array.from({ length: 600_000 }, (_, at) => [at + 1, at >> 1]);
+  const xml = rows.map(
+    ([row, peer]) =>
+      `<row r="${row}"><c r="A${row}"><v>${row}</v></c><c r="B${row}"><v>${peer}</v></c></row>`,
+  );
+  assert.ok((await read(withRows(xml.join('')))) === `${rows.join('\n')}\n`);
+});
+
 slow(test)('rejects a sheet that is too large after decompression', async () => {
   assert.match(await messageOf(read(withRows(' '.repeat(65 << 20)))), 'at most 64 MiB');
 });

@@ -1,11 +1,13 @@
 import { Composer, type Document, Lexer, type LineCounter, Parser, Schema } from 'yaml';
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
-import { heapLimit } from '../../../base/runtime/memory.ts';
+import { availableMemory } from '../read-text.ts';
 
 /** Maximum nesting depth. Gossip's resources have a few levels, and other programs' resources have a few dozen. */
 const MAX_DEPTH = 100;
 /** Memory used per token while a document is parsed, in bytes. */
 const BYTES_PER_TOKEN = 250;
+/** A quoted scalar is one token, but needs more than the two of a plain one. */
+const BYTES_PER_STRING = 650;
 
 /** The only supported directive. Other directives change how scalars are interpreted. */
 const KNOWN_DIRECTIVE = /^%YAML\s+1\.2\s*$/;
@@ -27,7 +29,7 @@ export function* parseDocuments(
   text: string,
   lines: LineCounter,
 ): Generator<Document> {
-  const memory = heapLimit();
+  const memory = availableMemory();
   const parser = new Parser(lines.addNewLine);
   const composer = new Composer({ schema: SCHEMA, stringKeys: true, uniqueKeys: false });
 
@@ -53,9 +55,10 @@ export function* parseDocuments(
   });
 
   lines.addNewLine(0);
-  let left = memory / BYTES_PER_TOKEN;
+  let left = memory;
   for (const word of new Lexer().lex(text)) {
-    if (left-- < 0) {
+    left -= word[0] === '"' || word[0] === "'" ? BYTES_PER_STRING : BYTES_PER_TOKEN;
+    if (left < 0) {
       throw inputError(
         `reading the file needs more than the available ${Math.floor(memory / 2 ** 20)} MiB of memory; write a graph of this size as an edge list`,
         { place: placeAt(parser.offset) },
