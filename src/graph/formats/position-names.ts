@@ -14,11 +14,16 @@ export const LONGITUDE_FIRST = /^(lon|long|lng|longitude)[\W_]*lat(itude)?$/i;
 /** The names of a pair that files write in either order. */
 export const EITHER_FIRST = /^(pos|position|location|geo|gps)$/i;
 
+/** Checks for the name of an attribute that holds both coordinates. */
+export function isPositionName(name: string): boolean {
+  return [LATITUDE_FIRST, LONGITUDE_FIRST, EITHER_FIRST].some((names) => names.test(name));
+}
+
 /**
  * Returns the text of a list that holds a position, or undefined for any other list. The brackets keep [9, 5] from being
  * read as a number with a decimal comma.
  */
 export function formatPosition(name: string, list: readonly unknown[]): string | undefined {
-  const isNamed = [LATITUDE_FIRST, LONGITUDE_FIRST, EITHER_FIRST].some((names) => names.test(name));
-  return isNamed && list.length === 2 && list.every(isNumeric) ? `[${list.join(', ')}]` : undefined;
+  const isPair = list.length === 2 && list.every(isNumeric);
+  return isPair && isPositionName(name) ? `[${list.join(', ')}]` : undefined;
 }

@@ -2,6 +2,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { formatCount, quoted } from '../../base/text/index.ts';
 import { quotedList } from '../formats/lists/columns.ts';
+import { isPositionName } from '../formats/position-names.ts';
 import {
   ambiguousPointWarning,
   type Columns,
@@ -73,7 +74,10 @@ function withDecimalPoints(table: Columns, warn: FileContext['warn']): Columns {
   const isAmount = (cell: string) => /^[-\u2212]?\d+[.,]\d+ ?[a-z/]*$/i.test(cell);
   const isDecimal = (cell: string) =>
     cell.includes(',') && isAmount(cell) && (separator === ';' || !THOUSANDS.test(cell));
-  const cells = columns.flat();
+  // In a column of positions, "10,20" is two coordinates. A "position" between semicolons may also be one number.
+  const hasPairs = ([name]: readonly string[]) =>
+    isPositionName(name) && !(separator === ';' && /^pos/i.test(name));
+  const cells = columns.filter((column) => !hasPairs(column)).flat();
   const withComma = cells.find(isDecimal);
   const withPoint = cells.find(
     (cell) => cell.includes('.') && isAmount(cell) && THOUSANDS.test(cell),
@@ -81,7 +85,10 @@ function withDecimalPoints(table: Columns, warn: FileContext['warn']): Columns {
   if (withPoint && withComma)
     throw inputError(mixedDecimalMarksMessage(withPoint, withComma), { place: file });
   if (withPoint && separator === ';') warn(`${file}: ${ambiguousPointWarning(withPoint)}`);
-  const convert = (cell: string) =>
-    (isDecimal(cell) ? cell.replace(',', '.') : cell).replace(/^\u2212(?=\d)/, '-');
+  const convert = (cell: string, _row: number, column: readonly string[]) =>
+    (isDecimal(cell) && !hasPairs(column) ? cell.replace(',', '.') : cell).replace(
+      /^\u2212(?=\d)/,
+      '-',
+    );
   return { ...table, columns: columns.map((column) => column.map(convert)) };
 }
