@@ -104,7 +104,8 @@ export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string)
   const values = new Float64Array(graph.neighbors.length).fill(Infinity);
   let differing = -1;
   for (let edge = 0; edge < listed.length; edge++) {
-    if (sources[edge] === targets[edge]) continue;
+    // Infinity marks a row that has another metric.
+    if (sources[edge] === targets[edge] || listed[edge] === Infinity) continue;
     const entry = findEdgeEntry(graph, sources[edge], targets[edge]);
     if (differing === -1 && values[entry] !== Infinity && values[entry] !== listed[edge])
       differing = entry;

@@ -1,5 +1,6 @@
 import { type Message, render, type Spelling } from '../base/errors/index.ts';
 import type { LatencyUnit } from './formats/latency-names.ts';
+import type { Agreement } from './formats/qualifiers.ts';
 import type { Reading } from './formats/reading.ts';
 import { type Graph, labelOf } from './graph.ts';
 import {
@@ -105,8 +106,13 @@ export interface GraphSource<Text extends Message = Message> {
   readonly read?: { readonly format: string; readonly details: readonly Text[] };
   /** The titles and comments above an edge list with numeric attributes, which may explain those attributes. */
   readonly title?: string;
-  /** The units of the edge attributes that the file writes as durations, such as "30 ms". */
+  /** The units of the edge attributes that the file writes as durations, such as "30 ms", or with a unit for each edge. */
   readonly cellUnits?: ReadonlyMap<string, CellUnit>;
+  /**
+   * The edge attributes whose latencies the reader has converted, because the edges differ in their metric, or in what is
+   * listed here. The converted values are in the attribute with `LATENCY_PREFIX`, unless they are the same.
+   */
+  readonly converted?: ReadonlyMap<string, Agreement['varying']>;
   /** Warnings that the graph may differ from what the user intended, one sentence each. */
   readonly warnings: readonly Text[];
 }

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { GossipError, inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
+import type { ReaderOptions } from '../../graph/formats/reading.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import { connectionOf, type Manifest } from '../../simulation/manifests/index.ts';
 import { prepareSimulatedGraph } from '../../simulation/networks/index.ts';
@@ -104,11 +105,11 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
    * Only files with the name recorded in the manifest are tried. If just one file was given, it is tried regardless of
    * its name.
    */
-  async function findMisread(wanted: WantedGraph): Promise<Match | null> {
+  async function findMisread(wanted: WantedGraph, given: Reading): Promise<Match | null> {
     const isNamed = (file: string) =>
       files.length === 1 || basename(file) === basename(wanted.file);
     for (const file of files.filter(isNamed)) {
-      for (const reading of earlierReadings(file)) {
+      for (const reading of earlierReadings(file, given)) {
         const graphs = await readResources([file], reading).then(
           (found) => found.graphs,
           (error) => (error instanceof GossipError ? [] : Promise.reject(error)),
@@ -127,12 +128,12 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
       const recorded = ('reading' in wanted && wanted.reading) || {};
       const reading = hasOptions(requested) ? requested : recorded;
       const match = findMatchingGraph(await read(reading), wanted, spec);
-      if (match !== null || hasOptions(requested)) return match;
+      if (match !== null) return match;
       // Try again without the recorded parsing options, because the given file may have a different format than the
       // original file.
-      return 'reading' in wanted
-        ? findMatchingGraph(await read({}), wanted, spec)
-        : findMisread(wanted);
+      const isRecorded = 'reading' in wanted && !hasOptions(requested);
+      const plain = isRecorded ? findMatchingGraph(await read({}), wanted, spec) : null;
+      return plain ?? findMisread(wanted, reading);
     },
     /**
      * Returns all graphs that were read. If every attempt to parse one of the files failed, throws the first error for
@@ -145,8 +146,13 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
   };
 }
 
-/** Returns the parsing options that reproduce how earlier versions of Gossip misread edge lists and adjacency lists. */
-function earlierReadings(file: string): Reading[] {
+/** Returns the parsing options that reproduce how earlier versions of Gossip misread a file. */
+function earlierReadings(file: string, given: Reading): ReaderOptions[] {
+  const lists = hasOptions(given) ? [] : earlierListReadings(file);
+  return [given, ...lists].map((reading) => ({ ...reading, isEarlier: true }));
+}
+
+function earlierListReadings(file: string): Reading[] {
   const missing = ['none'];
   if (/\.adj(list)?(\.gz)?$/i.test(file)) return [{ inputFormat: 'adjlist', missing }];
   if (!/\.(txt|edges|edgelist|el|csv|tsv)(\.gz)?$/i.test(file)) return [];

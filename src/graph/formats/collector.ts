@@ -3,13 +3,21 @@ import { excerpt, quoted } from '../../base/text/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
 import { growArray } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
-import type { CellUnit, GraphSource } from '../source.ts';
+import type { GraphSource } from '../source.ts';
 import { buildUndirected } from './direction.ts';
+import { createEdgeTexts } from './edge-texts.ts';
 import { checkSimilarLabels } from './label.ts';
-import { LATENCY_UNITS, parseLatency, unitInName } from './latency-names.ts';
+import {
+  findLatencyNames,
+  LATENCY_UNITS,
+  namesLatency,
+  parseLatency,
+  unitInName,
+} from './latency-names.ts';
 import { nameFromGraphFile } from './name.ts';
 import { findNumericAttributes } from './numeric-attributes.ts';
-import type { Reading } from './reading.ts';
+import type { ReaderOptions } from './reading.ts';
+import { MAX_COLUMNS } from './tables/cells.ts';
 
 /**
  * Receives the nodes and edges that a reader finds in a file, and builds a graph from them. It handles everything that
@@ -18,7 +26,7 @@ import type { Reading } from './reading.ts';
 export interface Collector {
   /** The name of the file, for messages. */
   readonly file: string;
-  readonly reading: Reading;
+  readonly reading: ReaderOptions;
   node(label: Label): void;
   /**
    * Sets an attribute of a node. If the same attribute is set more than once for a node, as happens in graphs that
@@ -30,11 +38,10 @@ export interface Collector {
   /** Sets a numeric attribute of the last edge added. Only the first 32 distinct attribute names are kept. */
   edgeAttribute(name: string, value: number): void;
   /**
-   * Sets an attribute of the most recently added edge to a duration such as "30 ms". If the attribute's name mentions a
-   * unit, as in `delay_s`, the value is converted to that unit, otherwise to milliseconds. Strings that are not
-   * durations are ignored.
+   * Sets a field of the last edge added that is not a number. A duration such as "30 ms" becomes an attribute, in the
+   * unit that its name mentions, as in `delay_s`, or else in milliseconds. Other texts may qualify the edge's numbers.
    */
-  edgeDuration(name: string, text: string): void;
+  edgeText(name: string, text: string): void;
   /** Adds a warning that the graph may differ from what the user intended. */
   readonly warn: (sentence: Message) => void;
   /**
@@ -72,25 +79,30 @@ interface Column {
 }
 
 /** Creates a collector for one file. */
-export function createCollector(file: string, reading: Reading = {}): Collector {
+export function createCollector(file: string, reading: ReaderOptions = {}): Collector {
   const builder = createGraphBuilder();
   const attributes = new Map<string, Map<string, string>>();
   const columns = new Map<string, Column>();
-  /**
-   * Per attribute: how many of its values were written with a time unit, such as "30 ms". Attributes without such
-   * values are omitted.
-   */
-  const durations = new Map<string, number>();
+  const texts = createEdgeTexts();
+  /** The first value of each field that has a number, but is not among the attributes with it. */
+  const unread = new Map<string, string>();
   const warnings: Message[] = [];
   let arcs: Uint8Array = new Uint8Array(0);
   let count = 0;
 
   const warn = (sentence: Message): void => void warnings.push(msg`${file}: ${sentence}`);
 
+  function leaveOut(name: string, text: string): void {
+    if (!unread.has(name) && unread.size < MAX_COLUMNS) unread.set(name, text);
+  }
+
   function edgeAttribute(name: string, value: number): void {
     let column = columns.get(name);
     if (column === undefined) {
-      if (columns.size === MAX_EDGE_ATTRIBUTES) return;
+      if (columns.size === MAX_EDGE_ATTRIBUTES) {
+        leaveOut(name, `${value}`);
+        return;
+      }
       column = { values: new Float64Array(0), length: 0 };
       columns.set(name, column);
     }
@@ -104,8 +116,8 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
     warn,
     node: builder.addNode,
     nodeAttribute(label, name, text) {
-      const texts = attributes.get(name) ?? new Map<string, string>();
-      attributes.set(name, texts.set(label, texts.has(label) ? '' : text.trim()));
+      const values = attributes.get(name) ?? new Map<string, string>();
+      attributes.set(name, values.set(label, values.has(label) ? '' : text.trim()));
     },
     edge(source, target, isArc = false) {
       builder.addEdge(source, target);
@@ -116,11 +128,15 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
       count++;
     },
     edgeAttribute,
-    edgeDuration(name, text) {
+    edgeText(name, text) {
       const ms = parseLatency(text);
-      if (Number.isNaN(ms)) return;
+      if (Number.isNaN(ms)) {
+        if (!reading.isEarlier) texts.addText(count - 1, name, text.trim());
+        if (/\d/.test(text)) leaveOut(name, text);
+        return;
+      }
       edgeAttribute(name, ms / LATENCY_UNITS[unitInName(name) ?? 'ms']);
-      if (columns.has(name)) durations.set(name, (durations.get(name) ?? 0) + 1);
+      if (columns.has(name)) texts.addDuration(count - 1, name);
     },
     finish(about) {
       const { nodes, sources, targets } = builder.list();
@@ -132,6 +148,9 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         numbers.set(name, column.values.subarray(0, count));
       }
       const weight = chooseWeight(file, numbers, count, about.weight ?? reading.weight);
+      const plainNumbers = new Map(numbers);
+      const { cellUnits, converted, ...said } = texts.apply(numbers, weight);
+      const title = [about.title, said.title].filter(Boolean).join('\n');
       const listed = { sources, targets, attributes: numbers };
       const isArc = arcs.length > 0 ? arcs : null;
       const direction = { isArc, mayBeArcs: about.mayBeArcs, direction: reading.direction, warn };
@@ -140,7 +159,13 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         details.push(...describeWeights(weight, numbers, columns.has(weight)));
       const graph = { ...built.graph, ...nodes };
       about.review?.(graph);
-      zeroWarning(graph, numbers).forEach(warn);
+      [...zeroWarning(graph, plainNumbers), ...said.warnings].forEach(warn);
+      for (const [name, text] of unread) {
+        if (!namesLatency(name) || columns.has(name)) continue;
+        warn(
+          `left out the edge attribute ${quoted(name)}, such as ${quoted(text)}. If it is the latency, write it as in 30 or "30 ms", among the first ${MAX_EDGE_ATTRIBUTES} numbers of an edge.`,
+        );
+      }
       const numericAttributes = findNumericAttributes(graph, attributes);
       return {
         name: nameFromGraphFile(file),
@@ -156,35 +181,13 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         file,
         ...(Object.keys(reading).length > 0 && { reading }),
         read: { format: about.format, details },
-        ...(about.title && numbers.size > 0 && { title: about.title }),
-        ...(durations.size > 0 && { cellUnits: findCellUnits(durations, numbers, weight) }),
+        ...(title && numbers.size > 0 && { title }),
+        ...(cellUnits.size > 0 && { cellUnits }),
+        ...(converted.size > 0 && { converted }),
         warnings: [...warnings, ...checkSimilarLabels(file, graph.labels)],
       };
     },
   };
-}
-
-/**
- * Returns the unit of each attribute that contains durations.
- *
- * @param weight the name that the file uses for the weight attribute
- */
-function findCellUnits(
-  durations: ReadonlyMap<string, number>,
-  numbers: ReadonlyMap<string, Float64Array>,
-  weight: string | undefined,
-): Map<string, CellUnit> {
-  const units = new Map<string, CellUnit>();
-  for (const [name, count] of durations) {
-    const all = numbers.get(name)!.reduce((sum, value) => sum + Number(!Number.isNaN(value)), 0);
-    units.set(name, { unit: unitInName(name) ?? 'ms', hasPlainNumbers: count < all });
-  }
-  if (weight !== undefined) {
-    const ofWeight = units.get(weight);
-    if (ofWeight === undefined) units.delete('weight');
-    else units.set('weight', ofWeight);
-  }
-  return units;
 }
 
 /**
@@ -237,20 +240,20 @@ function describeWeights(
 
 /**
  * Returns a warning if some edges have the value 0, which may mean "no edge", for example in a table that lists every
- * pair of nodes.
+ * pair of nodes. If edges have weights or latencies, a 0 in another attribute such as the jitter says nothing about that.
  */
 function zeroWarning(
   { nodeCount, edgeCount }: Graph,
   numbers: ReadonlyMap<string, Float64Array>,
 ): string[] {
   const isComplete = nodeCount > 3 && 2 * edgeCount === nodeCount * (nodeCount - 1);
-  const [name] =
-    [...numbers].find(
-      ([attribute, values]) =>
-        (isComplete || attribute === 'weight') &&
-        values.includes(0) &&
-        values.some((value) => value > 0),
-    ) ?? [];
+  const all = [...numbers.keys()];
+  const weights = all.filter((name) => name === 'weight');
+  const main = [...weights, ...findLatencyNames(all)];
+  const name = (isComplete ? (main.length > 0 ? main : all) : weights).find((attribute) => {
+    const values = numbers.get(attribute)!;
+    return values.includes(0) && values.some((value) => value > 0);
+  });
   if (name === undefined) return [];
   return [
     `${quoted(name)} is 0 for some edges. If 0 means that there is no edge, remove those edges from the file.`,

@@ -86,7 +86,6 @@ test('rejects invalid files with their line', async () => {
       `graph [ ${nodes} edge [ source 1 target 1 target 2 ] ]`,
       /this edge must have exactly one target/,
     ],
-    [`graph [ ${nodes}\nnode [ id 1 ] ]`, /line 3: duplicate node id "1"/],
     [`graph [ ${nodes}\nnode [ label "a" ] ]`, /line 3: this node must have exactly one id/],
     [`graph [ ${nodes}`, /line 2: invalid GML: the file ends too early/],
     [`graph [ ${nodes} ] ]`, /line 2: invalid GML: \] is unexpected/],

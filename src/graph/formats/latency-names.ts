@@ -13,12 +13,13 @@ const SPELLINGS: readonly (readonly [LatencyUnit, RegExp])[] = [
   ['ns', /^(ns|nsecs?|nanos(ec(ond)?s?)?)$/],
 ];
 
-function findUnit(word: string): LatencyUnit | undefined {
+/** Returns the unit that a lowercase word spells. */
+export function findUnit(word: string): LatencyUnit | undefined {
   return SPELLINGS.find(([, pattern]) => pattern.test(word))?.[0];
 }
 
 /** Converts a string to lowercase words separated by spaces: "avgRTT_ms" becomes "avg rtt ms". */
-function separateWords(text: string): string {
+export function separateWords(text: string): string {
   return text
     .replace(/(?<=[a-z\d])(?=[A-Z])|(?<=RTT)(?=[A-Z][a-z])/g, ' ')
     .toLowerCase()
@@ -89,6 +90,24 @@ export function isOtherMeasure(name: string): boolean {
   const words = separateWords(name);
   const isTime = unitInName(name) !== undefined || (LATENCY.test(words) && isTypical(name));
   return OTHER.test(words) || (COUNT.test(words) && !isTime);
+}
+
+/** Checks for a name such as `rtt` or `latencies`. Unlike `findLatencyNames`, it takes no unit or statistic as a sign. */
+export function namesLatency(name: string): boolean {
+  const words = separateWords(name);
+  const isSummary = [MEAN, MEDIAN, EXTREME].some((pattern) => pattern.test(words));
+  return (
+    /latenc|delay|rtt|round ?trip|\bpings?\b/.test(words) && !isSummary && !isOtherMeasure(name)
+  );
+}
+
+/** Checks whether a text is nothing but a name for the typical latency, such as "rtt_ms" or "one-way", and no prose. */
+export function isPlainLatencyName(text: string): boolean {
+  const words = separateWords(text);
+  const rest = words.replace(/\b(latency|delay|rtt|ping|owd|round ?trip|one ?way)\b/g, '');
+  const isFiller = (word: string) =>
+    /^(|time|avg|average|mean|median)$/.test(word) || findUnit(word);
+  return rest !== words && rest.split(' ').every(isFiller);
 }
 
 function isTypical(name: string): boolean {

@@ -26,7 +26,83 @@ test("reads networkx's JSON with links or edges", async () => {
 
 test('warns about other lists', async () => {
   const { warnings } = await read({ nodes: [{ id: 0 }], links: [], groups: [], hyperedges: [[0]] });
-  assert.match(warnings[0], /skipped "hyperedges": only "links" is read/);
+  assert.is(warnings.length, 1);
+  assert.match(messageKey(warnings[0]), /left out hyperedges, which could list edges/);
+});
+
+test('adds an unlisted node only if the links refer to the others by id', async () => {
+  const read3 = (nodes, ...pairs) =>
+    read({ nodes, links: pairs.map(([source, target]) => ({ source, target })) });
+  const { graph, warnings } = await read3([0, 1, 2], [0, 1], [1, 2], [2, 3]);
+  assert.is(graph.nodeCount, 4);
+  assert.match(messageKey(warnings[0]), /added 1 node .*links\[2]: "3"/);
+  for (const [nodes, ...pairs] of [
+    [
+      [1, 2, 3],
+      [0, 1],
+      [1, 2],
+    ],
+    [
+      [0, 1, 2],
+      [1, 2],
+      [2, 3],
+    ],
+    [
+      ['a', 'b', 'c'],
+      [0, 1],
+      [1, 2],
+      [2, 3],
+    ],
+    [
+      [{}, {}, {}],
+      [0, 1],
+      [1, 2],
+      [2, 3],
+    ],
+    [
+      ['a', 'b'],
+      ['a', 'x'],
+      ['b', 'y'],
+    ],
+  ])
+    assert.match(await messageOf(read3(nodes, ...pairs)), 'no node has this id');
+});
+
+test('nodes of the same name stay apart if the links give positions', async () => {
+  const nodes = [{ name: 'a' }, { name: 'b' }, { name: 'a' }];
+  assert.is(adjacencyText((await read({ nodes, links: [[1, 2]] })).graph), '0,1 2,2');
+});
+
+test('finds ids and ends under other names', async () => {
+  const { graph } = await read({
+    nodes: [{ node_id: 'a' }, { node_id: 'b' }],
+    links: [{ src: 'b', dst: 'a' }],
+  });
+  assert.equal([graph.labels, graph.edgeCount], [['a', 'b'], 1]);
+});
+
+test('warns of a repeated key that matters', async () => {
+  const text = (key: string) => `{"nodes": [1, 2], "links": [], "${key}": [],\n"${key}": []}`;
+  assert.match(messageKey((await read(text('links'))).warnings[0]), 'the key "links" on line 1');
+  assert.equal((await read(text('_comment'))).warnings, []);
+});
+
+test('says nothing of fields that describe the nodes', async () => {
+  const nodes = ['a', 'b'].map((id) => ({
+    id,
+    group: 'a',
+    aliases: [id],
+    pos: [0, 1],
+    links: ['https://a.test'],
+  }));
+  const beside = {
+    colors: { a: 'red', b: 'blue' },
+    seeds: ['a', 'b'],
+    options: { nodes: { shape: 'dot' }, edges: { width: 2 } },
+    units: 'px',
+    duration_ms: 9,
+  };
+  assert.equal((await read({ nodes, links: [['a', 'b']], ...beside })).warnings, []);
 });
 
 test('keeps ids as written', async () => {
@@ -83,10 +159,9 @@ test('rejects other JSON with the field', async () => {
     [{ nodes, links, edges: [] }, /the file has both "links" and "edges"/],
     [{ nodes, edges: [{ source: 'a' }] }, /edges\[0\]\.target: this field is missing/],
     [{ nodes, links: [null] }, /links\[0\]\.source: this field is missing/],
-    [{ nodes: [...nodes, { id: 'a' }], links }, /nodes\[2\]: duplicate node id "a"/],
     [{ nodes: [...nodes, { name: 'a' }], links }, /nodes\[2\]\.id: this field is missing/],
     [{ nodes: [{ id: { a: 1 } }], links }, /nodes\[0\]\.id: it must be a string or an integer/],
-    [{ nodes: ['a', 'b'], links: [] }, /nodes\[0\]: a node must be an object/],
+    [{ nodes: ['a', null], links: [] }, /nodes\[1\]: a node must be an id, or an object/],
     [
       { nodes: [1, 2] },
       /this JSON is neither a graph nor a resource: a graph must have "nodes" and "links"/,

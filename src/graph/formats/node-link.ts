@@ -1,22 +1,33 @@
 import { inputError, msg, type Place, setting } from '../../base/errors/index.ts';
 import { isObject, isRecord, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
-import { quoted } from '../../base/text/index.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
+import { parseJson } from './json-text.ts';
 import { findLatencyNames } from './latency-names.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
+import { findNamedEndpoints } from './lists/names.ts';
 import { isNumeric } from './numeric-attributes.ts';
+import { checkMemory } from './read-text.ts';
 import type { Reading } from './reading.ts';
 import { wholeText } from './text.ts';
+import { addListedNodes } from './trees/irregular.ts';
 import { parseJsonTree } from './trees/json.ts';
+import { ID } from './trees/peers.ts';
 import { collectTree } from './trees/to-graph.ts';
 import { type TreeFile, toValue } from './trees/tree.ts';
-import { describeFile } from './trees/unwrap.ts';
+import {
+  type Account,
+  createAccount,
+  listGraphFixes,
+  mayNamePeers,
+  sampleValue,
+} from './trees/unused.ts';
+import { describeFile, describeUnits } from './trees/unwrap.ts';
 
 const MAX_BYTES = 256 << 20;
-
-/** Matches JSON that may contain numeric ids that `JSON.parse` would round. */
-const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
+/** The heap that a node needs until the graph is built, and each of its fields, in bytes. */
+const NODE_BYTES = 250;
+const FIELD_BYTES = 110;
 
 /** The node and edge lists in a JSON file, and the field names and conventions of the program that wrote it. */
 interface Lists {
@@ -78,15 +89,16 @@ export function parseNodeLink(file: string, text: string, reading?: Reading): Gr
 export function readYamlGraph(tree: TreeFile, reading: Reading): GraphSource | null {
   const into = createCollector(tree.file, reading);
   const about =
-    collectLists(toRecord(toValue(tree.root)), into, describeFile(tree)) ?? collectTree(tree, into);
+    collectLists(toRecord(toValue(tree.root)), into, { comments: tree.comments ?? '' }) ??
+    collectTree(tree, into);
   return about && into.finish({ ...about, format: about.format.replace('JSON', 'YAML') });
 }
 
 function collectJson(text: string, into: Collector): FileMetadata | null {
   const { file } = into;
-  const json = parseJson(file, text);
-  if (json === null || json.apiVersion !== undefined) return null;
-  const about = collectLists(json, into) ?? collectTree(parseJsonTree(file, text), into);
+  const plain = collectPlainJson(text, into);
+  if (plain === 'resource') return null;
+  const about = plain ?? collectTree(parseJsonTree(file, text), into);
   if (about !== null) return about;
   throw inputError(
     'this JSON is neither a graph nor a resource: a graph must have "nodes" and "links", as written by node_link_data in networkx, or edges with a "source" and a "target", or nodes whose "peers" are the ids of other nodes; a resource must have an apiVersion',
@@ -94,12 +106,30 @@ function collectJson(text: string, into: Collector): FileMetadata | null {
   );
 }
 
+/** This is a function of its own so that the plain values are freed before the text is parsed again as a tree. */
+function collectPlainJson(text: string, into: Collector): FileMetadata | 'resource' | null {
+  const parsed = parseJson(into.file, text);
+  if (parsed === null || parsed.json.apiVersion !== undefined) return 'resource';
+  const about = collectLists(parsed.json, into, parsed);
+  if (about !== null) parsed.warnings.forEach(into.warn);
+  return about;
+}
+
 function hasBothLists({ nodes, links, edges }: UnknownRecord): boolean {
   return Array.isArray(nodes) && Array.isArray(links ?? edges);
 }
 
-/** Returns null if the value is in no program's format, even below a wrapping key. */
-function collectLists(root: UnknownRecord, into: Collector, title?: string): FileMetadata | null {
+/**
+ * Returns null if the value is in no program's format, even below a wrapping key.
+ *
+ * @param comments the comments at the top of the file, if it is YAML
+ * @param bytes the heap that the file already takes
+ */
+function collectLists(
+  root: UnknownRecord,
+  into: Collector,
+  { comments, bytes = 0 }: { comments?: string; bytes?: number },
+): FileMetadata | null {
   const { file, reading } = into;
   let json = root;
   let lists = findLists(json, file);
@@ -113,64 +143,60 @@ function collectLists(root: UnknownRecord, into: Collector, title?: string): Fil
     into.warn(
       msg`${setting({ columns: reading.columns })} has no effect: this file is not a table.`,
     );
-  const { isArc, weight } = lists;
-  const skipped = Object.keys(Array.isArray(json) ? {} : json).find(
-    (key) =>
-      /edge|link/i.test(key) &&
-      key !== lists.field &&
-      Array.isArray(json[key]) &&
-      json[key].length > 0,
-  );
-  if (skipped !== undefined)
-    into.warn(`skipped ${quoted(skipped)}: only "${lists.field}" is read.`);
-  const nodes = readNodes(lists, file);
+  const { isArc, weight, ends = ENDS } = lists;
+  const toBytes = (node: unknown) => NODE_BYTES + FIELD_BYTES * Object.keys(toRecord(node)).length;
+  checkMemory(file, lists.nodes?.reduce((sum: number, node) => sum + toBytes(node), bytes) ?? 0);
+  const tree = sampleValue('', root, new Set(findUsedLists(json, lists)));
+  const fields = json === root ? tree : tree.children.find(({ key }) => root[key] === json)!;
+  const isDescribed = comments !== undefined || lists.nodes === undefined;
+  const title = [
+    isDescribed ? describeFile({ file, root: tree, comments }) : '',
+    ...[...new Set([tree, fields])].flatMap(describeUnits),
+  ];
+  const beside = lists.nodes || reading.isEarlier ? [] : fields.children;
+  const nodes = addListedNodes(readNodes(lists, file), beside);
+  const account = createAccount({
+    names: new Set(nodes.map(({ id }) => id)),
+    fields: ends,
+    fixes: listGraphFixes(
+      () => `list them ${lists.field ? `in "${lists.field}"` : 'with the other edges'}`,
+    ),
+  });
+  account.inspect(tree);
+  for (const node of lists.nodes ? nodes : []) inspectFields(node, node.id, account);
+  const edges = readEdges(lists, nodes, file).map((edge) => {
+    inspectFields(edge, edge.source, account);
+    return edge;
+  });
+  const format = collectListed(into, lists.format, nodes, edges);
+  account.warnings().forEach(into.warn);
   const hasWeight =
     weight !== undefined && lists.edges.some((edge) => isNumeric(toRecord(edge)[weight]));
   return {
-    format: collectListed(into, lists.format, nodes, readEdges(lists, nodes, file)),
+    format,
     mayBeArcs: isArc === undefined,
-    title: title ?? (lists.nodes ? undefined : readTitle(json, file)),
+    title: title.filter(Boolean).join('\n'),
     ...(hasWeight && reading.weight === undefined && { weight }),
   };
 }
 
-/** Returns what the fields beside a list of edges say about it, such as its unit. */
-function readTitle(json: UnknownRecord, file: string): string {
-  const fields = JSON.stringify(json, (_, value) => (Array.isArray(value) ? null : value));
-  return describeFile(parseJsonTree(file, fields));
+/** Returns the lists in the file that the nodes and edges come from. */
+function findUsedLists(json: UnknownRecord, { field, nodes }: Lists): unknown[] {
+  const holders = [json, json.result, json.elements].map(toRecord);
+  const inside = holders.flatMap((holder) => [holder[field], nodes && holder.nodes]);
+  return [json, json.elements, ...inside].filter(Array.isArray);
 }
 
-/**
- * Parses JSON. Returns null if the text is not valid JSON but contains "apiVersion", since it is then probably a
- * Kubernetes resource in YAML.
- */
-function parseJson(file: string, text: string): UnknownRecord | null {
-  const parse = (json: string): UnknownRecord =>
-    toRecord(JSON.parse(json, longId.test(json) ? (keepNumber as () => unknown) : undefined));
-  try {
-    try {
-      return parse(text);
-    } catch {
-      // Python writes NaN and Infinity, which are not valid JSON. Retry with null in their place.
-      return parse(
-        text.replace(/"[^"\\]*(?:\\.?[^"\\]*)*"?|NaN|-?Infinity/gs, (word) =>
-          word[0] === '"' ? word : 'null',
-        ),
-      );
-    }
-  } catch (cause) {
-    if (text.includes('apiVersion')) return null;
-    const reason =
-      cause instanceof RangeError
-        ? 'the JSON is nested too deeply'
-        : (cause as Error).message.replace(/\s+/g, ' ');
-    throw inputError(`invalid JSON: ${reason}`, { place: file, cause });
+/** Inspects the fields of a node or an edge that are more than an attribute. */
+function inspectFields(
+  { values, place }: ListedNode | ListedEdge,
+  node: string,
+  account: Account,
+): void {
+  for (const [name, value] of values) {
+    if (isObject(value) || (value !== null && mayNamePeers(name)))
+      account.inspect(sampleValue(name, value), `${place.field}.${name}`, node);
   }
-}
-
-/** Keeps a number as its source text unless it is a safe integer, because `JSON.parse` could change it. */
-function keepNumber(_key: string, value: unknown, { source }: { source: string }): unknown {
-  return typeof value === 'number' && !Number.isSafeInteger(value) ? source : value;
 }
 
 /** Detects which program wrote the JSON, and returns its node and edge lists. */
@@ -181,8 +207,6 @@ function findLists(json: UnknownRecord, file: string): Lists | null {
   const isArc = directed === undefined ? undefined : () => directed;
   const field = json.links === undefined ? 'edges' : 'links';
   const edges = json[field];
-  const inferEndpointFields = (list: unknown) =>
-    has(list, 'from') && !has(list, 'source') ? { ends: ['from', 'to'] as const } : {};
 
   if (
     Array.isArray(nodes) &&
@@ -210,7 +234,7 @@ function findLists(json: UnknownRecord, file: string): Lists | null {
       return {
         format: 'node-link JSON',
         nodes,
-        edges,
+        edges: arePairs(edges) ? edges.map(toEdge) : edges,
         field,
         isArc,
         ...inferEndpointFields(edges),
@@ -277,15 +301,19 @@ function findLists(json: UnknownRecord, file: string): Lists | null {
   const plain = { format: 'JSON list of edges', field: list === edges ? field : '', isArc };
   if ((has(list, 'source') && has(list, 'target')) || (has(list, 'from') && has(list, 'to')))
     return { ...plain, edges: list as unknown[], ...inferEndpointFields(list) };
-  if (Array.isArray(list) && arePairs(list)) {
-    const objects = list.map(([source, target, more]) => ({
-      ...(typeof more === 'object' ? more : { weight: more }),
-      source,
-      target,
-    }));
-    return { ...plain, edges: objects };
-  }
-  return null;
+  return Array.isArray(list) && arePairs(list) ? { ...plain, edges: list.map(toEdge) } : null;
+}
+
+function inferEndpointFields(list: unknown): Pick<Lists, 'ends'> {
+  if (has(list, 'source')) return {};
+  if (has(list, 'from')) return { ends: ['from', 'to'] };
+  const names = Object.keys(toRecord(toRecord(list)[0]));
+  const ends = findNamedEndpoints([{ cells: names }]);
+  return ends === null ? {} : { ends: [names[ends[0]], names[ends[1]]] };
+}
+
+function toEdge([source, target, more]: readonly unknown[]): UnknownRecord {
+  return { ...(typeof more === 'object' ? more : { weight: more }), source, target };
 }
 
 /** Checks whether the first item of a list has a field. */
@@ -326,23 +354,22 @@ function arePairs(rows: readonly unknown[]): rows is unknown[][] {
   return rows.length > 0 && !isSquare && rows.every(isEdge);
 }
 
-/** Reads the nodes. If they have neither an id nor a name, their 0-based positions in the list are their ids. */
-function readNodes(
-  { nodes, edges, field, id, label, ends = ENDS }: Lists,
-  file: string,
-): ListedNode[] {
+/** Reads the nodes. If no field tells them apart, their 0-based positions in the list are their ids. */
+function readNodes(lists: Lists, file: string): ListedNode[] {
+  const { nodes, edges, field, label, ends = ENDS } = lists;
   if (nodes === undefined) {
     const ids = edges.flatMap((edge, index) =>
       ends.map((end) => readId(edge, end, { file, field: `${field}[${index}]` })),
     );
     return Array.from(new Set(ids), (id) => ({ id, values: [], place: { file } }));
   }
-  const key =
-    id ?? ['id', 'name'].find((key) => nodes.some((item) => toRecord(item)[key] !== undefined));
+  const key = lists.id ?? findIdField(nodes, edges, ends);
   return nodes.map((item, index) => {
     const place = { file, field: `nodes[${index}]` };
+    if (typeof item === 'string' || Number.isSafeInteger(item))
+      return { id: String(item), values: [], place };
     if (!isObject(item))
-      throw inputError('a node must be an object, such as {"id": "ann"}', { place });
+      throw inputError('a node must be an id, or an object such as {"id": "ann"}', { place });
     const name = label && (item as UnknownRecord)[label];
     return {
       id: key === undefined ? String(index) : readId(item, key, place),
@@ -352,6 +379,32 @@ function readNodes(
       place,
     };
   });
+}
+
+/** Returns the field that identifies the nodes: `id`, `name`, or else one such as `node_id` that an edge refers to. */
+function findIdField(
+  nodes: readonly unknown[],
+  edges: readonly unknown[],
+  ends: readonly string[],
+): string | undefined {
+  const valuesOf = (key: string) => nodes.map((node) => toRecord(node)[key]);
+  const endsOf = (edge: unknown) => ends.map((end) => toRecord(edge)[end]);
+  const key = ['id', 'name'].find((name) => valuesOf(name).some((id) => id !== undefined));
+  if (key === undefined) {
+    const named = edges
+      .slice(0, 100)
+      .flatMap(endsOf)
+      .filter((id) => typeof id === 'string' && !isNumeric(id));
+    const isNamed = (name: string) =>
+      ID.test(name) && !new Set(valuesOf(name)).isDisjointFrom(new Set(named));
+    return Object.keys(toRecord(nodes[0])).find(isNamed);
+  }
+  const ids = valuesOf(key);
+  // Two nodes with the same name stay two if the edges give positions.
+  const areRepeatedNames =
+    new Set(ids).size < ids.length && ids.every((id) => typeof id === 'string' && !isNumeric(id));
+  const isByPosition = (edge: unknown) => endsOf(edge).every((end) => typeof end === 'number');
+  return areRepeatedNames && edges.length > 0 && edges.every(isByPosition) ? undefined : key;
 }
 
 const ENDS = ['source', 'target'] as const;
@@ -368,7 +421,8 @@ function* readEdges(
 ): Generator<ListedEdge> {
   const { edges, field, ends = ENDS, isArc } = lists;
   const hasPositions =
-    lists.id === undefined && lists.nodes?.every((node) => typeof toRecord(node).id !== 'number');
+    lists.id === undefined &&
+    lists.nodes?.every((node) => typeof (isObject(node) ? node.id : node) !== 'number');
   const ids = new Set(hasPositions ? nodes.map(({ id }) => id) : []);
   const find = (edge: UnknownRecord, end: string, place: Place): string => {
     const id = readId(edge, end, place);
@@ -382,7 +436,8 @@ function* readEdges(
       },
     );
   };
-  const isNested = lists.nodes === undefined && needsFlattening(edges);
+  const areNumbered = nodes.every(({ id }, index) => id === `${index}`);
+  const nested = findNestedFields(lists);
   for (const [index, item] of edges.entries()) {
     const edge = toRecord(item);
     const place = { file, field: `${field}[${index}]` };
@@ -392,24 +447,42 @@ function* readEdges(
       source,
       target,
       isArc: isArc?.(edge) ?? false,
-      values: isNested ? values.flatMap(flattenField) : values,
+      isByPosition:
+        hasPositions &&
+        typeof edge[ends[0]] === 'number' &&
+        (areNumbered || source !== `${edge[ends[0]]}`),
+      values:
+        nested.size > 0
+          ? values.flatMap((pair) => (nested.has(pair[0]) ? flattenField(pair) : [pair]))
+          : values,
       place,
     };
   }
 }
 
-/** Checks whether edges have nested objects, and no plain latency with which the numbers in them would compete. */
-function needsFlattening(edges: readonly unknown[]): boolean {
+/**
+ * Returns the objects on edges whose fields become attributes. None do if they would compete with a plain latency. Beside a
+ * list of nodes only those with a latency do, because exports such as lnd's have more details than a graph has attributes.
+ */
+function findNestedFields({ edges, nodes }: Lists): Set<string> {
   const plainNames = new Set<string>();
-  let hasObjects = false;
+  const nestedNames = new Map<string, Set<string>>();
   for (const item of edges) {
     const edge = toRecord(item);
     for (const name in edge) {
-      if (isRecord(edge[name])) hasObjects = true;
-      else plainNames.add(name);
+      const value = edge[name];
+      if (!isRecord(value)) {
+        plainNames.add(name);
+        continue;
+      }
+      if (!nestedNames.has(name)) nestedNames.set(name, new Set());
+      for (const key in value) nestedNames.get(name)!.add(key);
     }
   }
-  return hasObjects && findLatencyNames([...plainNames]).length === 0;
+  if (findLatencyNames([...plainNames]).length > 0) return new Set();
+  const hasLatency = (name: string) =>
+    findLatencyNames(Array.from(nestedNames.get(name)!, (key) => `${name}.${key}`)).length > 0;
+  return new Set(nestedNames.keys().filter((name) => nodes === undefined || hasLatency(name)));
 }
 
 /** Names the fields of a nested object as the columns of a table are named: "rtt.avg". */

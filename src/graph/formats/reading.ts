@@ -58,3 +58,12 @@ export interface Reading {
    */
   readonly weight?: string | number;
 }
+
+/** The options of a reader. Users cannot set the additional one, and manifests do not record it. */
+export interface ReaderOptions extends Reading {
+  /**
+   * Leaves out the parts of a file that Gossip left out up to commit 39fe323f, such as a single peer or a column of units.
+   * Results that do not store their graph need this to find it again.
+   */
+  readonly isEarlier?: true;
+}

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   collectErrors,
   GossipError,
@@ -8,11 +8,15 @@ import {
   joinErrors,
   MAX_ERRORS,
   type Message,
+  msg,
+  setting,
 } from '../../base/errors/index.ts';
 import { quoted } from '../../base/text/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
+import { namesLatency } from '../../graph/formats/latency-names.ts';
 import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
+import { RESOURCE_FORMAT } from '../../graph/source.ts';
 import { type FileContents, isYaml, readInputFile, unusedReading } from './read-file.ts';
 import type { SimulationSource } from './simulation.ts';
 import type { YamlDocument } from './yaml/yaml.ts';
@@ -38,7 +42,7 @@ export interface NamedBytes {
 
 /**
  * Reads Graph and Simulation resources (YAML, with several documents per file) and graphs in other formats. Each path
- * is a file or a folder. A folder's files are read in name order, without recursion.
+ * is a file or a folder. A folder's files are read in name order, without recursion, and its tables of latencies are skipped.
  *
  * @param reading applies to all graph files, but not to resources
  * @throws GossipError `input` with the file, line and field; the errors of further files are in `others`
@@ -54,8 +58,39 @@ export async function readResources(
     if (errors.length > MAX_ERRORS) break;
   }
   if (errors.length > 0) throw joinErrors(errors);
-  found.warnings.push(...unusedReading(reading, found.graphs));
-  return toResources(found);
+  const tables = findLatencyTables(found.graphs, paths);
+  for (const { file } of tables)
+    found.warnings.push(
+      msg`${file}: skipped, because it looks like a table of latencies. To use it as one, add ${setting({ latency: file })}; to read it as a graph, pass its path instead of the folder`,
+    );
+  const graphs = found.graphs.filter((graph) => !tables.includes(graph));
+  found.warnings.push(...unusedReading(reading, graphs));
+  return toResources({ ...found, graphs });
+}
+
+/**
+ * Returns the graphs from folders that are tables for the other graphs there: their file is named after latencies, and
+ * has a number for nearly every pair. A table may lack a quarter of them.
+ */
+function findLatencyTables(
+  graphs: readonly GraphSource[],
+  paths: readonly string[],
+): GraphSource[] {
+  const given = new Set(paths);
+  const tables = new Set(
+    graphs.filter(
+      ({ file, graph: { nodeCount, edgeCount }, listedEdges, read }) =>
+        !given.has(file) &&
+        read?.format !== RESOURCE_FORMAT &&
+        namesLatency(basename(file)) &&
+        listedEdges !== undefined &&
+        2 * edgeCount >= 0.75 * nodeCount * (nodeCount - 1),
+    ),
+  );
+  const folders = new Set(
+    graphs.filter((graph) => !tables.has(graph)).map(({ file }) => dirname(file)),
+  );
+  return [...tables].filter(({ file }) => folders.has(dirname(file)));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
@@ -123,11 +123,12 @@ test('verifies and repeats results on files that an earlier version misread', ()
   inFolder({}, async (folder) => {
     const results = join(TESTING, 'misread/results');
     const simulations = readdirSync(results);
-    assert.is(simulations.length, 6);
+    assert.is(simulations.length, 14);
     for (const simulation of simulations) {
       const stored = filesBelow(join(results, simulation));
       const [{ file }] = JSON.parse(stored['manifest.json']).graphs;
-      const path = join(TESTING, /^(counts|words)/.test(file) ? 'misread' : 'networks', file);
+      const paths = ['misread', 'networks', 'readers'].map((place) => join(TESTING, place, file));
+      const path = paths.find(existsSync);
       const verified = await gossip('verify', join(results, simulation), path);
       assert.is(verified.stdout, '2 of 2 equal\n', verified.stderr);
       const manifest = join(results, simulation, 'manifest.json');

@@ -3,6 +3,7 @@ import { quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { parseLatency } from '../latency-names.ts';
+import { findQualifier, isUnitName } from '../qualifiers.ts';
 import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
 import {
   filledCount,
@@ -170,7 +171,7 @@ function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
 /**
  * Finds the numeric columns of an edge list, and returns:
  *
- * - `addNumbers`, which adds a row's numeric cells to its edge as attributes
+ * - `addNumbers`, which adds a row's numeric cells to its edge as attributes, with the cells that qualify them
  * - `weight`, the name of the weight column if that column was selected by position, otherwise undefined
  */
 function findNumbers(layout: Layout, into: Collector) {
@@ -183,6 +184,14 @@ function findNumbers(layout: Layout, into: Collector) {
     (column) => !ends.includes(column) && hasNumber(column),
   );
   const attributes = columns.map(columnName);
+  const isQualifier = (name: string, column: number) => {
+    const values = [...new Set(edges.map(({ cells }) => cells[column] ?? ''))];
+    return isUnitName(name) || findQualifier(name, values, { isNamed: false }) !== undefined;
+  };
+  const qualifiers = [...(names?.entries() ?? [])].filter(
+    ([column, name]) =>
+      !ends.includes(column) && !columns.includes(column) && isQualifier(name, column),
+  );
   const pointed = columns.flatMap((column) =>
     edges.map(({ cells }) => cells[column]).filter((cell) => cell?.includes('.')),
   );
@@ -209,8 +218,10 @@ function findNumbers(layout: Layout, into: Collector) {
       for (let at = 0; at < columns.length; at++) {
         const value = numberAt(row, columns[at]);
         into.edgeAttribute(attributes[at], value);
-        if (Number.isNaN(value)) into.edgeDuration(attributes[at], textAt(row, columns[at]));
+        if (Number.isNaN(value)) into.edgeText(attributes[at], textAt(row, columns[at]));
       }
+      for (let at = 0; at < qualifiers.length; at++)
+        into.edgeText(qualifiers[at][1], textAt(row, qualifiers[at][0]));
       if (hasQuotes) return;
       const data = textAt(row, row.count - 1);
       for (let entry = DATA_ENTRY.exec(data); entry !== null; entry = DATA_ENTRY.exec(data))

@@ -42,7 +42,14 @@ export async function readRepetita(sample: Sample, into: Collector): Promise<Fil
     const values = names.map((name, column) => [name, cells[column]] as const);
     const place = { file, line: row.line };
     if (counts.has('edges'))
-      edges.push({ source, target, isArc: false, values: values.slice(3), place });
+      edges.push({
+        source,
+        target,
+        isArc: false,
+        isByPosition: true,
+        values: values.slice(3),
+        place,
+      });
     else {
       nodes.push({ id: `${nodes.length}`, label, values, place });
       hasPositions ||= cells.slice(1).some((cell) => Number(cell) !== 0);

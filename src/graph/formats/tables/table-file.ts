@@ -78,8 +78,10 @@ export async function readTableColumns(
 ): Promise<Columns> {
   const chunks = open(file);
   try {
-    const content = await openContent(chunks, kind, createOrigin(file, warn));
-    return 'root' in content ? convertToColumns(content, kind) : await readColumns(content, kind);
+    const origin = createOrigin(file, warn);
+    const content = await openContent(chunks, kind, origin);
+    if ('root' in content) return convertToColumns(content, kind, origin.warn);
+    return await readColumns(content, kind);
   } finally {
     await chunks.return(undefined);
   }
@@ -139,7 +141,7 @@ async function openText(
 
 /** Presents JSON or YAML as CSV. Errors name the lines of the original. */
 async function openTree(tree: TreeFile, kind: TableKind, origin: Origin): Promise<Table> {
-  const { columns, lines, title } = convertToColumns(tree, kind);
+  const { columns, lines, title } = convertToColumns(tree, kind, origin.warn);
   const quote = (cell: string) =>
     `"${cell
       .trim()
@@ -159,6 +161,7 @@ async function openTree(tree: TreeFile, kind: TableKind, origin: Origin): Promis
     ...table,
     comments: [{ text: title, line: 1 }],
     error: (words, row = 1) => table.error(words, lines[row - 1]),
+    lineOf: (row) => lines[row - 1],
   };
 }
 

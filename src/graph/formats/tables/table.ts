@@ -12,6 +12,8 @@ export interface Table extends Sample, Dialect {
   readonly above: readonly SampleRow[];
   /** Another separator that would also split the rows consistently, if there is one. */
   readonly alternativeSeparator?: string;
+  /** Returns a row's line in the file, if the rows were converted from JSON or YAML. `error` does this itself. */
+  lineOf?(row: number): number;
 }
 
 /**

@@ -1,15 +1,15 @@
 import { inputError } from '../../../base/errors/index.ts';
-import { heapLimit } from '../../../base/runtime/memory.ts';
 import { quoted } from '../../../base/text/index.ts';
-import { createScalar, type Tree, type TreeFile } from './tree.ts';
+import { availableMemory, checkMemory } from '../read-text.ts';
+import { createBranch, createScalar, type Tree, type TreeFile } from './tree.ts';
 
 /** Matches the start of JSON that holds a table, but not a title such as "[ms]". */
 export const JSON_START = /^\s*[[{][ \t]*["[{}\r\n]/;
 
 const MAX_DEPTH = 100;
-/** The memory that each value needs, in bytes, and what a list or an object needs in addition. */
-const VALUE_BYTES = 180;
-const BRANCH_BYTES = 400;
+/** The heap that each value needs until its table or graph is built, in bytes, and what a list or an object needs in addition. */
+const VALUE_BYTES = 170;
+const BRANCH_BYTES = 330;
 /** Python writes NaN and Infinity, which count as null. */
 const LITERAL = /(-?\d[-+.\deE]*|true|false)|null|NaN|-?Infinity/y;
 
@@ -21,7 +21,8 @@ const LITERAL = /(-?\d[-+.\deE]*|true|false)|null|NaN|-?Infinity/y;
 export function parseJsonTree(file: string, text: string): TreeFile {
   let at = 0;
   let line = 1;
-  let bytesLeft = heapLimit() - text.length;
+  const available = availableMemory();
+  let bytes = text.length;
 
   const refuse = (problem: string) => inputError(problem, { place: { file, line } });
 
@@ -63,9 +64,9 @@ export function parseJsonTree(file: string, text: string): TreeFile {
 
   function readBranch(kind: 'list' | 'object', key: string, depth: number): Tree {
     if (depth === MAX_DEPTH) throw refuse(`this is nested more than ${MAX_DEPTH} levels deep`);
-    bytesLeft -= BRANCH_BYTES;
+    bytes += BRANCH_BYTES;
     const children: Tree[] = [];
-    const branch = { kind, key, line, text: '', children };
+    const branch = createBranch(kind, key, line, children);
     const end = kind === 'list' ? ']' : '}';
     while (!skip(end)) {
       if (children.length > 0 && !skip(',')) throw expected(`"," or "${end}"`);
@@ -75,8 +76,8 @@ export function parseJsonTree(file: string, text: string): TreeFile {
   }
 
   function readValue(key: string, depth: number): Tree {
-    bytesLeft -= VALUE_BYTES;
-    if (bytesLeft < 0) throw refuse('the file is too large for the memory: write it as CSV');
+    bytes += VALUE_BYTES;
+    if (bytes > available) checkMemory(file, bytes);
     if (skip('[')) return readBranch('list', key, depth);
     if (skip('{')) return readBranch('object', key, depth);
     if (peek() === '"') return createScalar(key, line, readString());
@@ -89,6 +90,8 @@ export function parseJsonTree(file: string, text: string): TreeFile {
 
   const children: Tree[] = [];
   while (peek() !== undefined) children.push(readValue(`${children.length}`, 0));
-  const all: Tree = { kind: 'list', key: '', line: 1, text: '', children };
-  return { file, root: children.length === 1 ? children[0] : all };
+  return {
+    file,
+    root: children.length === 1 ? children[0] : createBranch('list', '', 1, children),
+  };
 }

@@ -1,7 +1,8 @@
 /** Finds the pairs in a table whose entries list other entries: nodes with their peers, or sites with their latencies. */
 import { findLatencyNames } from '../latency-names.ts';
-import { flattenRecord, MAX_PATH_LENGTH, PEERS } from './records.ts';
-import { isBranch, isNull, keysOf, type Tree } from './tree.ts';
+import { isQualifierName } from '../qualifiers.ts';
+import { type Fields, flattenRecord, MAX_PATH_LENGTH, PEERS } from './records.ts';
+import { copyTree, isBranch, isNull, keysOf, type Tree, use } from './tree.ts';
 import { refersToItself } from './unwrap.ts';
 
 /** One mention of a peer. */
@@ -12,7 +13,8 @@ export interface Link {
   readonly peer: string;
   /** What the file says about the pair: a record, a number, or a list of samples. */
   readonly data: Tree | undefined;
-  readonly line: number;
+  /** The value that names the peer, by its text or by its key. */
+  readonly mention: Tree;
 }
 
 /** The names of a table's entries. */
@@ -26,7 +28,8 @@ interface Ids {
 export interface PeerList extends Ids {
   /** The path of the field; empty if each entry is nothing but its peers, as in a matrix. */
   readonly field: string;
-  readonly links: readonly Link[];
+  /** They are created on demand, because they need as much memory as the file's values. */
+  readonly links: () => IteratorObject<Link>;
 }
 
 /** The value in which an entry lists its peers. */
@@ -37,8 +40,8 @@ interface Listing {
 }
 
 /** Other fields, such as a stake or a port, could equal a peer's number by chance. */
-const ID =
-  /(id|index|idx|number|name|key|label|node|peer|host|addr|address|ip|url|region|site|from|source|src|to|target|dest|dst|destination)$/i;
+export const ID =
+  /(id|index|idx|number|name|key|label|node|peer|host|addr|address|ip|url|region|site|code|from|source|src|to|target|dest|dst|destination)$/i;
 /** Each field that may name an entry is tried with each that may name a peer. */
 const MAX_ID_FIELDS = 8;
 const DIRECTED = /^(in|out)/i;
@@ -61,8 +64,7 @@ export function findPeerLists(table: Tree, idField?: string): PeerList[] {
     // All inbound peers may be missing from the table, while the outbound ones show how peers are named.
     const match = matched[at] ?? (DIRECTED.test(field) && PEERS.test(field) ? model : undefined);
     if (match === undefined) return [];
-    const links = group.flatMap((listing) => listLinks(listing, match.peerField));
-    return [{ ...match.names, field, links }];
+    return [{ ...match.names, field, links: () => listLinks(group, match.peerField) }];
   });
 }
 
@@ -72,8 +74,7 @@ export function listDirectPeers(table: Tree): PeerList {
   const group = table.children.map((peers, entry) => ({ field: '', entry, peers }));
   const hasLists = table.children.some(({ kind }) => kind === 'list');
   const match = hasLists ? matchNames(group, [createCandidate(names)]) : undefined;
-  const links = group.flatMap((listing) => listLinks(listing, match?.peerField ?? ''));
-  return { ...names, field: '', links };
+  return { ...names, field: '', links: () => listLinks(group, match?.peerField ?? '') };
 }
 
 /** A way to name the entries. */
@@ -92,7 +93,10 @@ function listCandidates(table: Tree, requested: string | undefined): Candidate[]
   const { kind, children: entries } = table;
   const named = (requested === undefined ? listIdFields(entries) : [requested])
     .map((idField) =>
-      createCandidate({ idField, ids: entries.map((entry) => textOf(entry, idField)) }),
+      createCandidate({
+        idField,
+        ids: entries.map((entry) => fieldOf(entry, idField)?.text ?? ''),
+      }),
     )
     // A field whose values mostly repeat, such as a region, does not identify the entries.
     .filter(({ known }) => 2 * known.size > entries.length);
@@ -111,19 +115,21 @@ function matchNames(
   group: readonly Listing[],
   candidates: readonly Candidate[],
 ): Match | undefined {
-  const items = group.flatMap(({ peers }) => (peers.kind === 'list' ? peers.children : []));
+  const items = group.flatMap(({ peers }) =>
+    peers.kind === 'list' ? peers.children.filter(isBranch) : [],
+  );
   let best: Match | undefined;
   let maxMatches = 0;
   for (const peerField of ['', ...listIdFields(items)]) {
-    const links = group.flatMap((listing) => listLinks(listing, peerField));
+    const links = () => listLinks(group, peerField);
     for (const { names, known, isByPosition } of candidates) {
       // Numbers that are not all positions count from 1, or are ids.
-      if (isByPosition && (best || links.some(({ peer }) => !known.has(peer)))) continue;
-      const { length } = links.filter(
-        ({ entry, peer }) => known.has(peer) && peer !== names.ids[entry],
-      );
-      if (length <= maxMatches) continue;
-      maxMatches = length;
+      if (isByPosition && (best || links().some(({ peer }) => !known.has(peer)))) continue;
+      const matches = links()
+        .filter(({ entry, peer }) => known.has(peer) && peer !== names.ids[entry])
+        .reduce((count) => count + 1, 0);
+      if (matches <= maxMatches) continue;
+      maxMatches = matches;
       best = { names, peerField };
     }
   }
@@ -140,37 +146,74 @@ function findListings(record: Tree, entry: number, prefix = ''): Listing[] {
   });
 }
 
-function listIdFields(records: readonly Tree[]): string[] {
+/** Returns the fields that may name the records. */
+export function listIdFields(records: readonly Tree[]): string[] {
   const names = new Set(records.flatMap(keysOf));
   return [...names].filter((name) => ID.test(name)).slice(0, MAX_ID_FIELDS);
 }
 
-function textOf({ children }: Tree, field: string): string {
-  return children.find(({ key }) => key === field)?.text ?? '';
+/** Returns a field of a record. */
+export function fieldOf({ children }: Tree, name: string): Tree | undefined {
+  return children.find(({ key }) => key === name);
 }
 
-function listLinks({ entry, peers }: Listing, peerField: string): Link[] {
-  if (peers.kind === 'object')
-    return peers.children.map((data) => ({ entry, peer: data.key, data, line: data.line }));
-  return peers.children
-    .filter((item) => !isNull(item))
-    .map((item) => {
-      const { kind, text, line, children } = item;
-      if (kind === 'scalar') return { entry, peer: text, data: undefined, line };
-      const data = { ...item, children: children.filter(({ key }) => key !== peerField) };
-      return { entry, peer: textOf(item, peerField), data, line };
-    });
+function* listLinks(group: readonly Listing[], peerField: string): Generator<Link> {
+  for (const { entry, peers } of group) {
+    for (const item of peers.children) {
+      if (peers.kind === 'object') {
+        yield { entry, peer: item.key, data: item, mention: item };
+      } else if (isBranch(item)) {
+        const mention = fieldOf(item, peerField) ?? item;
+        const children = item.children.filter(({ key }) => key !== peerField);
+        yield { entry, peer: mention.text, data: copyTree(item, { children }), mention };
+      } else if (!isNull(item)) {
+        yield { entry, peer: item.text, data: undefined, mention: item };
+      }
+    }
+  }
 }
 
-/** Returns the name for the plain numbers in a list of peers: the key above them, if that describes them. */
-export function nameNumbers(table: Tree, { field }: PeerList): string {
-  return findLatencyNames([field || table.key])[0] ?? 'value';
+/** The fields of one sample of a pair. */
+export interface Sample {
+  readonly link: Link;
+  readonly fields: Fields;
 }
 
-/** Returns the cells of each sample that a link has. A plain number gets the given name. */
-export function listSamples({ data }: Link, name: string): Map<string, string>[] {
-  if (data === undefined) return [new Map()];
-  return (data.kind === 'list' ? data.children : [data]).map((sample) =>
-    isBranch(sample) ? flattenRecord(sample) : new Map(isNull(sample) ? [] : [[name, sample.text]]),
-  );
+/**
+ * Yields each sample of each link, and marks the peers as used. A plain number is named after the key above it, if that
+ * describes it or is the `selected` one. A qualifier beside an entry's peers, such as their unit, applies to each of them.
+ */
+export function* listSamples(table: Tree, list: PeerList, selected?: string): Generator<Sample> {
+  const [name = 'value'] =
+    selected === list.field ? [selected] : findLatencyNames([list.field || table.key]);
+  const isShared = ({ key, text }: Tree) =>
+    list.field !== '' && key !== list.idField && text !== '' && isQualifierName(key);
+  let shared = { entry: -1, fields: [] as [string, Tree][] };
+  for (const link of list.links()) {
+    const { entry, data, mention } = link;
+    use(mention);
+    if (entry !== shared.entry) {
+      const record = table.children[entry];
+      use(record);
+      use(fieldOf(record, list.idField) ?? record);
+      shared = {
+        entry,
+        fields: record.children.filter(isShared).map((field) => [field.key, field]),
+      };
+    }
+    if (data === undefined) {
+      yield { link, fields: NO_FIELDS };
+      continue;
+    }
+    for (const sample of data.kind === 'list' ? data.children : [data]) {
+      const own = isBranch(sample)
+        ? flattenRecord(sample)
+        : isNull(sample)
+          ? []
+          : [[name, sample] as const];
+      yield { link, fields: new Map([...shared.fields, ...own]) };
+    }
+  }
 }
+
+const NO_FIELDS: Fields = new Map();

@@ -1,6 +1,6 @@
 /** Turns a record with nested fields into named cells. */
 import { formatPosition, LATITUDE, LONGITUDE } from '../position-names.ts';
-import type { Tree } from './tree.ts';
+import { copyTree, isBranch, type Tree, use } from './tree.ts';
 
 /** Matches the names of the fields in which a node lists its peers. Cardano calls them producers. */
 export const PEERS =
@@ -9,28 +9,34 @@ export const PEERS =
 /** Objects with a longer path are skipped, because the name of each field in them would repeat it. */
 export const MAX_PATH_LENGTH = 64;
 
+/** The fields of a record by name: scalars and lists. */
+export type Fields = ReadonlyMap<string, Tree>;
+
 /**
- * Returns the cells of a record by name. A nested field is named by its path, as in "rtt.avg". A nested coordinate or
- * region keeps its plain name if that is free, because it is found by that name. Peers are left out, as are lists other
- * than positions. A scalar or a list has no cells.
+ * Returns the fields of a record. A nested field is named by its path, as in "rtt.avg". A nested coordinate or region
+ * keeps its plain name if that is free, because it is found by that name. A position becomes a scalar, and objects of
+ * peers are left out. A scalar or a list has no fields.
  */
-export function flattenRecord(record: Tree): Map<string, string> {
-  const cells = new Map<string, string>();
+export function flattenRecord(record: Tree): Map<string, Tree> {
+  const fields = new Map<string, Tree>();
+  const lists = new Map<string, Tree>();
 
   function addFields({ children }: Tree, prefix: string): void {
     if (prefix.length > MAX_PATH_LENGTH) return;
-    const addPlace = (name: string, text: string) =>
-      cells.set(cells.has(name) ? prefix + name : name, text);
+    const addPlace = (name: string, field: Tree) =>
+      fields.set(fields.has(name) ? prefix + name : name, field);
     const isGeoJson = children.some(({ key, text }) => key === 'type' && text === 'Point');
-    for (const { kind, key, text, children: items } of children) {
+    for (const field of children) {
+      const { kind, key } = field;
       if (kind === 'list') {
-        const numbers = items.map((item) => item.text);
+        const numbers = field.children.map((item) => item.text);
         // GeoJSON has the longitude first, and may add an altitude.
-        const position = formatPosition(key, isGeoJson ? numbers.slice(0, 2) : numbers);
-        if (position !== undefined) addPlace(isGeoJson ? 'lon_lat' : key, position);
+        const text = formatPosition(key, isGeoJson ? numbers.slice(0, 2) : numbers);
+        if (text === undefined) lists.set(prefix + key, field);
+        else addPlace(isGeoJson ? 'lon_lat' : key, copyTree(field, { kind: 'scalar', text }));
       } else if (kind === 'scalar') {
-        if (LATITUDE.test(key) || LONGITUDE.test(key) || key === 'region') addPlace(key, text);
-        else cells.set(prefix + key, text);
+        if (LATITUDE.test(key) || LONGITUDE.test(key) || key === 'region') addPlace(key, field);
+        else fields.set(prefix + key, field);
       }
     }
     for (const field of children)
@@ -39,5 +45,13 @@ export function flattenRecord(record: Tree): Map<string, string> {
   }
 
   if (record.kind === 'object') addFields(record, '');
-  return cells;
+  for (const [name, list] of lists) if (!fields.has(name)) fields.set(name, list);
+  return fields;
+}
+
+/** Returns the text of each scalar by name. `read` returns a scalar's text, and by default marks it as used. */
+export function toCells(fields: Fields, read = use): [name: string, text: string][] {
+  return [...fields]
+    .filter(([, field]) => !isBranch(field))
+    .map(([name, field]) => [name, read(field)]);
 }

@@ -1,20 +1,30 @@
 /** Converts JSON and YAML to the cells that the same table would have in CSV. */
 
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
+import { findLatencyNames, isOtherMeasure } from '../latency-names.ts';
 import { quotedList } from '../lists/columns.ts';
+import { findNamedEndpoints } from '../lists/names.ts';
 import { LATITUDE } from '../position-names.ts';
 import { type Columns, isNumber, MAX_COLUMNS } from '../tables/cells.ts';
 import type { HeaderTest } from '../tables/table.ts';
+import { nameMatrixCells, restoreEntries, warnOfStrayRecords } from './irregular.ts';
+import { findPeerLists, listDirectPeers, listSamples, type PeerList } from './peers.ts';
+import { type Fields, flattenRecord, toCells } from './records.ts';
+import { convertLists } from './row-lists.ts';
+import { findSampleField, listItems } from './sample-lists.ts';
 import {
-  findPeerLists,
-  listDirectPeers,
-  listSamples,
-  nameNumbers,
-  type PeerList,
-} from './peers.ts';
-import { flattenRecord } from './records.ts';
-import { isBranch, isNull, keysOf, type Tree, type TreeFile, toValue } from './tree.ts';
+  copyTree,
+  createBranch,
+  createScalar,
+  isBranch,
+  isNull,
+  keysOf,
+  type Tree,
+  type TreeFile,
+  use,
+} from './tree.ts';
+import { createAccount, type Read } from './unused.ts';
 import { describeKey, refersToItself, type Unwrapped, unwrapTable } from './unwrap.ts';
 
 /** What the conversion needs to know about a kind of table. */
@@ -24,12 +34,14 @@ export interface TreeShape {
   /** Matches the keys under which such a table is expected. */
   readonly wrapper: RegExp;
   readonly isHeader: HeaderTest;
+  /** The field of a pair that the user has selected as its latency. */
+  readonly latencyColumn?: string;
 }
 
 /** A row whose cells have names. */
 interface NamedRow {
   readonly line: number;
-  readonly cells: Iterable<readonly [name: string, text: string]>;
+  readonly fields: Fields;
 }
 
 /** Records with different fields need a cell for every field of the others, so a small file can be a huge table. */
@@ -38,46 +50,110 @@ const MAX_CELLS = 2 ** 25;
 /**
  * Returns the table in a file, with the line of each row, and what the file says about the table.
  *
+ * @param warn receives a warning for each part of the file that could belong to the table, but is not in it
  * @throws GossipError `input` with the line if the file has no table or several, or if its rows have different shapes
  */
 export function convertToColumns(
   tree: TreeFile,
   shape: TreeShape,
+  warn: Warn = () => {},
 ): Columns & { readonly title: string } {
   const { file } = tree;
   const unwrapped = unwrapTable(tree, shape.wrapper);
-  const { table, title } = unwrapped;
-  const pairs = shape.rows === 'pairs' ? findPairs(file, table, shape) : undefined;
-  const { columns, lines } = pairs
-    ? alignRows(file, table, listPairs(table, pairs))
-    : convert(file, unwrapped, shape);
+  const whole = { ...unwrapped, table: restoreEntries(unwrapped) };
+  const { columns, lines, field } =
+    shape.rows === 'pairs'
+      ? convertPairs(file, whole, shape, warn)
+      : convertRows(file, whole, shape);
+  if (shape.rows === 'nodes') warnOfStrayRecords(whole.table, warn);
   if (columns.length === 0) throw inputError('the table is empty', { place: file });
-  return {
-    file,
-    columns,
-    lines,
-    separator: ',',
-    title: `${title}\n${describeKey(pairs?.field ?? '')}`,
-  };
+  const account = createAccount(describeRead(columns, shape));
+  account.inspect(tree.root);
+  account.warnings().forEach(warn);
+  const title = `${unwrapped.title}\n${describeKey(field ?? '')}`;
+  return { file, columns, lines, separator: ',', title };
 }
 
-type Cells = Pick<Columns, 'columns' | 'lines'>;
+type Warn = (text: Message) => void;
 
-function convert(file: string, { table, metadata }: Unwrapped, shape: TreeShape): Cells {
+interface Cells extends Pick<Columns, 'columns' | 'lines'> {
+  /** The field in which each entry lists its pairs. */
+  readonly field?: string;
+}
+
+function describeRead(columns: Columns['columns'], { rows, isHeader }: TreeShape): Read {
+  const fields = columns.map(([name]) => name);
+  const ends = rows === 'pairs' ? findNamedEndpoints([{ cells: fields }]) : null;
+  const names = new Set<string>();
+  for (const cells of ends?.map((end) => columns[end]) ?? columns)
+    for (const cell of cells) names.add(cell);
+  names.delete('');
+  const move = () => 'move them into the table';
+  const cell = () => 'write it as in the other rows';
+  if (rows !== 'pairs') {
+    const keyFields = fields.filter((name) => isHeader([{ cells: [name] }]));
+    return { names, fields, keyFields, fixes: { cell, nodes: move } };
+  }
+  const keyFields = fields.filter(
+    (name, at) => columns[at].some(isNumber) && !isOtherMeasure(name),
+  );
+  const fixes = {
+    cell,
+    latencies: () => 'make them the only latencies in the file',
+    pairs: move,
+    nodes: () =>
+      'give each of them latencies, or write their names as the list "columns" beside a matrix',
+    unit: () => msg`use ${setting('latencyUnit')} with s, ms, us or ns, or ${setting('roundTrip')}`,
+  };
+  return { names, fields, keyFields, fixes };
+}
+
+/** Converts a table that has an entry for each row, or for each column. */
+export function convertRows(
+  file: string,
+  unwrapped: Unwrapped,
+  shape: TreeShape,
+  complete = (rows: () => Generator<NamedRow>): Iterable<NamedRow> => rows(),
+): Cells {
+  const { table } = unwrapped;
   const kind = findEntryKind(file, table);
   if (kind === undefined) return { columns: [], lines: [] };
-  if (isByColumn(table, shape)) return alignRows(file, table, listRecords(transpose(table), shape));
-  if (kind === 'object') return alignRows(file, table, listRecords(table, shape));
-  if (kind === 'list' && table.kind === 'list') return convertLists(file, table, metadata);
+  const records = isByColumn(table, shape) ? transpose(table) : kind === 'object' && table;
+  if (records) {
+    const rows = complete(() => listRecords(records, shape));
+    return alignRows(file, table, rows);
+  }
+  if (kind === 'list' && table.kind === 'list')
+    return convertLists(file, unwrapped, shape.rows === 'pairs');
   const { children } = table;
   if (kind === 'scalar' && shape.rows === 'values') {
-    const texts = children.map(({ text }) => text);
+    const texts = children.map(use);
     const columns = table.kind === 'object' ? [keysOf(table), texts] : [texts];
     return { columns, lines: children.map(({ line }) => line) };
   }
   throw inputError(`this is not a table: write ${EXAMPLES[shape.rows]}`, {
     place: { file, line: table.line },
   });
+}
+
+function convertPairs(file: string, unwrapped: Unwrapped, shape: TreeShape, warn: Warn): Cells {
+  const isMatrix = !hasColumnNames(unwrapped.table, shape);
+  const table = isMatrix ? nameMatrixCells(unwrapped.table) : unwrapped.table;
+  /** Gives each sample a row of its own. */
+  function* expand(rows: () => Generator<NamedRow>): Generator<NamedRow> {
+    const records = rows().map(({ fields }) => fields);
+    const name = findSampleField(file, records, shape.latencyColumn, warn) ?? '';
+    for (const row of rows()) {
+      const items = row.fields.has(name) ? listItems(row.fields.get(name)!) : [];
+      if (items.length === 0) yield row;
+      for (const item of items)
+        yield { line: item.line, fields: new Map(row.fields).set(name, item) };
+    }
+  }
+  const pairs = findPairs(file, table, shape);
+  if (pairs === undefined) return convertRows(file, { ...unwrapped, table }, shape, expand);
+  const rows = expand(() => listPairs(table, pairs, shape));
+  return { ...alignRows(file, table, rows), field: pairs.field };
 }
 
 const EXAMPLES: Readonly<Record<TreeShape['rows'], string>> = {
@@ -110,22 +186,33 @@ function findPairs(file: string, table: Tree, shape: TreeShape): PeerList | unde
   const hasNumbers = ({ kind, children }: Tree) =>
     kind === 'object' && children.every((cell) => isNull(cell) || isNumber(cell.text));
   if (table.kind === 'object' && table.children.every(hasNumbers)) return listDirectPeers(table);
-  const lists = findPeerLists(table).filter(({ links }) => links.some(({ data }) => data));
+  const lists = findPeerLists(table).filter(({ links }) => links().some(({ data }) => data));
+  const keys = new Set(table.kind === 'object' ? keysOf(table) : []);
+  // The rows of a matrix differ in form if only some of their cells are records or lists of samples.
+  const isRow = (entry: Tree) => keysOf(entry).some((key) => key !== entry.key && keys.has(key));
+  if (lists.length === 0 && table.children.some(isRow)) return listDirectPeers(table);
   if (lists.length < 2) return lists[0];
+  const { latencyColumn } = shape;
+  const named = findLatencyNames(lists.map(({ field }) => field));
+  const chosen = lists.find(
+    ({ field }) => field === (latencyColumn ?? (named.length === 1 && named[0])),
+  );
+  if (chosen !== undefined) return chosen;
   throw inputError(
-    `the pairs could be in any of the fields ${quotedList(lists.map(({ field }) => field))}: keep only one of them in the file`,
+    msg`the pairs could be in any of the fields ${quotedList(lists.map(({ field }) => field))}: name one with ${setting('latencyColumn')}`,
     { place: file },
   );
 }
 
-function* listPairs(table: Tree, list: PeerList): Generator<NamedRow> {
-  const name = nameNumbers(table, list);
-  for (const link of list.links) {
-    const ends = Object.entries({ from: list.ids[link.entry], to: link.peer });
-    for (const cells of listSamples(link, name)) {
-      for (const [end] of ends) cells.delete(end);
-      yield { line: link.line, cells: [...ends, ...cells] };
-    }
+function* listPairs(table: Tree, list: PeerList, shape: TreeShape): Generator<NamedRow> {
+  for (const { link, fields } of listSamples(table, list, shape.latencyColumn)) {
+    const { line } = link.mention;
+    const ends = [
+      ['from', createScalar('from', line, list.ids[link.entry])],
+      ['to', createScalar('to', line, link.peer)],
+    ] as const;
+    // The ends are the first columns, and replace any fields of the same name.
+    yield { line, fields: new Map([...ends, ...fields, ...ends]) };
   }
 }
 
@@ -133,9 +220,10 @@ function* listRecords(table: Tree, shape: TreeShape): Generator<NamedRow> {
   const isKeyed = table.kind === 'object' && (shape.rows === 'nodes' || shape.rows === 'values');
   for (const record of table.children) {
     const { key, line } = record;
-    const cells = flattenRecord(record);
-    if (isKeyed) yield { line, cells: [['node', key], ...cells] };
-    else if (isBranch(record)) yield { line, cells };
+    const fields = flattenRecord(record);
+    const node = copyTree(record, { kind: 'scalar', text: key });
+    if (isKeyed) yield { line, fields: new Map([['node', node], ...fields]) };
+    else if (isBranch(record)) yield { line, fields };
   }
 }
 
@@ -153,31 +241,28 @@ function isByColumn(table: Tree, shape: TreeShape): boolean {
 
 function transpose(table: Tree): Tree {
   const cells = table.children.flatMap(({ key, children }) =>
-    children.map((cell) => ({ row: cell.key, field: { ...cell, key } })),
+    children.map((cell) => ({ row: cell.key, field: copyTree(cell, { key }) })),
   );
   const children = Array.from(
     Map.groupBy(cells, ({ row }) => row),
     ([key, row]): Tree => {
       const fields = row.map(({ field }) => field);
-      return { kind: 'object', key, line: fields[0].line, text: '', children: fields };
+      return createBranch('object', key, fields[0].line, fields);
     },
   );
   // Row numbers are not the names of nodes.
-  return {
-    ...table,
-    kind: children.every(({ key }) => isNumber(key)) ? 'list' : 'object',
-    children,
-  };
+  const kind = children.every(({ key }) => isNumber(key)) ? 'list' : 'object';
+  return copyTree(table, { kind, children });
 }
 
 /** Puts cells with the same name into one column, below that name. */
 function alignRows(file: string, table: Tree, rows: Iterable<NamedRow>): Cells {
   const columns = new Map<string, string[]>();
   const lines = [table.line];
-  for (const { line, cells } of rows) {
+  for (const { line, fields } of rows) {
     for (const column of columns.values()) column.push('');
     lines.push(line);
-    for (const [name, text] of cells) {
+    for (const [name, text] of toCells(fields)) {
       if (!columns.has(name))
         columns.set(
           name,
@@ -197,33 +282,4 @@ function alignRows(file: string, table: Tree, rows: Iterable<NamedRow>): Cells {
       { place: { file, line } },
     );
   }
-}
-
-/** Converts a list of rows. A list of names beside it is its header, as in {"names": […], "ms": [[…], …]}. */
-function convertLists(file: string, table: Tree, metadata: readonly Tree[]): Cells {
-  const [{ children: first }] = table.children;
-  const headers = metadata.filter(
-    ({ kind, children }) =>
-      kind === 'list' &&
-      children.length === first.length &&
-      children.every(({ text }) => text !== '' && !isNumber(text)),
-  );
-  if (new Set(headers.map((header) => String(toValue(header)))).size > 1) {
-    throw inputError(
-      `the names could be in any of the lists ${quotedList(headers.map(({ key }) => key))}: call the names of the columns "columns", and those of the rows "index"`,
-      { place: { file, line: headers[0].line } },
-    );
-  }
-  const rows = [...headers.slice(0, 1), ...table.children];
-  const uneven = rows.find(({ children }) => children.length !== first.length);
-  if (uneven !== undefined) {
-    throw inputError(
-      `this list has the length ${uneven.children.length}, but the first has ${first.length}: each list must be a row of the table, with null for each missing value`,
-      { place: { file, line: uneven.line } },
-    );
-  }
-  return {
-    columns: first.map((_, column) => rows.map(({ children }) => children[column].text)),
-    lines: rows.map(({ line }) => line),
-  };
 }

@@ -76,6 +76,20 @@ test('asks before it reads another field as the peers', async () => {
   assert.is(await listEdges(nodes, { columns: JSON.parse(advice.replaceAll("'", '"')) }), 'pq');
 });
 
+test('names another field of peers, with the option that reads it', async () => {
+  const nodes = [{ name: 'p', peers: ['q'], dht: ['r'] }, { name: 'q' }, { name: 'r' }];
+  const { warnings } = await readGraph(JSON.stringify(nodes));
+  const [, advice] = /left out \[0]\.dht \(line 1\).*columns: (\[.*])/.exec(warnings.join())!;
+  assert.is(await listEdges(nodes, { columns: JSON.parse(advice.replaceAll("'", '"')) }), 'pq pr');
+  const chosen = await readGraph(JSON.stringify(nodes), 'g.json', { columns: ['name', 'peers'] });
+  assert.equal(chosen.warnings, []);
+});
+
+test('a YAML anchor is used if its alias is', async () => {
+  const text = 'common_peers: &peers [q, r]\nnodes:\n  p: {peers: *peers}\n  q:\n  r:\n';
+  assert.equal((await readGraph(text, 'g.yaml')).warnings, []);
+});
+
 test('a table of nodes is not a graph', async () => {
   const nodes = { p: { lat: 1, lon: 2 }, q: { lat: 3, lon: 4 } };
   assert.match(await listEdges(nodes).catch(String), 'neither a graph');

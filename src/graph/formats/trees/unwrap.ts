@@ -1,15 +1,18 @@
 /** Finds the table in a JSON or YAML file, which may wrap it in a key and put metadata beside it. */
 
 import { inputError } from '../../../base/errors/index.ts';
-import { findLatencyNames, unitInName } from '../latency-names.ts';
+import { findLatencyNames, roundTripMentions, unitInName, unitsInText } from '../latency-names.ts';
 import { quotedList } from '../lists/columns.ts';
-import { isBranch, isNull, keysOf, type Tree, type TreeFile } from './tree.ts';
+import { isUnitName } from '../qualifiers.ts';
+import { copyTree, isBranch, isNull, keysOf, type Tree, type TreeFile, use } from './tree.ts';
 
 /** The part of a file that holds a table. */
 export interface Unwrapped {
   readonly table: Tree;
   /** The fields around the table. */
   readonly metadata: readonly Tree[];
+  /** The entries of the table's own object that look like metadata, such as `unit`. */
+  readonly skipped: readonly Tree[];
   /** What the file says about the table, such as its unit. */
   readonly title: string;
 }
@@ -17,7 +20,8 @@ export interface Unwrapped {
 const DATA = /^(data|results?|items|rows|records|response)$/i;
 const METADATA = /^_?(meta|metadata|info|defaults)$/i;
 const DESCRIPTION = /^(title|description|_?comment|notes?|metric|measurement|type)$/i;
-const UNIT = /^(latency|rtt|delay|time)?[ _-]?units?$/i;
+/** Matches the fields in which networkx and graphology keep the attributes of a whole graph. */
+const GRAPH_ATTRIBUTES = /^(graph|attributes)$/;
 
 /**
  * Returns the table of a file.
@@ -42,17 +46,27 @@ export function unwrapTable({ file, root, comments = '' }: TreeFile, wrapper: Re
     titles.push(describeKey(table.key));
     found = findTables(table, wrapper, DATA.test(table.key));
   }
-  if (table.kind === 'object' && table.children.some(isBranch)) {
-    metadata = metadata.concat(table.children.filter(isMetadata));
-    table = { ...table, children: table.children.filter((field) => !isMetadata(field)) };
+  const hasRecords = table.kind === 'object' && table.children.some(isBranch);
+  const skipped = hasRecords ? table.children.filter(isMetadata) : [];
+  if (skipped.length > 0) {
+    metadata = metadata.concat(skipped);
+    table = copyTree(table, { children: table.children.filter((field) => !isMetadata(field)) });
   }
   const title = titles.concat(metadata.flatMap(describe)).join('\n');
-  return { table: applyAxes(table, metadata), metadata, title };
+  return { table: applyAxes(table, metadata), metadata, skipped, title };
 }
 
 /** Returns what the comments and the top-level fields of a file say about its numbers. */
 export function describeFile({ root, comments = '' }: TreeFile): string {
   return [comments, ...root.children.flatMap(describe)].join('\n');
+}
+
+/** Returns the units that the fields of a graph state. Its other texts are about the graph, not about its latencies. */
+export function describeUnits({ children }: Tree): string[] {
+  return children.flatMap((field) => {
+    if (METADATA.test(field.key) || GRAPH_ATTRIBUTES.test(field.key)) return describeUnits(field);
+    return isUnitName(field.key) ? describe(field) : [];
+  });
 }
 
 /** Returns the title for the numbers under a key. A unit in a name such as "rtt_us" would not be found in prose. */
@@ -68,30 +82,32 @@ function applyAxes(table: Tree, metadata: readonly Tree[]): Tree {
     // By default, pandas numbers both axes.
     return names?.some((name, at) => name !== `${at}`) && !names.includes('') ? names : [];
   });
-  function withNames(list: Tree, names: readonly string[]): Tree {
-    if (list.kind !== 'list' || list.children.length !== names.length) return list;
-    const children = list.children.map((item, at) => ({ ...item, key: names[at] }));
-    return { ...list, kind: 'object', children };
-  }
   if (index.length + columns.length === 0) return table;
-  return withNames(
-    { ...table, children: table.children.map((row) => withNames(row, columns)) },
-    index,
-  );
+  const children = table.children.map((row) => nameItems(row, columns));
+  return nameItems(copyTree(table, { children }), index);
+}
+
+/** Turns a list into an object, if there is a name for each of its items. */
+export function nameItems(list: Tree, names: readonly string[]): Tree {
+  if (list.kind !== 'list' || list.children.length !== names.length) return list;
+  const children = list.children.map((item, at) => copyTree(item, { key: names[at] }));
+  return copyTree(list, { kind: 'object', children });
 }
 
 /** Checks whether a field among the records of an object is not itself a record. */
 function isMetadata(field: Tree): boolean {
   if (isBranch(field)) return /^(_meta|_?metadata)$/i.test(field.key);
-  return UNIT.test(field.key) || DESCRIPTION.test(field.key);
+  return isUnitName(field.key) || DESCRIPTION.test(field.key);
 }
 
 /** Leaves out other fields, because a URL or "rtt": false would read as a mention of round trips. */
-function describe({ key, text, children }: Tree): string[] {
+function describe(field: Tree): string[] {
+  const { key, text, children } = field;
   if (METADATA.test(key)) return children.flatMap(describe);
-  if (UNIT.test(key)) return [`unit: ${text}`];
-  if (DESCRIPTION.test(key)) return [text];
-  return text === 'true' ? [key] : [];
+  const isFlag = text === 'true' && !DESCRIPTION.test(key);
+  const line = isUnitName(key) ? `unit: ${text}` : isFlag ? key : DESCRIPTION.test(key) ? text : '';
+  if (unitsInText(line).length + roundTripMentions(line).length > 0) use(field);
+  return line === '' ? [] : [line];
 }
 
 /**

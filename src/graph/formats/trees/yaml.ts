@@ -1,6 +1,6 @@
 import { type Document, isMap, isNode, isScalar, isSeq, LineCounter } from 'yaml';
 import { inputError } from '../../../base/errors/index.ts';
-import { createScalar, type Tree, type TreeFile } from './tree.ts';
+import { copyTree, createBranch, createScalar, type Tree, type TreeFile } from './tree.ts';
 import { parseDocuments } from './yaml-documents.ts';
 import { checkNodes } from './yaml-nodes.ts';
 
@@ -33,15 +33,26 @@ export function convertDocument(
 ): TreeFile {
   const offsetOf = (node: unknown) => (isNode(node) && node.range?.[0]) || 0;
 
+  const anchors = new Map<string, Tree>();
+
+  /** An alias shares the values of its anchor, so that these count as used if it is. */
   function convert(node: unknown, key: string, start: unknown = node): Tree {
     const { line } = lines.linePos(offsetOf(start));
+    const anchor = isNode(node) ? node.anchor : undefined;
+    if (anchor === undefined) return convertNode(node, key, line);
+    if (text[offsetOf(node)] !== '*' || !anchors.has(anchor))
+      anchors.set(anchor, convertNode(node, key, line));
+    return copyTree(anchors.get(anchor)!, { key, line });
+  }
+
+  function convertNode(node: unknown, key: string, line: number): Tree {
     if (isSeq(node)) {
       const children = node.items.map((item, index) => convert(item, `${index}`));
-      return { kind: 'list', key, line, text: '', children };
+      return createBranch('list', key, line, children);
     }
     if (isMap(node)) {
       const fields = node.items.map((pair) => convert(pair.value, String(pair.key), pair.key));
-      return { kind: 'object', key, line, text: '', children: mergeFields(fields) };
+      return createBranch('object', key, line, mergeFields(fields));
     }
     const hasValue = isScalar(node) && node.value !== null && !Number.isNaN(node.value);
     // Keep the spelling, because 007 and 0x1f may be names.

@@ -121,7 +121,6 @@ test('rejects incomplete nodes and edges', async () => {
   const node = (attributes: string) =>
     `${head}\n<graph><nodes>\n<node${attributes}/></nodes></graph></gexf>`;
   assert.match(await refused(node('')), /line 4: this <node> has no attribute "id"/);
-  assert.match(await refused(node(' id="5"/><node id="5"')), /line 4: duplicate node id "5"/);
   assert.match(
     await refused(node(' id="&#10;"')),
     /line 4: the label "\\n" has control characters/,

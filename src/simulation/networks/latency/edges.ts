@@ -7,6 +7,7 @@ import { inputError, type Message, msg, setting } from '../../../base/errors/ind
 import { quoted } from '../../../base/text/index.ts';
 import {
   findLatencyNames,
+  isOtherMeasure,
   roundTripMentions,
   suggestLatencyName,
   unitInName,
@@ -57,7 +58,10 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
   const named = parseForm(spec).argument ?? WEIGHTS.find((name) => names.includes(name));
   const found = named === undefined ? findLatencyNames(names) : [named];
   // A stored graph marks the attribute that was chosen, which today's rules may no longer choose.
-  const stored = names.find((name) => source.listedEdges!.attributes.has(LATENCY_PREFIX + name));
+  const stored = names.find(
+    (name) =>
+      source.listedEdges!.attributes.has(LATENCY_PREFIX + name) && !source.converted?.has(name),
+  );
   if (found.length < 2) return found[0] ?? stored ?? WEIGHTS[0];
   throw graphError(
     source.file,
@@ -127,7 +131,15 @@ function findEdgeMeaning(
       msg`${file}: ${setting('latencyUnit')} has no effect: every value of ${quoted(name)} is written with its own unit`,
     );
   const warn = (text: Message) => warnings.push(text);
-  const meaning = findMeaning({ file, name, title }, { ...given, latencyUnit }, warn);
+  const isHalved = source.converted?.get(attribute)?.includes('roundTrip');
+  if (isHalved && given.roundTrip !== undefined)
+    throw graphError(
+      file,
+      msg`the edges state which of their latencies are round trips, and only those are halved: omit ${setting('roundTrip')}`,
+      FIELD,
+    );
+  const roundTrip = isHalved ? false : given.roundTrip;
+  const meaning = findMeaning({ file, name, title }, { roundTrip, latencyUnit }, warn);
   if (cells === undefined || cells.unit === (meaning.latencyUnit ?? 'ms')) return meaning;
   throw graphError(
     file,
@@ -153,7 +165,8 @@ export function withStatedMeaning(
   const name = findEdgeAttribute(planned, source);
   const ofResource = findMeaning({ file: source.file, name }, spec, () => {});
   if (oneWayFactor(ofResource) === oneWayFactor(planned)) return spec;
-  return { ...spec, roundTrip: planned.roundTrip, latencyUnit: planned.latencyUnit };
+  const roundTrip = planned.roundTrip ?? (ofResource.roundTrip ? false : undefined);
+  return { ...spec, roundTrip, latencyUnit: planned.latencyUnit };
 }
 
 /**
@@ -208,8 +221,9 @@ export function edgeLatency(
   };
   const range = delayRange(delays);
   // Weights are not necessarily times, so their size suggests neither round trips nor seconds.
-  if (original !== 'weight') warnings.push(...listDoubts(file, meaning, delays));
-  const summary = msg`latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning)}`;
+  const varying = source.converted?.get(name);
+  if (original !== 'weight') warnings.push(...listDoubts(file, meaning, delays, varying));
+  const summary = msg`latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, varying)}`;
   return { latency: { kind: 'edges', delays }, summary, range: describeRange(range) };
 }
 
@@ -227,6 +241,29 @@ function suggestOtherAttributes(source: GraphSource): Message {
   return likely === undefined
     ? msg`${has}: ${names.length > 1 ? msg`if one of them is the latency, name it as in ${settingFor('NAME')}; otherwise, ` : ''}add latencies to the graph file, or use another latency, such as ${setting({ latency: '10ms..150ms' })}`
     : msg`${has}: if ${quoted(likely)} is the latency, use ${settingFor(likely)}`;
+}
+
+/**
+ * Returns a warning if the edges of a graph have latencies, for a timed simulation that does not use them.
+ *
+ * @param canUse whether the simulation could use them
+ */
+export function warnOfUnusedLatencies(source: GraphSource, canUse: boolean): Message[] {
+  const { title = '', cellUnits } = source;
+  const names = listNumericAttributes(source);
+  const plain = WEIGHTS.find((name) => names.includes(name));
+  const isDescribed = unitsInText(title).length + roundTripMentions(title).length > 0;
+  const isTime = (name: string) =>
+    !isOtherMeasure(name) && (cellUnits?.has(name) || (isDescribed && name === plain));
+  const named = findLatencyNames(names);
+  const [name] = named.length > 0 ? named : names.filter(isTime);
+  if (name === undefined) return [];
+  const isDefault =
+    plain === undefined ? named.length === 1 : findOriginalName(source, plain) === name;
+  const fix = canUse
+    ? msg`To use them, set ${isDefault ? setting({ latency: 'edges' }) : settingFor(name)}`
+    : msg`With this protocol, ${setting({ latency: 'edges' })} needs an edge between every two nodes`;
+  return [msg`${source.name}: the latencies on its edges (${quoted(name)}) are not used. ${fix}.`];
 }
 
 /** Returns warnings about unused edge attributes that users may expect to have an effect. */

@@ -15,7 +15,7 @@ import type { SimulationSource } from '../../requests/simulation.ts';
 import type { SimulatedGraph } from '../connected-graph.ts';
 import { refuseAddedEdges } from '../edge-attributes.ts';
 import { distanceLatency, listCoordinateAttributes } from './coordinates.ts';
-import { edgeLatency, findEdgeAttribute, withEdgeMeaning } from './edges.ts';
+import { edgeLatency, findEdgeAttribute, warnOfUnusedLatencies, withEdgeMeaning } from './edges.ts';
 import { parseForm, parseRange } from './form.ts';
 import { findPlacement, regionLatency, withRegions } from './regions.ts';
 
@@ -85,7 +85,8 @@ export function planLatency(
   const { latency = '', regions } = spec;
   const { kind } = parseForm(spec);
   const pairs = (source.graph.nodeCount * (source.graph.nodeCount - 1)) / 2;
-  if (kind === 'edges' && needsAllPairs && edgeCountOf(source) < pairs) {
+  const lacksPairs = needsAllPairs && edgeCountOf(source) < pairs;
+  if (kind === 'edges' && lacksPairs) {
     throw inputError(
       msg`${setting({ latency })} gives only ${source.graph.edgeCount} of the ${pairs} pairs of nodes in ${source.name} a latency, but the nodes of ${spec.protocol!} find their peers themselves: list every pair, or use a latency such as ${setting({ latency: '10ms..150ms' })} or ${setting({ latency: 'regions' })}`,
       { field: 'spec.latency' },
@@ -95,6 +96,7 @@ export function planLatency(
     refuseAddedEdges(simulated, msg`${setting({ latency })} needs a latency on each edge`);
     return edgeLatency(spec, source, warnings);
   }
+  warnings.push(...warnOfUnusedLatencies(source, !lacksPairs));
   if (kind === 'distance')
     return { latency: distanceLatency(source, spec.nodes === undefined, warnings) };
   if (kind === 'regions' && regions !== undefined) return regionLatency(source, regions);

@@ -23,6 +23,8 @@ export interface PairLayout {
   readonly from: number;
   readonly to: number;
   readonly latency: number;
+  /** The metric that the user has selected, in a table that has a row for each metric. */
+  readonly metric?: string;
 }
 
 /** A table with a row for each sending site and a column for each receiving site. */
@@ -41,7 +43,8 @@ const TO = /^(to(?![a-z])|toregion|target|dest|dst|receiv)/i;
 /** Matches the placeholders that tables use for a missing latency, including the -1 of some data sets. */
 export const NO_LATENCY = /^(|[-–—]+|-1(\.0*)?|#?n\/?a|nan|null|none|timeout|\\N)$/i;
 
-const isValue = (cell: string): boolean =>
+/** Checks for a number, which may have a unit. */
+export const isValue = (cell: string): boolean =>
   isNumber(cell) || parseLatency(cell.replace(',', '.')) >= 0;
 const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell);
 
@@ -58,7 +61,7 @@ export const LATENCY_TABLE: TableKind = {
 /**
  * Detects a table's layout from its first rows.
  *
- * @param latencyColumn the name or 1-based index of the column with the latencies
+ * @param latencyColumn the name or 1-based index of the column with the latencies, or the metric of their rows
  * @throws GossipError `input` if the table is neither a list of pairs nor a matrix, or if several columns could hold
  * the latencies
  */
@@ -90,15 +93,20 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
     throw table.error(`this is not a latency table: ${LATENCY_TABLE.form}`);
   const header = hasHeader ? top : null;
   const others = filled.filter((column) => column !== from && column !== to);
+  const isMetric =
+    latencyColumn !== undefined &&
+    !isEntry(latencyColumn) &&
+    header?.includes(latencyColumn) === false &&
+    below.some(({ cells }) => others.some((column) => cells[column] === latencyColumn));
   const latency =
-    latencyColumn === undefined
+    latencyColumn === undefined || isMetric
       ? chooseLatency(table, header, below, others)
       : resolveColumn({ ...table, names: header }, latencyColumn, 'latencyColumn');
   if (latency === from || latency === to)
     throw table.error(
       msg`${setting('latencyColumn')}: ${quoted(latencyColumn!)} holds the site names: specify the column with the latencies`,
     );
-  return { kind: 'pairs', header, from, to, latency };
+  return { kind: 'pairs', header, from, to, latency, ...(isMetric && { metric: latencyColumn }) };
 }
 
 /**

@@ -14,6 +14,7 @@ import {
   unitInName,
   unitsInText,
 } from '../../../graph/formats/latency-names.ts';
+import type { Agreement } from '../../../graph/formats/qualifiers.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 
 /** The settings that override what a file says about its latencies. */
@@ -51,6 +52,11 @@ export function findMeaning(
   const refuse = (problem: Message) => inputError(problem, { place: file, field: 'spec.latency' });
   const units = unitsInText(title);
   const latencyUnit = given.latencyUnit ?? unitInName(name);
+  const [stated] = unitsInText(/^unit: .*/m.exec(title)?.[0] ?? '');
+  if (given.latencyUnit === undefined && latencyUnit && stated && stated !== latencyUnit)
+    warn(
+      msg`${file}: ${quoted(name)} is read in ${latencyUnit}, but the file also has the unit ${stated}. To use that, add ${setting({ latencyUnit: stated })}.`,
+    );
   if (latencyUnit === undefined && units.length > 1) {
     const choices = units.map((unit) => setting({ latencyUnit: unit }));
     throw refuse(
@@ -78,10 +84,19 @@ export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: LatencyMeaning):
   return LATENCY_UNITS[latencyUnit] / (roundTrip ? 2 : 1);
 }
 
-/** Describes how latencies were read: "in ms, round trips halved". */
-export function describeMeaning({ roundTrip, latencyUnit }: LatencyMeaning): Message {
-  const unit =
+/**
+ * Describes how latencies were read: "in ms, round trips halved".
+ *
+ * @param varying what the rows of the file state for themselves
+ */
+export function describeMeaning(
+  { roundTrip, latencyUnit }: LatencyMeaning,
+  varying: Agreement['varying'] = [],
+): Message {
+  const common =
     latencyUnit === undefined ? msg`taken as ms (${setting('latencyUnit')})` : `in ${latencyUnit}`;
+  const unit = varying.includes('latencyUnit') ? 'in the unit that each row states' : common;
+  if (varying.includes('roundTrip')) return msg`${unit}, halved in the rows that are round trips`;
   const assumed = roundTrip === undefined ? msg` (${setting('roundTrip')})` : '';
   return roundTrip ? msg`${unit}, round trips halved` : msg`${unit}, not halved${assumed}`;
 }
@@ -105,10 +120,12 @@ export function listDoubts(
   file: string,
   { roundTrip, latencyUnit }: LatencyMeaning,
   delays: Float64Array,
+  varying: Agreement['varying'] = [],
 ): Message[] {
   const [low, high] = delayRange(delays);
-  const doubts = warnIfLikelyRoundTrip(file, roundTrip, high);
-  if (latencyUnit !== undefined || high === 0 || low >= MIN_PLAUSIBLE_DELAY) return doubts;
+  const doubts = varying.includes('roundTrip') ? [] : warnIfLikelyRoundTrip(file, roundTrip, high);
+  const hasUnit = latencyUnit !== undefined || varying.includes('latencyUnit');
+  if (hasUnit || high === 0 || low >= MIN_PLAUSIBLE_DELAY) return doubts;
   // Measurements in seconds have a few outliers above 1, and zeros say nothing about the unit.
   if (median(delays.filter((delay) => delay > 0)) >= MIN_PLAUSIBLE_DELAY) return doubts;
   return [

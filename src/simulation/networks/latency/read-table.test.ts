@@ -198,7 +198,7 @@ test('says what is wrong with a table, and where', async () => {
     ['from,to,rtt_cnt\na,b,400', /none of the columns .* name it with --latency-column$/],
     ['0 1 2 3\n1 0 4 5.5\n', /has 2 rows of 4 numbers/],
     ['a,b,5\nb,c,6\n', /no latency between "a" and "c"/],
-    ['a,b,5\na,c,-6\n', /t.csv, line 2.*from "a" to "c" is "-6"/],
+    ['a,b,5\na,c,4e6\n', /t.csv, line 2.*from "a" to "c" is "4e6"/],
     ['a,b,"1,234"\n', /without thousands separators/],
     ['a;b;1.000\nb;a;2,5\n', /line 2.*has a point, but "2,5" has a decimal comma/],
     ['a,b,5\na,,5\n', /"" is not/],

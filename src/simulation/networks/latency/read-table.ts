@@ -10,17 +10,10 @@ import {
   setting,
 } from '../../../base/errors/index.ts';
 import { formatCount, nearest, quoted } from '../../../base/text/index.ts';
-import { parseDecimal } from '../../../graph/formats/decimal.ts';
-import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
+import { isOtherMeasure } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
-import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
-import {
-  ambiguousPointWarning,
-  mixedDecimalMarksMessage,
-  SUMMARY,
-  THOUSANDS,
-} from '../../../graph/formats/tables/cells.ts';
+import { SUMMARY } from '../../../graph/formats/tables/cells.ts';
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
 import { extractTitle, type Table } from '../../../graph/formats/tables/table.ts';
 import {
@@ -29,18 +22,14 @@ import {
   withTableFile,
 } from '../../../graph/formats/tables/table-file.ts';
 import { SETTINGS } from '../../../model/settings.ts';
-import {
-  createRegions,
-  MAX_LATENCY_MS,
-  MAX_REGIONS,
-  type Regions,
-} from '../../../model/time/regions.ts';
+import { createRegions, type Regions } from '../../../model/time/regions.ts';
+import { type CellReader, createCellReader } from './cells.ts';
 import { isLatency } from './form.ts';
 import {
   findLayout,
+  isValue,
   LATENCY_TABLE,
   type MatrixLayout,
-  NO_LATENCY,
   type PairLayout,
 } from './layout.ts';
 import {
@@ -51,14 +40,11 @@ import {
   type LatencyMeaning,
   type LatencyReading,
   listDoubts,
-  oneWayFactor,
 } from './meaning.ts';
 import { regionTableName } from './regions.ts';
-import { completeTable, createSamples } from './samples.ts';
-import { createSites, type Sites } from './sites.ts';
-
-/** The maximum number of latencies in a table. It allows one row for each ordered pair of sites. */
-const MAX_SAMPLES = MAX_REGIONS ** 2;
+import { createRowMeanings } from './row-meanings.ts';
+import { completeTable } from './samples.ts';
+import type { Sites } from './sites.ts';
 
 /**
  * Reads the table for each value of `latency` that is a file path. Other values are left to the planner.
@@ -84,7 +70,8 @@ export async function readLatencyTables(
       );
     }
     const read = (table: Table) => readRegions(table, reading, context);
-    tables.set(text, await withTableFile(file, LATENCY_TABLE, context.warn, read, context.open));
+    const kind = { ...LATENCY_TABLE, latencyColumn: reading.latencyColumn };
+    tables.set(text, await withTableFile(file, kind, context.warn, read, context.open));
   }
   return tables;
 }
@@ -96,10 +83,14 @@ async function readRegions(
 ): Promise<Regions> {
   const { file } = table;
   const layout = findLayout(table, reading.latencyColumn);
-  const meaning = findTableMeaning(table, layout, reading, warn);
-  const reader = createCellReader(table, meaning);
+  const meanings = createRowMeanings(table, layout);
+  const meaning = findTableMeaning(table, layout, meanings.sampled.title, reading, warn);
+  const reader = createCellReader(table, meaning, meanings);
   if (layout.kind === 'pairs') await readPairs(table, layout, reader);
   const sides = layout.kind === 'matrix' ? await readMatrix(table, layout, reader) : null;
+  const { varying } = meanings.finish();
+  reader.warnOfNegatives();
+  if (layout.kind === 'pairs') warnOfSubstitutes(table, layout);
   const { sites, samples } = reader;
   const { names: all, siteOf } = sites.resolve();
   const { columnless = [], rowless = [] } = sides ? findUnmatched(table, sites, siteOf, sides) : {};
@@ -123,7 +114,7 @@ async function readRegions(
   const clauses = [
     `latencies between ${formatCount(names.length, 'site')}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
-    describeMeaning(stated),
+    describeMeaning(stated, varying),
     describeRange(delayRange(between)),
     zeros > 0 && `${formatCount(zeros, 'zero')} read as missing`,
     leftOut.length > 0 && `skipped for lack of data: ${quotedList(leftOut)}`,
@@ -144,8 +135,21 @@ async function readRegions(
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn(msg`${setting('latencyColumn')} has no effect: this table is a matrix.`);
-  for (const doubt of listDoubts(file, stated, between)) warn(doubt);
+  for (const doubt of listDoubts(file, stated, between, varying)) warn(doubt);
   return regions;
+}
+
+/** Warns of a column that has a number only where the latency is missing, as if some records call it by another name. */
+function warnOfSubstitutes({ rows, warn, lineOf }: Table, { header, latency }: PairLayout): void {
+  for (const [column, name] of header?.entries() ?? []) {
+    const filled = rows.slice(1).filter(({ cells }) => isValue(cells[column] ?? ''));
+    const isSubstitute = filled.length > 0 && filled.every(({ cells }) => cells[latency] === '');
+    if (!isSubstitute || isOtherMeasure(name)) continue;
+    const [{ line }] = filled;
+    warn(
+      `left out ${quoted(name)} in line ${lineOf?.(line) ?? line}, whose row has no ${quoted(header![latency])}. If it is the latency, give it the same name in all rows.`,
+    );
+  }
 }
 
 /** Returns the advice to read a list of pairs as a graph, with the settings that give the same columns and latencies. */
@@ -167,13 +171,14 @@ function suggestGraph(
 function findTableMeaning(
   table: Table,
   layout: PairLayout | MatrixLayout,
+  saidByRows: string,
   reading: LatencyReading,
   warn: (text: Message) => void,
 ): LatencyMeaning {
   const header = layout.header ?? [];
   const name = header[layout.kind === 'pairs' ? layout.latency : (layout.from ?? -1)] ?? '';
   const meaning = findMeaning(
-    { file: table.file, name, title: extractTitle(table) },
+    { file: table.file, name, title: [extractTitle(table), saidByRows].filter(Boolean).join('\n') },
     reading,
     warn,
   );
@@ -188,78 +193,6 @@ function describeLayout(layout: PairLayout | MatrixLayout): string {
   const { header, from, to, latency } = layout;
   const shown = (column: number) => (header?.[column] ? quoted(header[column]) : column + 1);
   return `column ${shown(latency)} by ${shown(from)} and ${shown(to)}`;
-}
-
-type CellReader = ReturnType<typeof createCellReader>;
-
-/** Creates a reader that collects the site names and latencies in a table's cells. */
-function createCellReader(table: Table, meaning: LatencyMeaning) {
-  const { separator, error, warn } = table;
-  const factor = oneWayFactor(meaning);
-  const sites = createSites(table);
-  const samples = createSamples();
-  let [withUnit, withPoint, withComma] = [0, '', ''];
-  let hasEmptyCells = false;
-
-  /**
-   * Parses a latency such as "4e-2", "42,5" or "42.5ms", and returns NaN if the text is invalid. "1,234" also gives
-   * NaN, because the comma could be a decimal or a thousands separator. In a semicolon-separated table, however, a
-   * comma is always a decimal separator.
-   */
-  function parseText(text: string): number {
-    const isDecimal = separator === ';' || !THOUSANDS.test(text);
-    if (isDecimal && /\d,\d/.test(text)) withComma ||= text;
-    const plain = isDecimal ? text.replace(',', '.') : text;
-    if (isNumeric(plain)) return Number(plain);
-    withUnit++;
-    return parseLatency(plain) / LATENCY_UNITS[meaning.latencyUnit ?? 'ms'];
-  }
-
-  /** Adds the number in a cell as a sample, unless it is missing. */
-  function add(row: Row, cell: number, from: number, to: number): void {
-    const start = row.cells[3 * cell];
-    const end = row.cells[3 * cell + 1];
-    let value = parseDecimal(row.codes, start, end);
-    if (!(value >= 0) || start === end) {
-      const text = textAt(row, cell);
-      if (NO_LATENCY.test(text)) {
-        hasEmptyCells = true;
-        return;
-      }
-      value = parseText(text);
-    } else if (
-      withPoint === '' &&
-      (value % 1 !== 0 || (end - start > 4 && row.text[end - 4] === '.'))
-    ) {
-      withPoint = textAt(row, cell);
-      if (separator === ';' && THOUSANDS.test(withPoint)) warn(ambiguousPointWarning(withPoint));
-    }
-    const ms = value * factor;
-    if (!(ms >= 0 && ms <= MAX_LATENCY_MS)) {
-      throw error(
-        msg`the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a latency between 0 and one hour without thousands separators, such as 42.5. If the values are not in ${meaning.latencyUnit ?? 'ms'}, use ${setting('latencyUnit')}`,
-        row.line,
-      );
-    }
-    if (withPoint !== '' && withComma !== '') {
-      throw error(mixedDecimalMarksMessage(withPoint, withComma), row.line);
-    }
-    if (samples.size() === MAX_SAMPLES)
-      throw error(
-        `the table has more than ${MAX_SAMPLES} latencies, which is the limit: remove some rows`,
-        row.line,
-      );
-    samples.add(from, to, ms);
-    sites.connect(from, to);
-  }
-
-  return {
-    sites,
-    samples,
-    add,
-    hasEmptyCells: () => hasEmptyCells,
-    hasOnlyUnits: () => withUnit === samples.size(),
-  };
 }
 
 /** Calls `onRow` for each row below the header. */
@@ -279,13 +212,14 @@ async function forEachDataRow(
 function readPairs(
   table: Table,
   { header, from, to, latency }: PairLayout,
-  { sites, add }: CellReader,
+  { sites, startRow, add }: CellReader,
 ) {
   return forEachDataRow(table, header !== null, (row) => {
     const [sender, receiver] = [textAt(row, from), textAt(row, to)];
     // Concatenated logs repeat their header.
     if (sender === header?.[from] && receiver === header[to]) return;
     if (SUMMARY.test(sender + receiver) && (sender === '' || receiver === '')) return;
+    if (!startRow(row)) return;
     add(row, latency, sites.add(sender, true, row.line), sites.add(receiver, false, row.line));
   });
 }
@@ -303,7 +237,7 @@ interface Sides {
 async function readMatrix(
   table: Table,
   { header, from, columns }: MatrixLayout,
-  { sites, add }: CellReader,
+  { sites, startRow, add }: CellReader,
 ): Promise<Sides> {
   const { firstLine, error } = table;
   const hasBothNames = header !== null && from !== null;
@@ -320,7 +254,7 @@ async function readMatrix(
   const lines = new Map<number, number>();
   await forEachDataRow(table, header !== null, (row) => {
     const name = from === null ? null : textAt(row, from);
-    if (name !== null && SUMMARY.test(name)) return;
+    if ((name !== null && SUMMARY.test(name)) || !startRow(row)) return;
     if (!hasBothNames && lines.size === columns.length) throw notSquare('more', row.line);
     const sender = hasBothNames
       ? sites.add(name!, true, row.line)

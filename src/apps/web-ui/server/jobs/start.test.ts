@@ -148,10 +148,7 @@ test('reports errors of graphs with file and line', async () => {
     started,
     file('list.csv', '0,1\n2\n'),
     file('graph.yaml', graph('  - "0 1,"\n  - "1 x,"\n')),
-    file(
-      'graph.gexf',
-      '<gexf>\n<graph>\n<nodes><node id="a"/>\n<node id="a"/></nodes></graph></gexf>',
-    ),
+    file('graph.gexf', '<gexf>\n<graph>\n<nodes><node id="a"/>\n<node/></nodes></graph></gexf>'),
     file('half.txt.gz', gzipSync('0 1\n'.repeat(50)).subarray(0, 20)),
     file('what.xyz', '<html></html>'),
     file('labels.yaml', `${graph('  - "0 1,"\n  - "1,"\n')}  nodeLabels: [a]\n`),
@@ -169,7 +166,7 @@ test('reports errors of graphs with file and line', async () => {
   );
   assert.match(found[0].text, /^this line has only one cell/);
   assert.match(found[1].text, /"x" is not a node/);
-  assert.match(found[2].text, /^duplicate node id "a"/);
+  assert.match(found[2].text, /^this <node> has no attribute "id"/);
   assert.match(found[4].text, /^this is a web page/);
 });
 

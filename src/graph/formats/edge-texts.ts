@@ -1,0 +1,154 @@
+/** Applies the text on edges to their numbers: durations such as "30 ms", and qualifiers such as a field `unit`. */
+import { growArray } from '../edge-list.ts';
+import { LATENCY_PREFIX } from '../listed-edges.ts';
+import type { CellUnit } from '../source.ts';
+import {
+  findLatencyNames,
+  isOtherMeasure,
+  LATENCY_UNITS,
+  roundTripMentions,
+  unitInName,
+} from './latency-names.ts';
+import {
+  type Agreement,
+  describeUnknownUnit,
+  explainRow,
+  findAgreement,
+  findQualifier,
+  isUnitName,
+  MAX_QUALIFIER_VALUES,
+  type Qualifier,
+  type RowMeaning,
+} from './qualifiers.ts';
+
+/** Collects the text fields of edges, which are numbered in the order of the file. */
+export interface EdgeTexts {
+  /** Records that an edge's value for an attribute had a unit of its own. */
+  addDuration(edge: number, name: string): void;
+  addText(edge: number, name: string, text: string): void;
+  /**
+   * Returns what the texts say about the numbers. Where the edges differ in that, it adds the converted latencies to
+   * `numbers`, under the attribute's name with `LATENCY_PREFIX`.
+   *
+   * @param weight the attribute that `numbers` also has under the name "weight"
+   */
+  apply(numbers: Map<string, Float64Array>, weight: string | undefined): EdgeMeaning;
+}
+
+interface EdgeMeaning {
+  readonly title: string;
+  readonly cellUnits: Map<string, CellUnit>;
+  readonly converted: Map<string, Agreement['varying']>;
+  readonly warnings: readonly string[];
+}
+
+/** The values of a text field. `codes` has the position of each edge's value in `values`, whose first is empty. */
+interface Field {
+  readonly values: Map<string, number>;
+  codes: Uint8Array;
+}
+
+/** Each field takes a byte per edge. */
+const MAX_FIELDS = 32;
+
+/** Creates an empty collection. */
+export function createEdgeTexts(): EdgeTexts {
+  const fields = new Map<string, Field>();
+  /** Per attribute: 1 for each edge whose value is a duration. */
+  const durations = new Map<string, Uint8Array>();
+  return {
+    addDuration(edge, name) {
+      durations.set(name, setByte(durations.get(name) ?? new Uint8Array(0), edge, 1));
+    },
+    addText(edge, name, text) {
+      if (!fields.has(name) && fields.size < MAX_FIELDS)
+        fields.set(name, { values: new Map([['', 0]]), codes: new Uint8Array(0) });
+      const field = fields.get(name);
+      if (field === undefined || field.values.size > MAX_QUALIFIER_VALUES + 1) return;
+      if (!field.values.has(text)) field.values.set(text, field.values.size);
+      field.codes = setByte(field.codes, edge, field.values.get(text)!);
+    },
+    apply(numbers, weight) {
+      const names = [...numbers.keys()];
+      const [latency] = findLatencyNames(names);
+      const qualifiers = Array.from(fields).flatMap(
+        ([name, { values }]) =>
+          findQualifier(name, [...values.keys()], { isNamed: latency !== undefined }) ?? [],
+      );
+      const count = qualifiers.length > 0 ? (numbers.get(names[0])?.length ?? 0) : 0;
+      const rows = explainEdges(qualifiers, fields, count);
+      const { title, varying } = findAgreement([...new Set(rows)]);
+      const cellUnits = new Map<string, CellUnit>();
+      const converted: EdgeMeaning['converted'] = new Map();
+      for (const name of names) {
+        const original = name === 'weight' ? (weight ?? name) : name;
+        const attribute = { name: original, values: numbers.get(name)! };
+        const said = isOtherMeasure(original) ? { rows: [], varying: [] } : { rows, varying };
+        const found = convert(attribute, durations.get(original), said);
+        if (found.cellUnit) cellUnits.set(name, found.cellUnit);
+        if (found.latencies === undefined) continue;
+        converted.set(name, varying);
+        if (found.latencies.some((value, edge) => !Object.is(value, attribute.values[edge])))
+          numbers.set(LATENCY_PREFIX + name, found.latencies);
+      }
+      const unknownUnits = Array.from(fields).filter(
+        ([name]) => latency && isUnitName(name) && !qualifiers.some((used) => used.name === name),
+      );
+      const warnings = unknownUnits.flatMap(([name, { values }]) =>
+        [...values.keys()].slice(1, 2).map((value) => describeUnknownUnit(name, value)),
+      );
+      return { title, cellUnits, converted, warnings };
+    },
+  };
+}
+
+function setByte(bytes: Uint8Array, index: number, value: number): Uint8Array {
+  const grown = index < bytes.length ? bytes : growArray(bytes, 2 * index + 16);
+  grown[index] = value;
+  return grown;
+}
+
+/** Returns the meaning of each edge. Edges with the same qualifiers share one object. */
+function explainEdges(
+  qualifiers: readonly Qualifier[],
+  fields: ReadonlyMap<string, Field>,
+  count: number,
+): RowMeaning[] {
+  const known = new Map<string, RowMeaning>();
+  return Array.from({ length: count }, (_, edge) => {
+    const codeOf = ({ name }: Qualifier) => fields.get(name)!.codes[edge] ?? 0;
+    const valueIn = (field: Qualifier) => [...fields.get(field.name)!.values.keys()][codeOf(field)];
+    const key = qualifiers.map(codeOf).join();
+    if (!known.has(key)) known.set(key, explainRow(qualifiers, valueIn));
+    return known.get(key)!;
+  });
+}
+
+/**
+ * Converts an attribute to the unit in its name or to milliseconds, and halves round trips, unless all edges agree. A
+ * number that is no latency becomes Infinity, so that an edge's smallest value is that of another row.
+ */
+function convert(
+  { name, values }: { name: string; values: Float64Array },
+  isDuration: Uint8Array | undefined,
+  { rows, varying }: { rows: readonly RowMeaning[]; varying: Agreement['varying'] },
+): { cellUnit?: CellUnit; latencies?: Float64Array } {
+  const hasUnits = varying.includes('latencyUnit');
+  const isHalved = varying.includes('roundTrip');
+  const unit = unitInName(name) ?? 'ms';
+  const unitOf = (edge: number) =>
+    isDuration?.[edge] ? unit : hasUnits ? rows[edge].latencyUnit : undefined;
+  const isPlain = (value: number, edge: number) =>
+    !Number.isNaN(value) && !rows[edge]?.isOther && unitOf(edge) === undefined;
+  const cellUnit =
+    hasUnits || isDuration ? { unit, hasPlainNumbers: values.some(isPlain) } : undefined;
+  if (varying.length === 0 && !rows.some(({ isOther }) => isOther)) return { cellUnit };
+  const [isRoundTripByName] = roundTripMentions(name);
+  const latencies = values.map((value, edge) => {
+    const { isOther, roundTrip = isRoundTripByName } = rows[edge];
+    if (isOther) return Infinity;
+    const scaled = (value * LATENCY_UNITS[unitOf(edge) ?? unit]) / LATENCY_UNITS[unit];
+    return isHalved && roundTrip ? scaled / 2 : scaled;
+  });
+  return { cellUnit, latencies };
+}
