@@ -149,7 +149,7 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
       }
       const weight = chooseWeight(file, numbers, count, about.weight ?? reading.weight);
       const plainNumbers = new Map(numbers);
-      const { cellUnits, converted, ...said } = texts.apply(numbers, weight);
+      const { cellUnits, converted, ...said } = texts.apply(numbers, weight, about.title);
       const title = [about.title, said.title].filter(Boolean).join('\n');
       const listed = { sources, targets, attributes: numbers };
       const isArc = arcs.length > 0 ? arcs : null;

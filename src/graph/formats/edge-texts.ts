@@ -31,8 +31,13 @@ export interface EdgeTexts {
    * `numbers`, under the attribute's name with `LATENCY_PREFIX`.
    *
    * @param weight the attribute that `numbers` also has under the name "weight"
+   * @param fileTitle what the file says about all edges
    */
-  apply(numbers: Map<string, Float64Array>, weight: string | undefined): EdgeMeaning;
+  apply(
+    numbers: Map<string, Float64Array>,
+    weight: string | undefined,
+    fileTitle?: string,
+  ): EdgeMeaning;
 }
 
 interface EdgeMeaning {
@@ -46,6 +51,13 @@ interface EdgeMeaning {
 interface Field {
   readonly values: Map<string, number>;
   codes: Uint8Array;
+}
+
+/** The numbers of an edge attribute. `isRoundTrip` applies to the edges that do not say it themselves. */
+interface Attribute {
+  readonly name: string;
+  readonly values: Float64Array;
+  readonly isRoundTrip: boolean | undefined;
 }
 
 /** Each field takes a byte per edge. */
@@ -68,7 +80,7 @@ export function createEdgeTexts(): EdgeTexts {
       if (!field.values.has(text)) field.values.set(text, field.values.size);
       field.codes = setByte(field.codes, edge, field.values.get(text)!);
     },
-    apply(numbers, weight) {
+    apply(numbers, weight, fileTitle = '') {
       const names = [...numbers.keys()];
       const [latency] = findLatencyNames(names);
       const qualifiers = Array.from(fields).flatMap(
@@ -82,7 +94,8 @@ export function createEdgeTexts(): EdgeTexts {
       const converted: EdgeMeaning['converted'] = new Map();
       for (const name of names) {
         const original = name === 'weight' ? (weight ?? name) : name;
-        const attribute = { name: original, values: numbers.get(name)! };
+        const [isRoundTrip] = [original, fileTitle].flatMap(roundTripMentions);
+        const attribute = { name: original, values: numbers.get(name)!, isRoundTrip };
         const said = isOtherMeasure(original) ? { rows: [], varying: [] } : { rows, varying };
         const found = convert(attribute, durations.get(original), said);
         if (found.cellUnit) cellUnits.set(name, found.cellUnit);
@@ -129,7 +142,7 @@ function explainEdges(
  * number that is no latency becomes Infinity, so that an edge's smallest value is that of another row.
  */
 function convert(
-  { name, values }: { name: string; values: Float64Array },
+  { name, values, isRoundTrip }: Attribute,
   isDuration: Uint8Array | undefined,
   { rows, varying }: { rows: readonly RowMeaning[]; varying: Agreement['varying'] },
 ): { cellUnit?: CellUnit; latencies?: Float64Array } {
@@ -143,9 +156,8 @@ function convert(
   const cellUnit =
     hasUnits || isDuration ? { unit, hasPlainNumbers: values.some(isPlain) } : undefined;
   if (varying.length === 0 && !rows.some(({ isOther }) => isOther)) return { cellUnit };
-  const [isRoundTripByName] = roundTripMentions(name);
   const latencies = values.map((value, edge) => {
-    const { isOther, roundTrip = isRoundTripByName } = rows[edge];
+    const { isOther, roundTrip = isRoundTrip } = rows[edge];
     if (isOther) return Infinity;
     const scaled = (value * LATENCY_UNITS[unitOf(edge) ?? unit]) / LATENCY_UNITS[unit];
     return isHalved && roundTrip ? scaled / 2 : scaled;

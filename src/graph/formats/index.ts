@@ -6,6 +6,7 @@
  * - tables/ splits every kind of table into rows and cells, inferring the layout from the first lines.
  * - lists/ builds graphs from those rows.
  * - trees/ turns JSON and YAML into the same cells, reads nodes that list their peers, and names what is left out.
+ * - json/ reads the JSON of known programs as plain values, for node-link.ts.
  * - qualifiers.ts interprets fields such as `unit`, for edges and for latency tables.
  * - numbered/ reads the formats that begin with their node and edge counts.
  * - listed-graph.ts is shared by the formats that list nodes and edges separately.

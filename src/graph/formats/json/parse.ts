@@ -1,12 +1,12 @@
 /** Parses JSON into plain values, which need far less memory than a tree. */
-import { inputError } from '../../base/errors/index.ts';
-import { toRecord, type UnknownRecord } from '../../base/schema/record.ts';
-import { quoted } from '../../base/text/index.ts';
-import { namesLatency } from './latency-names.ts';
-import { isUnitName } from './qualifiers.ts';
-import { checkMemory } from './read-text.ts';
-import { ID } from './trees/peers.ts';
-import { mayNamePeers, NODE_LIST } from './trees/unused.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { toRecord, type UnknownRecord } from '../../../base/schema/record.ts';
+import { quoted } from '../../../base/text/index.ts';
+import { namesLatency } from '../latency-names.ts';
+import { isUnitName } from '../qualifiers.ts';
+import { checkMemory } from '../read-text.ts';
+import { ID } from '../trees/peers.ts';
+import { mayNamePeers, NODE_LIST } from '../trees/unused.ts';
 
 /** Matches JSON that may contain numeric ids that `JSON.parse` would round. */
 const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
