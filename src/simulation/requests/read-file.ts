@@ -64,10 +64,10 @@ export async function readInputFile(
     graphs.push(await readGraph(chunks));
     return;
   }
-  let documents: AsyncIterable<Uint8Array> = chunks;
+  const warn = (sentence: Message) => void warnings.push(msg`${file}: ${sentence}`);
+  let documents = chunks;
   if (isJson(file)) {
     // Detect the encoding, because PowerShell writes redirected output as UTF-16.
-    const warn = (sentence: Message) => void warnings.push(msg`${file}: ${sentence}`);
     const text = await wholeText(chunks, { file, warn }, MAX_JSON_LENGTH);
     const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
     const graph =
@@ -81,7 +81,7 @@ export async function readInputFile(
     documents = encodeAsChunks(text);
   }
   const { readYaml } = await import('./yaml/yaml.ts');
-  const parsed = await readYaml(file, documents);
+  const parsed = await readYaml(file, documents, warn);
   if (parsed.length === 1 && isPlainData(parsed[0].value)) {
     const { readYamlGraph } = await import('../../graph/formats/node-link.ts');
     const graph = readYamlGraph(parsed[0].toTree(), reading);

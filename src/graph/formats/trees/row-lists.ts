@@ -3,7 +3,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { quotedList } from '../lists/columns.ts';
 import { type Columns, isNumber } from '../tables/cells.ts';
 import { fieldOf, listIdFields } from './peers.ts';
-import { copyTree, isBranch, isNull, type Tree, use } from './tree.ts';
+import { copyTree, isBranch, type Tree, use } from './tree.ts';
 import { NODE_LIST } from './unused.ts';
 import type { Unwrapped } from './unwrap.ts';
 
@@ -34,7 +34,7 @@ export function convertLists(
   const isBareMatrix =
     mayBeMatrix &&
     table.children.length === first.length &&
-    first.every((cell) => isNull(cell) || isNumber(cell.text));
+    first.some(({ text }) => isNumber(text));
   const sites = isBareMatrix ? metadata.flatMap((field) => listSiteNames(field, areNames)) : [];
   const [header] = headers.length === 0 && countDistinct(sites) === 1 ? sites : headers;
   const rows = header === undefined ? table.children : [header, ...table.children];

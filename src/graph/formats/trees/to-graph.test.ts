@@ -90,6 +90,18 @@ test('a YAML anchor is used if its alias is', async () => {
   assert.equal((await readGraph(text, 'g.yaml')).warnings, []);
 });
 
+test('YAML gives the same graph in other encodings, and with other line ends', async () => {
+  const text = 'p: [q]\nq: [Zoë]\n';
+  const { graph } = await readGraph(text, 'g.yaml');
+  for (const content of [
+    text.replaceAll('\n', '\r'),
+    text.replaceAll('\n', '\r\n'),
+    Buffer.from(`\ufeff${text}`, 'utf16le'),
+    Buffer.from(text, 'latin1'),
+  ])
+    assert.equal((await readGraph(content, 'g.yaml')).graph, graph);
+});
+
 test('a table of nodes is not a graph', async () => {
   const nodes = { p: { lat: 1, lon: 2 }, q: { lat: 3, lon: 4 } };
   assert.match(await listEdges(nodes).catch(String), 'neither a graph');

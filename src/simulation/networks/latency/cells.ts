@@ -12,7 +12,7 @@ import {
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
 import { MAX_LATENCY_MS, MAX_REGIONS } from '../../../model/time/regions.ts';
-import { isValue, NO_LATENCY } from './layout.ts';
+import { isNegative, NO_LATENCY } from './layout.ts';
 import { type LatencyMeaning, oneWayFactor } from './meaning.ts';
 import type { RowMeanings } from './row-meanings.ts';
 import { createSamples } from './samples.ts';
@@ -23,10 +23,6 @@ const MAX_SAMPLES = MAX_REGIONS ** 2;
 
 /** Collects the site names and latencies in a table's cells. */
 export type CellReader = ReturnType<typeof createCellReader>;
-
-function isNegative(text: string): boolean {
-  return /^[-\u2212]/.test(text) && isValue(text.slice(1)) && /[1-9]/.test(text);
-}
 
 /** Creates a reader. `common` is the meaning of the numbers in a row that does not say otherwise. */
 export function createCellReader(table: Table, common: LatencyMeaning, meanings: RowMeanings) {

@@ -46,7 +46,13 @@ export const NO_LATENCY = /^(|[-–—]+|-1(\.0*)?|#?n\/?a|nan|null|none|timeout
 /** Checks for a number, which may have a unit. */
 export const isValue = (cell: string): boolean =>
   isNumber(cell) || parseLatency(cell.replace(',', '.')) >= 0;
-const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell);
+const isEntry = (cell: string): boolean =>
+  isValue(cell) || NO_LATENCY.test(cell) || isNegative(cell);
+
+/** Checks for a number below 0, which also stands for a missing latency. */
+export function isNegative(text: string): boolean {
+  return /^[-\u2212]/.test(text) && isValue(text.slice(1)) && /[1-9]/.test(text);
+}
 
 /**
  * Tells the generic table reader how to recognize the header of a latency table, and which format to suggest in errors.

@@ -1,6 +1,7 @@
 import { type Document, isNode, LineCounter } from 'yaml';
-import { inputError } from '../../../base/errors/index.ts';
+import { inputError, type Message } from '../../../base/errors/index.ts';
 import { type Locate, readText } from '../../../graph/formats/index.ts';
+import { wholeText } from '../../../graph/formats/text.ts';
 import type { TreeFile } from '../../../graph/formats/trees/tree.ts';
 import { convertDocument } from '../../../graph/formats/trees/yaml.ts';
 import { parseDocuments } from '../../../graph/formats/trees/yaml-documents.ts';
@@ -24,13 +25,19 @@ export interface YamlDocument {
 /**
  * Reads the documents of a YAML file.
  *
+ * @param warn receives a warning if the encoding is a guess. Without it, the file must be UTF-8.
  * @throws GossipError `input` with the file and the line if the file is invalid or has no document
  */
 export async function readYaml(
   file: string,
-  chunks: AsyncIterable<Uint8Array>,
+  chunks: AsyncGenerator<Uint8Array>,
+  warn?: (text: Message) => void,
 ): Promise<YamlDocument[]> {
-  const text = await readText(file, chunks, MAX_FILE_BYTES);
+  const decoded = await (warn
+    ? wholeText(chunks, { file, warn }, MAX_FILE_BYTES)
+    : readText(file, chunks, MAX_FILE_BYTES));
+  // The parser does not take a CR alone for a line end.
+  const text = decoded.replace(/\r(?!\n)/g, '\n');
   const lines = new LineCounter();
   const documents: YamlDocument[] = [];
   for (const document of parseDocuments(file, text, lines)) {
