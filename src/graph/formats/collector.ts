@@ -83,7 +83,7 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
   const builder = createGraphBuilder();
   const attributes = new Map<string, Map<string, string>>();
   const columns = new Map<string, Column>();
-  const texts = createEdgeTexts();
+  const texts = createEdgeTexts(reading.isEarlier);
   /** The first value of each field that has a number, but is not among the attributes with it. */
   const unread = new Map<string, string>();
   const warnings: Message[] = [];
@@ -131,7 +131,7 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
     edgeText(name, text) {
       const ms = parseLatency(text);
       if (Number.isNaN(ms)) {
-        if (!reading.isEarlier) texts.addText(count - 1, name, text.trim());
+        texts.addText(count - 1, name, text.trim());
         if (/\d/.test(text)) leaveOut(name, text);
         return;
       }

@@ -1,4 +1,5 @@
 /** Applies the text on edges to their numbers: durations such as "30 ms", and qualifiers such as a field `unit`. */
+import { quoted } from '../../base/text/index.ts';
 import { growArray } from '../edge-list.ts';
 import { LATENCY_PREFIX } from '../listed-edges.ts';
 import type { CellUnit } from '../source.ts';
@@ -6,19 +7,22 @@ import {
   findLatencyNames,
   isOtherMeasure,
   LATENCY_UNITS,
+  type LatencyUnit,
   roundTripMentions,
   unitInName,
+  unitsInText,
 } from './latency-names.ts';
+import { quotedList } from './lists/columns.ts';
 import {
   type Agreement,
-  describeUnknownUnit,
   explainRow,
   findAgreement,
   findQualifier,
-  isUnitName,
+  isFlagName,
   MAX_QUALIFIER_VALUES,
   type Qualifier,
   type RowMeaning,
+  type Subject,
 } from './qualifiers.ts';
 
 /** Collects the text fields of edges, which are numbered in the order of the file. */
@@ -53,49 +57,60 @@ interface Field {
   codes: Uint8Array;
 }
 
-/** The numbers of an edge attribute. `isRoundTrip` applies to the edges that do not say it themselves. */
+/** The numbers of an edge attribute. `isRoundTrip` and `fileUnit` apply to the edges that do not say it themselves. */
 interface Attribute {
   readonly name: string;
   readonly values: Float64Array;
   readonly isRoundTrip: boolean | undefined;
+  readonly fileUnit: LatencyUnit | undefined;
 }
 
 /** Each field takes a byte per edge. */
 const MAX_FIELDS = 32;
 
-/** Creates an empty collection. */
-export function createEdgeTexts(): EdgeTexts {
+/** Creates an empty collection. With `isEarlier`, it ignores qualifiers: see `ReaderOptions`. */
+export function createEdgeTexts(isEarlier = false): EdgeTexts {
   const fields = new Map<string, Field>();
   /** Per attribute: 1 for each edge whose value is a duration. */
   const durations = new Map<string, Uint8Array>();
+
+  function addText(edge: number, name: string, text: string): void {
+    if (!fields.has(name) && fields.size < MAX_FIELDS && !isEarlier)
+      fields.set(name, { values: new Map([['', 0]]), codes: new Uint8Array(0) });
+    const field = fields.get(name);
+    if (field === undefined || field.values.size > MAX_QUALIFIER_VALUES + 1) return;
+    if (!field.values.has(text)) field.values.set(text, field.values.size);
+    field.codes = setByte(field.codes, edge, field.values.get(text)!);
+  }
+
   return {
     addDuration(edge, name) {
       durations.set(name, setByte(durations.get(name) ?? new Uint8Array(0), edge, 1));
     },
-    addText(edge, name, text) {
-      if (!fields.has(name) && fields.size < MAX_FIELDS)
-        fields.set(name, { values: new Map([['', 0]]), codes: new Uint8Array(0) });
-      const field = fields.get(name);
-      if (field === undefined || field.values.size > MAX_QUALIFIER_VALUES + 1) return;
-      if (!field.values.has(text)) field.values.set(text, field.values.size);
-      field.codes = setByte(field.codes, edge, field.values.get(text)!);
-    },
+    addText,
     apply(numbers, weight, fileTitle = '') {
       const names = [...numbers.keys()];
-      const [latency] = findLatencyNames(names);
-      const qualifiers = Array.from(fields).flatMap(
-        ([name, { values }]) =>
-          findQualifier(name, [...values.keys()], { isNamed: latency !== undefined }) ?? [],
+      const flags = names.filter((name) => isFlagName(name) && numbers.get(name)!.every(isBit));
+      for (const name of flags)
+        for (const [edge, bit] of numbers.get(name)!.entries())
+          addText(edge, name, bit >= 0 ? `${bit}` : '');
+      const subject = findSubject(
+        names.filter((name) => !flags.includes(name)),
+        weight,
+      );
+      const qualifiers = Array.from(subject ? fields : []).flatMap(
+        ([name, { values }]) => findQualifier(name, [...values.keys()], subject!) ?? [],
       );
       const count = qualifiers.length > 0 ? (numbers.get(names[0])?.length ?? 0) : 0;
       const rows = explainEdges(qualifiers, fields, count);
       const { title, varying } = findAgreement([...new Set(rows)]);
       const cellUnits = new Map<string, CellUnit>();
+      const [fileUnit] = unitsInText(fileTitle);
       const converted: EdgeMeaning['converted'] = new Map();
       for (const name of names) {
         const original = name === 'weight' ? (weight ?? name) : name;
         const [isRoundTrip] = [original, fileTitle].flatMap(roundTripMentions);
-        const attribute = { name: original, values: numbers.get(name)!, isRoundTrip };
+        const attribute = { name: original, values: numbers.get(name)!, isRoundTrip, fileUnit };
         const said = isOtherMeasure(original) ? { rows: [], varying: [] } : { rows, varying };
         const found = convert(attribute, durations.get(original), said);
         if (found.cellUnit) cellUnits.set(name, found.cellUnit);
@@ -104,15 +119,30 @@ export function createEdgeTexts(): EdgeTexts {
         if (found.latencies.some((value, edge) => !Object.is(value, attribute.values[edge])))
           numbers.set(LATENCY_PREFIX + name, found.latencies);
       }
-      const unknownUnits = Array.from(fields).filter(
-        ([name]) => latency && isUnitName(name) && !qualifiers.some((used) => used.name === name),
-      );
-      const warnings = unknownUnits.flatMap(([name, { values }]) =>
-        [...values.keys()].slice(1, 2).map((value) => describeUnknownUnit(name, value)),
-      );
+      // A unit beside a length, for example, is none of Gossip's concern.
+      const mayBeLatency =
+        subject && (subject.name === weight || findLatencyNames([subject.name]).length > 0);
+      const warnings = mayBeLatency ? qualifiers.flatMap(listWarnings) : [];
       return { title, cellUnits, converted, warnings };
     },
   };
+}
+
+const isBit = (value: number) => value === 0 || value === 1 || Number.isNaN(value);
+
+/** Returns the attribute that is most likely the latency. The user selects one only after the graph is read. */
+function findSubject(names: readonly string[], weight: string | undefined): Subject | undefined {
+  const inFile = names.filter((name) => name !== 'weight' || weight === name);
+  const [main = weight ?? inFile[0]] = findLatencyNames(inFile);
+  if (main === undefined) return undefined;
+  return { name: main, others: inFile.filter((name) => name !== main), isEdge: true };
+}
+
+function listWarnings({ name, warning, rivals }: Qualifier): string[] {
+  const ambiguity =
+    rivals &&
+    `the latency of an edge may be in the rows whose ${quoted(name)} is any of ${quotedList(rivals)}. The smallest is used; to use one of them, remove the other rows.`;
+  return [warning, ambiguity].filter((text) => text !== undefined);
 }
 
 function setByte(bytes: Uint8Array, index: number, value: number): Uint8Array {
@@ -142,7 +172,7 @@ function explainEdges(
  * number that is no latency becomes Infinity, so that an edge's smallest value is that of another row.
  */
 function convert(
-  { name, values, isRoundTrip }: Attribute,
+  { name, values, isRoundTrip, fileUnit }: Attribute,
   isDuration: Uint8Array | undefined,
   { rows, varying }: { rows: readonly RowMeaning[]; varying: Agreement['varying'] },
 ): { cellUnit?: CellUnit; latencies?: Float64Array } {
@@ -150,7 +180,7 @@ function convert(
   const isHalved = varying.includes('roundTrip');
   const unit = unitInName(name) ?? 'ms';
   const unitOf = (edge: number) =>
-    isDuration?.[edge] ? unit : hasUnits ? rows[edge].latencyUnit : undefined;
+    isDuration?.[edge] ? unit : hasUnits ? (rows[edge].latencyUnit ?? fileUnit) : undefined;
   const isPlain = (value: number, edge: number) =>
     !Number.isNaN(value) && !rows[edge]?.isOther && unitOf(edge) === undefined;
   const cellUnit =

@@ -77,7 +77,7 @@ const MEAN = /\b(avg|average|mean)/;
 const MEDIAN = /\b(median|p ?50|50th)\b/;
 const EXTREME = /\b(min|max|best|worst|p ?\d+\b|\d+th\b)/;
 const OTHER =
-  /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|id|seq|size|timestamp|date|interval|timeout)\b|bandwidth|throughput/;
+  /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|id|seq|size|timestamp|date|interval|timeout)\b|bandwidth|throughput|animation|transition|tooltip/;
 /** Matches the name of a count, unless it also has a unit or a statistic, or states the count, as in `rtt_5_probes`. */
 const COUNT =
   /\b(cnt|counts|num|nb|sent|received|rcvd|lost|(?<!\d )(probes|packets|hops)|ttl)\b|^n\b|\bn$/;

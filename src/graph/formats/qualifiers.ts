@@ -5,6 +5,7 @@
 import { quoted } from '../../base/text/index.ts';
 import {
   findLatencyNames,
+  findUnit,
   isOtherMeasure,
   isPlainLatencyName,
   type LatencyUnit,
@@ -12,6 +13,7 @@ import {
   separateWords,
   unitInName,
 } from './latency-names.ts';
+import { quotedList } from './lists/columns.ts';
 import { isNumber } from './tables/cells.ts';
 
 /** What a row says about its number. A field is absent if the row does not say. */
@@ -28,13 +30,19 @@ export interface Qualifier {
   /** What each of the field's values says. */
   readonly meanings: ReadonlyMap<string, RowMeaning>;
   /** The values that could each be the latency's metric, if there are several. None of them is marked as other. */
-  readonly rivals: readonly string[];
+  readonly rivals?: readonly string[];
+  /** Names the rows that are left out, or says why the field itself is. */
+  readonly warning?: string;
 }
 
 /** What is known about the qualified number. */
 export interface Subject {
-  /** Whether the name of its own field says that it is a latency. */
-  readonly isNamed: boolean;
+  /** The name of its own field. It is empty for the cells of a matrix. */
+  readonly name: string;
+  /** The names of the other fields with numbers. */
+  readonly others: readonly string[];
+  /** Whether the rows are edges, for which "one way" is usually their direction. */
+  readonly isEdge: boolean;
   /** The metric that the user has selected. */
   readonly metric?: string;
 }
@@ -42,76 +50,157 @@ export interface Subject {
 /** A field with more values than this describes single rows, and is no qualifier. */
 export const MAX_QUALIFIER_VALUES = 200;
 
-const UNIT = /^((latency|rtt|delay|time|value|ping|metric) )?(units?|uom)$/;
+const UNIT = /\b(units?|uom)\b/;
+/** Matches the words beside "unit" that do not tie it to another measure. */
+const UNIT_FILLER =
+  /^(|units?|uom|of|measure(ment)?|tags?|meta|labels|value|metric|time|latency|rtt|delay|ping|avg|mean|median)$/;
+const OTHER_TIME_UNIT = /^(min|h(ou)?rs?$|h$|p(s$|ico)|tick)/i;
 const FLAG = /^(is )?(rtt|round ?trip|one ?way)$/;
-const BOOLEAN = /^(|true|false|yes|no|0|1)$/i;
-const TRUE = /^(true|yes|1)$/i;
-const METRIC = /^(metric|measure(ment)?|variable|quantity|stat(istic)?)( name| type)?$/;
+const TRUE = /^(t(rue)?|y(es)?|1)$/i;
+const FALSE = /^(f(alse)?|no?|0)$/i;
+const METRIC =
+  /^(metric|measure(ment)?|variable|parameter|field|quantity|stat(istic)?|percentile)( name| type)?$/;
 /** These names also have other uses, such as the type of a cable. */
-const KIND = /(^| )(kind|type|name)$/;
+const KIND = /(^| )(kind|type|method)$/;
+const STATISTIC = /^(min|max|p\d+)$/i;
 
 /** Checks for the name of a field that holds the unit of a latency, such as `unit` or `rtt.unit`. */
 export function isUnitName(name: string): boolean {
-  return UNIT.test(separateWords(name));
+  const words = separateWords(name).replace(/(?<=latency|time|rtt|delay)(?=unit)/, ' ');
+  return UNIT.test(words) && words.split(' ').every((word) => UNIT_FILLER.test(word));
+}
+
+/** Checks for the name of a field in which 1 may mark a round trip or a one-way time. A plain `rtt` of 1 is a latency. */
+export function isFlagName(name: string): boolean {
+  return FLAG.test(separateWords(name)) && !/^rtt$/i.test(name);
 }
 
 /** Checks whether a field could be a qualifier, by its name alone. */
 export function isQualifierName(name: string): boolean {
-  const words = separateWords(name);
-  return [UNIT, FLAG, METRIC, KIND].some((pattern) => pattern.test(words));
+  return isUnitName(name) || [FLAG, METRIC, KIND].some((names) => names.test(separateWords(name)));
 }
 
 /** Returns what the distinct values of a field say, or undefined if the field is no qualifier. */
 export function findQualifier(
   name: string,
+  all: readonly string[],
+  subject: Subject,
+): Qualifier | undefined {
+  const values = all.filter((value) => value !== '');
+  if (values.length === 0 || values.length > MAX_QUALIFIER_VALUES) return undefined;
+  if (isUnitName(name)) return readUnits(name, values, subject);
+  const isFlag =
+    FLAG.test(separateWords(name)) &&
+    values.every((value) => TRUE.test(value) || FALSE.test(value));
+  if (!isFlag) return readMetrics(name, values, subject);
+  const [isRoundTrip] = roundTripMentions(name);
+  if (subject.isEdge && !isRoundTrip) return undefined;
+  return createQualifier(name, values, (value) => ({
+    roundTrip: TRUE.test(value) === isRoundTrip,
+  }));
+}
+
+function createQualifier(
+  name: string,
+  values: readonly string[],
+  explain: (value: string) => RowMeaning,
+): Qualifier {
+  const meanings = new Map(values.map((value) => [value, explain(value)]));
+  const others = values.filter((value) => meanings.get(value)!.isOther);
+  if (others.length === 0) return { name, meanings };
+  const warning = `left out the numbers whose ${quoted(name)} is ${quotedList(others, ' or ')}: they are not read as latencies.`;
+  return { name, meanings, warning };
+}
+
+function leaveOut(name: string, values: readonly string[], reason: string): Qualifier {
+  return {
+    name,
+    meanings: new Map(),
+    warning: `left out ${quoted(name)} (${quotedList(values)}): ${reason}.`,
+  };
+}
+
+/** Returns the unit in a value such as "mS", "milli-seconds" or "ms RTT", but not in "packets per second". */
+function parseUnit(value: string): LatencyUnit | undefined {
+  const whole = findUnit(value.toLowerCase().replace(/[\s.()[\]-]/g, ''));
+  return whole ?? (isPlainLatencyName(value) ? unitInName(value) : undefined);
+}
+
+function readUnits(
+  name: string,
   values: readonly string[],
   subject: Subject,
 ): Qualifier | undefined {
-  const words = separateWords(name);
-  const filled = values.filter((value) => value !== '');
-  const create = (explain: (value: string) => RowMeaning, rivals: string[] = []): Qualifier => ({
-    name,
-    meanings: new Map(filled.map((value) => [value, explain(value)])),
-    rivals,
+  const units = values.map(parseUnit);
+  if (!units.some(Boolean)) {
+    const mayApply =
+      subject.others.length === 0 || values.some((value) => OTHER_TIME_UNIT.test(value));
+    return mayApply ? leaveOut(name, values, 'latencies must be in s, ms, us or ns') : undefined;
+  }
+  const own = unitInName(subject.name);
+  if (own !== undefined && units.some((unit) => unit !== own))
+    return leaveOut(
+      name,
+      values,
+      `${quoted(subject.name)} is read in ${own}. If that is wrong, remove the unit from its name`,
+    );
+  const time = subject.others.find((other) => /time|duration|interval/i.test(other));
+  if (time !== undefined && /time/i.test(name))
+    return leaveOut(
+      name,
+      values,
+      `it may belong to ${quoted(time)}. If it is the unit of the latencies, call it "latency_unit"`,
+    );
+  return createQualifier(name, values, (value) => {
+    const latencyUnit = parseUnit(value);
+    return latencyUnit ? { ...explainName(value), latencyUnit } : { isOther: true };
   });
-  if (filled.length === 0 || filled.length > MAX_QUALIFIER_VALUES) return undefined;
-  if (UNIT.test(words)) {
-    if (!filled.some(unitInName)) return undefined;
-    return create((value) => (unitInName(value) ? explainName(value) : { isOther: true }));
-  }
-  if (FLAG.test(words) && filled.every((value) => BOOLEAN.test(value))) {
-    const [isRoundTrip] = roundTripMentions(name);
-    return create((value) => ({ roundTrip: TRUE.test(value) === isRoundTrip }));
-  }
-  const metrics = findMetrics(words, filled, subject);
-  if (metrics === undefined) return undefined;
-  // Round trips and one-way times can be combined, but not the latencies of two things such as DNS and TCP.
-  const areRivals = metrics.length > 1 && !metrics.every(isPlainLatencyName);
-  return create(
-    (value) => (metrics.includes(value) ? explainName(value) : { isOther: true }),
-    areRivals ? metrics : [],
-  );
 }
 
-/** Returns the values that mark a row as a latency, or undefined if the values are not metrics. */
-function findMetrics(
-  words: string,
+function readMetrics(
+  name: string,
   values: readonly string[],
-  { isNamed, metric }: Subject,
-): string[] | undefined {
-  if (metric !== undefined && values.includes(metric)) return [metric];
+  subject: Subject,
+): Qualifier | undefined {
+  const select = (metrics: readonly string[]): Qualifier => ({
+    ...createQualifier(name, values, (value) =>
+      metrics.includes(value) ? explainName(value) : { isOther: true },
+    ),
+    // Round trips and one-way times can be combined, but not the latencies of two things such as DNS and TCP.
+    ...(metrics.length > 1 && !metrics.every(isPlainLatencyName) && { rivals: metrics }),
+  });
+  if (subject.metric !== undefined && values.includes(subject.metric))
+    return select([subject.metric]);
   if (values.some(isNumber)) return undefined;
+  const words = separateWords(name);
   const latencies = findLatencyNames(values);
-  if (!METRIC.test(words)) {
-    const isMetric = (value: string) => isPlainLatencyName(value) || isOtherMeasure(value);
-    const areMetrics =
-      values.some(isPlainLatencyName) && (KIND.test(words) || values.every(isMetric));
-    return areMetrics ? latencies : undefined;
+  const isOther = (value: string) => isOtherMeasure(value) || STATISTIC.test(value);
+  const unknown = values.filter(
+    (value) => findLatencyNames([value]).length === 0 && !isOther(value),
+  );
+  // Under such a name, each row has the same metric, whatever else is said about it.
+  const isNamed = findLatencyNames([subject.name]).length > 0 || /^weight$/i.test(subject.name);
+  const hasOthers = values.some(isOtherMeasure);
+  if (latencies.length === 0) {
+    // A measurement may also be one of several series of the same metric.
+    const areMetrics = !isNamed && METRIC.test(words) && (words === 'metric' || hasOthers);
+    return areMetrics ? select(unknown) : undefined;
   }
-  if (latencies.length > 0) return latencies;
-  // A measurement may also be one of several series of the same metric.
-  if (isNamed || !(words === 'metric' || values.some(isOtherMeasure))) return undefined;
-  return values.filter((value) => !isOtherMeasure(value));
+  if (!isNamed && (METRIC.test(words) || hasOthers)) return select(latencies);
+  if (!METRIC.test(words) && !KIND.test(words)) return undefined;
+  const areKinds = METRIC.test(words) || latencies.every(isPlainLatencyName);
+  if (unknown.length === 0 && areKinds) return select(latencies);
+  const hasRoundTrips = latencies.some(
+    (value) => isPlainLatencyName(value) && roundTripMentions(value)[0],
+  );
+  const isSettled = roundTripMentions(subject.name).length > 0;
+  if ((hasRoundTrips && !isSettled) || (!isNamed && latencies.some(isPlainLatencyName)))
+    return leaveOut(
+      name,
+      values,
+      'not all of these are kinds of latency, so all rows are read alike. To tell them apart, write "rtt" or "one-way" in each row',
+    );
+  return undefined;
 }
 
 function explainName(name: string): RowMeaning {
@@ -128,11 +217,6 @@ export function explainRow(
   // The field for the unit is more specific than a unit in the name of a metric.
   const ordered = qualifiers.toSorted((a, b) => +isUnitName(a.name) - +isUnitName(b.name));
   return Object.assign({}, ...ordered.map((field) => field.meanings.get(valueIn(field))));
-}
-
-/** Returns the warning for a field that has none of the units of latencies. */
-export function describeUnknownUnit(name: string, value: string): string {
-  return `${quoted(name)} is ${quoted(value)}, which is not a unit of latencies, and is left out. If it belongs to them, convert them to s, ms, us or ns.`;
 }
 
 type Aspect = 'latencyUnit' | 'roundTrip';

@@ -54,7 +54,7 @@ for (const [file, size, warning] of [
 
 for (const [flags, ms, text] of [
   ['@metric-per-record.json', 30, '10 to 30 ms one way'],
-  ['@metric-per-record.json', 30, 'left out the rows whose "metric" is "loss"'],
+  ['@metric-per-record.json', 30, 'left out the numbers whose "metric" is "loss"'],
   ['@unit-per-record.json', 25.2, '0.2 to 30 ms one way'],
   ['@samples-in-record.json --latency-column samples', 30, '10 to 30 ms one way'],
   ['@negative-missing.csv', 30, 'read as not measured, such as -0.5 in line 2'],
@@ -113,7 +113,9 @@ test('units and kinds in the data apply to tables and to edges, in each format',
     ['latency,unit', '200,us', '30000,us', '25000,us'],
     ['value,kind', '0.4,rtt', '30,one-way', '50,round trip'],
     ['value,type', '0.4,RTT', '60,RTT', '50,RTT'],
-    ['rtt,one_way', '0.2,true', '60,false', '50,'],
+    ['rtt,round_trip', '0.2,false', '60,true', '50,'],
+    ['latency,is_rtt', '0.2,0', '60,1', '50,1'],
+    ['latency,latency_unit', '200,uS', '30,milli-seconds', '25,mS'],
     ['value,metric', '400,rtt_us', '30,latency_ms', '0.025,delay_s'],
   ]) {
     const lines = ['from,to', 'x,y', 'x,z', 'y,z'].map(
@@ -134,6 +136,31 @@ test('units and kinds in the data apply to tables and to edges, in each format',
       }
     }
   }
+});
+
+test('a field that is about something else changes no latency', async () => {
+  for (const [warning, ...rows] of [
+    ['', 'latency,label', '10,ping', '20,ping'],
+    ['', 'latency,metric', '10,delay', '20,igp'],
+    ['', 'latency,rate,unit', '10,5,packets per second', '20,5,packets per second'],
+    ['left out "type"', 'latency,type', '10,ping', '20,tcp'],
+    ['left out "unit"', 'latency_ms,jitter,unit', '10,100,us', '20,1,ms'],
+    ['left out "time_unit"', 'latency,duration,time_unit', '10,60,s', '20,60,s'],
+  ]) {
+    const files = {
+      't.csv': `from,to,${rows[0]}\nx,y,${rows[1]}\nx,z,${rows[2]}\ny,z,${rows[2]}\n`,
+    };
+    for (const flags of [
+      '--nodes 3 --source 0 --latency @t.csv',
+      '@t.csv --source x --latency edges',
+    ]) {
+      const { said, ms } = await flood(flags, files);
+      assert.is(ms, 20, `${flags} ${rows[0]}: ${said}`);
+      assert.is(/left out "\w+"/.exec(said)?.[0] ?? '', warning);
+    }
+  }
+  const roads = { 'g.csv': 'from,to,latency,oneway\nx,y,10,yes\nx,z,20,no\n' };
+  assert.is((await flood('@g.csv --source x --latency edges', roads)).ms, 20);
 });
 
 test('only the rows of one metric are latencies, wherever they are in the file', async () => {

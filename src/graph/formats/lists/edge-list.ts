@@ -3,7 +3,7 @@ import { quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { parseLatency } from '../latency-names.ts';
-import { findQualifier, isUnitName } from '../qualifiers.ts';
+import { findQualifier, isQualifierName } from '../qualifiers.ts';
 import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
 import {
   filledCount,
@@ -186,7 +186,9 @@ function findNumbers(layout: Layout, into: Collector) {
   const attributes = columns.map(columnName);
   const isQualifier = (name: string, column: number) => {
     const values = [...new Set(edges.map(({ cells }) => cells[column] ?? ''))];
-    return isUnitName(name) || findQualifier(name, values, { isNamed: false }) !== undefined;
+    // This admits too many, and the collector decides with all values and the name of the latency.
+    const subject = { name: '', others: [], isEdge: true };
+    return isQualifierName(name) || findQualifier(name, values, subject) !== undefined;
   };
   const qualifiers = [...(names?.entries() ?? [])].filter(
     ([column, name]) =>

@@ -1,6 +1,6 @@
 /** Finds the pairs in a table whose entries list other entries: nodes with their peers, or sites with their latencies. */
 import { findLatencyNames } from '../latency-names.ts';
-import { isQualifierName } from '../qualifiers.ts';
+import { isUnitName } from '../qualifiers.ts';
 import { type Fields, flattenRecord, MAX_PATH_LENGTH, PEERS } from './records.ts';
 import { copyTree, isBranch, isNull, keysOf, type Tree, use } from './tree.ts';
 import { refersToItself } from './unwrap.ts';
@@ -181,13 +181,12 @@ export interface Sample {
 
 /**
  * Yields each sample of each link, and marks the peers as used. A plain number is named after the key above it, if that
- * describes it or is the `selected` one. A qualifier beside an entry's peers, such as their unit, applies to each of them.
+ * describes it or is the `selected` one. A unit beside an entry's peers applies to each of them.
  */
 export function* listSamples(table: Tree, list: PeerList, selected?: string): Generator<Sample> {
   const [name = 'value'] =
     selected === list.field ? [selected] : findLatencyNames([list.field || table.key]);
-  const isShared = ({ key, text }: Tree) =>
-    list.field !== '' && key !== list.idField && text !== '' && isQualifierName(key);
+  const isShared = ({ key, text }: Tree) => list.field !== '' && text !== '' && isUnitName(key);
   let shared = { entry: -1, fields: [] as [string, Tree][] };
   for (const link of list.links()) {
     const { entry, data, mention } = link;

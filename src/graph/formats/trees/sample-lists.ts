@@ -13,7 +13,9 @@ const SAMPLES = /samples|measurements|pings/i;
 /** As many records decide as in a table of text. */
 const MAX_RECORDS = 1000;
 
-const isValue = ({ text }: Tree) => isNumber(text) || parseLatency(text) >= 0;
+const toNumber = ({ text }: Tree) =>
+  isNumber(text) ? Number(text.replace(',', '.')) : parseLatency(text);
+const isValue = (field: Tree) => !Number.isNaN(toNumber(field));
 
 /** Returns the samples in a list: its numbers, or the latency of each of its records. */
 export function listItems({ children }: Tree): Tree[] {
@@ -60,14 +62,12 @@ export function findSampleField(
   if (rivals.length === 0) return list;
   const advice = msg`If the latencies are in ${quoted(list)}, use ${setting({ latencyColumn: list })}`;
   const liesWithin = (fields: Fields, name: string) => {
-    const value = Number(fields.get(name)?.text);
-    const samples = fields.has(list)
-      ? listItems(fields.get(list)!).map(({ text }) => Number(text))
-      : [];
-    return (
-      !(samples.every((sample) => sample > value) || samples.every((sample) => sample < value)) ||
-      samples.length === 0
-    );
+    if (!fields.has(name) || !fields.has(list)) return true;
+    const value = toNumber(fields.get(name)!);
+    const samples = listItems(fields.get(list)!).map(toNumber);
+    const isOutside =
+      samples.every((sample) => sample > value) || samples.every((sample) => sample < value);
+    return samples.length === 0 || !isOutside;
   };
   // A number among the samples is their summary.
   if (numbers.some((name) => all.every((fields) => liesWithin(fields, name)))) return undefined;

@@ -61,24 +61,27 @@ export function convertToColumns(
   const { file } = tree;
   const unwrapped = unwrapTable(tree, shape.wrapper);
   const whole = { ...unwrapped, table: restoreEntries(unwrapped) };
-  const { columns, lines, field } =
-    shape.rows === 'pairs'
-      ? convertPairs(file, whole, shape, warn)
-      : convertRows(file, whole, shape);
+  const {
+    columns,
+    lines,
+    keys = [],
+  } = shape.rows === 'pairs'
+    ? convertPairs(file, whole, shape, warn)
+    : convertRows(file, whole, shape);
   if (shape.rows === 'nodes') warnOfStrayRecords(whole.table, warn);
   if (columns.length === 0) throw inputError('the table is empty', { place: file });
   const account = createAccount(describeRead(columns, shape));
   account.inspect(tree.root);
   account.warnings().forEach(warn);
-  const title = `${unwrapped.title}\n${describeKey(field ?? '')}`;
+  const title = [unwrapped.title, ...keys.map(describeKey)].join('\n');
   return { file, columns, lines, separator: ',', title };
 }
 
 type Warn = (text: Message) => void;
 
 interface Cells extends Pick<Columns, 'columns' | 'lines'> {
-  /** The field in which each entry lists its pairs. */
-  readonly field?: string;
+  /** The keys of the numbers that are no column's name, and may say what the numbers are. */
+  readonly keys?: readonly string[];
 }
 
 function describeRead(columns: Columns['columns'], { rows, isHeader }: TreeShape): Read {
@@ -139,6 +142,7 @@ export function convertRows(
 function convertPairs(file: string, unwrapped: Unwrapped, shape: TreeShape, warn: Warn): Cells {
   const isMatrix = !hasColumnNames(unwrapped.table, shape);
   const table = isMatrix ? nameMatrixCells(unwrapped.table) : unwrapped.table;
+  const sampleKeys = new Set<string>();
   /** Gives each sample a row of its own. */
   function* expand(rows: () => Generator<NamedRow>): Generator<NamedRow> {
     const records = rows().map(({ fields }) => fields);
@@ -146,14 +150,18 @@ function convertPairs(file: string, unwrapped: Unwrapped, shape: TreeShape, warn
     for (const row of rows()) {
       const items = row.fields.has(name) ? listItems(row.fields.get(name)!) : [];
       if (items.length === 0) yield row;
-      for (const item of items)
+      for (const item of items) {
+        if (!isNumber(item.key)) sampleKeys.add(item.key);
         yield { line: item.line, fields: new Map(row.fields).set(name, item) };
+      }
     }
   }
   const pairs = findPairs(file, table, shape);
-  if (pairs === undefined) return convertRows(file, { ...unwrapped, table }, shape, expand);
-  const rows = expand(() => listPairs(table, pairs, shape));
-  return { ...alignRows(file, table, rows), field: pairs.field };
+  const rows = pairs && expand(() => listPairs(table, pairs, shape));
+  const cells = rows
+    ? alignRows(file, table, rows)
+    : convertRows(file, { ...unwrapped, table }, shape, expand);
+  return { ...cells, keys: [pairs?.field ?? '', ...sampleKeys] };
 }
 
 const EXAMPLES: Readonly<Record<TreeShape['rows'], string>> = {

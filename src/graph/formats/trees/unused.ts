@@ -14,7 +14,7 @@ import {
   unitInName,
 } from '../latency-names.ts';
 import { findNamedEndpoints } from '../lists/names.ts';
-import { isUnitName } from '../qualifiers.ts';
+import { isQualifierName, isUnitName } from '../qualifiers.ts';
 import { isNumber } from '../tables/cells.ts';
 import { createBranch, createScalar, isBranch, isNull, isUsed, keysOf, type Tree } from './tree.ts';
 import { refersToItself } from './unwrap.ts';
@@ -179,7 +179,9 @@ function areTable(fields: readonly Tree[]): boolean {
 }
 
 function hasEnds(tree: Tree): boolean {
-  return tree.kind === 'object' && findNamedEndpoints([{ cells: keysOf(tree) }]) !== null;
+  // The style of arrows is {"from": false, "to": true}.
+  const names = keysOf(tree).filter((_, at) => !/^(true|false)$/.test(tree.children[at].text));
+  return tree.kind === 'object' && findNamedEndpoints([{ cells: names }]) !== null;
 }
 
 function hasUse(tree: Tree): boolean {
@@ -218,8 +220,8 @@ function createTests({ names, fields, keyFields = [], fixes }: Read): Record<Con
     const { kind, key, text, children } = tree;
     const isPair = kind === 'list' && depth > 0 && isNumber(key) && children.length <= 3;
     const inside = kind === 'object' || isPair ? children.map((item) => item.text) : [];
-    // A scalar in a record is an attribute of the record.
-    const own = depth > 0 ? [key, text, ...inside] : inside;
+    // The unused value itself may just name several nodes, as statistics do.
+    const own = depth > 0 ? [key, text, ...inside] : [];
     const [node, other] = new Set([first ?? [], own.filter(isName)].flat());
     if (other !== undefined) return true;
     return depth < MAX_DEPTH && firstItems(tree).some((item) => relates(item, node, depth + 1));
@@ -228,8 +230,14 @@ function createTests({ names, fields, keyFields = [], fixes }: Read): Record<Con
   function listsEdges(tree: Tree): boolean {
     const { kind, key, children } = tree;
     if (hasEnds(tree)) return true;
-    if (!mayNamePeers(key)) return false;
-    const areUrls = children.every(({ text }) => /^https?:/.test(text));
+    const isEdge = ({ kind, children: ends }: Tree) =>
+      kind === 'list' &&
+      ends.length === 2 &&
+      ends[0].text !== ends[1].text &&
+      ends.every(({ text }) => names.has(text));
+    if (children.length > 0 && children.every(isEdge)) return !/pos|coord|layout|point/i.test(key);
+    if (children.length === 0 || !mayNamePeers(key)) return false;
+    const areUrls = /links$/i.test(key) && contains(tree, ({ text }) => text.includes('/'), 2);
     return contains(tree, mentions, 1) || (kind === 'list' && EDGE_LIST.test(key) && !areUrls);
   }
 
@@ -245,8 +253,9 @@ function createTests({ names, fields, keyFields = [], fixes }: Read): Record<Con
       (kind === 'object' && names.has(item.key)) || names.has(item.text) || mentions(item);
     const known = items.filter(isKnown).length;
     if (known === items.length) return false;
-    // An object under such a name may also hold the style of all nodes.
-    if (NODE_LIST.test(key)) return kind === 'list' || known > 0;
+    // If no node is among them, an object may be the style of all nodes, and plain "dns_servers" a setting.
+    const areNew = items.some(isBranch) || /nodes$|vert|seeds|peers/i.test(key) || 'pairs' in fixes;
+    if (NODE_LIST.test(key)) return known > 0 || (kind === 'list' && areNew);
     return (
       kind === 'list' &&
       known > 1 &&
@@ -259,20 +268,25 @@ function createTests({ names, fields, keyFields = [], fixes }: Read): Record<Con
   function qualifies({ key, text }: Tree): boolean {
     // Only a table of latencies is sure to have no other unit.
     if (isUnitName(key)) return unitInName(text) !== undefined || (text !== '' && 'pairs' in fixes);
+    if (namesLatency(key) && findUnit(text) !== undefined) return true;
     // Under another key, "us" is more often a country.
     if (text.length > 2 && findUnit(text) !== undefined) return true;
-    return isPlainLatencyName(text) && roundTripMentions(text).length > 0;
+    return isQualifierName(key) && isPlainLatencyName(text) && roundTripMentions(text).length > 0;
   }
 
   return {
     cell: (tree) => keyFields.includes(tree.key) && tree.children.length > 0,
     edges(tree, owner) {
       const { key, text } = tree;
-      if (isBranch(tree)) return relates(tree, owner) || contains(tree, listsEdges);
+      const namesNodes = owner !== undefined && NODE_LIST.test(key) && mentions(tree);
+      if (isBranch(tree)) return namesNodes || relates(tree, owner) || contains(tree, listsEdges);
       if (owner === undefined) return relates(tree, undefined, 1);
       if (keyFields.includes(key)) return !NOTHING.test(text);
       const mayBeCount = isNumber(text) && !EDGE_END.test(key);
-      return mayNamePeers(key) && names.has(text) && text !== owner && !mayBeCount;
+      const peers = text.split(/[\s,;@]+/).concat(text);
+      return (
+        mayNamePeers(key) && !mayBeCount && peers.some((peer) => names.has(peer) && peer !== owner)
+      );
     },
     nodes: (tree, owner) =>
       owner === undefined && contains(tree, (part) => isRecord(part) || listsOtherNodes(part), 2),
@@ -283,7 +297,15 @@ function createTests({ names, fields, keyFields = [], fixes }: Read): Record<Con
       (isNumber(tree.key) ||
         relates(tree, owner) ||
         contains(tree, (part) => isRecord(part) || hasEnds(part))),
-    latencies: (tree) => contains(tree, (part) => namesLatency(part.key) && hasDigits(part)),
+    latencies(tree) {
+      // Deep inside other settings, a delay is as often that of a restart.
+      const mayBeDelay = (part: Tree) =>
+        part === tree || !/delay/i.test(part.key) || /link|edge|net/i.test(tree.key);
+      return contains(
+        tree,
+        (part) => namesLatency(part.key) && mayBeDelay(part) && hasDigits(part),
+      );
+    },
     unit: (tree) => contains(tree, qualifies, 1),
   };
 }

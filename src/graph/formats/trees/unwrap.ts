@@ -1,7 +1,13 @@
 /** Finds the table in a JSON or YAML file, which may wrap it in a key and put metadata beside it. */
 
 import { inputError } from '../../../base/errors/index.ts';
-import { findLatencyNames, roundTripMentions, unitInName, unitsInText } from '../latency-names.ts';
+import {
+  findLatencyNames,
+  namesLatency,
+  roundTripMentions,
+  unitInName,
+  unitsInText,
+} from '../latency-names.ts';
 import { quotedList } from '../lists/columns.ts';
 import { isUnitName } from '../qualifiers.ts';
 import { copyTree, isBranch, isNull, keysOf, type Tree, type TreeFile, use } from './tree.ts';
@@ -104,6 +110,11 @@ function isMetadata(field: Tree): boolean {
 function describe(field: Tree): string[] {
   const { key, text, children } = field;
   if (METADATA.test(key)) return children.flatMap(describe);
+  if (isUnitName(key) && children.length > 0) {
+    // As in {"units": {"latency": "us", "size": "kB"}}.
+    const units = children.filter((unit) => namesLatency(unit.key) && unitInName(unit.text));
+    return units.map((unit) => `unit: ${use(unit)}`);
+  }
   const isFlag = text === 'true' && !DESCRIPTION.test(key);
   const line = isUnitName(key) ? `unit: ${text}` : isFlag ? key : DESCRIPTION.test(key) ? text : '';
   if (unitsInText(line).length + roundTripMentions(line).length > 0) use(field);

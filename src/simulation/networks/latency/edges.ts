@@ -98,8 +98,11 @@ export function withEdgeMeaning(
   const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
   const all = graphs.map((source) => {
     const { roundTrip, latencyUnit } = findEdgeMeaning(named, source, given, warnings);
+    // Without the file, the name alone would have the latencies halved again.
+    const contradictsName =
+      roundTrip === false && roundTripMentions(findEdgeAttribute(named, source))[0];
     return {
-      roundTrip: given.roundTrip ?? (roundTrip || undefined),
+      roundTrip: given.roundTrip ?? (contradictsName ? false : roundTrip || undefined),
       latencyUnit: latencyUnit === 'ms' && given.latencyUnit !== 'ms' ? undefined : latencyUnit,
     };
   });
@@ -165,8 +168,7 @@ export function withStatedMeaning(
   const name = findEdgeAttribute(planned, source);
   const ofResource = findMeaning({ file: source.file, name }, spec, () => {});
   if (oneWayFactor(ofResource) === oneWayFactor(planned)) return spec;
-  const roundTrip = planned.roundTrip ?? (ofResource.roundTrip ? false : undefined);
-  return { ...spec, roundTrip, latencyUnit: planned.latencyUnit };
+  return { ...spec, roundTrip: planned.roundTrip, latencyUnit: planned.latencyUnit };
 }
 
 /**
@@ -249,12 +251,13 @@ function suggestOtherAttributes(source: GraphSource): Message {
  * @param canUse whether the simulation could use them
  */
 export function warnOfUnusedLatencies(source: GraphSource, canUse: boolean): Message[] {
-  const { title = '', cellUnits } = source;
+  const { title = '', cellUnits, converted } = source;
   const names = listNumericAttributes(source);
   const plain = WEIGHTS.find((name) => names.includes(name));
-  const isDescribed = unitsInText(title).length + roundTripMentions(title).length > 0;
+  const isDescribed = unitsInText(title).length > 0 || roundTripMentions(title).includes(true);
   const isTime = (name: string) =>
-    !isOtherMeasure(name) && (cellUnits?.has(name) || (isDescribed && name === plain));
+    !isOtherMeasure(name) &&
+    (cellUnits?.has(name) || (name === plain && (isDescribed || converted?.has(name))));
   const named = findLatencyNames(names);
   const [name] = named.length > 0 ? named : names.filter(isTime);
   if (name === undefined) return [];

@@ -9,6 +9,7 @@ import {
 } from '../../../graph/formats/latency-names.ts';
 import { quotedList, resolveColumn } from '../../../graph/formats/lists/columns.ts';
 import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
+import { isFlagName } from '../../../graph/formats/qualifiers.ts';
 import { isFraction, isInteger, isNumber, SUMMARY } from '../../../graph/formats/tables/cells.ts';
 import type { Rows } from '../../../graph/formats/tables/sample.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
@@ -306,9 +307,13 @@ function chooseLatency(
   columns: readonly number[],
 ): number {
   const columnName = (column: number) => header?.[column] || `${column + 1}`;
-  const numeric = columns.filter((column) =>
+  const isFlag = (column: number) =>
+    isFlagName(columnName(column)) &&
+    below.every(({ cells }) => /^[01]?$/.test(cells[column] ?? ''));
+  const numbers = columns.filter((column) =>
     below.some(({ cells }) => isValue(cells[column] ?? '')),
   );
+  const numeric = numbers.every(isFlag) ? numbers : numbers.filter((column) => !isFlag(column));
   // Skip the unnamed first column that pandas and R write: it holds row numbers.
   const names = (numeric.length > 0 ? numeric : columns)
     .filter((column) => column > 0 || header?.[0] !== '')

@@ -10,7 +10,11 @@ import {
   setting,
 } from '../../../base/errors/index.ts';
 import { formatCount, nearest, quoted } from '../../../base/text/index.ts';
-import { isOtherMeasure } from '../../../graph/formats/latency-names.ts';
+import {
+  findLatencyNames,
+  isOtherMeasure,
+  namesLatency,
+} from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
 import { SUMMARY } from '../../../graph/formats/tables/cells.ts';
@@ -139,16 +143,32 @@ async function readRegions(
   return regions;
 }
 
-/** Warns of a column that has a number only where the latency is missing, as if some records call it by another name. */
-function warnOfSubstitutes({ rows, warn, lineOf }: Table, { header, latency }: PairLayout): void {
-  for (const [column, name] of header?.entries() ?? []) {
-    const filled = rows.slice(1).filter(({ cells }) => isValue(cells[column] ?? ''));
-    const isSubstitute = filled.length > 0 && filled.every(({ cells }) => cells[latency] === '');
-    if (!isSubstitute || isOtherMeasure(name)) continue;
-    const [{ line }] = filled;
-    warn(
-      `left out ${quoted(name)} in line ${lineOf?.(line) ?? line}, whose row has no ${quoted(header![latency])}. If it is the latency, give it the same name in all rows.`,
-    );
+/**
+ * Warns of the columns that seem to hold latencies, but were no candidates. Such a column has a number only where the
+ * latency is missing, or has texts such as "<1 ms" beside a number whose name does not say that it is the latency.
+ */
+function warnOfSubstitutes(
+  { rows, warn, lineOf }: Table,
+  { header, from, to, latency }: PairLayout,
+): void {
+  if (header === null) return;
+  const chosen = quoted(header[latency]);
+  const isNamed = findLatencyNames([header[latency]]).length > 0;
+  for (const [column, name] of header.entries()) {
+    if ([from, to, latency].includes(column) || isOtherMeasure(name)) continue;
+    const where = (test: (cell: string) => boolean) =>
+      rows.slice(1).filter(({ cells }) => test(cells[column] ?? ''));
+    const numbers = where(isValue);
+    const [text] = where((cell) => (namesLatency(name) ? /\d/ : /\d ?ms\b/).test(cell));
+    const place = (line: number) => `${quoted(name)} in line ${lineOf?.(line) ?? line}`;
+    if (numbers.length > 0 && numbers.every(({ cells }) => cells[latency] === ''))
+      warn(
+        `left out ${place(numbers[0].line)}, whose row has no ${chosen}. If it is the latency, give it the same name in all rows.`,
+      );
+    else if (numbers.length === 0 && text !== undefined && !isNamed)
+      warn(
+        `read ${chosen} as the latency, because ${place(text.line)} is ${quoted(text.cells[column])}. If that is the latency, write it as in 30 or "30 ms".`,
+      );
   }
 }
 

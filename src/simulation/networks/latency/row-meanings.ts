@@ -1,23 +1,21 @@
 /** Reads what each row of a latency table says about its numbers, in columns such as `unit` and `metric`. */
 import { msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
-import { findLatencyNames, suggestLatencyName } from '../../../graph/formats/latency-names.ts';
+import { suggestLatencyName } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import {
   type Agreement,
-  describeUnknownUnit,
   explainRow,
   findAgreement,
   findQualifier,
   isQualifierName,
-  isUnitName,
   MAX_QUALIFIER_VALUES,
   type Qualifier,
   type RowMeaning,
 } from '../../../graph/formats/qualifiers.ts';
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
-import type { MatrixLayout, PairLayout } from './layout.ts';
+import { isValue, type MatrixLayout, type PairLayout } from './layout.ts';
 
 /** The meanings of the rows of one table. */
 export interface RowMeanings {
@@ -48,15 +46,18 @@ export function createRowMeanings(table: Table, layout: PairLayout | MatrixLayou
   const header = layout.header ?? [];
   const isPairs = layout.kind === 'pairs';
   const taken = new Set([layout.from, ...(isPairs ? [layout.to, layout.latency] : layout.columns)]);
-  const subject = {
-    isNamed: isPairs && findLatencyNames([header[layout.latency] ?? '']).length > 0,
-    metric: isPairs ? layout.metric : undefined,
-  };
   // Concatenated logs repeat their header.
   const sample = table.rows
     .slice(1)
     .map(({ cells }) => cells)
     .filter((cells) => cells.join() !== header.join());
+  const hasNumbers = (index: number) => sample.some((cells) => isValue(cells[index] ?? ''));
+  const subject = {
+    name: isPairs ? (header[layout.latency] ?? '') : '',
+    others: header.filter((_, index) => !taken.has(index) && hasNumbers(index)),
+    isEdge: false,
+    metric: isPairs ? layout.metric : undefined,
+  };
   const columns = header.flatMap((name, index): Column[] => {
     if (taken.has(index)) return [];
     const values = new Set(sample.map((cells) => cells[index] ?? ''));
@@ -77,8 +78,8 @@ export function createRowMeanings(table: Table, layout: PairLayout | MatrixLayou
   }
 
   function rejectRivals(): void {
-    const ambiguous = columns.find(({ qualifier }) => qualifier?.rivals.length)?.qualifier;
-    if (ambiguous === undefined) return;
+    const ambiguous = columns.find(({ qualifier }) => qualifier?.rivals)?.qualifier;
+    if (ambiguous?.rivals === undefined) return;
     const { name, rivals } = ambiguous;
     const latencyColumn = suggestLatencyName(rivals) ?? rivals[0];
     throw table.error(
@@ -116,13 +117,7 @@ export function createRowMeanings(table: Table, layout: PairLayout | MatrixLayou
       return known.get(key)!;
     },
     finish() {
-      for (const { name, values, qualifier } of columns) {
-        const others = [...values].filter((value) => qualifier?.meanings.get(value)?.isOther);
-        const unknown = qualifier || !isUnitName(name) ? undefined : values.values().find(Boolean);
-        if (unknown !== undefined) table.warn(describeUnknownUnit(name, unknown));
-        if (others.length > 0)
-          table.warn(`left out the rows whose ${quoted(name)} is ${quotedList(others, ' or ')}.`);
-      }
+      for (const { qualifier } of columns) if (qualifier?.warning) table.warn(qualifier.warning);
       return findAgreement([...known.values()]);
     },
   };
