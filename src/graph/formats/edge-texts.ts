@@ -12,7 +12,6 @@ import {
   unitInName,
   unitsInText,
 } from './latency-names.ts';
-import { quotedList } from './lists/columns.ts';
 import {
   type Agreement,
   explainRow,
@@ -24,6 +23,7 @@ import {
   type RowMeaning,
   type Subject,
 } from './qualifiers.ts';
+import { quotedList } from './tables/cells.ts';
 
 /** Collects the text fields of edges, which are numbered in the order of the file. */
 export interface EdgeTexts {

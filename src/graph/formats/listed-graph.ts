@@ -3,9 +3,9 @@ import { formatCount, quoted } from '../../base/text/index.ts';
 import { type Label, parseIntegerLabel } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
-import { quotedList } from './lists/columns.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import { formatPosition } from './position-names.ts';
+import { quotedList } from './tables/cells.ts';
 
 /** The attributes of a node or an edge. Only strings, numbers, booleans and a node's pair of coordinates count as values. */
 export type Values = Iterable<readonly [name: string, value: unknown]>;

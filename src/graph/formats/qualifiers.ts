@@ -13,8 +13,7 @@ import {
   separateWords,
   unitInName,
 } from './latency-names.ts';
-import { quotedList } from './lists/columns.ts';
-import { isNumber } from './tables/cells.ts';
+import { isNumber, quotedList } from './tables/cells.ts';
 
 /** What a row says about its number. A field is absent if the row does not say. */
 export interface RowMeaning {

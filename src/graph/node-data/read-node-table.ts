@@ -1,12 +1,12 @@
 /** Reads node tables from the files specified on the command line or in studies. */
 import { inputError } from '../../base/errors/index.ts';
 import { formatCount, quoted } from '../../base/text/index.ts';
-import { quotedList } from '../formats/lists/columns.ts';
 import { isPositionName } from '../formats/position-names.ts';
 import {
   ambiguousPointWarning,
   type Columns,
   mixedDecimalMarksMessage,
+  quotedList,
   THOUSANDS,
 } from '../formats/tables/cells.ts';
 import {

@@ -2,9 +2,9 @@
 import { msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import type { Graph } from '../../graph.ts';
-import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
+import { isInteger, isNumber, MISSING, quotedList } from '../tables/cells.ts';
 import { separatorName } from '../tables/table.ts';
-import { type Layout, quotedList } from './columns.ts';
+import type { Layout } from './columns.ts';
 import { findNamedEndpoints } from './names.ts';
 
 /**

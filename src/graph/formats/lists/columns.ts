@@ -1,6 +1,6 @@
 import { msg, setting } from '../../../base/errors/index.ts';
-import { excerpt, quoted } from '../../../base/text/index.ts';
-import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
+import { excerpt } from '../../../base/text/index.ts';
+import { isFraction, isInteger, isNumber, quotedList } from '../tables/cells.ts';
 import type { SampleRow } from '../tables/sample.ts';
 import { hasRowNames, type Table } from '../tables/table.ts';
 import { ATTRIBUTE, findNamedEndpoints, isHeader } from './names.ts';
@@ -194,10 +194,4 @@ function areTimes(cells: readonly string[]): boolean {
   const divisor = (a: number, b: number): number => (b > 0 ? divisor(b, a % b) : a);
   const step = times.reduce((found, time) => divisor(time - times[0], found), 0);
   return (times[0] >= 1e9 && times[0] < 2e9) || (step >= 10 && new Set(times).size > 2);
-}
-
-/** Formats up to 12 cells as a quoted list for a message. */
-export function quotedList(cells: readonly string[], between = ', '): string {
-  const shown = cells.slice(0, 12).map((cell) => quoted(cell));
-  return shown.join(between) + (cells.length > 12 ? ' …' : '');
 }

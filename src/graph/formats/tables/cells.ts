@@ -60,3 +60,9 @@ export function mixedDecimalMarksMessage(withPoint: string, withComma: string): 
 export function ambiguousPointWarning(text: string): string {
   return `the point in ${text} is read as a decimal point; if it is a thousands separator, remove it`;
 }
+
+/** Formats up to 12 cells as a quoted list for a message. */
+export function quotedList(cells: readonly string[], between = ', '): string {
+  const shown = cells.slice(0, 12).map((cell) => quoted(cell));
+  return shown.join(between) + (cells.length > 12 ? ' …' : '');
+}

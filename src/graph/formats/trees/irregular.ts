@@ -1,8 +1,7 @@
 /** Rewrites the irregular parts of a table into the form of the rest, so that the readers need to know only that form. */
 import { quoted } from '../../../base/text/index.ts';
 import type { ListedNode } from '../listed-graph.ts';
-import { quotedList } from '../lists/columns.ts';
-import { isNumber } from '../tables/cells.ts';
+import { isNumber, quotedList } from '../tables/cells.ts';
 import { fieldOf, ID, listIdFields } from './peers.ts';
 import { flattenRecord, toCells } from './records.ts';
 import { copyTree, createBranch, isBranch, isNull, keysOf, type Tree, use } from './tree.ts';
@@ -48,7 +47,11 @@ export function nameMatrixCells(table: Tree): Tree {
   const isSymmetric = keys.every((_, row) =>
     keys.every((_, at) => cellAt(row, at) === cellAt(at, row)),
   );
-  if (rows.every(listsAll) || !(isHollow || isSymmetric)) return table;
+  const repeats = ({ children }: Tree) =>
+    new Set(children.map(({ text }) => text)).size < keys.length;
+  // Under numbers, the other reading is lists of neighbors. Under names, it is the columns of a table.
+  const isMatrix = isHollow || (keys.every(isNumber) ? rows.some(repeats) : isSymmetric);
+  if (!isMatrix || rows.every(listsAll)) return table;
   return copyTree(table, { children: rows.map((row) => nameItems(row, keys)) });
 }
 

@@ -9,8 +9,7 @@ import {
   type ListedNode,
   listOtherNodes,
 } from '../listed-graph.ts';
-import { quotedList } from '../lists/columns.ts';
-import { isNumber } from '../tables/cells.ts';
+import { isNumber, quotedList } from '../tables/cells.ts';
 import { warnOfStrayRecords } from './irregular.ts';
 import { type Link, listSamples, type PeerList } from './peers.ts';
 import { flattenRecord, PEERS, toCells } from './records.ts';

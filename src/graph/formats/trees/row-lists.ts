@@ -1,7 +1,6 @@
 /** Converts a list of lists to the cells of a table. */
 import { inputError } from '../../../base/errors/index.ts';
-import { quotedList } from '../lists/columns.ts';
-import { type Columns, isNumber } from '../tables/cells.ts';
+import { type Columns, isNumber, quotedList } from '../tables/cells.ts';
 import { fieldOf, listIdFields } from './peers.ts';
 import { copyTree, isBranch, type Tree, use } from './tree.ts';
 import { NODE_LIST } from './unused.ts';

@@ -3,10 +3,9 @@
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import { findLatencyNames, isOtherMeasure } from '../latency-names.ts';
-import { quotedList } from '../lists/columns.ts';
 import { findNamedEndpoints } from '../lists/names.ts';
 import { LATITUDE } from '../position-names.ts';
-import { type Columns, isNumber, MAX_COLUMNS } from '../tables/cells.ts';
+import { type Columns, isNumber, MAX_COLUMNS, quotedList } from '../tables/cells.ts';
 import type { HeaderTest } from '../tables/table.ts';
 import { nameMatrixCells, restoreEntries, warnOfStrayRecords } from './irregular.ts';
 import { findPeerLists, listDirectPeers, listSamples, type PeerList } from './peers.ts';

@@ -33,6 +33,11 @@ test('reads a path in each shape', async () => {
     assert.is(await listEdges(JSON.parse(text)), 'pq qr', text);
 });
 
+test('lists under numbers are the rows of a matrix only if they cannot be neighbors', async () => {
+  assert.is(await listEdges({ 0: [1, 2], 1: [2, 3] }), '01 02 12 13');
+  assert.is(await listEdges({ 0: [1, 1, 0], 1: [0, 1, 1], 2: [0, 0, 1] }), '01 12');
+});
+
 test('numbers are ids, or else positions', async () => {
   assert.is(await listEdges([{ id: 2, peers: [1] }, { id: 1 }, { id: 3, peers: [2] }]), '12 23');
   assert.is(

@@ -2,8 +2,9 @@
 import { inputError, type Message } from '../../../base/errors/index.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { collectListed, listOtherNodes } from '../listed-graph.ts';
-import { quotedList, resolveColumn } from '../lists/columns.ts';
+import { resolveColumn } from '../lists/columns.ts';
 import { findNamedEndpoints } from '../lists/names.ts';
+import { quotedList } from '../tables/cells.ts';
 import {
   addListedNodes,
   joinNodeLists,

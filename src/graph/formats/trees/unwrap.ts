@@ -8,8 +8,8 @@ import {
   unitInName,
   unitsInText,
 } from '../latency-names.ts';
-import { quotedList } from '../lists/columns.ts';
 import { isUnitName } from '../qualifiers.ts';
+import { quotedList } from '../tables/cells.ts';
 import { copyTree, isBranch, isNull, keysOf, type Tree, type TreeFile, use } from './tree.ts';
 
 /** The part of a file that holds a table. */

@@ -7,10 +7,16 @@ import {
   parseLatency,
   suggestLatencyName,
 } from '../../../graph/formats/latency-names.ts';
-import { quotedList, resolveColumn } from '../../../graph/formats/lists/columns.ts';
+import { resolveColumn } from '../../../graph/formats/lists/columns.ts';
 import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
 import { isFlagName } from '../../../graph/formats/qualifiers.ts';
-import { isFraction, isInteger, isNumber, SUMMARY } from '../../../graph/formats/tables/cells.ts';
+import {
+  isFraction,
+  isInteger,
+  isNumber,
+  quotedList,
+  SUMMARY,
+} from '../../../graph/formats/tables/cells.ts';
 import type { Rows } from '../../../graph/formats/tables/sample.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
 import type { TableKind } from '../../../graph/formats/tables/table-file.ts';

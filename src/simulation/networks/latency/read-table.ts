@@ -15,9 +15,8 @@ import {
   isOtherMeasure,
   namesLatency,
 } from '../../../graph/formats/latency-names.ts';
-import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
-import { SUMMARY } from '../../../graph/formats/tables/cells.ts';
+import { quotedList, SUMMARY } from '../../../graph/formats/tables/cells.ts';
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
 import { extractTitle, type Table } from '../../../graph/formats/tables/table.ts';
 import {

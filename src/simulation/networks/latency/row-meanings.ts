@@ -2,7 +2,6 @@
 import { msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import { suggestLatencyName } from '../../../graph/formats/latency-names.ts';
-import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import {
   type Agreement,
   explainRow,
@@ -13,6 +12,7 @@ import {
   type Qualifier,
   type RowMeaning,
 } from '../../../graph/formats/qualifiers.ts';
+import { quotedList } from '../../../graph/formats/tables/cells.ts';
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
 import { isValue, type MatrixLayout, type PairLayout } from './layout.ts';
