@@ -59,7 +59,7 @@ test('reads only uploaded tables, never a file of the server', async () => {
   for (const field of ['latency', 'nodeTable'])
     assert.match((await refused(check({ [field]: KARATE }))).text, 'was uploaded');
   const [problem] = (
-    await refused(check({ latency: 'a.csv' }, file('a.csv', 'from,to,ms\na,b,-4\n')))
+    await refused(check({ latency: 'a.csv' }, file('a.csv', 'from,to,ms\na,b,4e6\n')))
   ).problems;
   assert.equal([problem.file, problem.line], ['a.csv', 2]);
 });
