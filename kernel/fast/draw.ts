@@ -12,7 +12,7 @@ function mix(x: u32): u32 {
 }
 
 @inline
-function word(key: u64, counter: u32, attempt: u32): u32 {
+export function word(key: u64, counter: u32, attempt: u32): u32 {
   const first = mix(counter ^ <u32>key);
   return mix(first + <u32>(key >> 32) + attempt * 0x9e3779b9) + first;
 }

@@ -5,7 +5,7 @@
  * It lists the exchanges of a block of turns, and then makes them. Short loops let the processor overlap many
  * multiplications and many reads of memory.
  */
-import { drawWords, integer, Key, unit } from './draw';
+import { drawWords, integer, Key, unit, word } from './draw';
 import { beginExchanges, count, exchangeAtOnce, exchangeInTurn, isIdle, REPLY, REQUEST } from './exchange';
 import {
   exchanges, greatestLost, keys, neighbors, nodeCount, nodeWords, offsets, pickWords, rateAlias, rateKeep, replyWords,
@@ -56,8 +56,8 @@ export function play(from: u32, to: u32): u32 {
   const isUniform = fanOut() == 1 && !hasWeights() && memoryKind() == Memory.NONE;
   if (drawsByPlace && !hasRates()) drawWords(nodeWords, initiators, 0, from, to - from);
   if (isUniform) drawWords(pickWords, choices, 0, from, to - from, schedule() == Schedule.SHUFFLED ? turns : none<List<u32>>());
-  if (hasLoss()) drawWords(requestWords, keys[Key.LOSSES], 0, nextPlace, (to - from) * fanOut());
-  if (hasLoss() && hasReplies()) drawWords(replyWords, keys[Key.LOSSES], 1, nextPlace, (to - from) * fanOut());
+  if (hasLoss() && drawsAhead()) drawWords(requestWords, keys[Key.LOSSES], 0, nextPlace, (to - from) * fanOut());
+  if (hasLoss() && drawsAhead() && hasReplies()) drawWords(replyWords, keys[Key.LOSSES], 1, nextPlace, (to - from) * fanOut());
   let place = nextPlace;
   let listed = waiting;
   for (let turn = from; turn < to; turn++) {
@@ -111,14 +111,23 @@ function list(index: u32, node: u32, slot: u32, counter: u32, place: u32): void 
   if (hasFaults()) exchange.flags = drawFate(place, node, partner);
 }
 
+/**
+ * Whether a block's losses are drawn before its turns, four at a time. With a larger fan-out, most would be for idle nodes
+ * and for neighbors that do not exist.
+ */
+@inline
+function drawsAhead(): bool {
+  return fanOut() <= 4;
+}
+
 /** Returns the flags of the messages that arrive, as `fateOf` in src/model/faults/faults.ts. */
 @inline
 function drawFate(place: u32, node: u32, partner: u32): u32 {
   let request: u32 = 1;
   let reply: u32 = 1;
   if (hasLoss()) {
-    request = <u32>(requestWords[place - nextPlace] > greatestLost);
-    if (hasReplies()) reply = <u32>(replyWords[place - nextPlace] > greatestLost);
+    request = <u32>((drawsAhead() ? requestWords[place - nextPlace] : word(keys[Key.LOSSES], place, 0)) > greatestLost);
+    if (hasReplies()) reply = <u32>((drawsAhead() ? replyWords[place - nextPlace] : word(keys[Key.LOSSES], place, 1)) > greatestLost);
   }
   if (hasOutages()) request &= ~states[partner] & DOWN;
   if (hasPartition()) {

@@ -50,7 +50,8 @@ export function createFast(configuration: HostConfiguration): Engine | null {
   const kernel = loadKernel<KernelFunctions>(FAST, listSettings(configuration));
   if (kernel === null) return null;
   const { choice, order, ...state } = createNodes(configuration);
-  const block = Math.ceil(BLOCK / behavior.fanOut);
+  const partners = Math.min(behavior.fanOut, Math.max(1, largestDegree(graph.offsets)));
+  const block = Math.ceil(BLOCK / partners);
   const arrays = kernel.place({ ...state, ...listArrays(configuration, choice, order, block) });
   if (arrays === null) return null;
   kernel.set({
@@ -151,7 +152,9 @@ function listArrays(
   const largest = largestDegree(offsets);
   const synchronousNodes = schedule === 'synchronous' ? nodeCount : 0;
   const listed =
-    synchronousNodes > 0 ? Math.min(synchronousNodes * fanOut, neighbors.length) : block * fanOut;
+    synchronousNodes > 0
+      ? Math.min(synchronousNodes * fanOut, neighbors.length)
+      : block * Math.min(fanOut, largest);
   const hasStates = faults !== undefined && faults.outages.length + faults.partitions.length > 0;
   const none = new Uint32Array(0);
   const noNumbers = new Float64Array(0);
@@ -177,7 +180,7 @@ function listArrays(
     /**
      * The random 32-bit words for one block of turns. `nodeWords` decide which nodes take the turns; a shuffle needs a
      * word for every node. `pickWords` decide the partners. `requestWords` and `replyWords` decide which messages are
-     * lost.
+     * lost, if the fan-out is small.
      */
     nodeWords: new Uint32Array(schedule === 'shuffled' ? nodeCount : block),
     pickWords: new Uint32Array(block),

@@ -70,4 +70,25 @@ test('a setting that no fast loop declares runs in the general loop', async () =
   }
 });
 
+test('with a large fan-out, the fast loop loses the same messages as the general one', async () => {
+  async function simulate(host) {
+    const runs = [];
+    const run = { maxRounds: 100, aggregate: host.aggregate };
+    await createExecutor().executeAll({ host, run }, [1, 2, 3], async (repetition, result) => {
+      runs[repetition - 1] = result.counts;
+    });
+    return runs;
+  }
+  for (const schedule of ['ascending', 'synchronous', 'random']) {
+    for (const fanOut of [5, 1000]) {
+      const faults = { ...LOSS, loss: 0.6 };
+      const host = { ...BASE, schedule, faults, behavior: { ...PLAIN, fanOut } };
+      assert.is(chooseLoop(host, 3), 'fast');
+      const runs = await simulate(host);
+      assert.ok(runs.every(({ lost }) => lost > 0));
+      assert.equal(runs, await simulate({ ...host, skip: 0.5 }));
+    }
+  }
+});
+
 test.run();
