@@ -224,6 +224,9 @@ const latency = withUnit((text, reject) => {
   return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
 });
 
+/** The largest number of partners per turn. */
+export const MAX_FAN_OUT = 1000;
+
 /** The number of runs if only flags or options define a simulation. */
 export const DEFAULT_REPETITIONS = 30;
 
@@ -319,7 +322,7 @@ export const SETTINGS = {
     role: 'compared',
   },
   fanOut: {
-    schema: z.int().min(1).max(1000),
+    schema: z.int().min(1).max(MAX_FAN_OUT),
     help: 'number of partners that a node chooses per turn',
     default: 1,
     role: 'compared',

@@ -9,13 +9,14 @@ import {
 } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
+import { degreeOf } from '../../graph/graph.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';
 import { changeFaults, listFaults } from '../../model/faults/fault-list.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import type { FaultSettings, Start } from '../../model/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
-import { inferMode, isTimed, type SimulationSpec } from '../../model/settings.ts';
+import { inferMode, isTimed, MAX_FAN_OUT, type SimulationSpec } from '../../model/settings.ts';
 import type { Latency } from '../../model/time/settings.ts';
 import {
   listComponentWarnings,
@@ -141,6 +142,7 @@ export async function planGraph(
   const usedByNetwork = networkAttributes(spec, simulated.source);
   const source = useAttributes(simulated.source, used, usedByNetwork);
   checkGraphName(source);
+  if (spec.fanOut === MAX_FAN_OUT) warnings.push(...warnOfHubs(source));
   const needsAllPairs = isMembership(protocol.protocol);
   const network = isTimed(spec)
     ? await withErrorPlace(place, () =>
@@ -189,6 +191,17 @@ export async function planGraph(
     uploads: spec.upload === 'nodes' ? readUploads(source) : undefined,
     selected: countSelected(selectable, spec),
   };
+}
+
+/** Users take the largest fan-out for "all neighbors", so they must learn if it is not. */
+function warnOfHubs({ name, graph }: GraphSource): Message[] {
+  let hubs = 0;
+  for (let node = 0; node < graph.nodeCount; node++)
+    if (degreeOf(graph, node) > MAX_FAN_OUT) hubs++;
+  if (hubs === 0) return [];
+  return [
+    msg`${name}: ${formatCount(hubs, 'node has', 'nodes have')} more than ${MAX_FAN_OUT} neighbors, so ${setting({ fanOut: MAX_FAN_OUT })} leaves some of them out in each turn`,
+  ];
 }
 
 /**

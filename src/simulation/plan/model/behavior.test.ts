@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { simulate } from '../../../apps/library/index.ts';
 import { GossipError } from '../../../base/errors/index.ts';
 import { openStrategies } from '../../plugins/index.ts';
 import { parseResources } from '../../requests/resources.ts';
@@ -85,6 +86,17 @@ test('accepts the extreme values of each field', async () => {
     { ...asynchronous, clock: { rate: 'degree' } },
   ]) {
     assert.is(await errorOf(fields), null, JSON.stringify(fields));
+  }
+});
+
+test('warns if the largest fan-out leaves neighbors out', async () => {
+  for (const [leaves, isWarned] of [
+    [1000, false],
+    [1001, true],
+  ]) {
+    const star = Array.from({ length: leaves }, (_, leaf) => `0 ${leaf + 1}\n`).join('');
+    const { warnings } = await simulate(star, { fanOut: 1000, repetitions: 1, seed: 1 });
+    assert.is(/1 node has more than 1000 neighbors/.test(warnings.join()), isWarned);
   }
 });
 
