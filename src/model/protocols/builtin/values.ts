@@ -39,8 +39,9 @@ function halfway(value: number, received: number): number {
  * Returns a node's new value after averaging with another node, in a way that conserves the sum of the two values.
  *
  * In a synchronous round, a node can take part in several exchanges at once. Each exchange then moves the two values
- * toward each other by difference / (1 + n), where n is the larger of the two nodes' exchange counts in this round
- * (Metropolis weights; Xiao, Boyd 2004).
+ * toward each other by difference / (1 + n), where n is the larger of the two nodes' exchange counts in this round. These
+ * are the Metropolis weights (Xiao, Boyd 2004) of the round's exchanges, not of the graph: an edge whose nodes pick each other
+ * counts twice.
  */
 function keepSum({ value, said, isInitiator, exchanges }: Participant, received: number): number {
   const sent = said[0];
