@@ -158,11 +158,16 @@ function explainEdges(
   count: number,
 ): RowMeaning[] {
   const known = new Map<string, RowMeaning>();
+  const columns = qualifiers.map(({ name }) => fields.get(name)!);
+  const explain = (edge: number) =>
+    explainRow(qualifiers, ({ name }) => {
+      const { values, codes } = fields.get(name)!;
+      return [...values.keys()][codes[edge] ?? 0];
+    });
   return Array.from({ length: count }, (_, edge) => {
-    const codeOf = ({ name }: Qualifier) => fields.get(name)!.codes[edge] ?? 0;
-    const valueIn = (field: Qualifier) => [...fields.get(field.name)!.values.keys()][codeOf(field)];
-    const key = qualifiers.map(codeOf).join();
-    if (!known.has(key)) known.set(key, explainRow(qualifiers, valueIn));
+    let key = '';
+    for (const { codes } of columns) key += `${codes[edge] ?? 0},`;
+    if (!known.has(key)) known.set(key, explain(edge));
     return known.get(key)!;
   });
 }

@@ -37,9 +37,10 @@ export interface PlainJson {
  */
 export function parseJson(file: string, text: string): PlainJson | null {
   const { bytes, warnings } = scan(text);
-  checkMemory(file, longId.test(text) ? REVIVER_FACTOR * bytes : bytes);
+  const reviver = longId.test(text) ? (keepNumber as () => unknown) : undefined;
+  checkMemory(file, reviver ? REVIVER_FACTOR * bytes : bytes);
   const parse = (json: string): PlainJson => ({
-    json: toRecord(JSON.parse(json, longId.test(json) ? (keepNumber as () => unknown) : undefined)),
+    json: toRecord(JSON.parse(json, reviver)),
     bytes,
     warnings,
   });
