@@ -97,8 +97,7 @@ ${misses.length === 0 ? 'Every outcome of every case is within its tolerance.' :
 
 In \`restart-3\`, the restarted node of the crate also gossips with its own earlier life. The measurement counts these datagrams to
 itself, which the model leaves out, so the check allows this miss.
-\`window-20-false\` is not an independent test: it first had 38 % too few false deaths, and
-the rule that short windows keep their intervals was chosen after that.
+\`window-20-false\` is not an independent test, because the rule that short windows keep their intervals was chosen after measuring it.
 
 ### Method
 
