@@ -12,6 +12,8 @@ export const VALUES: Readonly<Record<SettingName, readonly string[] | string>> =
   aggregate: ['maximum', 'mean'],
   fanOut: ['3'],
   interest: ['feedback,counter,2', 'blind,coin,1'],
+  beta: 'only for epidemics',
+  gamma: 'only for epidemics',
   tolerance: ['0.1'],
   schedule: ['asynchronous'],
   clock: ['degree'],

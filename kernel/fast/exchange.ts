@@ -25,6 +25,7 @@ let allArrived: u32 = 0;
 let allMade: u32 = 0;
 let allUseful: u32 = 0;
 let allMessages = i32x4.splat(0);
+let allRumors = i32x4.splat(0);
 
 export function beginExchanges(value: f64): void {
   final = value;
@@ -46,7 +47,8 @@ function isSpreading(node: u32): bool {
 /** Makes the listed exchanges one after the other. */
 @inline
 export function exchangeInTurn(listed: u32): void {
-  let made = allMade, useful = allUseful, messages = allMessages, arrived = allArrived;
+  let made = allMade, useful = allUseful, messages = allMessages, rumors = allRumors, arrived = allArrived;
+  const rumor = f64x2.splat(final);
   for (let index: u32 = 0; index < listed; index++) {
     const exchange = exchanges[index];
     const node = exchange.node, partner = exchange.partner;
@@ -60,19 +62,21 @@ export function exchangeInTurn(listed: u32): void {
       continue;
     }
     useful += isUseful(flags, node, own, other);
+    rumors = countRumors(rumors, rumor, flags, own, other);
     arrived = hear(exchange, flags, node, partner, own, other, arrived);
     forgetIfChanged(node, own);
     forgetIfChanged(partner, other);
     remember(exchange, flags);
     countTelling(exchange, flags, node, partner, own, other);
   }
-  keep(made, useful, messages, arrived);
+  keep(made, useful, messages, rumors, arrived);
 }
 
 /** Makes the listed exchanges of a synchronous round, none of which is idle. */
 export function exchangeAtOnce(listed: u32): void {
   let useful: u32 = 0, arrived: u32 = 0;
-  let messages = i32x4.splat(0);
+  let messages = i32x4.splat(0), rumors = i32x4.splat(0);
+  const rumor = f64x2.splat(final);
   memory.copy(before.at(0), values.at(0), 8 * nodeCount);
   memory.fill(contacts.at(0), 0, 4 * nodeCount);
   for (let index: u32 = 0; index < listed; index++) {
@@ -89,6 +93,7 @@ export function exchangeAtOnce(listed: u32): void {
     const node = exchange.node, partner = exchange.partner, flags = exchange.flags;
     const own = before[node], other = before[partner];
     useful += isUseful(flags, node, own, other);
+    rumors = countRumors(rumors, rumor, flags, own, other);
     arrived = hear(exchange, flags, node, partner, own, other, arrived);
     countTelling(exchange, flags, node, partner, own, other);
   }
@@ -96,7 +101,7 @@ export function exchangeAtOnce(listed: u32): void {
     for (let node: u32 = 0; node < nodeCount; node++) forgetIfChanged(node, before[node]);
     for (let index: u32 = 0; index < listed; index++) remember(exchanges[index], exchanges[index].flags);
   }
-  keep(listed, useful, messages, arrived);
+  keep(listed, useful, messages, rumors, arrived);
 }
 
 /** Adds each flag to a lane of its own: those of messages that do not arrive, and those of messages with content. */
@@ -106,11 +111,25 @@ function countMessages(messages: v128, flags: u32): v128 {
   return i32x4.add(messages, v128.and(i32x4.splat(flags ^ (REQUEST | REPLY)), i32x4(REQUEST, REPLY, ASKED, ANSWERED)));
 }
 
+/**
+ * Adds the messages that carry the rumor to the first lane. Vectors spare the integer registers, which are all in use. With
+ * interest, these are all messages with content, which `countMessages` counts.
+ */
 @inline
-function keep(made: u32, useful: u32, messages: v128, arrived: u32): void {
+function countRumors(rumors: v128, rumor: v128, flags: u32, own: f64, other: f64): v128 {
+  if (rule() > Rule.MAXIMUM || hasInterest()) return rumors;
+  if (asks()) rumors = i32x4.sub(rumors, f64x2.eq(f64x2.splat(own), rumor));
+  if (!answers()) return rumors;
+  const knows = f64x2.eq(f64x2.splat(other), rumor);
+  return hasFaults() ? i32x4.add(rumors, v128.and(knows, i32x4.splat(flags & REQUEST))) : i32x4.sub(rumors, knows);
+}
+
+@inline
+function keep(made: u32, useful: u32, messages: v128, rumors: v128, arrived: u32): void {
   allMade = made;
   allUseful = useful;
   allMessages = messages;
+  allRumors = rumors;
   allArrived = arrived;
 }
 
@@ -119,11 +138,11 @@ export function count(): void {
   const rumors = i32x4.extract_lane(allMessages, 2) / ASKED + i32x4.extract_lane(allMessages, 3) / ANSWERED;
   counts[Count.EXCHANGES] += allMade;
   counts[Count.USEFUL] += allUseful;
-  if (hasInterest()) counts[Count.RUMORS] += rumors;
+  counts[Count.RUMORS] += hasInterest() ? rumors : i32x4.extract_lane(allRumors, 0);
   counts[Count.LOST_REQUESTS] += i32x4.extract_lane(allMessages, 0);
   counts[Count.LOST] += i32x4.extract_lane(allMessages, 1) / REPLY;
   counts[Count.ARRIVALS] = allArrived;
-  keep(0, 0, i32x4.splat(0), allArrived);
+  keep(0, 0, i32x4.splat(0), i32x4.splat(0), allArrived);
 }
 
 @inline

@@ -1,6 +1,6 @@
-import { before, codeBytes, lanes, neighbors, offsets, picks, records, scratch, useful, words } from './layout';
+import { before, codeBytes, informed, lanes, neighbors, offsets, picks, records, scratch, useful, words } from './layout';
 import { MOST_SLOTS } from './pick';
-import { addMisses, spill } from './runs';
+import { addLanes, addMisses, spill } from './runs';
 
 /** Makes the exchanges of a block in ascending order. With several lanes, a block has at most 255 nodes. */
 export function exchange(from: u32, to: u32, bits: u32): void {
@@ -20,15 +20,14 @@ function exchangeBlock(from: u32, to: u32, bits: u32, shift: usize, isSynchronou
   else exchangeAlone<u32>(from, to, shift, isSynchronous);
 }
 
-/** Exchanges two codes. Returns 0 if they were equal. */
+/** Exchanges two codes. `own` is the initiator's. Returns the partner's. */
 @inline
-function meet<T>(initiator: usize, partner: usize, shift: usize, isSynchronous: bool): u32 {
-  const own = <u32>load<T>(initiator + shift);
+function meet<T>(initiator: usize, partner: usize, own: u32, shift: usize, isSynchronous: bool): u32 {
   const other = <u32>load<T>(partner + shift);
   const greater = max(own, other);
   store<T>(initiator, isSynchronous ? max(<u32>load<T>(initiator), greater) : greater);
   store<T>(partner, isSynchronous ? max(<u32>load<T>(partner), greater) : greater);
-  return own ^ other;
+  return other;
 }
 
 /** Counts a received exchange. Returns whether the counter has reached half of its range. */
@@ -42,14 +41,19 @@ export function receive<T>(counter: usize): bool {
 @inline
 function exchangeAlone<T>(from: u32, to: u32, shift: usize, isSynchronous: bool): void {
   let changed: u32 = 0;
+  let kept: u32 = 0;
   let record = records + from * 2 * sizeof<T>();
   for (let at = words, end = at + ((to - from) << 2); at < end; at += 4, record += 2 * sizeof<T>()) {
     const partner = load<u32>(at);
     if (partner == 0) continue;
-    changed += <u32>(meet<T>(record, partner, shift, isSynchronous) != 0);
+    const own = <u32>load<T>(record + shift);
+    const other = meet<T>(record, partner, own, shift, isSynchronous);
+    changed += <u32>(own != other);
+    kept += max(own, other);
     if (receive<T>(partner + sizeof<T>())) spill<T>(partner);
   }
   store<u32>(useful, load<u32>(useful) + changed);
+  store<u32>(informed, load<u32>(informed) + kept);
 }
 
 /** Loads a vector of a record. Only a literal offset becomes part of the instruction. */
@@ -92,32 +96,36 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
   const ends = offsets + 4;
   let unchanged = zero;
   let unchanged2 = zero;
+  let isolated: u32 = 0;
+  let kept = zero;
+  let kept2 = zero;
   let first = slots + (load<u32>(offsets + (from << 2)) << 2);
   let record = records + from * (width + count);
   for (let node = from, at = picks; node < to; node++, record += width + count, at += count) {
     const end = slots + (load<u32>(ends + (node << 2)) << 2);
-    let same = i8x16.splat(-1);
-    let same2 = same;
+    if (end == first) {
+      isolated++;
+      continue;
+    }
+    const own = v128.load(record + shift);
+    const own2 = width == 32 ? v128.load(record + shift, 16) : zero;
+    let others = zero;
+    let others2 = zero;
     if (end - first > MOST_SLOTS << 2) {
       const partners = words + (node - from) * (count << 2);
       for (let left = bits; left != 0; left &= left - 1) {
         const lane = ctz(left);
         const code = lane * sizeof<T>();
         const partner = load<u32>(partners + (lane << 2));
-        store<T>(scratch + code, meet<T>(record + code, partner + code, shift, isSynchronous));
+        store<T>(scratch + code, meet<T>(record + code, partner + code, <u32>load<T>(record + code + shift), shift, isSynchronous));
         if (receive<u8>(partner + width + lane)) spill<u8>(partner);
       }
-      same = v128.eq<T>(v128.load(scratch), zero);
-      same2 = v128.eq<T>(v128.load(scratch, 16), zero);
-    } else if (end != first) {
-      const own = v128.load(record + shift);
-      const own2 = width == 32 ? v128.load(record + shift, 16) : zero;
+      others = v128.load(scratch);
+      others2 = v128.load(scratch, 16);
+    } else {
       const columns = v128.load(at);
       const columns2 = count == 32 ? v128.load(at, 16) : zero;
       let column = zero;
-      // Each lane picks one neighbor, so the union over all slots is the code of that neighbor.
-      let others = zero;
-      let others2 = zero;
       let counters = zero;
       let slot = first;
       do {
@@ -130,14 +138,13 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
           picked2 = i8x16.shuffle(picked, picked, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 13, 14, 14, 15, 15);
           picked = i16x8.extend_low_i8x16_s(picked);
         }
+        // Each lane picks one neighbor, so the union over all slots is the code of that neighbor.
         others = v128.or(others, offer<T>(partner, 0, own, picked, shift, isSynchronous));
         if (width == 32) others2 = v128.or(others2, offer<T>(partner, 16, own2, picked2, shift, isSynchronous));
         column = i8x16.add(column, one);
       } while ((slot += 4) < end);
       v128.store(record, v128.max<T>(isSynchronous ? v128.load(record) : own, others));
       if (width == 32) v128.store(record, v128.max<T>(isSynchronous ? v128.load(record, 16) : own2, others2), 16);
-      same = v128.eq<T>(own, others);
-      same2 = v128.eq<T>(own2, others2);
       // A counter has reached half of its range.
       if (i8x16.bitmask(counters)) {
         for (slot = first; slot < end; slot += 4) {
@@ -147,10 +154,14 @@ function exchangeInLanes<T>(from: u32, to: u32, bits: u32, count: u32, shift: us
         }
       }
     }
-    unchanged = v128.sub<T>(unchanged, same);
-    unchanged2 = v128.sub<T>(unchanged2, same2);
+    unchanged = v128.sub<T>(unchanged, v128.eq<T>(own, others));
+    unchanged2 = v128.sub<T>(unchanged2, v128.eq<T>(own2, others2));
+    kept = v128.add<T>(kept, v128.max<T>(own, others));
+    kept2 = v128.add<T>(kept2, v128.max<T>(own2, others2));
     first = end;
   }
-  addMisses<T>(useful, to - from, unchanged);
-  if (width == 32) addMisses<T>(useful + 64 / sizeof<T>(), to - from, unchanged2);
+  addMisses<T>(useful, to - from - isolated, unchanged);
+  if (width == 32) addMisses<T>(useful + 64 / sizeof<T>(), to - from - isolated, unchanged2);
+  addLanes<T>(informed, kept);
+  if (width == 32) addLanes<T>(informed + 64 / sizeof<T>(), kept2);
 }

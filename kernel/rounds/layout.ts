@@ -10,6 +10,7 @@ export let factor: f64 = 0;
 export let keys: usize = 0;
 export let finals: usize = 0;
 export let useful: usize = 0;
+export let informed: usize = 0;
 export let holding: usize = 0;
 export let busiest: usize = 0;
 export let scratch: usize = 0;

@@ -3,7 +3,7 @@ import { LARGE_DEGREE, REJECTIONS, scan } from '../scan';
 import { drawUnit, toUnit } from './draw';
 import { receive } from './exchange';
 import {
-  codeBytes, factor, isForgetful, lowWords, neighbors, offsets, records, reverse, startWeights, sums, useful,
+  codeBytes, factor, informed, isForgetful, lowWords, neighbors, offsets, records, reverse, startWeights, sums, useful,
   weights, words,
 } from './layout';
 import { pickByAlias } from './pick';
@@ -53,6 +53,7 @@ function rememberAs<T>(from: u32, to: u32): void {
   // Plain memory lowers a weight only once, so it always lowers the start weight.
   const lowered = isForgetful ? weights : startWeights;
   let changed: u32 = 0;
+  let kept: u32 = 0;
   for (let node = from; node < to; node++) {
     const begin = load<u32>(offsets + (node << 2));
     const degree = load<u32>(offsets + (node << 2), 4) - begin;
@@ -63,6 +64,7 @@ function rememberAs<T>(from: u32, to: u32): void {
     const partner = load<u32>(neighbors + (slot << 2));
     const own = <u32>load<T>(initiator);
     const other = <u32>load<T>(partner);
+    kept += max(own, other);
     if (own != other) {
       changed++;
       const behind = select(initiator, partner, own < other);
@@ -74,4 +76,5 @@ function rememberAs<T>(from: u32, to: u32): void {
     if (receive<T>(partner + sizeof<T>())) spill<T>(partner);
   }
   store<u32>(useful, load<u32>(useful) + changed);
+  store<u32>(informed, load<u32>(informed) + kept);
 }

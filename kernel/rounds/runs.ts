@@ -6,9 +6,14 @@ import {
 /** Adds `total` minus the hits of each lane of a vector to 32-bit sums. */
 @inline
 export function addMisses<T>(sums: usize, total: u32, hits: v128): void {
-  const misses = v128.sub<T>(v128.splat<T>(<T>total), hits);
-  addWidened(sums, sizeof<T>() == 1 ? i16x8.extend_low_i8x16_u(misses) : misses);
-  if (sizeof<T>() == 1) addWidened(sums + 32, i16x8.extend_high_i8x16_u(misses));
+  addLanes<T>(sums, v128.sub<T>(v128.splat<T>(<T>total), hits));
+}
+
+/** Adds each lane of a vector to 32-bit sums. */
+@inline
+export function addLanes<T>(sums: usize, counts: v128): void {
+  addWidened(sums, sizeof<T>() == 1 ? i16x8.extend_low_i8x16_u(counts) : counts);
+  if (sizeof<T>() == 1) addWidened(sums + 32, i16x8.extend_high_i8x16_u(counts));
 }
 
 @inline

@@ -21,7 +21,7 @@ export async function protocolsPage(): Promise<string[]> {
     '# Protocols and strategies',
     'This page lists the built-in protocols and strategies. `gossip protocols` and `gossip strategies` print them too, together with\nyour custom ones.',
     '## Exchange protocols',
-    'These protocols run [in rounds](../concepts/rounds.md) by default. With `--latency` or `--period`, they run in a\n[timed simulation](../concepts/time.md).',
+    'These protocols run [in rounds](../concepts/rounds.md) by default. With `--latency` or `--period`, they run in a\n[timed simulation](../concepts/time.md). The [epidemics](../concepts/epidemics.md) `sir`, `si` and `cascade` run only in synchronous rounds.',
     table(
       ['protocol', 'what it does', 'computes', 'supports'],
       protocols

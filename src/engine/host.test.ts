@@ -34,10 +34,26 @@ test('two nodes, by hand', async () => {
       const simulated = await host.runRound(1);
       assert.equal([...(await host.participations())], [2, 2]);
       if (schedule !== 'synchronous') {
-        assert.equal(simulated, { ...sent, exchanges: 2, useful: 1, converged: true, holding: 2 });
+        // One message of the first exchange carries the final value, and both of the second.
+        const rumors = aggregate === 'mean' ? 0 : 3;
+        assert.equal(simulated, {
+          ...sent,
+          exchanges: 2,
+          useful: 1,
+          rumors,
+          converged: true,
+          holding: 2,
+        });
         assert.equal([...(await host.values())], ends[aggregate]);
       } else if (aggregate !== 'mean') {
-        assert.equal(simulated, { ...sent, exchanges: 2, useful: 2, converged: true, holding: 2 });
+        assert.equal(simulated, {
+          ...sent,
+          exchanges: 2,
+          useful: 2,
+          rumors: 2,
+          converged: true,
+          holding: 2,
+        });
       } else {
         // Both pick each other: two exchanges that each move the values by 1 / 3 of their difference.
         assert.equal(simulated, { ...sent, exchanges: 2, useful: 2, converged: false, holding: 0 });

@@ -1,10 +1,12 @@
 import type { HostConfiguration } from '../model/configuration.ts';
+import type { RoundFaults } from '../model/faults/faults.ts';
 import type { Damage } from '../model/faults/sum-balance.ts';
 import type { Progress, RoundActivity } from '../model/node/progress.ts';
 import type { Engine } from './rounds/engine.ts';
+import { createEpidemic } from './rounds/epidemic.ts';
 import { createFast } from './rounds/fast.ts';
 import { createGeneral } from './rounds/general.ts';
-import { chooseLoop } from './rounds/loops.ts';
+import { chooseLoop, type Loop } from './rounds/loops.ts';
 
 /** Holds the nodes of a graph and executes their rounds. The nodes may be in this process or elsewhere. */
 export interface Host {
@@ -30,8 +32,18 @@ export interface Host {
    * omit this method.
    */
   damage?(): Promise<Damage>;
+  /** Returns the faults of the latest round; null if there are none. Omitted together with `damage`. */
+  faults?(): RoundFaults | null;
   stop(): Promise<void>;
 }
+
+/** The engine for each loop. A host simulates one run at a time, so it has no lanes. */
+const ENGINES: Readonly<Record<Loop, (configuration: HostConfiguration) => Engine | null>> = {
+  epidemic: createEpidemic,
+  lanes: createFast,
+  fast: createFast,
+  general: createGeneral,
+};
 
 /** Creates a host with all nodes of the graph in this process. */
 export function createHost(): Host {
@@ -42,8 +54,7 @@ export function createHost(): Host {
   };
   return {
     async configure(configuration) {
-      const isFast = chooseLoop(configuration, 1) !== 'general';
-      engine = (isFast ? createFast(configuration) : null) ?? createGeneral(configuration);
+      engine = ENGINES[chooseLoop(configuration, 1)](configuration) ?? createGeneral(configuration);
     },
     async reset(repetition) {
       return configured().reset(repetition);
@@ -63,6 +74,7 @@ export function createHost(): Host {
     async damage() {
       return configured().damage();
     },
+    faults: () => configured().faults(),
     async stop() {
       engine = null;
     },

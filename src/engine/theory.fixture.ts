@@ -40,7 +40,7 @@ export function behaviorWith(
   const protocol = { name, file: null, sha256: null };
   return {
     ...PLAIN,
-    origin: { protocol, fanOut: 1, interest },
+    origin: { ...PLAIN.origin, protocol, interest },
     protocol: BUILTIN_PROTOCOLS[name],
     interest,
   };

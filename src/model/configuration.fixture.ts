@@ -5,9 +5,10 @@ import { type Graph, graphFromEdges } from '../graph/index.ts';
 import type { HostConfiguration, Until } from './configuration.ts';
 import type { Duration, FaultSettings, Selection } from './faults/settings.ts';
 import { AGGREGATES } from './node/aggregate.ts';
-import type { BehaviorSettings } from './node/settings.ts';
+import { type BehaviorSettings, PLAIN } from './node/settings.ts';
 import type { Learner } from './partners/learner.ts';
 import type { MemoryKind } from './partners/memory.ts';
+import { EPIDEMICS } from './protocols/epidemics.ts';
 import { BUILTIN_PROTOCOLS, type Protocol } from './protocols/index.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
 
@@ -88,6 +89,8 @@ const behaviors = fc
     const settings = {
       fanOut: protocol.supports.fanOut ? fanOut : 1,
       interest: protocol.supports.interest ? interest : null,
+      beta: null,
+      gamma: null,
     };
     const origin = { protocol: { name, file: null, sha256: null }, ...settings };
     return { origin, protocol, ...settings, learns };
@@ -148,7 +151,7 @@ const graphs = fc
     return graphFromEdges(nodeCount, ends(0), ends(1));
   });
 
-/** For tests: all kinds of configurations on small graphs. Some of their nodes have no neighbors. */
+/** For tests: all kinds of configurations on small graphs, except epidemics. Some nodes have no neighbors. */
 export const configurations: fc.Arbitrary<HostConfiguration> = fc
   .record({
     graph: graphs,
@@ -184,6 +187,37 @@ export const configurations: fc.Arbitrary<HostConfiguration> = fc
     };
     return behavior === null ? plain : fitting(plain, behavior);
   });
+
+/** For tests: returns a configuration with the epidemic SIR instead of its behavior. */
+export function withEpidemic(
+  { until, endsCutOff, ...configuration }: HostConfiguration,
+  settings: { readonly beta: number; readonly gamma: number },
+): HostConfiguration {
+  const { aggregate, start, graph } = configuration;
+  const origin = {
+    ...PLAIN.origin,
+    ...settings,
+    protocol: { name: 'sir', file: null, sha256: null },
+  };
+  return {
+    ...configuration,
+    ...(settings.gamma === 0 && { ...(until && { until }), ...(endsCutOff && { endsCutOff }) }),
+    aggregate: aggregate === 'mean' ? 'minimum' : aggregate,
+    schedule: 'synchronous',
+    start:
+      start.kind === 'source'
+        ? start
+        : { kind: 'source', source: 'random', count: Math.min(2, graph.nodeCount) },
+    weights: null,
+    memory: 'none',
+    behavior: { ...PLAIN, ...settings, origin, protocol: EPIDEMICS.sir },
+  };
+}
+
+/** For tests: epidemics on small graphs, with all kinds of faults. */
+export const epidemics: fc.Arbitrary<HostConfiguration> = fc
+  .tuple(configurations, fc.constantFrom(0, 0.3, 0.6, 1), fc.constantFrom(0, 0.3, 1))
+  .map(([configuration, beta, gamma]) => withEpidemic(configuration, { beta, gamma }));
 
 /** Changes a configuration so that its nodes can behave like this. */
 function fitting(

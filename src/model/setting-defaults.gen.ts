@@ -46,6 +46,8 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
   protocol: true,
   fanOut: true,
   interest: true,
+  beta: true,
+  gamma: true,
   tolerance: true,
   schedule: true,
   orderNodes: true,

@@ -68,6 +68,11 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   );
 }
 
+/** Whether nodes with these settings stop spreading a rumor, so that a run can end before all nodes have it. */
+export function canDieOut({ interest_k, gamma }: SettingValues): boolean {
+  return Boolean(interest_k || gamma);
+}
+
 /** Returns the default of every setting that has one, in the format of `settingValues`. */
 export function defaultValues(): SettingValues {
   const values = settingsWhere(() => true)

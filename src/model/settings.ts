@@ -340,6 +340,23 @@ export const SETTINGS = {
     text: (rule?: z.output<typeof interest>) =>
       rule === undefined ? 'never lost' : `${rule.after} ${rule.by} ${rule.k}`,
   },
+  beta: {
+    schema: z.number().min(0).max(1),
+    help: 'with the protocols sir, si and cascade, the probability that an active node passes the rumor to a given neighbor in a round',
+    role: 'compared',
+    modes: ROUNDS,
+    isNodeSetting: true,
+    flag: 'p',
+  },
+  gamma: {
+    schema: z.number().min(0).max(1),
+    help: 'with the protocol sir, the probability that an active node stops permanently at the end of a round',
+    defaultText: '0 with si, and 1 with cascade',
+    role: 'compared',
+    modes: ROUNDS,
+    isNodeSetting: true,
+    flag: 'p',
+  },
   tolerance: {
     schema: z.number().gt(0).lt(1).default(0.001),
     help: 'with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread',
@@ -348,7 +365,7 @@ export const SETTINGS = {
   },
   schedule: {
     schema: z.enum(SCHEDULES).default('ascending'),
-    help: 'the order in which nodes start their exchanges in a round',
+    help: 'the order in which nodes start their exchanges in a round; the protocols sir, si and cascade are always synchronous',
     role: 'condition',
     modes: TURNS,
   },

@@ -352,6 +352,15 @@ function areAmounts(values: Float64Array): boolean {
 function findMismatch(given: Setup): [path: string[], problem: string] | undefined {
   const { graph, weights, rates, start, faults, behavior } = given;
   const { nodeCount, neighbors } = graph;
+  if (behavior && (behavior.beta ?? behavior.gamma) !== null) {
+    const isEpidemic =
+      behavior.beta !== null && given.schedule === 'synchronous' && given.memory === 'none';
+    if (!isEpidemic || given.time || behavior.learning)
+      return [
+        ['behavior'],
+        'must have beta and gamma only in synchronous rounds, without memory or learning',
+      ];
+  }
   const { measures = {}, attributes = {}, edgeAttributes = {}, numbers } = behavior?.learning ?? {};
   const learning = ['behavior', 'learning'];
   const named = (field: string, arrays: Readonly<Record<string, Float64Array>>) =>

@@ -91,8 +91,8 @@ spec:
                 - rule: has(self.strategies) || !has(self.algorithm) || self.algorithm.lowerAscii().replace('_', '').replace('-', '') in ["default","baseline","defaultmemory","baselinememory","defaultcomplexmemory","baselinecomplexmemory","weightedfactor","weightedfactormemory","weightedfactorcomplexmemory","communityprobabilities","communityprobabilitiesmemory","communityprobabilitiescomplexmemory","betweennessweighted","betweennessweightedmemory","betweennessweightedcomplexmemory","eigenvectorweighted","eigenvectorweightedmemory","eigenvectorweightedcomplexmemory","hubscoreweighted","hubscoreweightedmemory","hubscoreweightedcomplexmemory","betweennesscommunityprobabilities","betweennesscommunityprobabilitiesmemory","betweennesscommunityprobabilitiescomplexmemory","eigenvectorcommunityprobabilities","eigenvectorcommunityprobabilitiesmemory","eigenvectorcommunityprobabilitiescomplexmemory","hubscorecommunityprobabilities","hubscorecommunityprobabilitiesmemory","hubscorecommunityprobabilitiescomplexmemory","communitybased","communitylabelpropagation","communitylabelpropagationmemory","communitylabelpropagationcomplexmemory","edgeweighted","edgeweightedmemory","edgeweightedcomplexmemory"]
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. A Simulation has one algorithm: to run all, use gossip run --algorithm all --on kubernetes. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   fieldPath: .algorithm
-                - rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","scuttlebutt","flood+swim","flood+hyparview","flood+scuttlebutt","gossipsub+swim","gossipsub+hyparview","gossipsub+scuttlebutt","plumtree+swim","plumtree+hyparview","plumtree+scuttlebutt"]
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview, scuttlebutt. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
+                - rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","scuttlebutt","sir","si","cascade","flood+swim","flood+hyparview","flood+scuttlebutt","gossipsub+swim","gossipsub+hyparview","gossipsub+scuttlebutt","plumtree+swim","plumtree+hyparview","plumtree+scuttlebutt"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview, scuttlebutt, sir, si, cascade. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
                   fieldPath: .protocol
                 - rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
                   message: "spec.graphSelector cannot be changed: create a Simulation with another name"
@@ -135,6 +135,12 @@ spec:
                   reason: FieldValueForbidden
                 - rule: has(self.interest) == has(oldSelf.interest) && (!has(self.interest) || self.interest == oldSelf.interest)
                   message: "spec.interest cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.beta) == has(oldSelf.beta) && (!has(self.beta) || self.beta == oldSelf.beta)
+                  message: "spec.beta cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.gamma) == has(oldSelf.gamma) && (!has(self.gamma) || self.gamma == oldSelf.gamma)
+                  message: "spec.gamma cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                 - rule: has(self.tolerance) == has(oldSelf.tolerance) && (!has(self.tolerance) || self.tolerance == oldSelf.tolerance)
                   message: "spec.tolerance cannot be changed: create a Simulation with another name"
@@ -402,6 +408,16 @@ spec:
                       type: integer
                       minimum: 1
                       maximum: 1000000
+                beta:
+                  description: "with the protocols sir, si and cascade, the probability that an active node passes the rumor to a given neighbor in a round (default: none)"
+                  type: number
+                  minimum: 0
+                  maximum: 1
+                gamma:
+                  description: "with the protocol sir, the probability that an active node stops permanently at the end of a round (default: 0 with si, and 1 with cascade)"
+                  type: number
+                  minimum: 0
+                  maximum: 1
                 tolerance:
                   description: "with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001)"
                   type: number
@@ -410,7 +426,7 @@ spec:
                   maximum: 1
                   exclusiveMaximum: true
                 schedule:
-                  description: "the order in which nodes start their exchanges in a round (default: ascending)"
+                  description: "the order in which nodes start their exchanges in a round; the protocols sir, si and cascade are always synchronous (default: ascending)"
                   type: string
                   enum:
                     - ascending

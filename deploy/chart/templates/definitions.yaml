@@ -544,6 +544,11 @@ spec:
                   description: "the strategy that chooses a node's partner; run \"gossip strategies\" to list the available strategies; outside a cluster, \"all\" stands for the 28 algorithms of the original Python implementation and your custom ones (default: default)"
                   maxLength: 1000
                   type: string
+                beta:
+                  description: "with the protocols sir, si and cascade, the probability that an active node passes the rumor to a given neighbor in a round (default: none)"
+                  maximum: 1
+                  minimum: 0
+                  type: number
                 clock:
                   description: "with schedule: asynchronous, how often each node takes a turn (default: rate 1)"
                   properties:
@@ -1748,6 +1753,11 @@ spec:
                     - inside
                     - outside
                   type: string
+                gamma:
+                  description: "with the protocol sir, the probability that an active node stops permanently at the end of a round (default: 0 with si, and 1 with cascade)"
+                  maximum: 1
+                  minimum: 0
+                  type: number
                 graphSelector:
                   description: 'which Graphs to simulate: the label "name: X" selects the Graph named X, and "series: X" selects every Graph in the series X; cannot be combined with the setting "nodes" (default: {"matchLabels":{}})'
                   properties:
@@ -2106,7 +2116,7 @@ spec:
                   description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the table header, table title or attribute name; otherwise false)"
                   type: boolean
                 schedule:
-                  description: "the order in which nodes start their exchanges in a round (default: ascending)"
+                  description: "the order in which nodes start their exchanges in a round; the protocols sir, si and cascade are always synchronous (default: ascending)"
                   enum:
                     - ascending
                     - shuffled
@@ -2277,8 +2287,8 @@ spec:
                   message: "unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. A Simulation has one algorithm: to run all, use gossip run --algorithm all --on kubernetes. Built-in algorithms: default, default_memory, default_complex_memory, weighted_factor, weighted_factor_memory, weighted_factor_complex_memory, community_probabilities, community_probabilities_memory, community_probabilities_complex_memory, betweenness_weighted, betweenness_weighted_memory, betweenness_weighted_complex_memory, eigenvector_weighted, eigenvector_weighted_memory, eigenvector_weighted_complex_memory, hub_score_weighted, hub_score_weighted_memory, hub_score_weighted_complex_memory, betweenness_community_probabilities, betweenness_community_probabilities_memory, betweenness_community_probabilities_complex_memory, eigenvector_community_probabilities, eigenvector_community_probabilities_memory, eigenvector_community_probabilities_complex_memory, hub_score_community_probabilities, hub_score_community_probabilities_memory, hub_score_community_probabilities_complex_memory, community_based, community_label_propagation, community_label_propagation_memory, community_label_propagation_complex_memory, edge_weighted, edge_weighted_memory, edge_weighted_complex_memory"
                   rule: has(self.strategies) || !has(self.algorithm) || self.algorithm.lowerAscii().replace('_', '').replace('-', '') in ["default","baseline","defaultmemory","baselinememory","defaultcomplexmemory","baselinecomplexmemory","weightedfactor","weightedfactormemory","weightedfactorcomplexmemory","communityprobabilities","communityprobabilitiesmemory","communityprobabilitiescomplexmemory","betweennessweighted","betweennessweightedmemory","betweennessweightedcomplexmemory","eigenvectorweighted","eigenvectorweightedmemory","eigenvectorweightedcomplexmemory","hubscoreweighted","hubscoreweightedmemory","hubscoreweightedcomplexmemory","betweennesscommunityprobabilities","betweennesscommunityprobabilitiesmemory","betweennesscommunityprobabilitiescomplexmemory","eigenvectorcommunityprobabilities","eigenvectorcommunityprobabilitiesmemory","eigenvectorcommunityprobabilitiescomplexmemory","hubscorecommunityprobabilities","hubscorecommunityprobabilitiesmemory","hubscorecommunityprobabilitiescomplexmemory","communitybased","communitylabelpropagation","communitylabelpropagationmemory","communitylabelpropagationcomplexmemory","edgeweighted","edgeweightedmemory","edgeweightedcomplexmemory"]
                 - fieldPath: .protocol
-                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview, scuttlebutt. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
-                  rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","scuttlebutt","flood+swim","flood+hyparview","flood+scuttlebutt","gossipsub+swim","gossipsub+hyparview","gossipsub+scuttlebutt","plumtree+swim","plumtree+hyparview","plumtree+scuttlebutt"]
+                  message: "unknown protocol. For a custom one, name its ConfigMap in spec.protocols. For a WebAssembly module, set spec.moduleSha256. Built-in protocols: push-pull, push, pull, push-sum, flow-updating, flood, gossipsub, plumtree, swim, hyparview, scuttlebutt, sir, si, cascade. A broadcast protocol can also run on top of a membership protocol, as in plumtree+hyparview"
+                  rule: has(self.protocols) || has(self.moduleSha256) || !has(self.protocol) || self.protocol in ["push-pull","push","pull","push-sum","flow-updating","flood","gossipsub","plumtree","swim","hyparview","scuttlebutt","sir","si","cascade","flood+swim","flood+hyparview","flood+scuttlebutt","gossipsub+swim","gossipsub+hyparview","gossipsub+scuttlebutt","plumtree+swim","plumtree+hyparview","plumtree+scuttlebutt"]
                 - message: "spec.graphSelector cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.graphSelector) == has(oldSelf.graphSelector) && (!has(self.graphSelector) || self.graphSelector == oldSelf.graphSelector)
@@ -2321,6 +2331,12 @@ spec:
                 - message: "spec.interest cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.interest) == has(oldSelf.interest) && (!has(self.interest) || self.interest == oldSelf.interest)
+                - message: "spec.beta cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.beta) == has(oldSelf.beta) && (!has(self.beta) || self.beta == oldSelf.beta)
+                - message: "spec.gamma cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.gamma) == has(oldSelf.gamma) && (!has(self.gamma) || self.gamma == oldSelf.gamma)
                 - message: "spec.tolerance cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.tolerance) == has(oldSelf.tolerance) && (!has(self.tolerance) || self.tolerance == oldSelf.tolerance)

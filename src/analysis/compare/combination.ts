@@ -2,7 +2,6 @@
 import { splitCamelCase } from '../../base/text/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
-  appliesIn,
   namesWhere,
   type SimulationSpec,
   settingsWhere,
@@ -30,6 +29,8 @@ export interface Combination {
 }
 
 const COMPARED = settingsWhere(({ role }) => role === 'compared');
+/** Every row's JSON and CSV has these settings. The others appear only where they are set. */
+const ALWAYS_SHOWN: readonly string[] = ['protocol', 'fanOut', 'interest'];
 const OTHERS = namesWhere(({ role }) => role === 'tuning' || role === 'setup');
 
 /**
@@ -51,6 +52,14 @@ export function subjectOf(
   return subject === 'algorithm' ? row.algorithm : row.behavior.protocol;
 }
 
+/** Returns what names a row. An epidemic has no algorithm to choose, so its protocol names it. */
+export function namingSubject(
+  { behavior }: Pick<Combination, 'behavior'>,
+  subject: 'algorithm' | 'protocol',
+): typeof subject {
+  return 'beta' in behavior ? 'protocol' : subject;
+}
+
 /** Returns the settings with the role `tuning` or `setup`, such as `communities`, as pairs of readable name and value. */
 function otherSettings({ settings }: Combination): [name: string, value: string][] {
   return OTHERS.flatMap((name): [string, string][] => {
@@ -62,7 +71,7 @@ function otherSettings({ settings }: Combination): [name: string, value: string]
 /** Returns the settings with the role `compared`, such as the protocol, with defaults filled in. */
 export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
   const shown = COMPARED.filter(
-    ([name, setting]) => appliesIn(setting, 'rounds') || spec[name] !== undefined,
+    ([name]) => ALWAYS_SHOWN.includes(name) || spec[name] !== undefined,
   );
   return Object.fromEntries(
     shown.map(([name, setting]) => [splitCamelCase(name, '-'), settingText(setting, spec[name])]),

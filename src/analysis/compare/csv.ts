@@ -224,6 +224,9 @@ function buildResultCells(
 ): Cells {
   const { interval, ranks, contrast } = row;
   const { connection } = conditions;
+  // The released column `traffic` is empty unless nodes can lose interest, so `mean_traffic` has it for all rumors.
+  const { traffic, ...outcomes } = row.outcomes ?? {};
+  const meanTraffic = row.rumor?.traffic ?? traffic?.mean;
   return {
     graph: conditions.graph,
     graph_hash: conditions.isNetwork ? null : conditions.sha256,
@@ -260,9 +263,8 @@ function buildResultCells(
         Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),
       ),
     }),
-    ...Object.fromEntries(
-      Object.entries(row.outcomes ?? {}).flatMap((entry) => meanCells(...entry)),
-    ),
+    ...Object.fromEntries(Object.entries(outcomes).flatMap((entry) => meanCells(...entry))),
+    ...(meanTraffic !== undefined && { mean_traffic: meanTraffic }),
     folder: row.folder,
     ...(connection && {
       left_out_nodes: connection.leftOutNodes,

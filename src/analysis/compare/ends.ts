@@ -1,10 +1,18 @@
 /** Sentences that say when runs ended, and why some runs did not converge. */
+
+import { canDieOut } from '../../model/setting-values.ts';
 import { cutOffText } from '../../simulation/record/outcomes.ts';
 import { type EndFields, inferCutOffRule } from './conditions.ts';
+import type { DescribedSample } from './samples.ts';
 
 /** The default end rules, used if the conditions specify none. `RUMOR_END` applies if nodes can lose interest. */
-export const DEFAULT_END = 'until all nodes agree';
-export const RUMOR_END = 'until no node spreads the rumor';
+const DEFAULT_END = 'until all nodes agree';
+const RUMOR_END = 'until no node spreads the rumor';
+
+/** Returns the end rule of a sample's runs. */
+export function endOf({ conditions, settings }: DescribedSample): string {
+  return conditions.fields.end ?? (canDieOut(settings) ? RUMOR_END : DEFAULT_END);
+}
 
 /**
  * Returns the distinct end rules, omitting any rule that is a special case of another. For example, "until all nodes

@@ -66,7 +66,9 @@ export interface Sample extends Combination {
 export type DescribedSample = Omit<Sample, 'runs'>;
 
 /** Checks whether all runs of a sample share one random draw of their start values or sources, which its seed decides. */
-export function hasOneRandomStart({ settings: { start, source, redraw } }: Sample): boolean {
+export function hasOneRandomStart({
+  settings: { start, source, redraw },
+}: DescribedSample): boolean {
   return redraw === 'graph' && (start === 'random' || source === 'random');
 }
 

@@ -11,6 +11,7 @@ import {
   setting,
 } from '../../base/errors/index.ts';
 import { excerpt, nearest, splitCamelCase, visibleLine } from '../../base/text/index.ts';
+import { canDieOut } from '../../model/setting-values.ts';
 import {
   EXAMPLE_FAULTS,
   hasEndingFault,
@@ -115,14 +116,15 @@ function reachesAll(run: ComparedRun, experiment: Experiment): boolean | null {
   const { conditions, settings } = experiment;
   const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
   const { nodes } = conditions;
+  if (run.final_size !== undefined && nodes !== null) return run.final_size === nodes;
   if (reached !== 1 || (nodes ?? 0) < SHARE_ROUNDING_NODE_COUNT) return reached === 1;
   if (time100 === null || run.cut_off) return false;
-  const has = (names: RegExp) => Object.keys(settings).some((name) => names.test(name));
   // With these faults, the result is unknown: nodes that are down are not required to agree, and may have forgotten the
   // value.
   if (hasFault(experiment, 'crash', 'churn', 'pause')) return null;
   if (time100 !== undefined) return true;
-  if (!has(/^(interest_|until_(coverage|fixed))/)) return converged;
+  if (!canDieOut(settings) && (settings.until_coverage ?? settings.until_fixed) === undefined)
+    return converged;
   const { source, sources, schedule, aggregate } = settings;
   // If a received rumor takes effect immediately, each node is informed by exactly one useful exchange. The number of
   // useful exchanges then shows whether all nodes were reached.

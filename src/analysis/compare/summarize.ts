@@ -11,6 +11,7 @@ import {
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { type Estimate, estimate, measuredPart } from './estimate.ts';
 import { kindOf } from './kinds/index.ts';
+import { findOutbreaks, type Outbreaks } from './outbreaks.ts';
 import { countUnpublished, type Unpublished } from './pooled.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from './statistic.ts';
@@ -89,6 +90,8 @@ export interface RunsSummary {
   readonly messages: number | null;
   /** The reach and traffic of a rumor. Absent if nodes cannot lose interest. */
   readonly rumor?: RumorSummary;
+  /** Set only if the runs of an epidemic fall into two groups. */
+  readonly outbreaks?: Outbreaks;
   /**
    * The mean time, in rounds, until all nodes hold the final value. Set only if nodes have their own clocks. Null if a
    * run never reached that state.
@@ -187,6 +190,9 @@ function summarizeOutcomes(
   }
   const { num_rounds, t99, max_load, messages, residue, traffic, t_last, reached, time100 } =
     roundMeans;
+  if (traffic && !residue) outcomes.traffic = traffic;
+  // Runs on several graphs could form groups just because the graphs differ.
+  const outbreaks = num_rounds && experiments.length === 1 && findOutbreaks(runs);
   const unpublished = countUnpublished(experiments);
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
   const split = experiments
@@ -214,6 +220,7 @@ function summarizeOutcomes(
         tLast: t_last?.mean ?? 0,
       },
     }),
+    ...(outbreaks && { outbreaks }),
     ...(reached && { reached: reached.mean! }),
     ...(time100 && { time: time100.mean }),
     ...(unpublished && { unpublished }),

@@ -27,9 +27,13 @@ export interface SettingOptions {
     /** number of counted exchanges after which a node loses interest; with the rule "coin", this is the average number (default: 1) */
     readonly k?: number;
   };
+  /** with the protocols sir, si and cascade, the probability that an active node passes the rumor to a given neighbor in a round (default: none) */
+  readonly beta?: number;
+  /** with the protocol sir, the probability that an active node stops permanently at the end of a round (default: 0 with si, and 1 with cascade) */
+  readonly gamma?: number;
   /** with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001) */
   readonly tolerance?: number;
-  /** the order in which nodes start their exchanges in a round (default: ascending) */
+  /** the order in which nodes start their exchanges in a round; the protocols sir, si and cascade are always synchronous (default: ascending) */
   readonly schedule?: "ascending" | "shuffled" | "random" | "synchronous" | "asynchronous";
   /** how to order nodes that have text labels: "file" keeps their order in the file, and "name" sorts them by name (default: file) */
   readonly orderNodes?: "file" | "name";
@@ -540,6 +544,8 @@ export type ListedSetting =
   | 'protocol'
   | 'fanOut'
   | 'interest'
+  | 'beta'
+  | 'gamma'
   | 'tolerance'
   | 'orderNodes'
   | 'connect'

@@ -26,6 +26,8 @@ export interface PluginKind<Code, Builtin = Code> {
    * suggestions in error messages.
    */
   readonly meant?: ReadonlyMap<string, string>;
+  /** Maps lowercase names that are deliberately not built in to the reason and an alternative. */
+  readonly unsupported?: ReadonlyMap<string, string>;
   /** Whether each load runs the files of a custom plugin again, so that it shares no module state with another. */
   readonly isIsolated?: boolean;
   /** The schema of a custom plugin. Its error messages begin with "it must". */
@@ -110,7 +112,7 @@ export interface Registry<Loaded> {
  * @param fileOfBuiltin returns the `Plugin.file` of a built-in plugin. Defaults to the plugin's name
  */
 export function createRegistry<Code extends object>(
-  { noun, builtin, meant }: PluginKind<Code, BuiltinCode<Code>>,
+  { noun, builtin, meant, unsupported }: PluginKind<Code, BuiltinCode<Code>>,
   custom: ReadonlyMap<string, PluginSource<Code>> = new Map(),
   fileOfBuiltin = (name: string) => name,
 ): Registry<Plugin<Code>> {
@@ -118,6 +120,8 @@ export function createRegistry<Code extends object>(
 
   function fileOf(name: string): string {
     if (names.includes(name)) return custom.get(name)?.file ?? fileOfBuiltin(name);
+    const reason = unsupported?.get(name.toLowerCase());
+    if (reason !== undefined) throw inputError(`the ${noun} ${name} is not supported: ${reason}`);
     const hint = meant?.get(name.toLowerCase());
     throw inputError(
       `unknown ${noun} ${JSON.stringify(name.slice(0, 100))}${hint ? `; did you mean ${hint}?` : suggestion(name, names)} Available: ${names.join(', ')}`,

@@ -131,7 +131,7 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
       const group = createNodeGroup(nodes, startStates, () => check(setup, run));
       const result = await executeRun(group, setup, repetition, signal, onRound);
       next = { setup, run: run + 1 };
-      return { ...result, counts: { ...result.counts, useful: group.useful } };
+      return { ...result, counts: { ...result.counts, ...group.counts } };
     });
 }
 

@@ -3,7 +3,7 @@ import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import { formatCount, quoted } from '../../base/text/index.ts';
 import type { Host } from '../../engine/index.ts';
 import { computeProgress, countHolding, type RunStart } from '../../model/index.ts';
-import { ZERO_COUNTS } from '../../model/node/counters.ts';
+import { type Counts, ZERO_COUNTS } from '../../model/node/counters.ts';
 import type { NodeClient } from '../node-service/client.ts';
 import { indexNames } from '../node-service/state.ts';
 import type { DrivenNode } from './simulation.ts';
@@ -11,8 +11,8 @@ import { takeTurns } from './turns.ts';
 
 /** The node services of a graph, with the methods that the loop over rounds calls. */
 interface NodeGroup extends Pick<Host, 'reset' | 'runRound' | 'values' | 'participations'> {
-  /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
-  readonly useful: number;
+  /** The counts of the run that only the nodes' histories show. Valid only after `participations` has been called. */
+  readonly counts: Pick<Counts, 'useful' | 'rumors'>;
 }
 
 /** The number of rounds after which the nodes are asked for problems. */
@@ -44,7 +44,7 @@ export function createNodeGroup(
   let round = 0;
   let values = Float64Array.from(start, ({ value }) => value);
   let beginning: RunStart = { values, final: 0, allowed: 0 };
-  let useful = 0;
+  const counts = { useful: 0, rumors: 0 };
 
   /** Calls all nodes concurrently. Errors are prefixed with the current round. */
   const all = <T>(call: (node: NodeClient, index: number) => Promise<T>) =>
@@ -95,9 +95,7 @@ export function createNodeGroup(
   }
 
   return {
-    get useful() {
-      return useful;
-    },
+    counts,
     async reset() {
       if (!areCheckable) await readValues();
       beginning = {
@@ -127,14 +125,16 @@ export function createNodeGroup(
     },
     async participations() {
       const histories = await readHistories();
-      useful = 0;
+      counts.useful = 0;
+      counts.rumors = 0;
       let sum = 0;
       for (const history of histories) {
         sum += history.length - 1;
         for (let i = 1; i < history.length; i++) {
           // Count each change in a node's history. No exchange is counted twice, because an exchange changes the value
           // of at most one of its two nodes.
-          if (history[i] !== history[i - 1]) useful++;
+          if (history[i] !== history[i - 1]) counts.useful++;
+          if (history[i - 1] === beginning.final) counts.rumors++;
         }
       }
       const expected = 2 * round * nodes.length;

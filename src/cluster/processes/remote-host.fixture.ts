@@ -24,6 +24,7 @@ export function openHostOn({ remotes, kill }: Processes, nodesPerHost: number): 
       runRound: async (round) => configured().runRound(round),
       values: async () => configured().values(),
       participations: async () => configured().participations(),
+      faults: () => configured().faults!(),
       damage: async () => configured().damage!(),
       stop,
     },

@@ -2,6 +2,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
 import { createHistogram, type Histogram, mergeHistogram } from '../../base/statistics/index.ts';
 import type { Host, NodeRange } from '../../engine/index.ts';
+import type { RoundFaults } from '../../model/faults/faults.ts';
 import {
   computeProgress,
   computeRunStart,
@@ -16,6 +17,7 @@ import {
   type RunStart,
 } from '../../model/index.ts';
 import { pickCounts, ZERO_COUNTS } from '../../model/node/counters.ts';
+import { canStop, PLAIN } from '../../model/node/settings.ts';
 
 /** The cost of the exchanges between hosts in a run. */
 interface HostTraffic {
@@ -35,8 +37,7 @@ interface HostTraffic {
  * Each call to `reset` must pass a higher repetition number than the previous call, because hosts use that number to
  * tell which run an exchange belongs to.
  */
-export interface RemoteRun
-  extends Pick<Host, 'reset' | 'runRound' | 'values' | 'participations' | 'timeOf' | 'damage'> {
+export interface RemoteRun extends Omit<Host, 'configure' | 'stop'> {
   /** The repetition number of the most recent run, or 0 before the first run. */
   readonly repetition: number;
   /** Returns the traffic of the current run up to the last call to `runRound`. */
@@ -89,8 +90,7 @@ const EXTRA_BATCH_FRACTION = 1 / 8;
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past, runsAhead } = settings;
   const maxBatchRounds = runsAhead ? MAX_BATCH_ROUNDS : 1;
-  const { aggregate, graph, behavior } = configuration;
-  const hasInterest = (behavior?.interest ?? null) !== null;
+  const { aggregate, graph, behavior = PLAIN } = configuration;
   const order = createOrder(configuration);
   const faults = createFaults(configuration);
   const keepsBalance = hasBalance(configuration);
@@ -100,6 +100,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   let values = beginning.values;
   let start: number[] = [];
   let participations: Uint32Array = new Uint32Array(0);
+  let ofRound: RoundFaults | null = null;
   let damage: Damage = { isDown: () => false, sums: null };
   let rounds = new Map<number, JoinedRound & { readonly bytes: number }>();
   let next = INITIAL_BATCH_ROUNDS;
@@ -165,9 +166,9 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       values = left.values;
       participations = left.participations;
       lastRound = round;
-      const ofRound = faults?.ofRound(round) ?? null;
+      ofRound = faults?.ofRound(round) ?? null;
       const byDefault = computeProgress(
-        ...([aggregate, values, beginning, hasInterest ? spreading : null] as const),
+        ...([aggregate, values, beginning, canStop(behavior) ? spreading : null] as const),
         ofRound,
       );
       const progress =
@@ -176,7 +177,8 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
         isDown: (node) => ofRound?.isDown(node) ?? false,
         sums: keepsBalance ? { held: left.held, missing: left.missing } : null,
       };
-      return { ...pickCounts(left), arrivals: left.arrivals, ...progress };
+      const epidemic = behavior.beta !== null && { active: spreading };
+      return { ...pickCounts(left), arrivals: left.arrivals, ...progress, ...epidemic };
     },
     async timeOf(round, place) {
       order.reset(repetition);
@@ -191,6 +193,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
     async damage() {
       return damage;
     },
+    faults: () => ofRound,
     traffic() {
       const ahead = [...rounds].filter(([round]) => round > lastRound);
       return {

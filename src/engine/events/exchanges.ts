@@ -78,7 +78,7 @@ export function createExchanges(
   moveToSurvivingSources(run, beginning.values);
   behavior.begin(repetition, beginning.values, beginning.final);
   const partners = isComplete
-    ? createCompleteGraphPartners(run, behavior.partners.fanOut)
+    ? createCompleteGraphPartners(run, behavior.partners.slots.length)
     : behavior.partners;
   const picks = deriveStreamKey(configuration, Purpose.choice, repetition);
   const turns = new Uint32Array(nodeCount);

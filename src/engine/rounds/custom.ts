@@ -16,11 +16,12 @@ const [NODE, PARTNER, SLOT, COUNTER, FLAGS] = [0, 1, 2, 3, 5];
 const [REQUEST, REPLY] = [1, 2];
 
 /**
- * Running totals for the current round. `useful` counts the exchanges in which a node learned something new. `arrived`
+ * Running totals for the current round. `useful` and `rumors` are as in `Counts`. `arrived`
  * and `arrivals` track the nodes that acquired the final value. See `RoundActivity` and `ExecuteRound`.
  */
 export interface RoundTally {
   useful: number;
+  rumors: number;
   arrived: number;
   readonly arrivals: number[];
 }
@@ -59,6 +60,9 @@ export function createCustom(
   }
 
   return (listed, final, tally) => {
+    // No value equals NaN. The conversions here and below keep checks of types and of overflow out of the loop.
+    const rumor = aggregate === 'mean' ? Number.NaN : +final;
+    let rumors = 0;
     for (let at = 0; at < listed * WORDS_PER_EXCHANGE; at += WORDS_PER_EXCHANGE) {
       const node = exchanges[at + NODE];
       const other = exchanges[at + PARTNER];
@@ -78,8 +82,14 @@ export function createCustom(
 
       const partnerReceives = initiatorSends && (flags & REQUEST) !== 0;
       const initiatorReceives = partnerSends && (flags & REPLY) !== 0;
-      if (initiatorSends) protocol.say(initiator, request);
-      if (partnerSends && (flags & REQUEST) !== 0) protocol.say(partner, reply);
+      if (initiatorSends) {
+        protocol.say(initiator, request);
+        rumors = (rumors + +(nodeBefore === rumor)) | 0;
+      }
+      if (partnerSends && (flags & REQUEST) !== 0) {
+        protocol.say(partner, reply);
+        rumors = (rumors + +(otherBefore === rumor)) | 0;
+      }
       if (partnerReceives && protocol.isNews(partner, request)) tally.useful++;
       else if (initiatorReceives && protocol.isNews(initiator, reply)) tally.useful++;
       if (partnerReceives) protocol.hear(partner, request);
@@ -99,5 +109,6 @@ export function createCustom(
       if (values[node] !== nodeBefore) arrive(at, nodeBefore, values[node], final, tally);
       if (values[other] !== otherBefore) arrive(at, otherBefore, values[other], final, tally);
     }
+    tally.rumors += rumors;
   };
 }

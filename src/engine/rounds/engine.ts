@@ -12,6 +12,7 @@ import {
   type RoundActivity,
   type RunStart,
 } from '../../model/node/progress.ts';
+import { canStop, PLAIN } from '../../model/node/settings.ts';
 import { createStoppingRules } from '../../model/node/stopping-rules.ts';
 import { type Choice, createChoice, resetChoice } from '../../model/partners/choice.ts';
 import { createOrder, type Order, type Turns } from '../../model/schedule/turns.ts';
@@ -48,11 +49,13 @@ export interface Round {
 
 /**
  * Performs the exchanges of a round. `arrived` is the net number of nodes that acquired the final value in the round;
- * it is absent if the loop does not count them.
+ * it is absent if the loop does not count them. A loop that returns `active` (see `Progress`) has already done the work
+ * of `Behavior.endRound`.
  */
 export type ExecuteRound = (round: Round) => {
   readonly activity: RoundActivity;
   readonly arrived?: number;
+  readonly active?: number;
 };
 
 /**
@@ -68,6 +71,8 @@ export interface Engine {
   runRound(round: number): RoundActivity & Progress;
   /** Returns the effects of faults on the nodes. */
   damage(): Damage;
+  /** Returns the faults of the latest round; null if there are none. */
+  faults(): RoundFaults | null;
 }
 
 /** Creates an engine. Call `reset` to begin a run. */
@@ -80,6 +85,7 @@ export function createEngine(
   const { nodeCount } = graph;
   const { values, order } = nodes;
   const hasInterest = Boolean(configuration.behavior?.interest);
+  const isEpidemic = (configuration.behavior ?? PLAIN).beta !== null;
   const behavior = createBehavior(configuration, nodes.choice, undefined, nodes);
   const executeRound = createLoop(behavior);
   const allFaults = createFaults(configuration);
@@ -99,9 +105,18 @@ export function createEngine(
 
   function isAnyNodeSpreading(): boolean {
     for (let step = 0; step < nodeCount; step++, spreader = (spreader + 1) % nodeCount) {
-      if (behavior.isSpreading(spreader) && !faults?.isDown(spreader)) return true;
+      if (behavior.isActive(spreader, faults)) return true;
     }
     return false;
+  }
+
+  /** Ends the round of all nodes. Returns `Progress.active`. */
+  function endRound(round: number): number | undefined {
+    behavior.endRound(0, nodeCount, round);
+    if (!isEpidemic) return undefined;
+    let active = 0;
+    for (let node = 0; node < nodeCount; node++) active += +behavior.isActive(node, faults);
+    return active;
   }
 
   function isStuck(): boolean {
@@ -114,9 +129,9 @@ export function createEngine(
    * Returns the run's progress according to the default convergence rule. `known` is the number of nodes that hold the
    * final value, if the caller knows it. Otherwise, this function counts them.
    */
-  function progress(known?: number): Progress {
+  function progress(known?: number, active?: number): Progress {
     if (aggregate !== 'mean') holding = known ?? countHolding(values, beginning.final);
-    const spreading = hasInterest ? +isAnyNodeSpreading() : null;
+    const spreading = canStop(configuration.behavior) ? (active ?? +isAnyNodeSpreading()) : null;
     return computeProgress(aggregate, values, beginning, spreading, faults, holding);
   }
 
@@ -124,6 +139,7 @@ export function createEngine(
     nodes,
     behavior,
     damage: () => computeDamage(faults, behavior.balance, nodeCount),
+    faults: () => faults,
     reset(repetition) {
       order.reset(repetition);
       allFaults?.begin(repetition);
@@ -142,16 +158,23 @@ export function createEngine(
         holding += +(beginning.values[node] === final) - +(values[node] === final);
         behavior.restart(node);
       }
-      const { activity, arrived } = executeRound({
+      const {
+        activity,
+        arrived,
+        active = endRound(round),
+      } = executeRound({
         turns: order.turnsOf(round),
         round,
         faults,
         final,
       });
-      behavior.endRound(0, nodeCount, round);
-      const byDefault = progress(arrived === undefined ? undefined : holding + arrived);
+      const byDefault = progress(arrived === undefined ? undefined : holding + arrived, active);
       const state = { values, beginning, faults, isStuck: ending !== null && isStuck() };
-      return Object.assign(activity, ending?.judge(byDefault, state) ?? byDefault);
+      return Object.assign(
+        activity,
+        ending?.judge(byDefault, state) ?? byDefault,
+        isEpidemic && { active },
+      );
     },
   };
 }

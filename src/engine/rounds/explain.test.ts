@@ -67,7 +67,7 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
           const pick = { initiator: node, weights, counter: node, key, ordinal: 0 };
           const explained = explainPick(
             choice,
-            { isPlain: true, fanOut: 1 },
+            { rule: { kind: 'one' } },
             pick,
             (of) => `node ${of}`,
           );

@@ -1,5 +1,6 @@
 import { type Key, unit, word } from '../../base/random/index.ts';
 import type { Choice } from '../../model/partners/choice.ts';
+import { drawContact } from '../../model/partners/contacts.ts';
 import type { Partners } from '../../model/partners/partners.ts';
 import {
   LARGE_DEGREE,
@@ -43,15 +44,14 @@ export interface ExplainedChoice {
 }
 
 /**
- * Repeats the computation by which a node picked a partner, and explains each step. The steps normally mirror the code
- * in choice.ts. If the node chooses several partners per turn or has a learning strategy, they mirror the code in
- * partners.ts instead.
+ * Repeats the computation by which a node picked a partner, and explains each step. The steps mirror the code in
+ * choice.ts, partners.ts or contacts.ts, depending on `Partners.rule`.
  *
  * @param nameOf returns the label of a node
  */
 export function explainPick(
   choice: Choice,
-  { isPlain, fanOut }: Pick<Partners, 'isPlain' | 'fanOut'>,
+  { rule }: Pick<Partners, 'rule'>,
   pick: ExplainedChoice,
   nameOf: (node: number) => string,
 ): Explanation {
@@ -128,7 +128,7 @@ export function explainPick(
    * Explains a pick in a turn that has several partners. Each pick depends on the earlier picks of the turn, so their
    * draws are repeated first.
    */
-  function pickAmongSeveral(): number {
+  function pickAmongSeveral(fanOut: number): number {
     if (degree <= fanOut) {
       steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut} partners`);
       return begin + ordinal;
@@ -152,8 +152,19 @@ export function explainPick(
     return slot;
   }
 
+  function contact(beta: number): number {
+    const slots = Array.from({ length: degree }, (_, place) => begin + place);
+    const slot = slots.filter((candidate) => drawContact(key, candidate) < beta)[ordinal];
+    draws.push(drawContact(key, slot));
+    steps.push(
+      `each neighbor has its own draw, and ${draws[0]} is below beta ${beta}: ${nameSlot(slot)}`,
+    );
+    return slot;
+  }
+
   let slot: number;
-  if (!isPlain) slot = pickAmongSeveral();
+  if (rule.kind === 'each') slot = contact(rule.beta);
+  else if (rule.kind === 'several') slot = pickAmongSeveral(rule.fanOut);
   else if (memory === null) slot = tables === null ? uniform() : alias(0);
   else slot = tables !== null && degree >= LARGE_DEGREE ? rejectionSample() : scan(0);
   return { draws, partner: neighbors[slot], derivation: steps.join('; ') };

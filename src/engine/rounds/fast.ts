@@ -36,7 +36,7 @@ const BLOCK = 512;
 const NO_KEY = { k0: 0, k1: 0 };
 
 /**
- * Creates an engine that uses the fast WebAssembly loop. Do not call this if `chooseLoop` returns 'general' for the
+ * Creates an engine that uses the fast WebAssembly loop. Call it only if `chooseLoop` returns 'fast' or 'lanes' for the
  * simulation. Returns null if the kernel does not load, cannot hold the graph, or would not give exactly the same
  * results as the general loop.
  */
@@ -75,7 +75,7 @@ export function createFast(configuration: HostConfiguration): Engine | null {
   function runRound({ turns, round, faults, final }: Round, { interests }: Behavior) {
     const { count, nodeKey, key } = turns;
     const used = [nodeKey, key, faults?.lossKey ?? NO_KEY, interests?.coinsOf(round) ?? NO_KEY];
-    const tally: RoundTally = { useful: 0, arrived: 0, arrivals: [] };
+    const tally: RoundTally = { useful: 0, rumors: 0, arrived: 0, arrivals: [] };
     if (faults !== null && states.length > 0) states.set(faults.states);
     for (let at = 0; at < used.length; at++) {
       keys[2 * at] = used[at].k0;
@@ -97,7 +97,7 @@ export function createFast(configuration: HostConfiguration): Engine | null {
         exchanges,
         useful: useful + tally.useful,
         messages,
-        rumors,
+        rumors: rumors + tally.rumors,
         lost,
         arrivals,
       },

@@ -91,10 +91,11 @@ function createLoop(
     if (arrives) {
       behavior.answer(partner, exchange.back, round, request, reply);
       if (behavior.isUseful(initiator, exchange.slot, reply, fate === 'delivered')) counts.useful++;
+      if (behavior.carriesRumor(reply, exchange.partnerBefore)) counts.rumors++;
     }
     counts.exchanges++;
     counts.messages += arrives && hasReplies ? 2 : 1;
-    counts.rumors += behavior.countRumors(request, arrives ? reply : null);
+    if (behavior.carriesRumor(request, exchange.initiatorBefore)) counts.rumors++;
     if (fate !== 'delivered') counts.lost++;
     participations[initiator]++;
     participations[partner] += +arrives;

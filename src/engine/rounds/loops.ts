@@ -6,13 +6,13 @@
 import type { CodeOrigin } from '../../base/plugins/registry.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import type { Interest } from '../../model/node/interest.ts';
 import type { BehaviorSettings } from '../../model/node/settings.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/builtin-protocols.ts';
+import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import type { Setup } from '../../model/setup.ts';
 
 /** The loops that keep all nodes in one process, fastest first. All produce the same results. */
-export type Loop = 'lanes' | 'fast' | 'general';
+export type Loop = 'epidemic' | 'lanes' | 'fast' | 'general';
 
 /**
  * Describes which values of a setting a loop supports. `ANY` allows every value, a list allows the listed values, and a
@@ -55,6 +55,22 @@ const FAULTS = {
   partitions: (all: unknown[]) => all.length === 1,
 } as const;
 
+/** The settings that the `epidemic` loop supports, if `beta` is set. */
+const EPIDEMIC: Supported = {
+  ...SHARED,
+  aggregate: EXTREMES,
+  schedule: ['synchronous'],
+  memory: ['none'],
+  start: { kind: ['source'], source: ANY, count: ANY },
+  until: ANY,
+  faults: ANY,
+  behavior: {
+    protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && Object.hasOwn(EPIDEMICS, name),
+    fanOut: ANY,
+    beta: ANY,
+    gamma: ANY,
+  },
+};
 /** The settings that the `lanes` loop supports. */
 const LANES: readonly Supported[] = [
   { ...SHARED, aggregate: EXTREMES, schedule: ['ascending'], memory: MEMORIES },
@@ -70,7 +86,7 @@ const BUILT_IN: Supported = {
   behavior: {
     protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && PROTOCOLS.includes(name),
     fanOut: ANY,
-    interest: (rule: Interest | null) => rule === null || supports(INTEREST, rule),
+    interest: INTEREST,
   },
   faults: FAULTS,
 };
@@ -83,7 +99,7 @@ const CUSTOM: Supported = {
   ...BUILT_IN,
   schedule: SEQUENTIAL_SCHEDULES,
   memory: ['none'],
-  behavior: { protocol: ANY, fanOut: ANY, interest: (rule: Interest | null) => rule === null },
+  behavior: { protocol: ANY, fanOut: ANY },
 };
 const CUSTOMS: readonly Supported[] = [
   { ...CUSTOM, aggregate: EXTREMES },
@@ -109,6 +125,7 @@ export function chooseLoop(given: Setup | HostConfiguration, runs: number): Loop
   const setup = isLoaded ? { ...given, behavior: behavior.origin } : given;
   const isSupportedBy = (loop: readonly Supported[]) =>
     loop.some((settings) => supports(settings, setup));
+  if (typeof behavior?.beta === 'number' && supports(EPIDEMIC, setup)) return 'epidemic';
   if (runs * setup.graph.nodeCount >= MIN_LANE_NODES && isSupportedBy(LANES)) return 'lanes';
   const fast = isLoaded && !isBuiltIn(behavior) ? CUSTOMS : [BUILT_IN, ...CUSTOMS];
   return isSupportedBy(fast) ? 'fast' : 'general';
@@ -123,12 +140,13 @@ export function isBuiltIn({ origin, protocol }: BehaviorSettings): boolean {
 }
 
 function supports(support: Support | undefined, value: unknown): boolean {
-  const isUnset = value === undefined || (Array.isArray(value) && value.length === 0);
+  const isUnset =
+    value === undefined || value === null || (Array.isArray(value) && value.length === 0);
   if (isUnset || support === ANY) return true;
   if (support === undefined) return false;
   if (typeof support === 'function') return support(value as never);
   if (Array.isArray(support)) return support.includes(value);
-  return Object.entries(value!).every(([field, fieldValue]) =>
+  return Object.entries(value).every(([field, fieldValue]) =>
     supports(toRecord(support)[field] as Support | undefined, fieldValue),
   );
 }

@@ -6,6 +6,7 @@ import { complete, star } from '../../graph/generators/index.ts';
 import {
   BASE,
   configurations,
+  epidemics,
   isForShards,
   MEMORIES,
   randomWeights,
@@ -158,6 +159,13 @@ test('explains a pick like hosts do for every configuration', async () => {
       compareExplanations(configuration, 4),
     ),
     { seed: 2, numRuns: 300 },
+  );
+});
+
+test('explains a contact of an epidemic like hosts do', async () => {
+  await fc.assert(
+    fc.asyncProperty(epidemics, (configuration) => compareExplanations(configuration, 4)),
+    { seed: 2, numRuns: 50 },
   );
 });
 

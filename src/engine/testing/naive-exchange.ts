@@ -56,8 +56,10 @@ export function createExchanges(
 ) {
   const { aggregate, memory, priorPartnerFactor, behavior } = configuration;
   const names = Object.keys(BUILTIN_PROTOCOLS) as (keyof typeof BUILTIN_PROTOCOLS)[];
-  const protocol =
-    names.find((name) => BUILTIN_PROTOCOLS[name] === behavior?.protocol) ?? 'push-pull';
+  const isEpidemic = typeof behavior?.beta === 'number';
+  const protocol = isEpidemic
+    ? 'push'
+    : (names.find((name) => BUILTIN_PROTOCOLS[name] === behavior?.protocol) ?? 'push-pull');
   const interest = behavior?.interest ?? null;
   const isPush = protocol === 'push' || protocol === 'push-sum';
   const hasReply = !isPush || interest?.after === 'feedback';
@@ -65,7 +67,8 @@ export function createExchanges(
   const backOf = (side: NaiveSide) =>
     nodes[side.neighbor].sides.find((back) => back.neighbor === side.owner.index)!;
   const knows = (node: NaiveNode) => node.value === final;
-  const maySpeak = (node: NaiveNode) => interest === null || (knows(node) && !node.hasLost);
+  const maySpeak = (node: NaiveNode) =>
+    (interest === null && !isEpidemic) || (knows(node) && !node.hasLost);
 
   function say(side: NaiveSide, isInitiator: boolean): Words {
     const node = side.owner;
@@ -155,7 +158,8 @@ export function createExchanges(
     const isAnswered = fate === 'delivered';
     const isUseful =
       (isAsked && isNews(partner.value, request)) || (isAnswered && isNews(initiator.value, reply));
-    const rumors = interest === null ? 0 : +(request !== null) + +(isAsked && reply !== null);
+    const sent = isAsked ? [request, reply] : [request];
+    const rumors = sent.filter((words) => aggregate !== 'mean' && words?.value === final).length;
     return {
       exchange: { side, isUseful, messages: hasReply && isAsked ? 2 : 1, rumors, fate },
       receive(busier: number): void {

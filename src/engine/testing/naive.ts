@@ -1,4 +1,12 @@
-import { deriveKey, integer, type Key, Purpose, seedWords, unit } from '../../base/random/index.ts';
+import {
+  deriveKey,
+  integer,
+  type Key,
+  Purpose,
+  seedWords,
+  unit,
+  word,
+} from '../../base/random/index.ts';
 import { degreeOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
@@ -26,7 +34,13 @@ interface Turn {
 export function createNaive(configuration: HostConfiguration) {
   const { graph, weights, memory, aggregate, schedule, behavior } = configuration;
   const { seed, graphWords, tolerance, rates = null } = configuration;
-  const { fanOut = 1, interest = null, createLearner = null } = behavior ?? {};
+  const {
+    fanOut = 1,
+    interest = null,
+    beta = null,
+    gamma = null,
+    createLearner = null,
+  } = behavior ?? {};
   const mean = aggregate === 'mean';
   const nodes: NaiveNode[] = [];
   /** The initiator and the partner of each exchange of the last round. */
@@ -112,6 +126,7 @@ export function createNaive(configuration: HostConfiguration) {
       mean ? Math.abs(value - final) <= tolerance * range : value === final;
     const holding = values.filter(holds).length;
     const up = nodes.filter(({ index }) => !ofRound?.isDown(index));
+    if (gamma) return { converged: listActive().length === 0, holding };
     if (interest !== null) {
       return { converged: up.every((node) => node.value !== final || node.hasLost), holding };
     }
@@ -121,6 +136,9 @@ export function createNaive(configuration: HostConfiguration) {
     return { converged, holding };
   }
 
+  const listActive = () => nodes.filter((node) => node.value === final && !node.hasLost);
+  const toss = ({ k0, k1 }: Key, counter: number, probability: number) =>
+    word(k0, k1, counter, 0) < probability * 2 ** 32;
   const isLeft = (node: number) => !ofRound?.isGone(node);
 
   /** Whether no node that spreads the rumor will ever tell it to another, or lose interest. */
@@ -196,6 +214,7 @@ export function createNaive(configuration: HostConfiguration) {
   }
 
   function pick(node: NaiveNode, k: Key, counter: number, round: number): NaiveSide[] {
+    if (beta !== null) return node.sides.filter(({ slot }) => toss(k, slot, beta));
     if (fanOut === 1 && learner === null) return [pickOne(node, k, counter)];
     const learned = new Float64Array(node.sides.length).fill(1);
     learner?.weigh(node.index, node.value, round, learned);
@@ -244,6 +263,7 @@ export function createNaive(configuration: HostConfiguration) {
     const exchanges: NaiveExchange[] = [];
     const arrivals: number[] = [];
     const choose = ({ node, counter }: Turn) => pick(nodes[node], choiceKey, counter, round);
+    const active = listActive();
     let place = 0;
     if (schedule === 'synchronous') {
       const chosen = turns.flatMap(choose).map((side) => ({ side, place: place++ }));
@@ -261,6 +281,7 @@ export function createNaive(configuration: HostConfiguration) {
       }
     }
     endRound();
+    if (gamma) for (const node of active) node.hasLost = toss(interestKey, node.index, gamma);
     picks.length = 0;
     for (const { side } of exchanges) picks.push([side.owner.index, side.neighbor]);
     const count = (of: (exchange: NaiveExchange) => number) =>
@@ -274,6 +295,7 @@ export function createNaive(configuration: HostConfiguration) {
       lost: count(({ fate }) => +(fate !== 'delivered')),
       arrivals,
       ...withCutOff(progressAfterRound()),
+      ...(beta !== null && { active: listActive().length }),
     };
   }
 

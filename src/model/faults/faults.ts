@@ -29,7 +29,8 @@ export interface RoundFaults {
   readonly restarted: readonly number[];
   /**
    * The key of the random draws that decide which messages are lost. The counter of a draw is the exchange's position
-   * in the round. The attempt number of a draw is 0 for the request and 1 for the reply.
+   * in the round. The attempt number of a draw is 0 for the request and 1 for the reply. An epidemic uses the sender
+   * and the receiver instead, so that its loop can skip the turns of idle nodes.
    */
   readonly lossKey: Key;
   /**
@@ -67,7 +68,9 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
   if (simulation.faults === undefined) return null;
   const { loss, outages, partitions } = simulation.faults;
   const { nodeCount } = simulation.graph;
-  const canLoseReplies = hasReplies(simulation.behavior ?? PLAIN);
+  const { behavior = PLAIN } = simulation;
+  const canLoseReplies = hasReplies(behavior);
+  const drawsByEdge = behavior.beta !== null;
   const limit = toLossThreshold(loss);
   const affected = outages.map((outage) => createOutage(outage, nodeCount));
   /** For each partition, an array with 1 for every selected node. */
@@ -134,9 +137,11 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
         cuts.some(({ side, isOneWay }) =>
           isOneWay ? side[sender] > side[receiver] : side[sender] !== side[receiver],
         );
+      const draw = (counter: number, attempt: number) =>
+        word(lossKey.k0, lossKey.k1, counter, attempt);
       const isLost = (sender: number, receiver: number, place: number, attempt: number) =>
         (cuts.length > 0 && isCut(sender, receiver)) ||
-        (limit > 0 && word(lossKey.k0, lossKey.k1, place, attempt) < limit);
+        (limit > 0 && (drawsByEdge ? draw(sender, receiver) : draw(place, attempt)) < limit);
       return {
         states,
         restarted,

@@ -27,3 +27,22 @@ export function spread(values: Float64Array): number {
   }
   return high - low;
 }
+
+/** Returns the `spread` of all values, and the mean of the nodes that are up (NaN if none is), in one pass. */
+export function measureValues(
+  values: Float64Array,
+  faults: { isDown(node: number): boolean } | null = null,
+): { readonly spread: number; readonly mean: number } {
+  let low = Infinity;
+  let high = -Infinity;
+  let sum = 0;
+  let up = values.length;
+  for (let node = 0, { length } = values; node < length; node++) {
+    const value = values[node];
+    if (value < low) low = value;
+    if (value > high) high = value;
+    if (faults?.isDown(node)) up--;
+    else sum += value;
+  }
+  return { spread: high - low, mean: sum / up };
+}

@@ -21,7 +21,7 @@ export function createArrays(
   configuration: Pick<HostConfiguration, 'graph' | 'aggregate' | 'behavior' | 'faults'>,
 ) {
   const { nodeCount, neighbors } = configuration.graph;
-  const { protocol, interest } = configuration.behavior ?? PLAIN;
+  const { protocol, interest, beta } = configuration.behavior ?? PLAIN;
   const interested = interest === null ? 0 : nodeCount;
   return {
     values: new Float64Array(nodeCount),
@@ -34,7 +34,7 @@ export function createArrays(
     /** For each node, how much of the sum of all values has been lost there because of faults; see `Balance`. */
     missing: new Float64Array(hasBalance(configuration) ? nodeCount : 0),
     /** 1 if the node has lost interest. */
-    bored: new Uint8Array(interested),
+    bored: new Uint8Array(beta === null ? interested : nodeCount),
     /** For each node, how many of its exchanges have counted toward losing interest in the rumor. */
     tellings: new Uint32Array(interested),
     /**

@@ -2,12 +2,14 @@ import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
 import { type Balance, createBalance } from '../faults/sum-balance.ts';
 import type { Choice } from '../partners/choice.ts';
+import { createContacts } from '../partners/contacts.ts';
 import { createPartners, type Partners } from '../partners/partners.ts';
 import { createArrays, hasBalance, type NodeArrays } from './arrays.ts';
 import { createCounters, type RoundCounters } from './counters.ts';
-import { createInterests, type Interests } from './interest.ts';
+import { createCoins, createInterests, type Interests } from './interest.ts';
 import { createMessage, EMPTY, IDLE, KNOWS, type Message, NEWS } from './message.ts';
 import { createParticipants } from './participants.ts';
+import { createRecovery } from './recovery.ts';
 import { hasReplies, PLAIN } from './settings.ts';
 
 /**
@@ -25,7 +27,7 @@ export interface Behavior {
    * pass any slot.
    */
   readonly readsSlots: boolean;
-  /** null if nodes cannot lose interest. */
+  /** null without a rule of interest, except in an epidemic. */
   readonly interests: Interests | null;
   /** Whether partners send a reply. */
   readonly hasReplies: boolean;
@@ -44,8 +46,11 @@ export interface Behavior {
    * strategy has learned.
    */
   restart(node: number): void;
-  /** Whether a node still spreads the rumor. Always false if nodes cannot lose interest. */
-  isSpreading(node: number): boolean;
+  /**
+   * Whether a node still spreads the rumor, so that the run must go on. A node that is down counts only in an epidemic,
+   * where it stops even without exchanges. Always false without `interests`.
+   */
+  isActive(node: number, faults: RoundFaults | null): boolean;
   /**
    * Whether the rumor is stuck at a node. This is the case if the node is permanently down, or is not spreading the
    * rumor. It is also the case if all of the node's neighbors are permanently down, unless its unanswered requests
@@ -102,12 +107,8 @@ export interface Behavior {
    * only the reply's flags, which are needed to update the counters for the exchange.
    */
   acknowledge(reply: Message): Message;
-  /**
-   * Returns how many of an exchange's two messages contain the rumor. Returns 0 if nodes cannot lose interest.
-   *
-   * @param reply null if the request was lost
-   */
-  countRumors(request: Message, reply: Message | null): number;
+  /** Whether a message counts for `Counts.rumors`. `value` is the value of its sender when it wrote the message. */
+  carriesRumor(message: Message, value: number): boolean;
   /** Finishes the round for the nodes in [first, end). */
   endRound(first: number, end: number, round: number): void;
 }
@@ -128,11 +129,10 @@ export function createBehavior(
   arrays: NodeArrays = createArrays(configuration),
 ): Behavior {
   const { graph, aggregate, weights, behavior } = configuration;
-  const { protocol, fanOut, interest, createLearner } = behavior ?? PLAIN;
+  const { protocol, fanOut, interest, beta, gamma, createLearner } = behavior ?? PLAIN;
   const { speakers, numbers } = protocol;
   const { values } = arrays;
   const learner = createLearner?.(graph) ?? null;
-  const interests = interest === null ? null : createInterests(interest, arrays, configuration);
   const participants = createParticipants(graph, aggregate, protocol, arrays);
   const { current, load, store } = participants;
   const balance = hasBalance(configuration)
@@ -140,7 +140,12 @@ export function createBehavior(
     : null;
   let final = 0;
 
+  const createEmpty = () => createMessage(numbers.message, learner?.piggybackLength ?? 0);
   const knows = (node: number) => values[node] === final;
+  const interests =
+    beta === null
+      ? interest && createInterests(interest, arrays, configuration)
+      : createRecovery(gamma ?? 0, arrays, createCoins(configuration), knows);
   const isSpreading = (node: number) =>
     interests !== null && knows(node) && !interests.hasLost(node);
 
@@ -171,15 +176,18 @@ export function createBehavior(
 
   return {
     values,
-    partners: createPartners(choice, weights, fanOut, learner),
+    partners:
+      beta === null
+        ? createPartners(choice, weights, fanOut, learner)
+        : createContacts(graph.offsets, beta),
     picksAreFixed: choice.memory === null && learner === null,
     readsSlots: numbers.neighbor > 0 || learner !== null,
     interests,
     hasReplies: hasReplies({ protocol, interest }),
     balance,
     counters,
-    createMessage: () => createMessage(numbers.message, learner?.piggybackLength ?? 0),
-    isSpreading,
+    createMessage: createEmpty,
+    isActive: (node, faults) => isSpreading(node) && (beta !== null || !faults?.isDown(node)),
     isStuck(node, faults) {
       if (!isSpreading(node) || faults?.isGone(node)) return true;
       const { offsets, neighbors } = graph;
@@ -245,18 +253,11 @@ export function createBehavior(
       if (interests === null || (reply.flags & EMPTY) !== 0) return;
       interests.recordAsPartner(node, (request.flags & KNOWS) === 0);
     },
-    acknowledge({ flags }) {
-      const message = createMessage(numbers.message, learner?.piggybackLength ?? 0);
-      message.flags = flags;
-      return message;
-    },
-    countRumors(request, reply) {
-      if (interests === null) return 0;
-      const rumors = (message: Message) => +((message.flags & EMPTY) === 0);
-      return rumors(request) + (reply === null ? 0 : rumors(reply));
-    },
+    acknowledge: ({ flags }) => ({ ...createEmpty(), flags }),
+    carriesRumor: ({ flags }, value) =>
+      value === final && (flags & EMPTY) === 0 && aggregate !== 'mean',
     endRound(first, end, round) {
-      if (interests === null || speakers === 'initiator') return;
+      if (interests === null || (speakers === 'initiator' && beta === null)) return;
       for (let node = first; node < end; node++) interests.endRound(node, round);
     },
   };

@@ -9,7 +9,7 @@ export const ZERO_COUNTS = {
   useful: 0,
   /** Requests and replies. */
   messages: 0,
-  /** Messages that contain the rumor. Only counted if nodes can lose interest. */
+  /** Messages with a payload whose sender knows the rumor. Meaningless in runs without a rumor. */
   rumors: 0,
   /** Messages dropped by simulated faults. */
   lost: 0,

@@ -18,6 +18,7 @@ import type { Graph } from '../../graph/index.ts';
 import {
   BASE,
   configurations,
+  epidemics,
   isForShards,
   MEMORIES,
   randomWeights,
@@ -91,6 +92,12 @@ async function compare(
           where,
         );
       }
+      if ('active' in simulated)
+        assert.is(
+          part.reduce((all, { spreading }) => all + spreading, 0),
+          simulated.active,
+          where,
+        );
       const arrivals = part.flatMap((one) => one.arrivals).sort((a, b) => a - b);
       assert.equal(arrivals, simulated.arrivals, where);
       assert.equal(
@@ -133,6 +140,16 @@ test('all implementations run the same for every configuration', async () => {
   );
 });
 
+test('all implementations run the same epidemics', async () => {
+  await fc.assert(
+    fc.asyncProperty(epidemics, fc.integer({ min: 1, max: 6 }), (configuration, hosts) => {
+      assert.is(chooseLoop(configuration, 1), 'epidemic');
+      return compare(configuration, { rounds: 8, repetitions: [1, 7], hosts });
+    }),
+    { seed: 1, numRuns: CONFIGURATIONS },
+  );
+});
+
 const LARGE: [string, Graph, { rounds: number; hosts: number }][] = [
   ['a star', star(150), { rounds: 3, hosts: 3 }],
   ['a complete graph', complete(90), { rounds: 3, hosts: 2 }],
@@ -156,7 +173,7 @@ for (const [name, graph, { rounds, hosts }] of LARGE) {
 }
 
 test('nodes that agree on another value than the mean do not hold the mean', async () => {
-  const fields = { fanOut: 1, interest: null };
+  const fields = { fanOut: 1, interest: null, beta: null, gamma: null };
   for (const name of ['push', 'pull'] as const) {
     const origin = { protocol: { name, file: null, sha256: null }, ...fields };
     const behavior = { origin, protocol: BUILTIN_PROTOCOLS[name], ...fields, createLearner: null };
@@ -189,7 +206,7 @@ test('partners, faults and interest carry over from one block of turns to the ne
   const faults = { loss: 0.3, outages: [], partitions: [] };
   const coin = { after: 'feedback', by: 'coin', k: 2 };
   for (const [index, schedule] of SCHEDULES.entries()) {
-    const fields = { fanOut: 3, interest: index % 2 === 0 ? null : coin };
+    const fields = { fanOut: 3, interest: index % 2 === 0 ? null : coin, beta: null, gamma: null };
     const origin = { protocol: { name: 'push', file: null, sha256: null }, ...fields };
     const behavior = { origin, protocol: BUILTIN_PROTOCOLS.push, ...fields, createLearner: null };
     const weights = index < 2 ? randomWeights(graph, 1) : null;

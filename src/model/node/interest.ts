@@ -22,7 +22,7 @@ export interface Interest {
 export interface Interests {
   /** Starts a run. `repetition` counts from 1. */
   begin(repetition: number): void;
-  /** Returns the key of the random draws that decide whether nodes lose interest in a round, for the `coin` rule. */
+  /** Returns the key of the random draws that decide whether nodes lose interest in a round. */
   coinsOf(round: number): Key;
   hasLost(node: number): boolean;
   /** Restores a node's interest. */
@@ -46,19 +46,36 @@ export interface Interests {
 const INITIATOR_ATTEMPT = 0;
 const PARTNER_ATTEMPT = 1;
 
+/** The random keys that decide when nodes lose interest. */
+export interface Coins {
+  /** Starts a run. `repetition` counts from 1. */
+  begin(repetition: number): void;
+  of(round: number): Key;
+}
+
+/** Creates the coins of a simulation. */
+export function createCoins(simulation: Parameters<typeof deriveStreamKey>[0]): Coins {
+  let key: Key = { k0: 0, k1: 0 };
+  let latest = { round: 0, key };
+  return {
+    begin(repetition) {
+      key = deriveStreamKey(simulation, Purpose.interest, repetition);
+      latest = { round: 0, key };
+    },
+    of(round) {
+      if (latest.round !== round) latest = { round, key: deriveKey([round], key) };
+      return latest.key;
+    },
+  };
+}
+
 /** Creates the interest state of all nodes. */
 export function createInterests(
   { after, by, k }: Interest,
   { bored, tellings, answered }: NodeArrays,
   simulation: { readonly seed: number; readonly graphWords: readonly number[] },
 ): Interests {
-  let key: Key = { k0: 0, k1: 0 };
-  let coins = { round: 0, key };
-
-  function coinsOf(round: number): Key {
-    if (coins.round !== round) coins = { round, key: deriveKey([round], key) };
-    return coins.key;
-  }
+  const coins = createCoins(simulation);
 
   function count(node: number, wasNews: boolean, round: number, place: number, attempt: number) {
     if (after === 'feedback' && wasNews) {
@@ -69,7 +86,7 @@ export function createInterests(
   }
 
   function toss(round: number, place: number, attempt: number): boolean {
-    const { k0, k1 } = coinsOf(round);
+    const { k0, k1 } = coins.of(round);
     return unit(k0, k1, place, attempt) * k < 1;
   }
 
@@ -78,14 +95,13 @@ export function createInterests(
       bored.fill(0);
       tellings.fill(0);
       answered.fill(0);
-      key = deriveStreamKey(simulation, Purpose.interest, repetition);
-      coins = { round: 0, key };
+      coins.begin(repetition);
     },
     restart(node) {
       bored[node] = 0;
       tellings[node] = 0;
     },
-    coinsOf,
+    coinsOf: coins.of,
     hasLost: (node) => bored[node] === 1,
     countAsInitiator: (node, wasNews, round, exchange) =>
       count(node, wasNews, round, exchange, INITIATOR_ATTEMPT),

@@ -45,6 +45,8 @@ export interface Progress {
    * value counts.
    */
   readonly holding: number;
+  /** The number of nodes that spread the rumor. Set only after a round of an epidemic. */
+  readonly active?: number;
   /**
    * Set if the run ended because it is cut off: the number of nodes that are permanently down or outside the largest
    * connected component.

@@ -49,6 +49,11 @@ export function hasReplies({
   return protocol.speakers !== 'initiator' || interest?.after === 'feedback';
 }
 
+/** Whether nodes can stop spreading a rumor. A run then ends when no node spreads it, instead of when all agree. */
+export function canStop({ interest, gamma }: Partial<NodeSettings> = {}): boolean {
+  return Boolean(interest || gamma);
+}
+
 /** The plain exchange: push-pull with all node settings at their defaults. */
 export const PLAIN: BehaviorSettings = {
   ...extractNodeSettings({}),

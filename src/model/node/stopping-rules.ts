@@ -41,10 +41,9 @@ export function createStoppingRules(configuration: HostConfiguration): StoppingR
     },
     judge(progress, state) {
       round++;
-      const { holding } = progress;
       const converged = hasConverged(progress, state);
       const nodes = converged || cutOff === null ? 0 : cutOff.count(state);
-      return nodes === 0 ? { converged, holding } : { converged, holding, cutOff: nodes };
+      return nodes === 0 ? { ...progress, converged } : { ...progress, converged, cutOff: nodes };
     },
   };
 }

@@ -5,21 +5,26 @@ import { largestDegree, pickByScan } from './sampling.ts';
 
 /** Chooses the partners for each node's turn. */
 export interface Partners {
-  readonly fanOut: number;
   /**
-   * Whether each turn has a single partner, picked by `pickOne`. The random draws are then the same as with the default
-   * settings (plain push-pull).
+   * How a turn's partners are drawn:
+   * - `one`: by `pickOne`, with the same draws as with the default settings (plain push-pull)
+   * - `several`: by weighted sampling without replacement. A node with at most `fanOut` neighbors takes them all.
+   * - `each`: each neighbor with probability `beta`
    */
-  readonly isPlain: boolean;
+  readonly rule:
+    | { readonly kind: 'one' }
+    | { readonly kind: 'several'; readonly fanOut: number }
+    | { readonly kind: 'each'; readonly beta: number };
   /**
    * The partners that the latest `choose` call picked, as slots (positions in the graph's `neighbors`). Their exchanges
    * happen in this order.
    */
   readonly slots: Uint32Array;
+  /** Returns the number of a node's partners in the round with this key. It may overwrite `slots`. */
+  count(node: number, key: Key): number;
   /**
-   * Chooses a node's partners by weighted sampling without replacement, and writes them to `slots`. If the node has at
-   * most `fanOut` neighbors, all of them are chosen. `value` is the node's current value. `counter` and the round's
-   * `key` determine the random draws.
+   * Chooses a node's partners, and writes them to `slots`. `value` is the node's current value. `counter` and the
+   * round's `key` determine the random draws.
    *
    * @returns the number of partners
    */
@@ -96,9 +101,9 @@ export function createPartners(
   }
 
   return {
-    fanOut,
-    isPlain,
+    rule: isPlain ? { kind: 'one' } : { kind: 'several', fanOut },
     slots,
+    count: (node) => Math.min(fanOut, offsets[node + 1] - offsets[node]),
     weightsOf(node, value, round) {
       const weights = new Float64Array(offsets[node + 1] - offsets[node]);
       weigh(node, value, round, weights);

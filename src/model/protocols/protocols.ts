@@ -11,6 +11,7 @@ import { quoted } from '../../base/text/index.ts';
 import flood from './builtin/flood.ts';
 import { BUILTIN_PROTOCOLS } from './builtin-protocols.ts';
 import type { ProtocolDescription } from './description.ts';
+import { EPIDEMICS } from './epidemics.ts';
 import { onMembership } from './on-membership.ts';
 import type { Protocol } from './protocol.ts';
 import { findDescription } from './stored-description.ts';
@@ -91,12 +92,19 @@ export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
     ...['memberlist', 'consul', 'serf', 'nomad', 'lifeguard'].map(
       (word) => [word, 'swim'] as const,
     ),
+    ...['ic', 'independent-cascade'].map((word) => [word, 'cascade'] as const),
     ['chitchat', 'scuttlebutt'],
     ['quickwit', 'scuttlebutt with the preset quickwit'],
     ['cassandra', 'scuttlebutt with the preset cassandra'],
   ]),
-  builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
-  replaceable: Object.keys(TIMED_PROTOCOLS),
+  builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS, ...EPIDEMICS },
+  replaceable: Object.keys({ ...TIMED_PROTOCOLS, ...EPIDEMICS }),
+  unsupported: new Map([
+    [
+      'sis',
+      'its nodes forget the rumor and get it again, so a run has no final size, and outcomes such as residue and t50 would be wrong. Use sir if nodes stop permanently, or si if they never stop',
+    ],
+  ]),
   shape: z.unknown().superRefine((code, context) => {
     // Also treat the export as a timed protocol if its handlers are misnamed (onPublish and onReceive instead of
     // publish and receive), so that the error messages are about the right kind of protocol.

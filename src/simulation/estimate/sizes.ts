@@ -61,6 +61,8 @@ export interface SimulationSizes {
 export interface BehaviorSizes {
   /** Number of exchanges per turn. */
   readonly fanOut: number;
+  /** Set only for an epidemic. */
+  readonly beta?: number;
   /** Whether only one of the two nodes in an exchange sends its value. Runs then take about twice as many rounds. */
   readonly isOneSided: boolean;
 }
@@ -126,6 +128,7 @@ export function computeSimulationSizes(
     ...(plan.behavior !== null && {
       behavior: {
         fanOut: plan.behavior.fanOut,
+        ...(plan.behavior.beta !== null && { beta: plan.behavior.beta }),
         isOneSided: ONE_SIDED.includes(plan.behavior.protocol.name),
       },
     }),

@@ -81,11 +81,12 @@ function isWeighted({ measures, readsEdges = false }: SimulationSizes): boolean 
   return measures.length > 0 || readsEdges;
 }
 
-/** Returns the mean number of exchanges per round. */
+/** Returns the mean number of exchanges per round. For an epidemic, it assumes that all nodes are active. */
 function exchangesPerRound(
   { behavior }: SimulationSizes,
-  { nodes, turns = 1 }: GraphSizes,
+  { nodes, edges, turns = 1 }: GraphSizes,
 ): number {
+  if (behavior?.beta !== undefined) return 2 * edges * behavior.beta;
   return nodes * turns * (behavior?.fanOut ?? 1);
 }
 

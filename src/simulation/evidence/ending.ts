@@ -1,4 +1,6 @@
 /** The state in which a run ended. Limits read it from the run's stored row, and checks from the same outcomes. */
+
+import { canDieOut } from '../../model/setting-values.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../record/outcomes.ts';
 import type { PartialRunRow } from '../storage/index.ts';
 import {
@@ -43,8 +45,8 @@ export function readEnding(scenario: Scenario, row: EndedRow): Ending {
 
 /** Nodes that are gone take their values with them, and some end rules do not wait for the true value. */
 function isTrueValueExpected(scenario: Scenario): boolean {
-  const { until_coverage, until_fixed, interest_k } = scenario.settings;
-  const hasOtherEnd = (until_coverage ?? until_fixed ?? interest_k) !== undefined;
+  const { until_coverage, until_fixed } = scenario.settings;
+  const hasOtherEnd = (until_coverage ?? until_fixed) !== undefined || canDieOut(scenario.settings);
   return !hasOtherEnd && !readFaults(scenario).some(isRemoval);
 }
 

@@ -30,6 +30,7 @@ export function createManifest(
     format: 2,
     rules: plan.rules,
     ...(plan.endsCutOff && { endsCutOff: true }),
+    ...(plan.addedOutcomes && { addedOutcomes: [...plan.addedOutcomes] }),
     ...(plan.spec.visualize && { pictureStyle: PICTURE_STYLE }),
     ...(plan.timedKind && { timedKind: plan.timedKind }),
     versions: VERSION,

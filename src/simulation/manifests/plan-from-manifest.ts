@@ -60,6 +60,7 @@ export async function planFromManifest(
     ...current,
     rules: rulesOf(manifest),
     timedKind: timedKindOf(manifest),
+    addedOutcomes: manifest.format === 1 ? undefined : manifest.addedOutcomes,
     executions: withStoredParameters(current, manifest.executions),
   };
   const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);

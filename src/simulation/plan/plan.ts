@@ -31,11 +31,13 @@ import { withNodeLabels } from '../networks/named-nodes.ts';
 import { generateNodesGraph } from '../networks/nodes-graph.ts';
 import { withNodeTable } from '../networks/with-node-table.ts';
 import { describeSkippedPictures } from '../pictures/limits.ts';
+import { listAddedOutcomes } from '../record/outcomes.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import { MAX_SIMULATION_NAME_LENGTH, type SimulationSource } from '../requests/simulation.ts';
 import { simulationFolder } from '../storage/layout.ts';
 import { drawMeasurement } from './measurement.ts';
 import { resolveBehavior } from './model/behavior.ts';
+import { withEpidemic } from './model/epidemic.ts';
 import { listExecutions, withoutAliases } from './model/executions.ts';
 import { withRolloutSizes } from './model/fault-times.ts';
 import { isWithoutEffect, withoutSameAddress } from './model/faults.ts';
@@ -86,6 +88,8 @@ export interface SimulationPlan {
   readonly endsCutOff: boolean;
   /** Determines the outcome columns of a timed simulation; absent for a round-based simulation. */
   readonly timedKind?: TimedKind;
+  /** The outcomes in rounds that earlier versions did not record for such a simulation; absent if there are none. */
+  readonly addedOutcomes?: readonly string[];
   /** The names of the files that the spec's tables were read from; absent if there are none. */
   readonly tableFiles?: { readonly latency?: string; readonly nodeTable?: string };
   readonly executions: readonly Parameters[];
@@ -137,7 +141,9 @@ export async function planOn(
   // In a round-based simulation, `withTime` rejects any latency settings.
   const isInRounds = inferModeWith(simulation.spec, protocol.protocol) === 'rounds';
   const untimed = await withErrorPlace(place, () =>
-    isInRounds ? simulation.spec : withLatency(simulation, graphs, warnings),
+    isInRounds
+      ? withEpidemic(simulation, protocol).spec
+      : withLatency(simulation, graphs, warnings),
   );
   const resolveTime = (faults: SimulationSpec['faults']) =>
     withErrorPlace(place, () => withTime({ ...untimed, parameters, faults }, protocol, algorithm));
@@ -224,7 +230,7 @@ export async function planOn(
       // how long to simulate a disconnected graph.
       (full.faults?.crash !== undefined || full.maxRounds === DEFAULT_MAX_ROUNDS) &&
       planned.some(({ source }) => canBeCutOff(full, source.graph)),
-    ...(timedKind && { timedKind }),
+    ...(timedKind ? { timedKind } : { addedOutcomes: listAddedOutcomes(full, combinations[0]) }),
     executions: combinations,
     graphs: planned,
     warnings,

@@ -48,7 +48,7 @@ test('lists built-in protocols first, then files by name', async ({ directory })
   const protocols = openProtocols([directory]);
   const builtin = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
   const timed = ['flood', 'gossipsub', 'plumtree', 'swim', 'hyparview', 'scuttlebutt'];
-  assert.equal(protocols.names(), [...builtin, ...timed, 'a_1', 'b-2']);
+  assert.equal(protocols.names(), [...builtin, ...timed, 'sir', 'si', 'cascade', 'a_1', 'b-2']);
   const { protocol, file, sha256 } = await protocols.load('b-2');
   assert.is(protocol.summary, 'as push');
   assert.is(file, join(directory, 'b-2.js'));

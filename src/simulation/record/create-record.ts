@@ -45,6 +45,7 @@ export type ConfiguredAlgorithm = Pick<
 export interface OutcomesOrigin {
   readonly spec: SimulationSpec;
   readonly endsCutOff?: boolean;
+  readonly addedOutcomes?: readonly string[];
   readonly timedKind?: TimedKind;
 }
 
@@ -52,6 +53,7 @@ export interface OutcomesOrigin {
 export function listRunOutcomes({
   spec,
   endsCutOff = false,
+  addedOutcomes = [],
   timedKind,
 }: OutcomesOrigin): RunOutcome[] {
   if (timedKind !== undefined) {
@@ -60,7 +62,10 @@ export function listRunOutcomes({
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   const protocol = builtIn[spec.protocol ?? 'push-pull'];
   const isPlain = !hasNonDefaultBehavior(spec);
-  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol, isPlain, endsCutOff) ?? true);
+  return OUTCOMES.filter(
+    ({ name, exists }) =>
+      addedOutcomes.includes(name) || (exists?.(spec, protocol, isPlain, endsCutOff) ?? true),
+  );
 }
 
 /** Creates the stored record of a run from its result. */
@@ -87,8 +92,11 @@ export function createRunRecord(
   for (const { name, of, storedDecimals } of outcomes) {
     record[name] = rounded(of(result as never), storedDecimals);
   }
-  if ('rounds' in result) record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
-  else {
+  if ('rounds' in result) {
+    record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
+    if ('peak' in record) record.activeNodes = result.activeNodes;
+    if ('mean_error' in record) record.meanErrors = result.meanErrors;
+  } else {
     if (outcomes.some(isPooled)) record[HISTOGRAM_COLUMN] = formatDelays(result.spread.delays);
     record.delivery = computeDeliveryCurve(result);
   }

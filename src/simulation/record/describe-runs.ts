@@ -99,6 +99,8 @@ const ADDED_SETTINGS = [
   'deadline',
   'readInterval',
   'mtu',
+  'beta',
+  'gamma',
 ] as const;
 
 /**

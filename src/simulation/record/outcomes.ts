@@ -29,6 +29,10 @@ export interface Measurements {
   readonly t99: number | null;
   /** The last round in which the number of nodes holding the final value grew; 0 if it never did. */
   readonly tLast: number;
+  /** The largest number of active nodes, from round 0 on. Valid only in an epidemic. */
+  readonly peak: number;
+  /** See the outcome `mean_error`. Null without a mean, or if no node is up at the end. */
+  readonly meanError: number | null;
   /** The number of exchanges per round that the busiest node took part in. */
   readonly maxLoad: number;
   /**
@@ -59,6 +63,11 @@ interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
     isPlain: boolean,
     endsCutOff: boolean,
   ): boolean;
+  /**
+   * Checks whether a new simulation has this outcome, although earlier versions stored the same simulation without it.
+   * Its manifest then lists the outcome in `addedOutcomes`.
+   */
+  isAddedTo?(spec: SimulationSpec): boolean;
   /** Computes the outcome for a run that has it. */
   of(run: Measurements): number | null;
   /** Derives the outcome from other cells, for a row that lacks it. Returns null if those cells do not determine it. */
@@ -112,10 +121,20 @@ const complement = (share?: number) =>
 const isAllReached = ({ converged, t99, exchanges }: ImplyingRow) =>
   converged && (t99 !== null || exchanges === null);
 
-const WITH_INTEREST = {
-  exists: (spec: SimulationSpec) => spec.interest !== undefined,
-  existsWith: setting('interest'),
+const IF_NODES_STOP = {
+  exists: ({ interest, gamma }: SimulationSpec) => Boolean(interest || gamma),
+  existsWith: msg`${setting('interest')}, ${setting({ protocol: 'cascade' })}, or ${setting('gamma')} above 0`,
 };
+
+const EPIDEMIC_COUNT = {
+  ...COUNT,
+  unit: 'nodes',
+  subject: 'reach',
+  exists: (spec: SimulationSpec) => spec.beta !== undefined,
+  existsWith: msg`${setting('protocol')} sir, si or cascade`,
+  missing: CENSORED_UNLESS_CONVERGED,
+  summary: { kind: 'interval', decimals: 1 },
+} as const;
 
 const roundUntil = (percent: 50 | 90 | 99) => {
   const name = `t${percent}` as const;
@@ -234,7 +253,7 @@ const TABLE = {
     dimension: 'number',
     subject: 'reach',
     definition: 'share of nodes that never got the rumor',
-    ...WITH_INTEREST,
+    ...IF_NODES_STOP,
     of: (run) => 1 - run.holding / run.nodes,
     implied: (row) => complement(row.reached) ?? (isAllReached(row) ? 0 : null),
     summary: { kind: 'interval', decimals: 4 },
@@ -247,8 +266,15 @@ const TABLE = {
     unit: 'messages per node',
     definition: 'messages that carry the rumor, per node',
     isDetail: true,
-    ...WITH_INTEREST,
-    of: (run) => run.counts.rumors / run.nodes,
+    exists: ({ interest, beta }) => (interest ?? beta) !== undefined,
+    isAddedTo: ({ start, aggregate, interest, beta }) =>
+      start === 'source' && aggregate !== 'mean' && (interest ?? beta) === undefined,
+    existsWith: msg`${setting({ start: 'source' })}, except with ${setting({ aggregate: 'mean' })}`,
+    // A rumor that spread without such a message ran on hosts of an earlier version, which do not count them.
+    of: ({ counts, tLast, nodes }) =>
+      counts.rumors === 0 && tLast > 0 ? null : counts.rumors / nodes,
+    isNullable: true,
+    missing: { ...CENSORED_UNLESS_CONVERGED, isMoot: () => true },
     summary: { kind: 'mean', decimals: 2 },
     priority: 2,
   },
@@ -258,7 +284,7 @@ const TABLE = {
     heading: 't_last',
     definition: 'last round in which a node got the rumor; 0 if none did',
     isDetail: true,
-    ...WITH_INTEREST,
+    ...IF_NODES_STOP,
     of: (run) => run.tLast,
     summary: { kind: 'mean', decimals: 1 },
     priority: 3,
@@ -316,6 +342,30 @@ const TABLE = {
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },
+  final_size: {
+    ...EPIDEMIC_COUNT,
+    heading: 'final size',
+    definition: 'number of nodes that have the rumor at the end, including the sources',
+    lessIsBetter: false,
+    of: (run) => run.holding,
+    priority: 1,
+  },
+  peak: {
+    ...EPIDEMIC_COUNT,
+    heading: 'peak',
+    noun: 'peak of active nodes',
+    definition: 'largest number of nodes that are active at once, from round 0 on',
+    lessIsBetter: null,
+    of: (run) => run.peak,
+    priority: 1,
+  },
+  mean_error: {
+    ...TIMED_OUTCOMES.mean_error,
+    isDetail: true,
+    exists: () => false,
+    isAddedTo: (spec) => spec.aggregate === 'mean',
+    of: (run) => run.meanError,
+  },
 } as const satisfies Record<string, RoundsOutcomeDeclaration>;
 
 type Table = typeof TABLE & typeof TIMED_OUTCOMES;
@@ -371,6 +421,18 @@ export const OUTCOMES: readonly (RunOutcome & RoundsOutcomeDeclaration)[] =
 export const TIMED_OUTCOME_LIST: readonly (RunOutcome & TimedOutcomeDeclaration)[] =
   namedOutcomes<TimedOutcomeDeclaration>(TIMED_OUTCOMES);
 
+/**
+ * Returns `addedOutcomes` for a new simulation in rounds. A strategy's parameter that has the name of such an outcome
+ * keeps its column, so that outcome is left out.
+ */
+export function listAddedOutcomes(spec: SimulationSpec, parameters: object): string[] | undefined {
+  const added = OUTCOMES.filter(
+    ({ name, isAddedTo }) => isAddedTo?.(spec) && !Object.hasOwn(parameters, name),
+  );
+  return added.length === 0 ? undefined : added.map(({ name }) => name);
+}
+
+const EPIDEMIC_OUTCOMES: readonly string[] = ['final_size', 'peak'] satisfies OutcomeName[];
 const ADDED = TIMED_OUTCOME_LIST.filter(({ isAdded }) => isAdded);
 
 /**
@@ -424,9 +486,10 @@ const RESERVED_BY = new Map<string, keyof TimedKind>(
  * use these names for counters and parameters. Call `hasOutcome` to find out whether such a column is an outcome in a
  * given simulation.
  */
-export const UNRESERVED: readonly string[] = TIMED_OUTCOME_LIST.map(({ name }) => name).filter(
-  (name) => !ALWAYS_RESERVED.includes(name),
-);
+export const UNRESERVED: readonly string[] = [
+  ...TIMED_OUTCOME_LIST.map(({ name }) => name).filter((name) => !ALWAYS_RESERVED.includes(name)),
+  ...EPIDEMIC_OUTCOMES,
+];
 
 /**
  * Checks whether, in the given simulation, a column name refers to a built-in outcome rather than to a counter or
@@ -437,6 +500,7 @@ export function hasOutcome(
   name: string,
 ): boolean {
   if (!UNRESERVED.includes(name)) return true;
+  if (EPIDEMIC_OUTCOMES.includes(name)) return timedKind === undefined;
   if (ADDED.some((added) => added.name === name)) {
     return timedKind?.addedOutcomes?.includes(name) ?? false;
   }

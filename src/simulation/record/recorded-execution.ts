@@ -41,9 +41,8 @@ export function recordedExecution(
     aggregate: plan.aggregate,
     seed: plan.seed,
     configured: algorithm,
-    // For a timed simulation, take the outcomes from the manifest. A built-in protocol may have gained message kinds or
-    // counters since the manifest was written.
-    outcomes: listRunOutcomes(plan.timedKind === undefined ? plan : manifest),
+    // The plan may have outcomes that were added after the manifest was written.
+    outcomes: listRunOutcomes(manifest),
     isBroadcast: plan.timedKind?.isBroadcast,
     rules: plan.rules,
     form: resolveRowForm(manifest),

@@ -10,6 +10,7 @@ import {
   simulationSpec,
 } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
+import { withEpidemic } from '../plan/model/epidemic.ts';
 import { hasParameter, type SimulationCode } from '../plan/model/executions.ts';
 import { parseValue } from './list-values.ts';
 import type { SimulationSource } from './simulation.ts';
@@ -32,7 +33,11 @@ export function withOverrides(
   overrides: Overrides,
 ): SimulationSource[] {
   const keepsDefault = hasDefaultRedraw && overrides.fields.redraw === undefined;
-  const simulation = { ...given, ...(keepsDefault && { hasDefaultRedraw }) };
+  const simulation: SimulationSource = {
+    ...given,
+    ...(keepsDefault && { hasDefaultRedraw }),
+    ...(overrides.fields.schedule !== undefined && { hasGivenSchedule: true }),
+  };
   const { name, hasDefaultRepetitions } = simulation;
   const { algorithms } = overrides;
   const spec =
@@ -91,9 +96,10 @@ export interface LoadedSimulation extends SimulationCode {
 }
 
 /**
- * Loads the algorithm and the protocol of a Simulation.
+ * Loads the algorithm and the protocol of a Simulation, and fills in what an epidemic implies.
  *
- * @throws GossipError `input` if one of them cannot be loaded, or if a parameter is both a field and in `parameters`
+ * @throws GossipError `input` if one of them cannot be loaded, if a parameter is both a field and in `parameters`, or
+ * if a setting contradicts an epidemic
  */
 export async function loadSimulation(
   simulation: SimulationSource,
@@ -119,7 +125,8 @@ export async function loadSimulation(
     () => strategies.protocols.load(spec.protocol ?? SETTINGS.protocol.default),
     () => 'spec.protocol',
   );
-  return { simulation, algorithm, protocol };
+  const complete = await withErrorPlace(place, () => withEpidemic(simulation, protocol));
+  return { simulation: complete, algorithm, protocol };
 }
 
 /**

@@ -1,15 +1,23 @@
 /**
- * Plans a list of protocols that includes at least one timed protocol. All protocols in such a list run as timed
- * simulations. Each protocol receives only the settings, presets, algorithms and parameters that it uses. An option
+ * Plans a list of protocols that includes a timed protocol or an epidemic. The exchange protocols in such a list get the
+ * same workload. Each protocol receives only the settings, presets, algorithms and parameters that it uses. An option
  * that no protocol uses is passed to every protocol, so that planning reports it as an error.
  */
-import { collectErrors, type GossipError } from '../../base/errors/index.ts';
+import {
+  collectErrors,
+  fieldError,
+  type GossipError,
+  msg,
+  setting,
+} from '../../base/errors/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
+import { isEpidemic } from '../../model/protocols/epidemics.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Strategies } from '../../model/strategies/index.ts';
+import { EPIDEMIC_SETTINGS, findContradiction } from '../plan/model/epidemic.ts';
 import { hasParameter, type SimulationCode } from '../plan/model/executions.ts';
 import { canStartAtSource, DEFAULT_LATENCY } from '../plan/model/time-settings.ts';
 import type { Lists } from './lists.ts';
@@ -35,6 +43,8 @@ interface Listed {
   readonly algorithms: ReadonlyMap<string, LoadedStrategy>;
   /** Whether exchange protocols start from a source in at least one simulation. */
   readonly hasSource: boolean;
+  /** Whether the list has a timed protocol. Otherwise, it has an epidemic. */
+  readonly isTimed: boolean;
 }
 
 /**
@@ -43,6 +53,7 @@ interface Listed {
  *
  * @param lists the values of each setting, by name
  * @param specs the specs of the Simulations that `lists` and `groups` override
+ * @throws GossipError `input` if the list has both a timed protocol and an epidemic
  */
 export async function divideAmongProtocols(
   lists: Lists,
@@ -60,11 +71,23 @@ export async function divideAmongProtocols(
     for (const name of lists.protocol) protocols.push(await strategies.protocols.load(`${name}`));
     for (const name of ['default', ...names]) algorithms.set(name, await strategies.load(name));
   });
+  const timed = protocols.find(({ protocol }) => isTimedProtocol(protocol));
+  const epidemic = protocols.find(({ protocol }) => isEpidemic(protocol));
   // Ignore load errors here: planning reports them later, with their location.
-  if (errors.length > 0 || !protocols.some((loaded) => isTimedProtocol(loaded.protocol)))
-    return whole;
+  if (errors.length > 0 || !(timed || epidemic)) return whole;
+  if (timed && epidemic) {
+    throw fieldError(
+      'protocol',
+      msg`${setting('protocol')} lists ${epidemic.name}, which runs only in rounds, and ${timed.name}, which is always timed: simulate them separately`,
+    );
+  }
   const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
-  const listed = { protocols, algorithms, hasSource: starts.includes('source') };
+  const listed = {
+    protocols,
+    algorithms,
+    hasSource: starts.includes('source'),
+    isTimed: !epidemic,
+  };
   return protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
 }
 
@@ -118,6 +141,7 @@ function createShare(
         spec.parameters,
       );
       const filteredSpec = { ...fields, algorithm: algorithms[0], parameters } as SimulationSpec;
+      if (!listed.isTimed) return withEpidemicDefaults(filteredSpec, overriding, protocol);
       return isTimedProtocol(protocol.protocol)
         ? filteredSpec
         : withBroadcastDefaults(filteredSpec, overriding);
@@ -140,21 +164,47 @@ function withBroadcastDefaults(spec: SimulationSpec, overriding: Settings): Simu
   };
 }
 
+/** Lets a protocol that is listed with an epidemic spread a rumor in synchronous rounds too, unless it is told otherwise. */
+function withEpidemicDefaults(
+  spec: SimulationSpec,
+  overriding: Settings,
+  { protocol }: LoadedProtocol,
+): SimulationSpec {
+  const isSynchronous =
+    spec.schedule === 'ascending' && !isTimedProtocol(protocol) && protocol.supports.synchronous;
+  return {
+    ...spec,
+    ...(canStartAtSource({ ...spec, ...overriding }) && { start: 'source' }),
+    ...(isSynchronous && { schedule: 'synchronous' }),
+  };
+}
+
+/** Checks whether a setting's value applies to a protocol in a list with an epidemic. Conditions apply to all alike. */
+function usesInRounds(
+  protocol: LoadedProtocol['protocol'],
+  field: string,
+  value: unknown,
+): boolean {
+  if (!isEpidemic(protocol)) return !EPIDEMIC_SETTINGS.some((name) => name === field);
+  return settingOf(field)?.role === 'condition' || !findContradiction(protocol, field, value);
+}
+
 function settingOf(field: string): Setting | undefined {
   const settings: Readonly<Record<string, Setting>> = SETTINGS;
   return settings[field];
 }
 
-/** Checks whether a setting's value applies to a protocol in a timed simulation. */
+/** Checks whether a setting's value applies to a listed protocol. */
 function uses(
   { protocol }: LoadedProtocol,
   field: string,
   value: unknown,
   listed: Listed,
 ): boolean {
+  if (!listed.isTimed) return usesInRounds(protocol, field, value);
   const isBroadcast = isTimedProtocol(protocol);
-  const setting = settingOf(field);
-  if (setting && !appliesIn(setting, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
+  const declared = settingOf(field);
+  if (declared && !appliesIn(declared, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
   // Exchange protocols are idle during the warm-up, so every `warmUp` value would give the same runs.
   if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
   if (isMembership(protocol) && changesEdges(field, value)) return false;

@@ -27,6 +27,8 @@ export interface SimulationSource {
   readonly hasDefaultRepetitions?: true;
   /** Set if the user did not specify `redraw`, whose default depends on the other settings. */
   readonly hasDefaultRedraw?: true;
+  /** Set if the user specified `schedule`. The spec alone cannot tell `ascending` from the default. */
+  readonly hasGivenSchedule?: true;
   /** Set if no file defines it. Its name then always gets the algorithm's, even the default's. */
   readonly isPlain?: true;
   /** Set if the spec comes from a manifest. Its region table is then used unchanged. */

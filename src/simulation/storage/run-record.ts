@@ -27,6 +27,10 @@ const roundCurves = {
    * `mean`.
    */
   spread: curveSchema('it must be a list of non-negative numbers', Number.isFinite).optional(),
+  /** The number of active nodes after each round of an epidemic. A protocol's counter cannot have such a name. */
+  activeNodes: curveSchema('it must be a list of node counts', Number.isSafeInteger).optional(),
+  /** The outcome `mean_error` after each round, to 4 significant digits. Present if the row has that outcome. */
+  meanErrors: curveSchema('it must be a list of non-negative numbers', Number.isFinite).optional(),
 };
 
 const timedCurves = {
@@ -37,7 +41,7 @@ const timedCurves = {
   ),
 };
 
-/** A run's curve. At most one of the fields is set. */
+/** A run's curves. At most one of `holding`, `spread` and `delivery` is set. */
 export type RunCurve = Readonly<
   Partial<z.infer<z.ZodObject<typeof roundCurves & typeof timedCurves>>>
 >;
@@ -104,9 +108,11 @@ export function parseRunRecord(bytes: Uint8Array, key: string, run?: RunName): R
 
 /** Returns a record without its curve. */
 export function rowOfRecord<Record extends RunCurve>({
-  holding: _,
-  spread: __,
-  delivery: ___,
+  holding: _holding,
+  spread: _spread,
+  activeNodes: _activeNodes,
+  meanErrors: _meanErrors,
+  delivery: _delivery,
   ...row
 }: Record): Omit<Record, keyof RunCurve> {
   return row;

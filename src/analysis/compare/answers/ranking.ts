@@ -34,6 +34,7 @@ import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import { hasRumors } from '../summarize.ts';
 import { objectionSentences } from '../support/texts.ts';
+import { isEpidemicRow } from './epidemic.ts';
 import { answerWith, type Conclusion, weigh } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { concludeRanking } from './findings/tables.ts';
@@ -65,7 +66,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
   const { rowSubject } = kindOf(first);
   const name: ColumnSpec<ComparedRow | SeriesRow> = {
     id: rowSubject,
-    label: rowSubject,
+    label: graphs.every(({ rows }) => rows.every(isEpidemicRow)) ? 'protocol' : rowSubject,
     type: 'name',
     priority: 1,
     cell: names.rowCell,

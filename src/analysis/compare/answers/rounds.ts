@@ -29,14 +29,14 @@ import type { ComparedRow } from '../compared-graph.ts';
 import {
   countStoppedAtLimit,
   cutOffSentences,
-  DEFAULT_END,
   describeNonDefaultEnds,
+  endOf,
   endsText,
   includedClause,
   limitHints,
-  RUMOR_END,
 } from '../ends.ts';
 import { estimateCell } from '../estimate.ts';
+import { reachOutcome } from '../kinds/index.ts';
 import { explainUnknownReach, parseStatistic } from '../statistic.ts';
 import { computeResidue, hasRumors } from '../summarize.ts';
 import {
@@ -46,6 +46,7 @@ import {
   outcomeColumn,
   outcomeColumns,
 } from './columns.ts';
+import { describeEpidemic, isEpidemicRow, outbreakColumns, warnOfOutbreaks } from './epidemic.ts';
 import type { Wording } from './wording.ts';
 
 /**
@@ -54,25 +55,33 @@ import type { Wording } from './wording.ts';
  */
 const MANY_NODES = 200;
 
+const hasOtherExchange = (rows: readonly OutcomeRow[]) =>
+  !rows.every(({ behavior }) => isPlain(behavior));
+/** The final size, the peak and the rounds describe epidemics, unless they are compared with other protocols. */
+const hasNonEpidemic = (rows: readonly OutcomeRow[]) => !rows.every(isEpidemicRow);
+
 const RULES: ColumnRules = {
   // With the default exchange settings, the number of messages follows from the number of rounds, so the column adds
   // nothing.
-  messages: (rows) => !rows.every(({ behavior }) => isPlain(behavior)),
+  messages: hasOtherExchange,
+  traffic: (rows) => hasOtherExchange(rows) && hasNonEpidemic(rows),
+  t_last: hasNonEpidemic,
+  max_load: hasNonEpidemic,
+  residue: (rows) => reachOutcome(rows) === 'residue',
   // If nodes lose interest in a rumor, few runs reach 99 % of the nodes. The residue (the share of nodes never reached)
   // is shown instead.
-  t99: (rows) => rows.some(({ rumor }) => rumor === undefined),
+  t99: (rows) =>
+    rows.some(({ rumor }) => rumor === undefined) &&
+    !(hasRumors({ rows }) && rows.some(isEpidemicRow)),
   reached: (rows) => !hasRumors({ rows }),
 };
-
-const listEndRules = (rows: readonly OutcomeRow[]) =>
-  rows.map(({ conditions, rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : DEFAULT_END));
 
 function roundsColumn(rows: readonly OutcomeRow[]): OutcomeColumn {
   const column = outcomeColumn(OUTCOME.num_rounds);
   return {
     ...column,
     ...(rows.some(({ interval }) => interval !== null) && { hint: '95 % CI' }),
-    definition: `rounds: mean number of rounds ${endsText(listEndRules(rows))}.`,
+    definition: `rounds: mean number of rounds ${endsText(rows.map(endOf))}.`,
     cell(row) {
       const cell = column.cell(row);
       const { cutOff, runs } = row;
@@ -124,7 +133,11 @@ export const ROUNDS_WORDING: Wording = {
     const others = outcomeColumns(OUTCOMES, rows, RULES).filter(({ id }) => id !== 'rounds');
     const afterResidue = others.findIndex(({ id }) => id === 'residue') + 1;
     const rumorColumns = afterResidue > 0 ? [reachedAllColumn()] : [];
-    return [roundsColumn(rows), ...others.toSpliced(afterResidue, 0, ...rumorColumns)];
+    return [
+      roundsColumn(rows),
+      ...others.toSpliced(afterResidue, 0, ...rumorColumns),
+      ...outbreakColumns(rows),
+    ];
   },
   rankingColumns: [
     {
@@ -166,7 +179,9 @@ export const ROUNDS_WORDING: Wording = {
   describeRow(row, place, rowName, isAlone) {
     const { meanRounds, interval, runs, converged, rumor, estimates } = row;
     const name = isAlone ? nameOnlyRow(row) : rowName;
-    if (rumor !== undefined)
+    const epidemic = describeEpidemic(row, place, name);
+    if (epidemic !== null) return epidemic;
+    if (rumor !== undefined && !isEpidemicRow(row))
       return about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`));
     const result =
       meanRounds === null
@@ -179,6 +194,7 @@ export const ROUNDS_WORDING: Wording = {
       share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
     return findings('rounds', `On ${place}, ${result}${reach}.`);
   },
+  restrictions: warnOfOutbreaks,
   caveats: (rows) =>
     warnings(
       'wrong-mean',
@@ -198,7 +214,7 @@ export const ROUNDS_WORDING: Wording = {
       'cut-off',
       ...limitHints(rows.map((row) => ({ ...row.conditions.fields, ...row }))),
     ),
-    ...context('end', ...describeNonDefaultEnds(listEndRules(rows))),
+    ...context('end', ...describeNonDefaultEnds(rows.map(endOf))),
     ...randomStarts(rows),
     ...explanations(
       'tolerance',

@@ -14,7 +14,7 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
-import { subjectOf } from '../combination.ts';
+import { namingSubject, subjectOf } from '../combination.ts';
 import { settingSentences, settingsLine } from '../distinguish/settings.ts';
 import { type Design, type Levels, variableColumn } from '../distinguish/variables.ts';
 import { kindOf } from '../kinds/index.ts';
@@ -62,6 +62,9 @@ export function assembleAnswer(
   const leads = (wording.leads?.(rows, parts.objected) ?? []).filter(
     ({ about }) => about !== parts.conclusions[0]?.about,
   );
+  const restrictions = (wording.restrictions?.(rows, parts.objected) ?? []).filter(
+    ({ id }) => rows.length > 1 || id !== parts.conclusions[0]?.id,
+  );
   const conclusions = [
     ...weigh('objection', objections.slice(0, 1)),
     ...weigh('decisive', leads),
@@ -72,7 +75,7 @@ export function assembleAnswer(
           ? { ...conclusion, weight: 'failure' }
           : conclusion,
     ),
-    ...weigh('restriction', wording.restrictions?.(rows, parts.objected) ?? []),
+    ...weigh('restriction', restrictions),
     ...weigh('caveat', [...objections.slice(1), ...wording.caveats(rows)]),
   ].sort(byWeight);
   const deciding = parts.conclusions
@@ -142,7 +145,7 @@ export function variablesTable<Row extends PlacedRow>(
   columns: readonly ColumnSpec<Row>[],
   rows: readonly Row[],
 ): Table {
-  const { rowSubject } = kindOf(rows[0]);
+  const rowSubject = namingSubject(rows[0], kindOf(rows[0]).rowSubject);
   const subject: ColumnSpec<Row> = {
     id: rowSubject,
     label: rowSubject,

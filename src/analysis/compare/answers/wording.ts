@@ -21,7 +21,7 @@ export interface Wording {
    *
    * @param isAlone whether this is the only row in the answer, so that sentences need not name it
    */
-  describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): Note[];
+  describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): DraftNote[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): DraftNote[];
   /** Returns what matters more than the answer to the question, and so comes before it. It repeats no objection. */

@@ -2,6 +2,7 @@
 
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import { canDieOut } from '../../../model/setting-values.ts';
 import type { Verdict } from '../../../simulation/evidence/verdict.ts';
 import { bonferroniLevel } from '../contrast.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
@@ -17,7 +18,7 @@ import {
   withoutReplicates,
 } from '../distinguish/variables.ts';
 import { type Estimate, estimate } from '../estimate.ts';
-import { kindOf } from '../kinds/index.ts';
+import { kindOf, reachOutcome } from '../kinds/index.ts';
 import type { CandidateFacts } from '../kinds/kind.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import { poolsRuns } from '../pooled.ts';
@@ -195,8 +196,8 @@ export function computeChoice(
   for (const statistic of required) checkOutcome(samples, statistic, 'require');
   checkOutcome(samples, cost, 'minimize');
   const [, traffic] = kind.typicalOutcomes(samples);
-  const defaultOutcome = samples.some(({ settings }) => 'interest_k' in settings)
-    ? 'residue'
+  const defaultOutcome = samples.some(({ settings }) => canDieOut(settings))
+    ? reachOutcome(samples)
     : speed;
   const outcome = [
     ...(request.outcome === undefined ? [] : [parseStatistic(request.outcome, 'outcome', samples)]),

@@ -25,7 +25,16 @@ import {
 } from './variables.ts';
 
 /** The settings whose absence means that they do not apply, for example because no latency is read from a file. */
-const CONDITIONAL = ['tolerance', 'preset', 'roundTrip', 'latencyUnit', 'latencyColumn', 'latency'];
+const CONDITIONAL = [
+  'tolerance',
+  'preset',
+  'roundTrip',
+  'latencyUnit',
+  'latencyColumn',
+  'latency',
+  'beta',
+  'gamma',
+];
 /** The settings that have no value unless the user gives one. */
 const OPTIONAL = settingsWhere(
   (setting) => (setting.default ?? setting.assumed) === undefined,

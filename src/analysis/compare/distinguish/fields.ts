@@ -23,6 +23,8 @@ const NOTABLE_SETTINGS = new Map(
   [
     'protocol',
     'preset',
+    'beta',
+    'gamma',
     'faults',
     'fan_out',
     'interest',

@@ -2,7 +2,7 @@
 import { connectionSentences } from '../../../simulation/networks/connection.ts';
 import type { Cell } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
-import { type Combination, combinationKey, subjectOf } from '../combination.ts';
+import { type Combination, combinationKey, namingSubject, subjectOf } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import { kindOf, kindOfRows } from '../kinds/index.ts';
@@ -82,11 +82,14 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
 
   function rowCell(row: Named): Cell {
     const rowLevels = byRow.get(rowKey(row));
+    const subject = namingSubject(row, kind.rowSubject);
     const details = levelTexts(
       rowLevels ?? byCombination.get(combinationKey(row)) ?? {},
-      rowVariables.filter(({ isReplicate }) => rowLevels !== undefined || !isReplicate),
+      rowVariables.filter(
+        ({ name, isReplicate }) => (rowLevels !== undefined || !isReplicate) && name !== subject,
+      ),
     );
-    const cell = textCell(subjectOf(row, kind.rowSubject), details);
+    const cell = textCell(subjectOf(row, subject), details);
     // If the row already has a name, keep it. That name may have been chosen to be unique among more rows than this
     // comparison has.
     return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);

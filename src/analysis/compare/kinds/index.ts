@@ -1,4 +1,5 @@
-import type { Sample } from '../samples.ts';
+import { canDieOut } from '../../../model/setting-values.ts';
+import type { DescribedSample, Sample } from '../samples.ts';
 import type { Kind } from './kind.ts';
 import { ROUNDS } from './rounds.ts';
 import { TIMED } from './timed.ts';
@@ -17,10 +18,22 @@ export function kindOfRows({
   return kindOf(graphs[0].rows[0]);
 }
 
+/**
+ * Returns the outcome by which rumors that can die out are compared. The final size is a count, so it cannot compare
+ * graphs of different sizes.
+ */
+export function reachOutcome(samples: readonly DescribedSample[]): 'final_size' | 'residue' {
+  const { nodes } = samples[0].conditions;
+  const isCounted = samples.every(
+    ({ settings, conditions }) => 'beta' in settings && conditions.nodes === nodes,
+  );
+  return isCounted ? 'final_size' : 'residue';
+}
+
 /** Returns the outcome that a question about these samples has by default. */
 export function defaultOutcome(samples: readonly Sample[]): string {
   const has = (setting: string) => samples.some(({ settings }) => setting in settings);
   // Rounds are uninformative if runs end before all nodes have the value, or after a fixed number of rounds.
-  if (has('interest_k')) return 'residue';
+  if (samples.some(({ settings }) => canDieOut(settings))) return reachOutcome(samples);
   return has('until_fixed') ? 'reached' : kindOf(samples[0]).speedOf(samples);
 }

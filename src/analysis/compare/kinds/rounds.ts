@@ -1,7 +1,7 @@
 import { ratioProbability } from '../../../base/statistics/index.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import { type Design, namedLevels } from '../distinguish/variables.ts';
-import { DEFAULT_END, endsText } from '../ends.ts';
+import { endOf, endsText } from '../ends.ts';
 import { checkEach } from '../support/claim.ts';
 import { findEarlyEnd, findUninformed, meanInformedShare } from '../support/early-end.ts';
 import type { Kind } from './kind.ts';
@@ -50,7 +50,7 @@ export const ROUNDS: Kind = {
 
 function describeRuns({ placed }: Design): string[] {
   const fields = placed.map(({ sample }) => sample.conditions.fields);
-  const ends = fields.map(({ end }) => end ?? DEFAULT_END);
+  const ends = placed.map(({ sample }) => endOf(sample));
   return [
     ...(fields.some((sampleFields) => 'seed of the start' in sampleFields)
       ? [

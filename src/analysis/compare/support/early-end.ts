@@ -1,6 +1,7 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import { canDieOut } from '../../../model/setting-values.ts';
 import { hasFault, isRemoval, readFaults } from '../../../simulation/evidence/faults.ts';
 import { faultWindows } from '../../../simulation/evidence/timeline.ts';
 import { percentText } from '../../answer/format.ts';
@@ -68,7 +69,7 @@ export function meanInformedShare(experiments: readonly Experiment[]): number {
 
 /** Checks whether an end rule or a loss of interest already specifies how many nodes are enough. */
 function hasCustomEnd({ settings }: Experiment): boolean {
-  return Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
+  return canDieOut(settings) || Object.keys(settings).some((name) => name.startsWith('until_'));
 }
 
 function hasLostRumor({ settings }: Experiment, run: ComparedRun): boolean {

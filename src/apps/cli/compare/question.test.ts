@@ -83,13 +83,13 @@ test('a question that cannot be answered is refused before any run', () =>
   }));
 
 test('reports all problems of the question in a study, each with its line', () => {
-  const wrong = STUDY.replace('rounds:median', 'traffic').replace('transitivity', 'lost');
+  const wrong = STUDY.replace('rounds:median', 'time100').replace('transitivity', 'lost');
   return inFolder({ 'study.yaml': `${wrong}require: rounds<20, reached>0.9\n` }, async (folder) => {
     const { code, stderr } = await gossip('study', join(folder, 'study.yaml'), '--dry-run');
     assert.is(code, 2);
     assert.match(
       stderr,
-      /line 6.*traffic": these runs do not have this outcome, which needs "interest"/,
+      /line 6.*time100": these runs do not have this outcome, which needs "schedule: asynchronous"/,
     );
     assert.match(
       stderr,

@@ -104,6 +104,8 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
     'aggregate',
     'fanOut',
     'interest',
+    'beta',
+    'gamma',
     'schedule',
     'clock',
     'period',

@@ -32,6 +32,7 @@ export const SIMULATION_SECTIONS = [
   `Protocols ("gossip protocols" describes them):
   exchange    push-pull, push, pull, push-sum, flow-updating
   broadcast   flood, gossipsub, plumtree
-  membership  swim, hyparview, scuttlebutt`,
+  membership  swim, hyparview, scuttlebutt
+  epidemic    sir, si, cascade`,
   TOPICS_SECTION,
 ];

@@ -52,7 +52,7 @@ test('both levels begin with the same examples, and only --help has all flags', 
 test('-h names every built-in protocol', async () => {
   const { stderr } = await gossip('run', KARATE, '--protocol', 'unknown');
   const { stdout } = await gossip('run', '-h');
-  const listed = [...stdout.matchAll(/^ {2}(?:exchange|broadcast|membership) +(.*)/gm)];
+  const listed = [...stdout.matchAll(/^ {2}(?:exchange|broadcast|membership|epidemic) +(.*)/gm)];
   assert.is(listed.map(([, names]) => names).join(', '), /Available: (.*)/.exec(stderr)[1]);
 });
 

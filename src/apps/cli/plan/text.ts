@@ -117,6 +117,7 @@ function portsText(deployment: DeploymentSpec, nodes: number): string {
 }
 
 const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
+  epidemic: 'only the active nodes take turns',
   lanes: 'WebAssembly if available, otherwise the general loop',
   fast: 'WebAssembly if available, otherwise the general loop',
   general: 'one exchange at a time; the faster loops do not support these settings',

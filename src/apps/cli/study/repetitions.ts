@@ -6,6 +6,7 @@ import {
   resolveBaseline,
   splitByKind,
 } from '../../../analysis/compare/index.ts';
+import { hasRumors } from '../../../analysis/compare/summarize.ts';
 import type { Message } from '../../../base/errors/index.ts';
 import {
   ratioInterval,
@@ -76,7 +77,9 @@ export function describeAccuracy(
   if (compared === 0 && plain.size === 0) {
     const alone = 'no other combination ran under the same conditions as the baseline';
     const { rankedBy } = comparison.graphs[0];
-    const lacking = `runs ${OUTCOME[rankedBy].missing?.reason}, or have a mean of 0`;
+    const lacking = comparison.graphs.some(hasRumors)
+      ? 'the rumor can die out: set "repetitions" instead of "until"'
+      : `runs ${OUTCOME[rankedBy].missing?.reason}, or have a mean of 0`;
     const disputed = tablesIn(comparison)
       .flatMap(({ rows }) => rows)
       .find((row) => row.objection);

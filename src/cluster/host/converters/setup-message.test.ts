@@ -5,7 +5,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ConfigureRequestSchema, type FaultsSchema } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
-import { BASE, configurations } from '../../../model/configuration.fixture.ts';
+import { BASE, configurations, epidemics } from '../../../model/configuration.fixture.ts';
+import { PLAIN } from '../../../model/node/settings.ts';
 import flood from '../../../model/protocols/builtin/flood.ts';
 import { loadSetup, toSetup } from '../../../model/setup.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
@@ -22,7 +23,7 @@ test('hosts read the setup that the runner has sent', () => {
   const forShards = ({ start, redraw, tolerance, until, endsCutOff, weights, ...setup }) =>
     structuredClone({ ...setup, weights: [...(weights ?? [])] });
   fc.assert(
-    fc.property(configurations, (drawn) => {
+    fc.property(fc.oneof(configurations, epidemics), (drawn) => {
       fc.pre(drawn.graph.nodeCount >= 6);
       const configuration = { ...drawn, graphWords };
       const request = create(ConfigureRequestSchema, configureRequest(configuration, 1, ''));
@@ -34,6 +35,10 @@ test('hosts read the setup that the runner has sent', () => {
   );
 });
 
+test('sends no unset settings, which a host of an earlier version would refuse', () => {
+  assert.is(configureRequest({ ...BASE, behavior: PLAIN }, 1, '').behavior.settings, '{}');
+});
+
 test('rejects an invalid behavior and names the field', () => {
   const cases: [object, RegExp][] = [
     [{ protocol: '' }, /^behavior.protocol must not be empty/],
@@ -41,6 +46,7 @@ test('rejects an invalid behavior and names the field', () => {
     [{ fanOut: 1001 }, /^behavior.fan_out: /],
     [{ interest: { k: 0 } }, /^behavior.interest.k: /],
     [{ settings: '{"unknown":1}' }, /^behavior: Unrecognized key: "unknown"/],
+    [{ settings: '{"beta":0.5}' }, /^behavior must have beta and gamma only in synchronous rounds/],
     [{ settings: '{' }, /^behavior.settings must be a JSON object/],
     [{ settings: '1' }, /^behavior.settings must be a JSON object/],
     [{ learning: {} }, /^behavior.learning.strategy must not be empty/],

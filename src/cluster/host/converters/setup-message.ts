@@ -149,7 +149,8 @@ function toBehaviorMessage({ protocol, fanOut, interest, learning, ...others }: 
         ? undefined
         : { blind: interest.after === 'blind', coin: interest.by === 'coin', k: interest.k },
     learning: learning && toLearningMessage(learning),
-    settings: JSON.stringify(others),
+    // Hosts refuse a setting that they do not know, even if it is unset.
+    settings: JSON.stringify(others, (_, value) => value ?? undefined),
   };
 }
 

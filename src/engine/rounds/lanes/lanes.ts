@@ -14,6 +14,8 @@ export type LaneCount = 1 | 16 | 32;
 export interface LaneRounds {
   /** Exchanges of the round that changed a value. */
   readonly useful: ArrayLike<number>;
+  /** Exchanges of the round in which at least one node knew the rumor. Meaningless unless `Lanes.hasRumor`. */
+  readonly informed: ArrayLike<number>;
   /** Number of nodes that hold the final value. */
   readonly holding: ArrayLike<number>;
 }
@@ -23,6 +25,8 @@ export interface Lanes {
   /** The number of lanes. */
   readonly count: number;
   readonly nodeCount: number;
+  /** Whether the runs spread a rumor, so that the only codes are 0 and 1. */
+  readonly hasRumor: boolean;
   /** Exchanges per round, in every lane. */
   readonly exchanges: number;
   /**
@@ -100,6 +104,7 @@ export function createLanes(
   return {
     count,
     nodeCount,
+    hasRumor: configuration.start.kind === 'source',
     exchanges,
     reweigh(other) {
       if (!differsOnlyInWeights(configuration, other)) return false;
@@ -129,6 +134,7 @@ export function createLanes(
         keys[MAX_LANES + lane] = k1;
       }
       areas.useful.fill(0);
+      areas.informed.fill(0);
       areas.holding.fill(0);
       if (isSynchronous) areas.before.set(records);
       for (let from = 0; from < nodeCount; from += BLOCK / count) {

@@ -82,6 +82,8 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
     useful: 4 * lanes,
     holding: 4 * lanes,
     busiest: 4 * lanes,
+    /** Per lane: the sum of the greater code of each exchange. See `LaneRounds.informed`. */
+    informed: 4 * lanes,
     /** Scratch space for moving values between vectors and individual lanes. */
     scratch: MAX_LANES,
     /** The random words and the partner picks of a block. */
@@ -171,6 +173,7 @@ export function layOut(kernel: RoundsKernel, choice: Choice, shape: Shape) {
     keys: view('keys'),
     finals: view('finals', codeBytes),
     useful: view('useful'),
+    informed: view('informed'),
     holding: view('holding'),
     busiest: view('busiest'),
     records: view('records', codeBytes),

@@ -98,12 +98,12 @@ export function createShard(
     const index = node - first;
     const round = roundOf[index]++;
     behavior.endRound(node, node + 1, round);
-    const spreads = behavior.isSpreading(node);
+    const { faults } = plan(round);
     rounds!.leave(index, round, {
       value: values[node],
       participations: records.participations[index],
-      isSpreading: spreads && !plan(round).faults?.isDown(node),
-      isStuck: !spreads || behavior.isStuck(node, plan(round).faults),
+      isSpreading: behavior.isActive(node, faults),
+      isStuck: behavior.isStuck(node, faults),
       held: balance?.heldBy(node) ?? 0,
       missing: balance?.missingAt(node) ?? 0,
     });

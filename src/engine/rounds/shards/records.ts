@@ -36,14 +36,14 @@ export function createRecords(
       const after = values[node];
       const counts = counters.of(node, round);
       participations[index] += sides.length;
-      for (const { turn, isInitiator, other, sent, received, fate } of sides) {
+      for (const { turn, isInitiator, other, sent, fate } of sides) {
         lastExchanges.note(index, round, turn, other, before, after, fate);
+        if (behavior.carriesRumor(sent, before)) counts.rumors++;
         if (!isInitiator) continue;
         initiated.note(index, round, turn, other, before, after, fate);
         picks.confirm(node);
         counts.exchanges++;
         counts.messages += hasReplies && fate !== 'request lost' ? 2 : 1;
-        counts.rumors += behavior.countRumors(sent, received);
         if (fate !== 'delivered') counts.lost++;
       }
       counts.useful += useful;

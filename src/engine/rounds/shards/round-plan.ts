@@ -33,14 +33,11 @@ export interface RoundPlan {
   readonly faults: RoundFaults | null;
 }
 
-/**
- * Creates the plan of a round with up to `fanOut` partners per turn. `isFixed` is true if picks are known in advance.
- */
+/** Creates the plan of a round. `isFixed` is true if picks are known in advance. */
 export function planRound(
   choice: Choice,
   order: Order,
   partners: Partners,
-  fanOut: number,
   isFixed: boolean,
   faults: RoundFaults | null,
   round: number,
@@ -50,10 +47,7 @@ export function planRound(
   const { key } = order.turnsOf(round);
   const nodes = order.draw(round);
   /** The number of exchanges in each turn: one per partner, or 0 if the node is down. */
-  const sizes = nodes.map((node) => {
-    if (faults?.isDown(node)) return 0;
-    return Math.min(fanOut, offsets[node + 1] - offsets[node]);
-  });
+  const sizes = nodes.map((node) => (faults?.isDown(node) ? 0 : partners.count(node, key)));
   const count = sizes.reduce((sum, size) => sum + size, 0);
   const plan = {
     key,

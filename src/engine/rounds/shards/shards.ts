@@ -5,7 +5,6 @@ import { finalValue } from '../../../model/node/aggregate.ts';
 import { createBehavior } from '../../../model/node/behavior.ts';
 import { createCounters } from '../../../model/node/counters.ts';
 import type { Message } from '../../../model/node/message.ts';
-import { PLAIN } from '../../../model/node/settings.ts';
 import { createChoice, resetChoice } from '../../../model/partners/choice.ts';
 import { createOrder } from '../../../model/schedule/turns.ts';
 import { type ExplainedPick, explainPick } from '../explain.ts';
@@ -58,7 +57,6 @@ const EARLIER_PLANS = 2;
 /** Creates one shard per node range. `link` must be able to reach every node, including the nodes in this process. */
 export function createShards(configuration: ShardsConfiguration, link: Link): Shards {
   const { graph, aggregate, schedule, ranges } = configuration;
-  const { fanOut } = configuration.behavior ?? PLAIN;
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
   const behavior = createBehavior(configuration, choice, createCounters(graph.nodeCount, ranges));
   const { partners, values, picksAreFixed } = behavior;
@@ -76,7 +74,6 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
         choice,
         order,
         partners,
-        fanOut,
         picksAreFixed,
         faults?.ofRound(round) ?? null,
         round,

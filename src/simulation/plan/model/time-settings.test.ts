@@ -200,6 +200,8 @@ test('each setting is refused by name wherever it has no meaning', async () => {
     aggregate: 'maximum',
     fanOut: 2,
     interest: {},
+    beta: 0.1,
+    gamma: 0.1,
     tolerance: 0.1,
     schedule: 'asynchronous',
     sources: 2,

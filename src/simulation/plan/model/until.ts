@@ -1,6 +1,7 @@
 import { fieldError, joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import type { Graph } from '../../../graph/index.ts';
 import type { Until } from '../../../model/index.ts';
+import { canStop } from '../../../model/node/settings.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import { getComponents } from '../../networks/connected-graph.ts';
 
@@ -12,14 +13,17 @@ import { getComponents } from '../../networks/connected-graph.ts';
 export function resolveUntil({
   until = {},
   interest,
+  gamma,
   maxRounds = SETTINGS.maxRounds.assumed,
-}: Pick<SimulationSpec, 'until' | 'interest' | 'maxRounds'>): Until | null {
+}: Pick<SimulationSpec, 'until' | 'interest' | 'gamma' | 'maxRounds'>): Until | null {
   const { among = 'up', rounds = 1, coverage, fixed } = until;
   const given = Object.entries(until).filter(([, value]) => value !== undefined);
-  if (given.length > 0 && interest !== undefined) {
+  if (given.length > 0 && canStop({ interest, gamma })) {
     throw fieldError(
       'until',
-      msg`with ${setting('interest')}, a run always ends when no node spreads the rumor: remove one of the two`,
+      interest
+        ? msg`with ${setting('interest')}, a run always ends when no node spreads the rumor: remove one of the two`
+        : msg`a run of sir or cascade always ends when no node spreads the rumor: remove ${setting('until')}`,
     );
   }
   if ((coverage ?? fixed) !== undefined && given.length > 1) {
@@ -42,7 +46,8 @@ export function resolveUntil({
 
 /** Checks whether a graph's nodes can be permanently cut off from each other in runs that have no fixed end. */
 export function canBeCutOff(spec: SimulationSpec, graph: Graph): boolean {
-  if (spec.until?.fixed !== undefined) return false;
+  // With `gamma`, every active node stops in the end, even if it is cut off.
+  if (spec.until?.fixed !== undefined || spec.gamma) return false;
   const crash = spec.faults?.crash;
   return (crash !== undefined && crash.recover === undefined) || getComponents(graph).count > 1;
 }
@@ -57,10 +62,11 @@ export function describeEnd(spec: Parameters<typeof describeGoal>[0], endsCutOff
 function describeGoal({
   until = {},
   interest,
+  gamma,
   faults,
-}: Pick<SimulationSpec, 'until' | 'interest' | 'faults'>): string {
+}: Pick<SimulationSpec, 'until' | 'interest' | 'gamma' | 'faults'>): string {
   const { among = 'up', rounds = 1, coverage, fixed } = until;
-  if (interest !== undefined) return 'until no node spreads the rumor';
+  if (canStop({ interest, gamma })) return 'until no node spreads the rumor';
   if (coverage !== undefined) return `until ${100 * coverage} % of the nodes hold the final value`;
   if (fixed !== undefined) return `until the fixed end after round ${fixed}`;
   const who = among === 'up' && faults !== undefined ? 'all nodes that are up' : 'all nodes';

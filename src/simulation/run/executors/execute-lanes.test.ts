@@ -90,6 +90,10 @@ test('results in lanes have the same bytes as those of the loops in JavaScript',
   );
 });
 
+/** Lanes count the messages with the final value only if it is a rumor. */
+const asInLanes = (result, { start }) =>
+  start.kind === 'source' ? result : { ...result, counts: { ...result.counts, rumors: 0 } };
+
 test('a worker thread executes the same runs in lanes, with every kind of start value', async () => {
   const here = recordRounds(createExecutor());
   const there = createThreadExecutor();
@@ -112,7 +116,8 @@ test('a worker thread executes the same runs in lanes, with every kind of start 
       run: { maxRounds: 1000, history: 'changes', aggregate: 'maximum', numbers: null },
     };
     const expected = new Map<number, RecordedRun>();
-    for (const run of repetitions) expected.set(run, await here.execute(setup, run));
+    for (const run of repetitions)
+      expected.set(run, asInLanes(await here.execute(setup, run), setup.host));
     for (const executor of [here, there]) {
       const found = new Map<number, RecordedRun>();
       await executor.executeAll(
@@ -124,6 +129,30 @@ test('a worker thread executes the same runs in lanes, with every kind of start 
     }
   }
   await Promise.all([here.close(), there.close()]);
+});
+
+test('lanes count the messages with a rumor as a host does, also at hubs', async () => {
+  const parameters = { nodeCount: 600, newEdges: 3 };
+  const { graph } = generate({ family: 'barabasi-albert', parameters, seed: 1, connect: 'none' });
+  const start = { kind: 'source', source: 'random' };
+  for (const changes of [
+    {},
+    { schedule: 'synchronous', aggregate: 'maximum' },
+    { memory: 'plain' },
+  ]) {
+    const host = { ...BASE, graph, start, redraw: 'run', ...changes };
+    const setup = { host, run: { maxRounds: 1000, aggregate: host.aggregate } };
+    const alone = createExecutor();
+    // These take 1, 16 and 32 lanes.
+    for (const length of [2, 20, 50]) {
+      assert.is(chooseLoop(host, length), 'lanes');
+      const repetitions = Array.from({ length }, (_, index) => index + 1);
+      await createExecutor().executeAll(setup, repetitions, async (repetition, { counts }) => {
+        assert.ok(counts.rumors >= 599 && counts.rumors < counts.messages);
+        assert.equal(counts, (await alone.execute(setup, repetition)).counts);
+      });
+    }
+  }
 });
 
 test('lanes cut runs off in the same round as a host', async () => {
@@ -141,7 +170,7 @@ test('lanes cut runs off in the same round as a host', async () => {
     const [together, alone] = [createExecutor(), createExecutor()];
     await together.executeAll!(setup, repetitions, async (repetition, result) => {
       assert.ok(result.cutOff > 0 && result.rounds < 100);
-      assert.equal(result, await alone.execute(setup, repetition));
+      assert.equal(result, asInLanes(await alone.execute(setup, repetition), host));
     });
   }
 });

@@ -19,6 +19,7 @@ import {
   isOver,
   spread,
 } from '../../../model/index.ts';
+import { measureValues } from '../../../model/node/aggregate.ts';
 import { addCounts, type Counts, ZERO_COUNTS } from '../../../model/node/counters.ts';
 import type { CutOff } from '../../../model/node/cut-off.ts';
 import { isProgram } from '../../../model/protocols/program-context.ts';
@@ -47,7 +48,7 @@ export type OnRound = (round: number, values: Float64Array, over: boolean) => vo
  * @throws the signal's reason if it aborts
  */
 export async function executeRun(
-  host: Pick<Host, 'reset' | 'runRound' | 'values' | 'participations' | 'timeOf' | 'damage'>,
+  host: Omit<Host, 'configure' | 'stop'>,
   settings: RunSettings,
   repetition: number,
   signal?: AbortSignal,
@@ -59,16 +60,20 @@ export async function executeRun(
   const isMean = settings.aggregate === 'mean';
   const { holding } = progress;
   const counts = { ...ZERO_COUNTS };
-  const tally = createTally(values.length, holding, isMean ? roundedSpread(values) : holding);
+  const start = isMean ? measureValues(values) : null;
+  const tally = createTally(values.length, holding, start ? roundSpread(start.spread) : holding);
   do {
     const round = tally.rounds + 1;
     const roundResult = await host.runRound(round);
     progress = roundResult;
     addCounts(counts, roundResult);
-    tally.add(
-      roundResult.holding,
-      isMean ? roundedSpread(await host.values()) : roundResult.holding,
-    );
+    if (start === null) tally.add(progress.holding, progress.holding);
+    else {
+      const now = measureValues(await host.values(), host.faults?.());
+      tally.add(progress.holding, roundSpread(now.spread));
+      tally.addMeanError(Math.abs(now.mean - start.mean) / (start.spread || 1));
+    }
+    if (progress.active !== undefined) tally.addActive(progress.active);
     if (roundResult.arrivals.length > 0) {
       await tally.addTimes(roundResult.arrivals, (place) => host.timeOf!(round, place));
     }
@@ -108,8 +113,8 @@ function valuesUp(values: Float64Array, { isDown }: Damage): Float64Array {
   return up.subarray(0, count);
 }
 
-function roundedSpread(values: Float64Array): number {
-  return Number(spread(values).toPrecision(4));
+function roundSpread(range: number): number {
+  return Number(range.toPrecision(4));
 }
 
 /** Receives the result of a repetition. The executor waits for the returned promise. */
@@ -178,6 +183,8 @@ export async function executeInLanes(
       if (run === null) continue;
       const holding = rounds.holding[lane];
       run.counts.useful += rounds.useful[lane];
+      // Both messages carry the rumor, unless the exchange is useful: then one of its nodes did not know it.
+      if (lanes.hasRumor) run.counts.rumors += 2 * rounds.informed[lane] - rounds.useful[lane];
       run.tally.add(holding, holding);
       // Count the cut-off nodes only when all reachable nodes hold the final value. Counting has to read the lane's
       // values, which takes longer than simulating a round.

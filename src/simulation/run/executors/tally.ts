@@ -15,6 +15,9 @@ export interface RunResult extends Measurements {
    * significant digits.
    */
   readonly curve: readonly number[];
+  /** The curves of `Progress.active` and of `meanError`. Each is valid only if the run has that measurement. */
+  readonly activeNodes: readonly number[];
+  readonly meanErrors: readonly number[];
   /** The run's wall-clock timing. Present only if the nodes ran in other processes. */
   readonly timing?: RunTiming;
 }
@@ -68,6 +71,10 @@ export interface RunTally {
    * @param height the round's value in the curve (see `RunResult.curve`)
    */
   add(holding: number, height: number): void;
+  /** Records the number of active nodes after a round of an epidemic. */
+  addActive(active: number): void;
+  /** Records the error of the mean after a round. It is not finite if no node is up, and the curve then stays level. */
+  addMeanError(error: number): void;
   /**
    * Records the exact time at which 50%, 90%, 99% or 100% of the nodes held the final value, if that happened in the
    * round that was just added. Used only if nodes have their own clocks.
@@ -92,6 +99,12 @@ export function createTally(nodes: number, holding: number, height: number): Run
   let tLast = 0;
   const curve = createCurve();
   curve.add(height);
+  let peak = holding;
+  const activeNodes = createCurve();
+  activeNodes.add(holding);
+  let meanError: number | null = null;
+  const meanErrors = createCurve();
+  meanErrors.add(0);
   // A getter for `rounds` would make this object many times slower to create.
   const tally: RunTally & { rounds: number } = {
     rounds: 0,
@@ -103,6 +116,14 @@ export function createTally(nodes: number, holding: number, height: number): Run
       if (now > holding) tLast = rounds;
       holding = now;
       curve.add(next);
+    },
+    addActive(active) {
+      peak = Math.max(peak, active);
+      activeNodes.add(active);
+    },
+    addMeanError(error) {
+      meanError = Number.isFinite(error) ? error : null;
+      meanErrors.add(meanError === null ? meanErrors.values.at(-1)! : roundError(meanError));
     },
     async addTimes(arrivals, timeOf) {
       // The number of nodes that held the final value at the start of this round. Subtracting the arrivals is enough,
@@ -126,12 +147,23 @@ export function createTally(nodes: number, holding: number, height: number): Run
       tLast,
       times,
       maxLoad: busiest / tally.rounds,
+      peak,
+      meanError,
       curve: curve.values,
+      activeNodes: activeNodes.values,
+      meanErrors: meanErrors.values,
       sums: damage ? computeSums(damage) : null,
       counts,
     }),
   };
   return tally;
+}
+
+/** A smaller error of the mean comes from rounding, and is 0 in a stored row too. */
+const MIN_MEAN_ERROR = 5e-13;
+
+function roundError(error: number): number {
+  return error < MIN_MEAN_ERROR ? 0 : Number(error.toPrecision(4));
 }
 
 /**

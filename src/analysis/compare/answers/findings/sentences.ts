@@ -11,7 +11,7 @@ import {
 } from '../../../answer/format.ts';
 import { levelText } from '../../distinguish/variables.ts';
 import { estimate } from '../../estimate.ts';
-import { hasOneRandomStart, type Sample } from '../../samples.ts';
+import { type DescribedSample, hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, type Statistic } from '../../statistic.ts';
 import {
   type Cases,
@@ -85,10 +85,10 @@ function statisticOf(finding: Finding): Statistic | undefined {
  * Returns the clause that ends an answer if runs share one random draw of their start values or sources. Another draw
  * can have another winner, however small the p-value is.
  */
-export function describeScope(samples: readonly Sample[]): Message {
+export function describeScope(samples: readonly DescribedSample[]): Message {
   const drawn = samples.filter(hasOneRandomStart);
   if (drawn.length === 0) return '';
-  const varies = (read: (sample: Sample) => unknown) => new Set(drawn.map(read)).size > 1;
+  const varies = (read: (sample: DescribedSample) => unknown) => new Set(drawn.map(read)).size > 1;
   const units = [
     ...(varies(({ conditions }) => conditions.sha256) ? ['graph'] : []),
     ...(varies(({ seed }) => seed) ? ['seed'] : []),

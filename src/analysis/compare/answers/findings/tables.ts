@@ -8,6 +8,7 @@ import type { Comparison } from '../../comparison.ts';
 import { bonferroniLevel } from '../../contrast.ts';
 import type { Names } from '../../distinguish/names.ts';
 import { measuredPart } from '../../estimate.ts';
+import { reachOutcome } from '../../kinds/index.ts';
 import { defaultStatistic } from '../../statistic.ts';
 import { hasRumors } from '../../summarize.ts';
 import type { Cases, Conclusion } from './finding.ts';
@@ -78,7 +79,8 @@ function readTable(comparison: Comparison, index: number, names: Names): Standin
   const place = `on ${names.graphName(index)}`;
   const sides = listRows(table, comparison, names);
   // If nodes can lose interest, rows have no ranks, and are compared by their reach.
-  if (hasRumors(table)) return rankSides(sides, defaultStatistic(OUTCOME.residue), { place });
+  if (hasRumors(table))
+    return rankSides(sides, defaultStatistic(OUTCOME[reachOutcome(samplesOf(sides))]), { place });
   const statistic = rankedStatistic(table);
   const isTested = table.rows.some(({ ranks }) => ranks !== null);
   const ranked = table.rows.flatMap(({ estimates, objection, ranks, runs }, at) => {

@@ -969,7 +969,7 @@ export type PlayedRound = Message<"gossip.v1.PlayedRound"> & {
   messages: number;
 
   /**
-   * Number of these messages that contain a rumor in which nodes can lose interest.
+   * Number of messages with the rumor that its nodes sent, as requests or replies. Meaningless without a rumor.
    *
    * @generated from field: uint32 rumors = 7;
    */

@@ -125,9 +125,11 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
       group.map(({ sample }): [number, CollectedRun[]] => [sample.execution, []]),
     );
     for await (const record of yielding(readRecords(storage, simulation, graph))) {
-      const { execution, holding, spread, delivery, delivery_histogram } = record;
+      const { execution, holding, spread, activeNodes, meanErrors, delivery, delivery_histogram } =
+        record;
       if (!runs.has(execution) || record.is_late) continue;
-      numbers += (holding ?? spread ?? delivery ?? []).length;
+      numbers +=
+        (holding ?? spread ?? delivery ?? []).length + (activeNodes ?? meanErrors ?? []).length;
       // A character takes an eighth of the memory of a number.
       numbers += (delivery_histogram?.length ?? 0) / 8;
       if (numbers > MAX_CURVE_VALUES) {
@@ -135,7 +137,11 @@ async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]):
           `the curves of these runs have over ${MAX_CURVE_VALUES} values: ${LARGE_REPORT_HINT}`,
         );
       }
-      runs.get(execution)!.push({ holding, spread, delivery, delivery_histogram });
+      runs
+        .get(execution)!
+        .push(
+          (activeNodes ?? meanErrors) ? record : { holding, spread, delivery, delivery_histogram },
+        );
     }
     for (const { parameters, execution } of group.map(({ sample }) => sample))
       all.push({ folder, graph, parameters, runs: runs.get(execution)! });

@@ -1,0 +1,91 @@
+/** The sentences and columns that answer for the protocols sir, si and cascade. */
+import { msg } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { about, type DraftNote, findings, type Note, warnings } from '../../answer/answer.ts';
+import { EMPTY_CELL, percentText, textCell } from '../../answer/format.ts';
+import { includedClause } from '../ends.ts';
+import type { OutbreakGroup } from '../outbreaks.ts';
+import { defaultStatistic } from '../statistic.ts';
+import type { OutcomeColumn, OutcomeRow } from './columns.ts';
+import { describeScope } from './findings/sentences.ts';
+
+/** Whether a row's protocol is sir, si or cascade. */
+export function isEpidemicRow({ settings }: Pick<OutcomeRow, 'settings'>): boolean {
+  return 'beta' in settings;
+}
+
+function formatMean(value: number, noun: string): string {
+  const text = value.toLocaleString('en-US', { maximumFractionDigits: 1 });
+  return `${text} ${noun}${text === '1' ? '' : 's'}`;
+}
+
+function describeSize(size: number, { conditions: { nodes } }: OutcomeRow): string {
+  const count = formatMean(size, 'node');
+  return nodes === null ? count : `${count} (${percentText(size / nodes)})`;
+}
+
+function describeCourse({ peak, rounds }: Pick<OutbreakGroup, 'peak' | 'rounds'>): string {
+  return `peaks at ${formatMean(peak, 'active node')} and lasts ${formatMean(rounds, 'round')}`;
+}
+
+/** Returns the final size, the peak and the duration of a single row; null if runs stopped at the round limit. */
+export function describeEpidemic(row: OutcomeRow, place: string, name: string): DraftNote[] | null {
+  const { outbreaks, runs, estimates, meanRounds: rounds } = row;
+  const size = estimates.final_size?.value ?? null;
+  const peak = estimates.peak?.value ?? null;
+  if (rounds === null || size === null || peak === null) return null;
+  const scope = describeScope([row]);
+  if (outbreaks === undefined) {
+    const average = runs > 1 ? ' on average' : '';
+    const text = msg`On ${place}, ${name}${average} reaches ${describeSize(size, row)}, ${describeCourse({ peak, rounds })}${includedClause([row])}${scope}.`;
+    return about('final_size', findings('reach', text));
+  }
+  const { small, large } = outbreaks;
+  return about(
+    'final_size',
+    findings(
+      'outbreaks',
+      msg`On ${place}, the runs of ${name} fall into two groups: ${large.runs.toLocaleString('en-US')} of ${formatCount(runs, 'run')} reach ${describeSize(large.finalSize, row)} on average, and the others ${describeSize(small.finalSize, row)}${scope}.`,
+      `On average, a large outbreak ${describeCourse(large)}.`,
+    ),
+  );
+}
+
+/** Warns that means mix two groups of runs, and gives both for the row with the largest outbreaks. */
+export function warnOfOutbreaks(rows: readonly OutcomeRow[]): Note[] {
+  const split = rows.flatMap((row) => (row.outbreaks ? { row, ...row.outbreaks } : []));
+  if (split.length === 0) return [];
+  const { row, small, large } = split.reduce((a, b) =>
+    b.large.finalSize > a.large.finalSize ? b : a,
+  );
+  const where = rows.length > 1 ? ` in ${split.length} of ${rows.length} cases` : '';
+  const { protocol, beta, gamma } = row.settings;
+  const example = split.length > 1 ? 'for example, ' : '';
+  return warnings(
+    'outbreaks',
+    `Means mix two groups of runs${where}: ${example}with ${protocol} (beta ${beta}, gamma ${gamma}) on ${row.conditions.graph}, ${percentText(large.runs / row.runs)} of the runs reach ${formatMean(large.finalSize, 'node')} on average, and the others ${formatMean(small.finalSize, 'node')}.`,
+  );
+}
+
+/** Returns the column of large outbreaks, if the runs of any row fall into two groups. */
+export function outbreakColumns(rows: readonly OutcomeRow[]): OutcomeColumn[] {
+  if (!rows.some(({ outbreaks }) => outbreaks)) return [];
+  return [
+    {
+      id: 'large_outbreaks',
+      label: 'large outbreaks',
+      unit: 'nodes',
+      type: 'number',
+      priority: 1,
+      definition:
+        'large outbreaks: if the final sizes fall into two groups, the mean final size of the larger outbreaks, and their share of the runs.',
+      statistic: defaultStatistic(OUTCOME.final_size),
+      cell({ outbreaks, runs }) {
+        if (outbreaks === undefined) return EMPTY_CELL;
+        const { finalSize, runs: count } = outbreaks.large;
+        return textCell(finalSize.toFixed(1), [`${percentText(count / runs)} of runs`], finalSize);
+      },
+    },
+  ];
+}
