@@ -27,10 +27,11 @@ import { deliveredShare, hasRumors } from '../compare/summarize.ts';
 import type { LiveSummary } from '../live/index.ts';
 import { fileName, svgText } from './charts/canvas.ts';
 import { choiceFigure, computeCostPoints, drawCosts } from './charts/costs.ts';
-import { drawCurves, listCurvePanels } from './charts/curves.ts';
+import { drawCurves, ENDED_NOTE, listCurvePanels } from './charts/curves.ts';
 import { drawDistribution } from './charts/distribution.ts';
 import { createFigure, type Figure, type NamedDrawing } from './charts/figure.ts';
 import { drawLoad } from './charts/load.ts';
+import { meanErrorDrawing } from './charts/mean-error.ts';
 import {
   drawMeasures,
   MAX_NON_BASELINE_ROWS,
@@ -41,6 +42,7 @@ import { detectedShare, membershipFigures } from './charts/membership.ts';
 import { lanesFigure } from './charts/membership-lanes.ts';
 import { type FigurePalette, LIGHT_DARK, VARIABLES } from './charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
+import { statesDrawing } from './charts/states.ts';
 import { bytesFigure, deliveryFigure, MAX_CURVES } from './charts/timed.ts';
 import { trendFigure } from './charts/trend.ts';
 import type { ComparedMeasure } from './measured.ts';
@@ -166,6 +168,10 @@ export function createFigures(
     .sort(([position], [other]) => position - other)
     .map(([, figure]) => figure);
   const main = [...answers, ...overviews, ...(isRanked ? ranked : [])].slice(0, MAX_MAIN);
+  // These are the only figures of what they show, so they do not count toward the limit.
+  const courses = graphs[0].filter(
+    (figure) => /-(states|mean-error)$/.test(figure.name) && !main.includes(figure),
+  );
   const lanes = isTimed
     ? captioned(comparison.graphs, spell, [lanesFigure(comparison.graphs, replayed)])
     : [];
@@ -174,7 +180,7 @@ export function createFigures(
     // A report leads with the first overview, which should stand for all runs.
     overviews: overviews.toSpliced(1, 0, ...lanes),
     rankings: [...series, ...graphs],
-    main: [...main, ...lanes],
+    main: [...main, ...courses, ...lanes],
   };
 }
 
@@ -375,7 +381,14 @@ function createGraphFigures(
   const scope = `The intervals generalize to ${conditions.furtherRuns}.`;
   const hasIntervals = rows.some(({ interval }) => interval);
   const hasCostIntervals = costs.some(({ spot }) => !Number.isNaN(spot.low));
+  const states = statesDrawing(graph, spreads, rowName);
+  const meanError = meanErrorDrawing(graph, spreads, rowName);
   return captioned([graph], spell, [
+    states !== null && {
+      ...states,
+      name: file('states'),
+      title: `Susceptible, active and stopped nodes on ${place}`,
+    },
     rows.some(({ rounds }) => rounds.some((count) => count !== null)) && {
       name: file('rounds'),
       title: `Rounds on ${place}`,
@@ -399,12 +412,12 @@ function createGraphFigures(
         ],
         draw: (canvas) => drawSpeedUps(canvas, graph, baseline, withShare([graph], names)),
       },
-    panels.length > 0 && {
+    panels.some(({ spread }) => !spread.states) && {
       name: file('curves'),
       title: `How the value spreads on ${place}`,
       legend: 'Solid lines are the median of the runs, and bands their 10th to 90th percentile.',
       notes: [
-        'After a run has ended, its curve stays at its last value.',
+        ENDED_NOTE,
         panels[0].spread.kind === 'spread' &&
           'The axis is logarithmic and cannot show 0, so a range of 0 is drawn as the smallest positive range in the data.',
         panels.length < rows.length && 'Runs without stored curves have no panel.',
@@ -431,6 +444,11 @@ function createGraphFigures(
       title: `Load of the busiest node on ${place}`,
       legend: `Dots are means of the runs, with rows ordered ${isReach ? 'by the number of nodes that they reach' : 'from fastest to slowest'}.`,
       draw: (canvas) => drawLoad(canvas, graph, rowName),
+    },
+    meanError !== null && {
+      ...meanError,
+      name: file('mean-error'),
+      title: `Error of the mean on ${place}`,
     },
   ]);
 }
@@ -463,7 +481,10 @@ export function pageFigures(
         ...overviews,
         ...rankings
           .flat()
-          .filter(({ name }, index) => (isLong && index === 0) || /-(curves|measures)$/.test(name)),
+          .filter(
+            ({ name }, index) =>
+              (isLong && index === 0) || /-(curves|states|mean-error|measures)$/.test(name),
+          ),
       ];
     },
   );

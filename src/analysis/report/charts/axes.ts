@@ -44,7 +44,12 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
 export const LOG_TIME_AXIS_RATIO = 10;
 
 /** Returns an axis for the values of an outcome. */
-export function outcomeAxis(values: readonly number[], { dimension }: Quantity): Axis {
+export function outcomeAxis(
+  values: readonly number[],
+  { dimension, outcome }: Quantity & { readonly outcome?: string },
+): Axis {
+  // A logarithmic axis would hide the epidemic threshold.
+  if (outcome === 'final_size') return valueAxis(values, false);
   const [min, max] = computeExtent(values);
   return valueAxis(values, dimension === 'time' ? max > LOG_TIME_AXIS_RATIO * min : undefined);
 }

@@ -1,5 +1,5 @@
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { findSpread, type Spread } from '../spread.ts';
+import { findSpread, type RoundsBand, type Spread } from '../spread.ts';
 import { levelAxis, valueAxis } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
@@ -12,6 +12,9 @@ interface Panel {
   readonly row: ComparedRow;
   readonly spread: Exclude<Spread, { kind: 'delivery' }>;
 }
+
+/** A note for figures by round. */
+export const ENDED_NOTE = 'After a run has ended, its curve stays at its last value.';
 
 /** Returns one panel for each row of the table whose runs recorded progress curves, in table order. */
 export function listCurvePanels({ rows }: ComparedGraph, spreads: readonly Spread[]): Panel[] {
@@ -85,22 +88,27 @@ function createCurveScale(panels: readonly Panel[], nodes: number | null) {
     ? 0
     : values.reduce((low, value) => (value > 0 && value < low ? value : low), 1);
   const scaled = (value: number) => Math.max(minValue, isShare ? (100 * value) / nodes : value);
-  function toSpots({ spread: { rounds, low, median, high } }: Panel): Spot[] {
-    const spots = rounds.map((x, at) => ({
-      x,
-      y: scaled(median[at]),
-      low: scaled(low[at]),
-      high: scaled(high[at]),
-    }));
-    // Extend each curve's last value to the end of the axis.
-    return [...spots, { ...spots.at(-1)!, x: last }];
-  }
   return {
-    spotsOf: toSpots,
+    spotsOf: ({ spread }: Panel) => toSpots(spread, last, scaled),
     last,
     axis: valueAxis(isShare ? [0, 100] : [minValue, ...values.map(scaled)], !isHolding),
     label: isHolding
       ? `${isShare ? '% of nodes' : 'nodes'} with the final value`
       : 'range of values (max - min)',
   };
+}
+
+/** Converts a band to points with the values that `scaled` returns, and extends its last value to the round `last`. */
+export function toSpots(
+  { rounds, low, median, high }: RoundsBand,
+  last: number,
+  scaled: (value: number) => number,
+): Spot[] {
+  const spots = rounds.map((x, at) => ({
+    x,
+    y: scaled(median[at]),
+    low: scaled(low[at]),
+    high: scaled(high[at]),
+  }));
+  return [...spots, { ...spots.at(-1)!, x: last }];
 }
