@@ -42,6 +42,7 @@ Node services and their runner, with MinIO, on Linux:
 One of the other measurements:
   --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
+  --epidemics          sir and cascade, beside graph-tool and cynetdiff
   --large              ten million nodes
   --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
   --sockets            over TCP
@@ -62,6 +63,7 @@ try {
       protocols: flag,
       'node-services': flag,
       spreading: flag,
+      epidemics: flag,
       large: flag,
       graphs: flag,
       sockets: flag,
@@ -78,6 +80,7 @@ try {
         table.beside,
       ),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
+    epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
     large: async () => (await import('./large.ts')).simulateLarge(),
     graphs: async () => (await import('./graphs.ts')).compareGraphs(),
     sockets: async () => (await import('./sockets.ts')).sockets(),

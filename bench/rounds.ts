@@ -11,7 +11,8 @@ import { type CLoop, compile, describeC } from './c-loop.ts';
 import type { Batch } from './rounds-executor.ts';
 import { benchGraph, DEGREE, randomWeights } from './workload.ts';
 
-const HERE = fileURLToPath(new URL('..', import.meta.url));
+/** The path of this checkout. */
+export const HERE = fileURLToPath(new URL('..', import.meta.url));
 const EXECUTOR = join(HERE, 'bench/rounds-executor.ts');
 const COMMON = '--start source --jobs 1 --history none';
 
@@ -133,7 +134,7 @@ const shown = (figure: number | undefined, decimals: number): string =>
   Number.isFinite(figure) ? figure!.toFixed(decimals) : '-';
 
 /** Writes a graph as a list of edges unless the folder has it, and returns its path. */
-function writeGraph(nodes: number, { isWeighted }: Row, folder: string): string {
+export function writeGraph(nodes: number, { isWeighted }: Row, folder: string): string {
   const file = join(folder, `${isWeighted ? 'weighted' : 'plain'}-${nodes}.edgelist`);
   if (existsSync(file)) return file;
   const graph = benchGraph(nodes);
@@ -184,7 +185,12 @@ function speedOf({ results, seconds }: Batch): number {
 }
 
 /** Starts the process of a row and warms it up. Each has its own, since V8 optimizes for what it has seen. */
-async function startExecutor(checkout: string, row: Row, nodes: number, files: readonly string[]) {
+export async function startExecutor(
+  checkout: string,
+  row: Row,
+  nodes: number,
+  files: readonly string[],
+) {
   const flags = `${COMMON} --seed 1 ${row.flags}`.trim().split(' ');
   const child = fork(EXECUTOR, [checkout, ...files, ...flags], {
     cwd: HERE,
@@ -234,10 +240,13 @@ function requireCounts({ name }: Row, { results }: Batch, all: readonly number[]
 /** Compares the runs that both have executed: the slower checkout has fewer in a batch. */
 function requireResults({ name }: Row, ours: Batch, theirs: Batch): void {
   for (const [index, result] of theirs.results.slice(0, ours.results.length).entries()) {
-    if (isDeepStrictEqual(result, ours.results[index])) continue;
+    // An older checkout lacks some measurements, and counts rumors only if nodes lose interest.
+    const own = ours.results[index];
+    const counts = { ...result.counts, rumors: result.counts.rumors || own.counts.rumors };
+    if (isDeepStrictEqual({ ...own, ...result, counts }, own)) continue;
     throw new Error(
       `the checkouts differ in run ${index + 1} of the row ${name}:\n` +
-        `ours:   ${JSON.stringify(ours.results[index])}\nbeside: ${JSON.stringify(result)}`,
+        `ours:   ${JSON.stringify(own)}\nbeside: ${JSON.stringify(result)}`,
     );
   }
 }
