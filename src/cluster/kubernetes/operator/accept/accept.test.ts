@@ -213,6 +213,14 @@ test('a custom protocol may be a timed one', async () => {
   assert.match(message, /unknown region "mars"/);
 });
 
+test('sir is built in if it has beta, and may otherwise be a custom protocol', async () => {
+  const custom = { deployment: 'memory', protocols: 'mine' } as const;
+  const sir = { ...NODES, nodes: 20, protocol: 'sir' };
+  await accepted(sir, [], [], custom);
+  await accepted({ ...sir, beta: 0.1, gamma: 0.5 }, [], [], custom);
+  assert.match((await judge({ ...sir, beta: 0.1 }, [], [], custom)).message, 'gamma');
+});
+
 test('a membership protocol has no edges, must fit, and may be a custom one of any name', async () => {
   const own = { deployment: 'memory', protocols: 'mine' } as const;
   const swim = { ...NODES, protocol: 'swim' };

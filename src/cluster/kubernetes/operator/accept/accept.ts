@@ -10,6 +10,7 @@ import {
   spellError,
   spellResource,
 } from '../../../../base/errors/index.ts';
+import { EPIDEMICS } from '../../../../model/protocols/epidemics.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere, type SimulationSpec } from '../../../../model/settings.ts';
 import { resolveAlgorithmName, type Strategies } from '../../../../model/strategies/index.ts';
@@ -245,15 +246,18 @@ async function isKnownAlgorithm(
  * custom protocols, in which case planning rejects an unknown name.
  */
 function isKnownProtocol(
-  { protocol }: SimulationSpec,
+  { protocol, beta }: SimulationSpec,
   { protocols: customProtocols, moduleSha256 }: DeploymentSpec,
   { protocols }: Strategies,
 ): boolean {
-  // Do not treat the names of membership protocols as built in. A user may have given such a name to a custom protocol
-  // before the built-in protocol was added.
+  // A user may have given these names to custom protocols before the built-in ones were added.
+  const ambiguous = [
+    ...MEMBERSHIP_PROTOCOLS,
+    ...(beta === undefined ? Object.keys(EPIDEMICS) : []),
+  ];
   const isBuiltIn =
     protocol === undefined ||
-    (protocols.names().includes(protocol) && !MEMBERSHIP_PROTOCOLS.includes(protocol));
+    (protocols.names().includes(protocol) && !ambiguous.includes(protocol));
   return isBuiltIn || (customProtocols ?? moduleSha256) === undefined;
 }
 
