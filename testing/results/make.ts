@@ -3,7 +3,7 @@
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
-// pictures-2, rules-9, rules-10, sweeps-9, rollout-study or end-states.
+// pictures-2, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured or epidemics.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -47,6 +47,8 @@ try {
   else if (['rules-9', 'rules-10'].includes(process.argv[4]))
     makeCorrected(process.argv[4], CHANGED_AFTER_RULES_9);
   else if (process.argv[4] === 'end-states') makeEndStates();
+  else if (process.argv[4]?.endsWith('measured')) makeAddedOutcomes(process.argv[4]);
+  else if (process.argv[4] === 'epidemics') makeEpidemics();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
   else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
@@ -204,6 +206,23 @@ function makeEndStates(): void {
   const live = '--live --on processes --processes 2 --latency 20ms --warm-up 1s --duration 4s';
   simulate('time-end-states', ...`${flags} --partition 0.5@10s-130s`.split(' '));
   simulate('live-end-states', ...`${flags} ${live}`.split(' '));
+}
+
+/** Writes a rumor and a mean in rounds. The group `unmeasured` is for a version without `traffic` and `mean_error`. */
+function makeAddedOutcomes(group: string): void {
+  const flags = 'friends.txt --protocol push --repetitions 5';
+  const rumor = `${group}-rumor`;
+  simulate(rumor, ...`${flags} --start source --history summaries`.split(' '));
+  simulate(`${group}-mean`, ...`${flags} --aggregate mean --history none`.split(' '));
+  if (group === 'unmeasured')
+    leaveHalf(join(folder, rumor), join(folder, `${rumor}-half-finished`));
+}
+
+function makeEpidemics(): void {
+  const flags = 'friends.txt --beta 0.5 --repetitions 5 --history none --protocol';
+  simulate('sir', ...`${flags} sir --gamma 0.3 --loss 0.2 --crash 1@2`.split(' '));
+  simulate('si', ...`${flags} si`.split(' '));
+  simulate('cascade', ...`${flags} cascade --sources 2`.split(' '));
 }
 
 /** These also have an MTU: the protocol's default, none, and one that splits every digest. */

@@ -52,12 +52,17 @@ export function subjectOf(
   return subject === 'algorithm' ? row.algorithm : row.behavior.protocol;
 }
 
+/** Whether a row's protocol is the built-in sir, si or cascade. */
+export function isEpidemicRow({ behavior }: Pick<Combination, 'behavior'>): boolean {
+  return 'beta' in behavior;
+}
+
 /** Returns what names a row. An epidemic has no algorithm to choose, so its protocol names it. */
 export function namingSubject(
-  { behavior }: Pick<Combination, 'behavior'>,
+  row: Pick<Combination, 'behavior'>,
   subject: 'algorithm' | 'protocol',
 ): typeof subject {
-  return 'beta' in behavior ? 'protocol' : subject;
+  return isEpidemicRow(row) ? 'protocol' : subject;
 }
 
 /** Returns the settings with the role `tuning` or `setup`, such as `communities`, as pairs of readable name and value. */

@@ -442,6 +442,13 @@ export function checkOutcome(
   if (inapplicable)
     throw questionError(field, statistic.name, `${inapplicable.problem}: ${inapplicable.fix}`);
   const isUnseen = statistic.outcome === 'reached_all' && listSources(samples).has('reached_all');
+  const { isAddedTo } = OUTCOMES.find(({ name }) => name === statistic.outcome) ?? {};
+  if (
+    samples.some(
+      (sample) => !sample.timedKind && !isRecorded(sample) && isAddedTo?.(sample.settings),
+    )
+  )
+    throw questionError(field, statistic.name, STORED_BEFORE);
   const why = isUnseen
     ? `${explainUnknownReach()}; use reached`
     : explainMissingOutcome(statistic, samples);
@@ -464,6 +471,8 @@ export function hasFaultsFor(statistic: Statistic, samples: () => readonly Sampl
 /** How to get an outcome that stored runs lack. */
 export const RUN_AGAIN = msg`repeat the original command without ${setting('resume')} or ${setting('from')}, with another ${setting('results')} folder`;
 
+const STORED_BEFORE = msg`these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
+
 /** Explains why the runs lack a statistic's outcome, and how to obtain it. */
 export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Message {
   const { outcome } = statistic;
@@ -478,8 +487,7 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
     ({ timedKind }) => timedKind && (derive ? hasItems : (exists?.(timedKind) ?? isAdded)),
   );
   if (applicable.length > 0) {
-    if (!applicable.some((kind) => hasOutcome(kind, outcome)))
-      return msg`these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
+    if (!applicable.some((kind) => hasOutcome(kind, outcome))) return STORED_BEFORE;
     if (derive || isPooled(OUTCOME[outcome as OutcomeName]))
       return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
     if (outcome === 'load_bytes_per_s')

@@ -51,4 +51,16 @@ test('there is no band if a run has no curve', () => {
   assert.is(collector.spread(), null);
 });
 
+test('the states of an epidemic cover its large outbreaks, until the last node stops', () => {
+  const collector = createSpreadCollector();
+  const small = { converged: true, final_size: 1, holding: [1], activeNodes: [1, 0] };
+  const large = { converged: true, final_size: 50, holding: [1, 50], activeNodes: [1, 49, 20, 0] };
+  for (const run of [small, small, small, large, large]) collector.add(run);
+  const { reached, active, stopped, largeOutbreaks } = collector.spread().states;
+  assert.is(largeOutbreaks, 2);
+  assert.equal(reached.median, [1, 50, 50, 50]);
+  assert.equal(active.median, [1, 49, 20, 0]);
+  assert.equal(stopped.median, [0, 1, 30, 50]);
+});
+
 test.run();

@@ -200,7 +200,7 @@ function warnOfHubs({ name, graph }: GraphSource): Message[] {
     if (degreeOf(graph, node) > MAX_FAN_OUT) hubs++;
   if (hubs === 0) return [];
   return [
-    msg`${name}: ${formatCount(hubs, 'node has', 'nodes have')} more than ${MAX_FAN_OUT} neighbors, so ${setting({ fanOut: MAX_FAN_OUT })} leaves some of them out in each turn`,
+    msg`${name}: ${formatCount(hubs, 'node has', 'nodes have')} more than ${MAX_FAN_OUT} neighbors, so ${setting({ fanOut: MAX_FAN_OUT })} leaves some of them out in each turn; with the protocols sir, si and cascade, a node can reach all its neighbors`,
   ];
 }
 

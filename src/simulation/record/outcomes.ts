@@ -67,7 +67,9 @@ interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
    * Checks whether a new simulation has this outcome, although earlier versions stored the same simulation without it.
    * Its manifest then lists the outcome in `addedOutcomes`.
    */
-  isAddedTo?(spec: SimulationSpec): boolean;
+  isAddedTo?(
+    spec: { readonly [Name in 'start' | 'aggregate' | 'interest' | 'beta']?: unknown },
+  ): boolean;
   /** Computes the outcome for a run that has it. */
   of(run: Measurements): number | null;
   /** Derives the outcome from other cells, for a row that lacks it. Returns null if those cells do not determine it. */

@@ -10,11 +10,6 @@ import { defaultStatistic } from '../statistic.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 import { describeScope } from './findings/sentences.ts';
 
-/** Whether a row's protocol is sir, si or cascade. */
-export function isEpidemicRow({ settings }: Pick<OutcomeRow, 'settings'>): boolean {
-  return 'beta' in settings;
-}
-
 function formatMean(value: number, noun: string): string {
   const text = value.toLocaleString('en-US', { maximumFractionDigits: 1 });
   return `${text} ${noun}${text === '1' ? '' : 's'}`;

@@ -25,7 +25,7 @@ import {
   SAME_RUNS,
   textCell,
 } from '../../answer/format.ts';
-import { combinationKey } from '../combination.ts';
+import { combinationKey, isEpidemicRow } from '../combination.ts';
 import { type ComparedGraph, type ComparedRow, rankedStatistic } from '../compared-graph.ts';
 import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compared-series.ts';
 import type { Comparison } from '../comparison.ts';
@@ -34,7 +34,6 @@ import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import { hasRumors } from '../summarize.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { isEpidemicRow } from './epidemic.ts';
 import { answerWith, type Conclusion, weigh } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { concludeRanking } from './findings/tables.ts';

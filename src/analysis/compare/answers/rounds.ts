@@ -24,7 +24,7 @@ import {
   shareText,
   textCell,
 } from '../../answer/format.ts';
-import { isPlain, PLAIN_TEXTS } from '../combination.ts';
+import { isEpidemicRow, isPlain, PLAIN_TEXTS } from '../combination.ts';
 import type { ComparedRow } from '../compared-graph.ts';
 import {
   countStoppedAtLimit,
@@ -46,7 +46,7 @@ import {
   outcomeColumn,
   outcomeColumns,
 } from './columns.ts';
-import { describeEpidemic, isEpidemicRow, outbreakColumns, warnOfOutbreaks } from './epidemic.ts';
+import { describeEpidemic, outbreakColumns, warnOfOutbreaks } from './epidemic.ts';
 import type { Wording } from './wording.ts';
 
 /**

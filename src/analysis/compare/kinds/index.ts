@@ -1,4 +1,5 @@
 import { canDieOut } from '../../../model/setting-values.ts';
+import { isEpidemicRow } from '../combination.ts';
 import type { DescribedSample, Sample } from '../samples.ts';
 import type { Kind } from './kind.ts';
 import { ROUNDS } from './rounds.ts';
@@ -25,7 +26,7 @@ export function kindOfRows({
 export function reachOutcome(samples: readonly DescribedSample[]): 'final_size' | 'residue' {
   const { nodes } = samples[0].conditions;
   const isCounted = samples.every(
-    ({ settings, conditions }) => 'beta' in settings && conditions.nodes === nodes,
+    (sample) => isEpidemicRow(sample) && sample.conditions.nodes === nodes,
   );
   return isCounted ? 'final_size' : 'residue';
 }

@@ -1,5 +1,6 @@
 import { ratioProbability } from '../../../base/statistics/index.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { isEpidemicRow } from '../combination.ts';
 import { type Design, namedLevels } from '../distinguish/variables.ts';
 import { endOf, endsText } from '../ends.ts';
 import { checkEach } from '../support/claim.ts';
@@ -35,12 +36,10 @@ export const ROUNDS: Kind = {
   tableVariables: ({ variables }) =>
     variables.filter(({ role, isReplicate }) => role !== 'compared' && !isReplicate),
   defaultsOf: () => ({}),
-  statedVariables: () => [
-    'algorithm',
+  statedVariables: (samples) => [
+    ...(samples.every(isEpidemicRow) ? [] : ['algorithm', 'fan_out', 'aggregate']),
     'protocol',
-    'fan_out',
     'schedule',
-    'aggregate',
     'tolerance',
     'start',
     'source',
@@ -55,6 +54,11 @@ function describeRuns({ placed }: Design): string[] {
     ...(fields.some((sampleFields) => 'seed of the start' in sampleFields)
       ? [
           'The start values are drawn once per graph and seed, and all runs with that graph and seed share them.',
+        ]
+      : []),
+    ...(placed.some(({ sample }) => isEpidemicRow(sample))
+      ? [
+          'In each round of an epidemic, an active node tells each neighbor with probability beta, and then stops with probability gamma.',
         ]
       : []),
     `Runs last ${endsText(ends)}.`,

@@ -35,6 +35,11 @@ const isTimed = (kind: string) => kind.includes('/time-') || isLive(kind);
 const RESUMED = {
   'half-finished': ['whole', GRAPHS[0], '--algorithm', 'default_complex_memory'],
   'crashes-half-finished': ['crashes', GRAPHS[0], '--crash', '2@1', '--max-rounds', '12'],
+  'unmeasured-rumor-half-finished': [
+    'unmeasured-rumor',
+    GRAPHS[0],
+    ...'--protocol push --start source'.split(' '),
+  ],
   'time-schedule-half-finished': ['time-schedule', ...SCHEDULE],
   'time-half-finished': [
     'time-flood',

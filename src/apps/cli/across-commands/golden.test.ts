@@ -25,6 +25,7 @@ const KINDS = {
     choice: '--require reached_all>=0.5 --minimize messages',
   },
   mean: { run: 'friends.txt --aggregate mean --protocol push-pull,push-sum', ranking: '' },
+  epidemic: { run: 'friends.txt --protocol sir --beta 0.2,0.6 --gamma 0.5', trend: '--by beta' },
   exchanges: {
     run: '--nodes 12 --latency 20ms --period 50ms,100ms',
     trend: '--details',
