@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { readGraph, simulate } from 'gossip';
 
 const graph = await readGraph(await readFile('examples/gnutella.yaml'), 'gnutella.yaml');
-console.log('neighbors per turn  rounds  messages per node');
+console.log('neighbors per turn  rounds  messages per node  with the rumor');
 for (const fanOut of [1, 2, 3, 5]) {
   const { rows } = await simulate(graph, {
     fanOut,
@@ -20,5 +20,6 @@ for (const fanOut of [1, 2, 3, 5]) {
     String(fanOut).padStart(18),
     mean('num_rounds').toFixed(1).padStart(7),
     messages.padStart(18),
+    mean('traffic').toFixed(1).padStart(15),
   );
 }

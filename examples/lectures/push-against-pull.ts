@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { readGraph, simulate } from 'gossip';
 
 const graph = await readGraph(await readFile('examples/gnutella.yaml'), 'gnutella.yaml');
-console.log('protocol   half of the nodes  99 %  all nodes  messages per node');
+console.log('protocol   half of the nodes  99 %  all nodes  messages per node  with the rumor');
 for (const protocol of ['push', 'pull', 'push-pull']) {
   const { rows } = await simulate(graph, {
     protocol,
@@ -16,14 +16,13 @@ for (const protocol of ['push', 'pull', 'push-pull']) {
     rows.reduce((sum, row) => sum + Number(row[column]), 0) / rows.length;
   const rounds = [mean('t50'), mean('t99'), mean('num_rounds')].map((round) => round.toFixed(1));
   // An exchange of the default protocol always has two messages, and no column for them.
-  const sent = rows.map(({ messages, exchanges }) => Number(messages ?? 2 * exchanges));
-  const all = sent.reduce((sum, one) => sum + one, 0);
-  const messages = (all / rows.length / rows[0].nodes).toFixed(1);
+  const messages = (mean('messages') || 2 * mean('exchanges')) / rows[0].nodes;
   console.log(
     protocol.padEnd(9),
     rounds[0].padStart(18),
     rounds[1].padStart(5),
     rounds[2].padStart(10),
-    messages.padStart(18),
+    messages.toFixed(1).padStart(18),
+    mean('traffic').toFixed(1).padStart(15),
   );
 }
