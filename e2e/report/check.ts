@@ -66,6 +66,28 @@ try {
   assert.match(await readFile(timed, 'utf8'), /Lines: the deliveries of all runs together/);
   await inspect(browser, timed, 'timed');
 
+  for (const [name, flags, title] of [
+    ['states', '--protocol sir,cascade --beta 0.4 --gamma 0.6', /Susceptible, active and stopped/],
+    [
+      'mean-error',
+      '--protocol push-pull,push-sum --aggregate mean --loss 0.2',
+      /Error of the mean on/,
+    ],
+  ] as const) {
+    const file = join(folder, `${name}.html`);
+    await gossip(
+      'compare',
+      'examples/karate.yaml',
+      ...flags.split(' '),
+      ...seeded,
+      '30',
+      '--report',
+      file,
+    );
+    assert.match(await readFile(file, 'utf8'), title);
+    await inspect(browser, file, name);
+  }
+
   const large = join(folder, 'many.html');
   // Generated graphs have no attributes, such as edge weights.
   const { names, load } = openStrategies();

@@ -1,4 +1,4 @@
-"""python e2e/report/figures.py [STUDY…]: plays 30 random studies, or those with these numbers, and reads each figure back.
+"""python e2e/report/figures.py [STUDY…]: runs 30 random and 4 fixed studies, or those with these numbers, and reads each figure back.
 
 Every mark must be where pandas puts it, from `gossip results --format csv`, and inside the axes. Nothing else may be
 drawn, and nothing may be missing. Which runs a mark stands for follows only from what a reader sees: the caption, the
@@ -27,7 +27,7 @@ STUDIES = 30
 # Positions are rounded to a tenth of a pixel, also those of the ticks.
 PIXELS = 0.5
 MEASURES = "nodeCount,averageNodeDegree,averagePathLength,transitivity,assortativity,modularity"
-COMPARED = ["algorithm", "factor", "protocol", "fan_out", "interest_after", "interest_k"]
+COMPARED = ["algorithm", "factor", "protocol", "fan_out", "interest_after", "interest_k", "beta", "gamma"]
 OUTAGES = {
     "crash": {"at": [1, 3]},
     "pause": {"from": 1, "until": [3, 6]},
@@ -40,6 +40,18 @@ GIVEN = [*UNSAID, "crash_at", "pause_until", "partition_until", "churn_session_m
 SETTINGS = COMPARED + GIVEN
 # A study cannot vary both.
 CLASHES = [{"rumor", "start"}, {"interest", "until"}, *({"aggregate", other} for other in ("interest", "protocol", "until"))]
+# Epidemics, and means that drift. Their numbers follow those of the random studies.
+FIXED = [
+    {"protocol": "sir", "beta": [0.05, 0.3, 0.6], "gamma": 0.5, "repetitions": 60},
+    {"protocol": ["si", "cascade"], "beta": 0.5, "faults": {"loss": 0.2}},
+    {"protocol": "sir", "beta": [0.1, 0.3, 0.6], "gamma": [0.3, 0.8], "by": "beta", "outcome": "peak"},
+    {"protocol": ["push-pull", "push-sum"], "aggregate": "mean", "faults": {"loss": 0.2}},
+]
+
+
+def fixed_study(number):
+    graph = {"family": "barabasi-albert", "nodeCount": 60, "newEdges": 2, "seed": 1}
+    return {"graphs": [{"generate": graph}], "repetitions": 12, "redraw": "run", "seed": number} | FIXED[number - STUDIES]
 
 
 def random_study(number):
@@ -158,6 +170,9 @@ def table_of(runs, title, caption):
         if not any(column_of(text).startswith(f"{column}_") for text in said.get("Varied", [])):
             value = fixed.get(column, UNSAID.get(column))
             runs = runs[(runs[column] == value) | (runs[column].isna() & (column not in fixed))]
+    if "gamma" in fixed:
+        # SI has its own table, because its runs end by another rule.
+        runs = having(runs, {"gamma": fixed["gamma"]})
     graph = re.search(r" on (\S+)", title)
     return runs[runs.graph == graph[1]] if graph and not graph[1].isdigit() else runs
 
@@ -198,7 +213,7 @@ def statistic_of(label):
     if label in shares:
         return shares[label]
     kind, percent, words = re.fullmatch(r"(mean|median|(\d+) % quantile of) (.+)", label).groups()
-    name = {"load of the busiest node": "max_load", "share of nodes reached": "reached"}.get(words, words)
+    name = {"load of the busiest node": "max_load", "share of nodes reached": "reached", "final size": "final_size"}.get(words, words)
     return name if kind == "mean" else f"{name}:{f'p{percent}' if percent else kind}"
 
 
@@ -399,6 +414,55 @@ class Reading:
                 raise Wrong(f"{panel.title} has no curve")
         self.covers(table, named)
 
+    def states(self, file, kind, table):
+        panels, legend, _ = read_grid(file)
+        shown = []
+        for panel in panels:
+            name, large, total = re.fullmatch(r"(.*?)(?:: large outbreaks, (\d+) of (\d+) runs)?", joined(panel.title)).groups()
+            shown.append(own := self.one(table, name))
+            if total and int(total) != len(own):
+                raise Wrong(f"{panel.title} has {len(own)} runs")
+            reached, active = (100 * self.by_round(own, curve) / own.nodes.iloc[0] for curve in ("holding", "activeNodes"))
+            largest = np.argsort(-reached[:, -1])[: int(large or len(own))]
+            for state, curves in {"susceptible": 100 - reached, "active": active, "stopped": reached - active}.items():
+                self.band(panel, Axis(panel.y_ticks), legend[state][1][0], curves[largest])
+            self.counts["large outbreaks"] += bool(large)
+        self.covers(table[table.beta.notna()], shown)
+
+    def mean_error(self, file, kind, table):
+        panels, _, _ = read_grid(file)
+        shown = []
+        for panel in panels:
+            name, is_exact, _ = joined(panel.title).partition(": median 0 in all rounds")
+            shown.append(own := self.one(table, name))
+            curves = self.by_round(own, "meanErrors")
+            # Curves have 4 significant digits.
+            if not np.allclose(sorted(curves[:, -1]), sorted(own.mean_error), rtol=5e-4) or bool(is_exact) == np.median(curves, axis=0).any():
+                raise Wrong(f"{panel.title} does not fit the column mean_error")
+            if not is_exact:
+                self.band(panel, Axis(panel.y_ticks, True), panel.segments[0][0][0], curves)
+        self.covers(table, shown)
+
+    def band(self, panel, y, color, curves):
+        """Checks that the line of a color is the median of the curves, and its band their 10th and 90th percentile."""
+        x = Axis(panel.x_ticks)
+        line = {end for segment in panel.segments if segment[0][0] == color for end in (segment[1:3], segment[3:])}
+        band = [end[1:] for end in panel.ends if end[0] == color]
+        for corners, shares in ((line, [0.5]), (band, [0.1, 0.9])):
+            values = np.quantile(curves, shares, axis=0)
+            if not corners and values[0].any():
+                raise Wrong(f"{panel.title} lacks the quantiles {shares} in {color}")
+            for across, up in corners:
+                rounds = np.arange(math.ceil(x.value(across - 0.3)), math.floor(x.value(across + 0.3)) + 1)
+                if not any(abs(up - y(value)) <= PIXELS for value in values.take(rounds, axis=1, mode="clip").flat):
+                    raise Wrong(f"{panel.title} has {y.value(up)} in round {x.value(across)}")
+            self.counts["marks"] += len(corners)
+
+    def by_round(self, runs, kind):
+        """Returns a matrix of runs by rounds, in which a run that has ended keeps its last value."""
+        length = runs.num_rounds.max() + 1
+        return np.array([np.pad(curve, (0, length - len(curve)), "edge") for curve in self.stored_curves(runs, kind)])
+
     def stored_curves(self, runs, kind):
         first = runs.iloc[0]
         for file in self.folder.glob(f"results/*{first.id}/_gossip/{first.graph}/runs-*.jsonl"):
@@ -407,10 +471,11 @@ class Reading:
 
     def check(self, file, title, caption):
         name = re.sub(r"-(1-column|2-columns)$", "", file.stem)
-        ranking = re.search(r"^\d.*-(rounds|speed-up|curves|messages|load)$|^over-graphs.*(measures)$|^(over-graphs)", name)
+        ranking = re.search(r"^\d.*-(rounds|speed-up|curves|messages|load|states|mean-error)$|^over-graphs.*(measures)$|^(over-graphs)", name)
         if ranking:
             kind = ranking[ranking.lastindex]
-            read = {"curves": self.curves, "messages": self.against, "measures": self.against}.get(kind, self.rows)
+            readers = {"curves": self.curves, "states": self.states, "mean-error": self.mean_error}
+            read = self.against if kind in ("messages", "measures") else readers.get(kind, self.rows)
             read(file, kind, table_of(self.all, title, caption))
         else:
             kind = "choice" if "-against-" in name else "trend"
@@ -433,7 +498,7 @@ def read_captions(text):
 
 def check_study(number):
     """Returns what was read of a study's figures, and what is wrong with them."""
-    study, wrong = random_study(number), []
+    study, wrong = (fixed_study if number in range(STUDIES, STUDIES + len(FIXED)) else random_study)(number), []
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         (folder / "study.yaml").write_text(json.dumps({**study, "figures": "figures", "allFigures": True}))
@@ -453,14 +518,14 @@ def check_study(number):
 
 
 if __name__ == "__main__":
-    numbers = [int(number) for number in sys.argv[1:]] or range(STUDIES)
+    numbers = [int(number) for number in sys.argv[1:]] or range(STUDIES + len(FIXED))
     total, has_failed = Counter(), False
     with ProcessPoolExecutor(2) as pool:
         for counts, wrong in pool.map(check_study, numbers):
             total, has_failed = total + counts, has_failed or bool(wrong)
             print(*wrong, sep="\n", end="\n" if wrong else "", flush=True)
     print(f"{len(numbers)} studies:", ", ".join(f"{count} {kind}" for kind, count in total.most_common()))
-    kinds = {"trend", "choice", "over-graphs", "measures", "rounds", "speed-up", "curves", "messages", "load", "gaps"}
+    kinds = {"trend", "choice", "over-graphs", "measures", "rounds", "speed-up", "curves", "messages", "load", "gaps", "states", "large outbreaks", "mean-error"}
     if not sys.argv[1:] and (unseen := kinds - set(total)):
         sys.exit(f"no study has {unseen}")
     sys.exit(int(has_failed))

@@ -1,7 +1,8 @@
-// node e2e/runs/same-behavior.ts [COUNT]: executes random combinations of protocol, fan-out, interest, schedule, clock,
+// node e2e/runs/same-behavior.ts [COUNT | epidemics]: executes random combinations of protocol, fan-out, interest, schedule, clock,
 // aggregate, faults and strategy in memory, in a second, simple implementation, and on 4 processes, two on Node and two on Deno.
 // All rounds must be the same. By default, executes just enough combinations to cover all pairs of values, on karate. With
-// COUNT, also runs them on a graph of 200 nodes. Needs deno.
+// COUNT, also runs them on a graph of 200 nodes. Each epidemic then runs with each kind of fault; `epidemics` runs only
+// these, on both graphs. Needs deno.
 import { isDeepStrictEqual } from 'node:util';
 import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
@@ -24,15 +25,35 @@ const NODES_PER_HOST = 5;
 /** Number of the slowest combinations to print. */
 const SLOWEST = 3;
 
-const count = Number(process.argv[2] ?? 0);
+const EPIDEMICS = [
+  { protocol: 'sir', beta: 0.4, gamma: 0.3, source: 'max-degree' },
+  { protocol: 'si', beta: 0.2, aggregate: 'maximum', sources: 2 },
+  { protocol: 'cascade', beta: 0.6, sources: 3 },
+].flatMap((model) =>
+  [
+    undefined,
+    { loss: 0.2 },
+    { crash: { share: 0.3, at: 2 } },
+    { crash: { share: 0.3, at: 2, recover: 2, amnesia: true } },
+    { pause: { share: 0.4, from: 2, until: 5 } },
+    { loss: 0.1, churn: { session: { mean: 4 }, pause: { mean: 1 } } },
+    { partition: { share: 0.4, from: 2, until: 4, oneWay: true } },
+  ].map((faults) => ({ ...model, faults })),
+);
+
+const [choice = '0'] = process.argv.slice(2);
 const notice = (text: string) => console.log(`  ${text}`);
 const { signal } = new AbortController();
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice });
 
 const karate = (await readResources(['examples/karate.yaml'])).graphs[0];
-const graphs = count === 0 ? [karate] : [karate, largerGraph()];
-const { chosen, covering } = await combinations([karate], count);
-console.log(`${chosen.length} combinations; the first ${covering} cover all pairs of values`);
+const graphs = choice === '0' ? [karate] : [karate, largerGraph()];
+const { chosen, covering } =
+  choice === 'epidemics'
+    ? { chosen: [], covering: 0 }
+    : await combinations([karate], Number(choice));
+if (chosen.length > 0)
+  console.log(`${chosen.length} combinations; the first ${covering} cover all pairs of values`);
 
 const memory = recordRounds(createExecutor());
 const naive = recordRounds(createNaiveExecutor());
@@ -57,7 +78,7 @@ const processes = recordRounds(
 let different = 0;
 const times: { seconds: number; what: string }[] = [];
 try {
-  for (const [index, fields] of chosen.entries()) {
+  for (const [index, fields] of [...chosen, ...EPIDEMICS].entries()) {
     const plan = await planOf(`combination-${index}`, fields, graphs);
     for (const [graph, { source }] of plan.graphs.entries()) {
       const options = { measurer, notice };

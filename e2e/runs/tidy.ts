@@ -15,6 +15,9 @@ const SIMULATIONS = [
   '--start source --source 1,2 --interest blind,coin,3',
   '--crash 0.2@3 --schedule asynchronous',
   '--aggregate mean --max-rounds 3',
+  '--aggregate mean --loss 0.2 --max-rounds 5',
+  '--start source --protocol push',
+  '--protocol sir,si,cascade --beta 0.3,0.6 --gamma 0.4',
 ];
 
 const folder = temporaryFolder();
