@@ -107,15 +107,17 @@ suite_theory() {
   check 'a changed input file never yields a skipped run' env GOSSIP_RUNS=full node src/apps/cli/run/changed-input.test.ts
   check 'the measured heap of timed runs is within its estimate' env GOSSIP_RUNS=full node src/simulation/estimate/heap.test.ts
   tests 'properties of recordings, trends, latency tables and steps, on more cases' env GOSSIP_RUNS=full node testing/run.ts time/record.test trend/trend.test latency/read-table.test rounds/steps.test
+  check 'epidemics on public networks have the means of four libraries' node e2e/statistics/epidemics.ts
+  check 'epidemics have their exact values in many runs' env GOSSIP_RUNS=full node src/apps/library/epidemic-theory.test.ts
   check 'SciPy and statsmodels compute the same numbers as gossip compare' e2e/statistics/scipy
-  check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
+  check 'every mark of every figure of 30 random and 4 fixed studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite audit all 7 '' 'verdicts on 1,175 random requests, and rankings over 20 seeds: no pass without evidence or with a bad end, no opposite winners, and checks, outcomes and traces agree'
+suite audit all 7 '' 'verdicts on 1,375 random requests, and rankings over 20 seeds: no pass without evidence or with a bad end, no opposite winners, and checks, outcomes and traces agree'
 suite_audit() {
   # These get fewer requests, because each command with a custom protocol takes a second to start.
   lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 25
-  lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes --requests 200 --coverage
+  lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes,epidemics --requests 200 --coverage
   lines 'how runs end' node e2e/audit/run.ts --relations bad-end,end-state,recount --requests 150
   lines 'checks against limits' node e2e/audit/run.ts --relations matching --requests 50
   # Each request is 120 comparisons.

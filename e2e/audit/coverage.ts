@@ -1,4 +1,5 @@
 /** Holds the audit to what the source declares, so that nothing new goes untested. */
+import { EPIDEMICS } from '../../src/model/protocols/epidemics.ts';
 import { namesWhere } from '../../src/model/settings.ts';
 import { FAULT_KINDS, FORMS } from './faults.ts';
 import { PROTOCOLS, type Request } from './request.ts';
@@ -24,6 +25,7 @@ export function listUnused(requests: readonly Request[]): string[] {
     ]),
   );
   const settings = SETTINGS.filter((name) => Array.isArray(VALUES[name]));
-  const declared = new Set([...settings, ...FAULT_KINDS, ...Object.values(PROTOCOLS).flat()]);
+  const protocols = [...Object.values(PROTOCOLS).flat(), ...Object.keys(EPIDEMICS)];
+  const declared = new Set([...settings, ...FAULT_KINDS, ...protocols]);
   return [...declared.difference(used)];
 }

@@ -1,12 +1,13 @@
 import { microseconds } from '../../src/base/schema/units.ts';
 import { BUILTIN_PROTOCOLS, findsMean } from '../../src/model/protocols/builtin-protocols.ts';
+import { EPIDEMICS } from '../../src/model/protocols/epidemics.ts';
 import { isMembership } from '../../src/model/protocols/timed-protocol.ts';
 import { TIMED_PROTOCOLS } from '../../src/model/protocols/timed-protocols.ts';
 import { appliesIn, type Mode, namesWhere } from '../../src/model/settings.ts';
 import { toFlag } from '../../src/simulation/requests/to-flags.ts';
 import { drawFault, type Fault, findLastChange } from './faults.ts';
 import type { Random } from './random.ts';
-import { COMPANIONS, VALUES } from './settings.ts';
+import { COMPANIONS, EPIDEMIC_VALUES, VALUES } from './settings.ts';
 
 /** The values of flags, by their names in camel case. A list repeats the flag. */
 export type Flags = Record<string, string | number | readonly string[] | undefined>;
@@ -61,6 +62,7 @@ export function drawRequest(random: Random, options: DrawOptions = {}): Request 
   const flags: Flags = { nodes, protocol, seed: pick([1, 2, 3, 2 ** 40]) };
   if (mode === 'exchanges') flags.latency = '20ms';
   for (const name of namesWhere((setting) => appliesIn(setting, mode))) {
+    if (name in EPIDEMIC_VALUES) continue;
     const values = VALUES[name];
     const isFrequent = WORKLOAD.includes(name) || mode === 'rounds';
     if (typeof values === 'string' || !chance(isFrequent ? 0.25 : 0.1)) continue;
@@ -77,6 +79,19 @@ export function drawRequest(random: Random, options: DrawOptions = {}): Request 
   const faults = starts.map((from) => drawFault(random, nodes, from, mode !== 'rounds'));
   if (mode === 'broadcasts' && estimateItems({ flags, faults }) > MAX_ITEMS) flags.items = 30;
   return { flags, faults };
+}
+
+/** Draws a request for an epidemic, without the settings that contradict it. */
+export function drawEpidemic(random: Random): Request {
+  const [protocol, { gamma }] = random.pick(Object.entries(EPIDEMICS));
+  const { flags, faults } = drawRequest(random, { mode: 'rounds' });
+  const { nodes, seed, source, sources, until, redraw, maxRounds } = flags;
+  const model = {
+    protocol,
+    beta: random.pick(EPIDEMIC_VALUES.beta),
+    gamma: gamma === null ? random.pick(EPIDEMIC_VALUES.gamma) : undefined,
+  };
+  return { flags: { ...model, nodes, seed, source, sources, until, redraw, maxRounds }, faults };
 }
 
 /** Returns the time between the items of a request, in milliseconds. */

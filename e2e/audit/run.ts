@@ -20,6 +20,7 @@ import { agreement } from './relations/agreement.ts';
 import { badEnd } from './relations/bad-end.ts';
 import { confidence } from './relations/confidence.ts';
 import { endState } from './relations/end-state.ts';
+import { epidemics } from './relations/epidemics.ts';
 import { fixes } from './relations/fixes.ts';
 import { lastFault } from './relations/last-fault.ts';
 import { matching } from './relations/matching.ts';
@@ -42,6 +43,7 @@ const FAST = {
   matching,
   'end-state': endState,
   recount,
+  epidemics,
 };
 const RELATIONS: Readonly<Record<string, Relation>> = { ...FAST, confidence, winners };
 /** Ends the drawing if Gossip refuses nearly everything. */

@@ -6,14 +6,19 @@ const NEEDS_FILE = 'it needs an input file';
 const LIVE = 'live runs cannot be repeated';
 const NO_EFFECT = 'it does not affect the runs';
 
+/** The values of the settings that only epidemics have. */
+export const EPIDEMIC_VALUES = {
+  beta: ['0', '0.1', '0.3', '0.6', '1'],
+  gamma: ['0', '0.2', '0.7', '1'],
+} as const;
+
 /** For each declared setting, the values of its flag, or the reason why it has none here. */
 export const VALUES: Readonly<Record<SettingName, readonly string[] | string>> = {
   algorithm: ['default_memory'],
   aggregate: ['maximum', 'mean'],
   fanOut: ['3'],
   interest: ['feedback,counter,2', 'blind,coin,1'],
-  beta: 'only for epidemics',
-  gamma: 'only for epidemics',
+  ...EPIDEMIC_VALUES,
   tolerance: ['0.1'],
   schedule: ['asynchronous'],
   clock: ['degree'],
