@@ -66,6 +66,15 @@ const FIELD_TEXTS = new Map(
     visualize: ['Save pictures'],
     aggregate: ['What nodes agree on'],
     fanOut: ['Fan-out'],
+    // A custom parameter with one of these names gets the label too, so only the hints give the meaning.
+    beta: [
+      'Beta',
+      'The probability that an active node passes the rumor to a given neighbor in a round, from 0 to 1.',
+    ],
+    gamma: [
+      'Gamma',
+      'In SIR, the probability that an active node stops at the end of a round, from 0 to 1.',
+    ],
     tolerance: [
       'Tolerance',
       'The nodes count as agreeing once the range of their values (maximum minus minimum) has shrunk to this fraction of the initial range.',

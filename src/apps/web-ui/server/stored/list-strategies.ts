@@ -9,16 +9,22 @@ import type {
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
 import { findNumberSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
+import { isEpidemic } from '../../../../model/protocols/epidemics.ts';
 import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
 import {
   appliesIn,
   resolveDefault,
+  SETTINGS,
   settingsWhere,
   simulationSpec,
 } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
+import {
+  EPIDEMIC_SETTINGS,
+  findContradiction,
+} from '../../../../simulation/plan/model/epidemic.ts';
 import { listAllAlgorithms } from '../../../../simulation/requests/algorithm-lists.ts';
 import { LISTABLE_SETTINGS } from '../../../../simulation/requests/parse-request.ts';
 import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
@@ -50,7 +56,15 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
   ): Promise<MessageInitShape<typeof ProtocolChoiceSchema>> {
     const { protocol } = await protocols.load(name);
     const { summary } = protocol;
-    if (!isTimedProtocol(protocol)) return { name, summary, kind: 'exchange', usesAlgorithm: true };
+    const fixedSettings = listFixedSettings(protocol);
+    if (!isTimedProtocol(protocol))
+      return {
+        name,
+        summary,
+        kind: 'exchange',
+        usesAlgorithm: !isEpidemic(protocol),
+        fixedSettings,
+      };
     // The protocol checks the values, since it also accepts durations and words such as "true".
     const parameters = Object.entries(protocol.parameters ?? {}).map(([key, parameter]) => [
       key,
@@ -63,6 +77,7 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
       parametersSchema: toSchema(Object.fromEntries(parameters)),
       presets: Object.keys(protocol.presets ?? {}),
       usesAlgorithm: protocol.picks === true,
+      fixedSettings,
     };
   }
 
@@ -101,6 +116,15 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
     answer ??= list();
     return answer;
   };
+}
+
+function listFixedSettings(protocol: unknown): string[] {
+  if (!isEpidemic(protocol)) return [...EPIDEMIC_SETTINGS];
+  // No constraint allows null, so this finds each setting that has one.
+  const constrained = Object.keys(SETTINGS).filter((name) =>
+    findContradiction(protocol, name, null),
+  );
+  return protocol.gamma === 0 ? constrained : [...constrained, 'until'];
 }
 
 function toSchema(properties: object): string {

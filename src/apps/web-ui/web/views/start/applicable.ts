@@ -55,10 +55,20 @@ export function listProtocols(form: Form, { protocols }: Offer): ProtocolChoice[
   return protocols.filter(({ name }) => names.includes(name));
 }
 
+/** Whether a protocol always spreads a rumor from its sources, as an epidemic does. */
+export function impliesRumor({ fixedSettings }: ProtocolChoice): boolean {
+  return fixedSettings.includes('start');
+}
+
 /** Returns what applies to a form. */
 export function findApplicable(form: Form, offer: Offer): Applicable {
-  const { fields, graph } = form;
+  const { graph } = form;
   const protocols = listProtocols(form, offer);
+  const isOpen = ([path]: [string, unknown]) =>
+    protocols.length === 0 ||
+    protocols.some(({ fixedSettings }) => !fixedSettings.includes(path.split('.')[0]));
+  // What was typed for another protocol stays in the form, but must have no effect.
+  const fields = Object.fromEntries(Object.entries(form.fields).filter(isOpen));
   const hasExchanges = protocols.some(({ kind }) => kind === 'exchange');
   const hasBroadcasts = protocols.some(({ kind }) => kind !== 'exchange');
   const isTimed = hasBroadcasts || Boolean(fields.latency?.trim() || fields.period?.trim());
@@ -66,6 +76,7 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
   const modes = { rounds: !isTimed, exchanges: isTimed && hasExchanges, broadcasts: hasBroadcasts };
   const hasGraph = graph?.kind !== 'none';
   const has = (field: string, value: string) => splitList(fields[field]).includes(value);
+  const hasSource = has('start', 'source') || protocols.some(impliesRumor);
   const readsLatencies = splitLatencies(fields.latency ?? '').some(
     (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
   );
@@ -78,8 +89,8 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
     communities: usesAlgorithm,
     measureDecimals: usesAlgorithm,
     start: hasExchanges,
-    source: hasBroadcasts || has('start', 'source'),
-    sources: has('start', 'source'),
+    source: hasBroadcasts || hasSource,
+    sources: hasSource,
     tolerance: has('aggregate', 'mean'),
     'clock.rate': has('schedule', 'asynchronous'),
     preset: protocols.some(({ presets }) => presets.length > 0),
@@ -94,6 +105,7 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
       (isTimed || !schema['x-in-time']) &&
       (schema['x-modes']?.some((mode) => modes[mode]) ?? true));
   const applicable = Object.entries(offer.spec)
+    .filter(isOpen)
     .filter(applies)
     .map(([name, schema]) => [name, isTimed && schema['x-duration'] ? toDuration(schema) : schema]);
   const algorithms = usesAlgorithm ? expandAlgorithms(form.algorithms, offer) : [];

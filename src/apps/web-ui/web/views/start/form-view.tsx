@@ -46,7 +46,13 @@ export function FormView({
   // An edit fixes the question. If it still followed from the settings, the controls would move while the user types.
   const edit = (changes: Partial<Form>) => onChange({ question: question.name, ...changes });
   const graph = chooseGraph(typed, offer, options);
-  const defaults = { repetitions: '30', seed, nodes: typed.fields.nodeTable ? '' : '100' };
+  const defaults = {
+    repetitions: '30',
+    seed,
+    nodes: typed.fields.nodeTable ? '' : '100',
+    beta: '0.2',
+    gamma: '0.4',
+  };
   const entered = Object.entries(typed.fields).filter(([, text]) => text.trim() !== '');
   const form = { ...typed, graph, fields: { ...defaults, ...Object.fromEntries(entered) } };
   const applicable = findApplicable(form, offer);

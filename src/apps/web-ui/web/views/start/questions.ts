@@ -1,4 +1,4 @@
-import { listProtocolNames, type Offer } from './applicable.ts';
+import { impliesRumor, listProtocolNames, type Offer } from './applicable.ts';
 import { CONTROL, type Form } from './form.ts';
 
 /** A question that a simulation can answer. It decides what the form fills in, and what it unfolds. */
@@ -101,6 +101,8 @@ export function findQuestion(form: Form, { protocols }: Offer): Question {
   }
   if (`${form.algorithms}` !== 'default') return STRATEGY;
   if (form.fields['faults.loss']) return LOSS;
+  if (protocols.some((protocol) => names.includes(protocol.name) && impliesRumor(protocol)))
+    return RUMOR;
   if (form.fields.aggregate) return AGREEMENT;
   return form.fields.start === 'source' ? RUMOR : STRATEGY;
 }

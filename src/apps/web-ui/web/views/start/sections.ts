@@ -16,6 +16,8 @@ export interface Section {
 /** The controls that every question needs, where they apply. */
 const FIRST = ['preset', 'nodes'];
 const LAST = ['repetitions', 'seed'];
+/** The choice of protocols, and the settings that stay beside it wherever it is. */
+const PROTOCOL = ['protocol', 'beta', 'gamma'];
 
 /** A title, a pattern for the names of the controls, and the subsections. A control is in the first that matches. */
 type Rule = readonly [title: string, names: RegExp, subsections?: readonly Rule[]];
@@ -34,7 +36,7 @@ const FAULTS = [
 
 const RULES: readonly Rule[] = [
   [labelOf('algorithm'), /^algorithm$/],
-  ['Protocols', /^protocol$/],
+  ['Protocols', new RegExp(`^(${PROTOCOL.join('|')})$`)],
   ['Parameters', /^parameter\./],
   ['Faults', /^faults\./, [...FAULTS, [labelOf(SCHEDULE), /^faults\.schedule$/]]],
   ['Network', /^(nodeTable|latency|roundTrip|peers|jitter|upload|uplink|mtu|stream)/],
@@ -60,7 +62,9 @@ export function arrangeControls(
   applicable: Applicable,
 ): { readonly unfolded: string[]; readonly sections: Section[] } {
   const controls = listControls(applicable);
-  const unfolded = [...FIRST, ...needs, ...LAST].filter((name) => controls.includes(name));
+  const unfolded = [...FIRST, ...needs, ...LAST]
+    .flatMap((name) => (name === 'protocol' ? PROTOCOL : name))
+    .filter((name) => controls.includes(name));
   const folded = controls.filter((name) => !unfolded.includes(name));
   return { unfolded, sections: groupControls(folded, RULES) };
 }

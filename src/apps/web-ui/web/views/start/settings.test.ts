@@ -50,6 +50,9 @@ async function check(form) {
 for (const query of [
   'graph=example/karate&algorithm=default&algorithm=weighted_factor&parameter.factor=1.5 2&parameter.favor=outside&name=mine',
   'graph=example/karate&algorithm=all&parameter.factor=2',
+  'graph=example/karate&protocol=sir&beta=0.1,0.2&gamma=0.4&source=3&algorithm=all&fanOut=2&start=random&aggregate=mean&schedule=ascending&latency=5ms&interest.k=2&until.fixed=3',
+  'graph=example/karate&protocol=push-pull,sir,si,cascade&beta=0.2&gamma=0.4&fanOut=2&algorithm=default_memory&sources=2',
+  'graph=generated/grid/rows=3,columns=3&protocol=cascade&beta=0.2&gamma=0.4&faults.loss=0.1&control=yes',
   'graph=generated/grid/rows=3,columns=3&algorithm=all&algorithm=community_label_propagation',
   'graph=none&nodes=10&protocol=plumtree%2Bhyparview,gossipsub,swim,push&items=1',
   'graph=example/karate&start=source&source=3,4&faults.loss=0, 0.1&faults.crash.share=0.1&faults.crash.at=2&until.fixed=4',
@@ -215,6 +218,14 @@ test('escapes hostile names in YAML and in commands', () => {
     formatRunCommand(['a b.yaml', '$(x)'], ['--source', "it's"]),
     "gossip run 'a b.yaml' '$(x)' --source 'it'\\''s'",
   );
+});
+
+test('beta and gamma reach only the protocols that take them', () => {
+  const flags = (protocol: string) =>
+    flagsOf(`graph=example/karate&beta=0.2&gamma=0.4&protocol=${protocol}`);
+  assert.is(flags('sir'), '--protocol sir --beta 0.2 --gamma 0.4');
+  assert.is(flags('si'), '--protocol si --beta 0.2');
+  for (const protocol of ['push', 'flood']) assert.not.match(flags(protocol), /beta|gamma/);
 });
 
 test.run();

@@ -87,7 +87,11 @@ function ProtocolRow({
 }) {
   const pair = parsePair(name, offer);
   const none = (isAllowed: boolean) => (isAllowed ? [['', 'none'] as const] : []);
-  const exchanges = listOptions(offer, 'exchange');
+  // Epidemics cannot be timed, so a row offers one only if a link has selected it.
+  const protocols = offer.protocols.filter(
+    (protocol) => protocol.name === name || !protocol.fixedSettings.includes('latency'),
+  );
+  const exchanges = listOptions({ ...offer, protocols }, 'exchange');
   // An exchange protocol can be compared with broadcasts, but cannot run on a membership protocol.
   const isExchange = exchanges.some(([exchange]) => exchange === name);
   const selects = [
