@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -8,7 +9,7 @@ import {
   runsCsvKey,
   type Storage,
 } from '../../../../simulation/storage/index.ts';
-import { asStored, gossip } from '../../../cli/command.fixture.ts';
+import { asStored, gossip, inFolder, KARATE } from '../../../cli/command.fixture.ts';
 import { runsCsv } from '../../web/views/simulations/runs-csv.ts';
 import { inResults, reader, runInto } from './reading.fixture.ts';
 
@@ -97,6 +98,36 @@ test('the CSV of mixed simulations is that of gossip results', () =>
     const { stdout } = await gossip('results', storage.describe(), '--format', 'csv');
     const downloaded = await runsCsv(reader(storage), folders.sort().map(all));
     assert.is(downloaded, stdout);
+  }));
+
+const NAMESAKES = `export default {
+  summary: 'has parameters with the names of settings and outcomes',
+  parameters: Object.fromEntries(['peak', 'beta', 'gamma'].map(
+    (name) => [name, { type: 'number', description: name, default: 77 }],
+  )),
+  measures: [],
+  weigh(view, parameters, out) { out.fill(1, 0, view.degree); },
+};`;
+
+test('the CSV tells the outcomes of epidemics and means from parameters of the same names', () =>
+  inFolder({ 'namesakes.js': NAMESAKES }, async (strategies) => {
+    const results = join(strategies, 'results');
+    for (const flags of [
+      ['--strategies', strategies, '--algorithm', 'namesakes'],
+      ['--protocol', 'cascade', '--beta', '0.3'],
+      ['--aggregate', 'mean'],
+    ]) {
+      await gossip('run', KARATE, '--repetitions', '2', '--results', results, ...flags);
+    }
+    const client = reader(createDirectoryStorage(results));
+    const { simulations } = await client.listSimulations({});
+    assert.is(simulations.length, 3);
+    for (const { folder, algorithm } of simulations) {
+      const { stdout } = await gossip('results', join(results, folder), '--format', 'csv');
+      assert.is(await runsCsv(client, [all(folder)]), stdout);
+      if (algorithm === 'namesakes')
+        assert.equal((await client.listRuns({ folder })).runs[0].outcomes, {});
+    }
   }));
 
 test('timed runs download as gossip results exports them', async () => {

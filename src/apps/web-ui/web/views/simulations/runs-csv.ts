@@ -1,5 +1,5 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { OUTCOMES } from '../../../../../simulation/record/outcomes.ts';
+import { OUTCOMES, UNRESERVED } from '../../../../../simulation/record/outcomes.ts';
 import { HISTOGRAM_COLUMN } from '../../../../../simulation/record/timed-outcomes.ts';
 import type { Cell } from '../../../../../simulation/storage/runs-csv.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
@@ -49,17 +49,18 @@ const COMMON_CELLS: Accessors = new Map<string, (run: Run) => Cell>([
 
 const ROUNDS_CELLS: Accessors = new Map<string, (run: Run) => Cell>([
   ...COMMON_CELLS,
-  ...OUTCOMES.map(
+  ...OUTCOMES.filter(({ name, implied }) => implied || !UNRESERVED.includes(name)).map(
     ({ name, implied }) =>
       [name, (run: Run) => outcomeIn(run, name) ?? implied?.(implyingRow(run)) ?? null] as const,
   ),
 ]);
 
-function listTimedCells(runs: readonly Run[]): Accessors {
-  const cells = new Map(COMMON_CELLS);
-  cells.set(HISTOGRAM_COLUMN, (run) => run.deliveryHistogram ?? null);
+/** A column with an unreserved name is an outcome only if the runs have it. Otherwise, it may be a parameter. */
+function listCells(runs: readonly Run[], isTimed = false): Accessors {
+  const cells = new Map(isTimed ? COMMON_CELLS : ROUNDS_CELLS);
+  if (isTimed) cells.set(HISTOGRAM_COLUMN, (run) => run.deliveryHistogram ?? null);
   for (const name of new Set(runs.flatMap(({ outcomes }) => Object.keys(outcomes))))
-    cells.set(name, (run) => run.outcomes[name] ?? null);
+    if (!cells.has(name)) cells.set(name, (run) => run.outcomes[name] ?? null);
   return cells;
 }
 
@@ -97,7 +98,7 @@ export async function runsCsv(
         new Map(details.tidyColumns.map(({ name }, index) => [name, summary.tidyCells[index]])),
       ]),
     );
-    const own = details.simulation?.isTimed ? listTimedCells(runs) : ROUNDS_CELLS;
+    const own = listCells(runs, details.simulation?.isTimed);
     for (const run of runs) listed.push({ run, own, shared: cells.get(toExecutionKey(run))! });
   }
 
