@@ -145,4 +145,12 @@ test('a table is named by its file, and by its hash if two files have one name',
   );
 });
 
+test('an epidemic is the subject of its title, unlike custom code with the same names', () => {
+  const fields = { protocol: 'sir', beta: '0.2', gamma: '1', schedule: 'synchronous' };
+  assert.equal(texts(inRounds(fields)), ['SIR · beta = 0.2 · gamma = 1']);
+  assert.equal(texts(inRounds({ ...fields, protocol: 'cascade' })), ['Cascade · beta = 0.2']);
+  assert.equal(texts(inRounds({ protocol: 'sir' })), ['Default strategy · SIR']);
+  assert.match(texts(inRounds(fields, { algorithm: 'mine' }))[0], /^Mine · SIR.*synchronous/);
+});
+
 test.run();

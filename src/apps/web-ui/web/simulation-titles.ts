@@ -23,10 +23,30 @@ export type Titled = Pick<Simulation, 'algorithm' | 'fields'> &
 
 /** The parts of a title, which `titleText` joins. */
 export interface Title {
-  /** The strategy, or a timed protocol: "Default with memory", "Gossipsub". */
+  /** The strategy, a timed protocol or an epidemic: "Default with memory", "Gossipsub". */
   readonly subject: string;
   /** The settings that follow the subject, such as "10 % loss" and "d = 4". */
   readonly details: readonly string[];
+}
+
+const EPIDEMIC_FIELDS = ['protocol', 'schedule', 'start', 'fan_out', 'interest'];
+/** For each epidemic, the fields that its name already tells. */
+const IMPLIED_FIELDS = new Map([
+  ['sir', EPIDEMIC_FIELDS],
+  ['si', [...EPIDEMIC_FIELDS, 'gamma']],
+  ['cascade', [...EPIDEMIC_FIELDS, 'gamma']],
+]);
+
+/** Returns the protocol of an epidemic, or an empty string for any other simulation. */
+export function epidemicOf({ algorithm, fields }: Titled): string {
+  // Parameters of strategies and of timed protocols are fields too, and can have these names.
+  const hasParameters = algorithm !== 'default' || timedProtocolOf({ fields }) !== '';
+  return !hasParameters && ('beta' in fields || 'gamma' in fields) ? (fields.protocol ?? '') : '';
+}
+
+/** Returns the protocol that a simulation is named after, which is timed or an epidemic, or else an empty string. */
+export function leadingProtocolOf(simulation: Titled): string {
+  return timedProtocolOf(simulation) || epidemicOf(simulation);
 }
 
 /** Joins the parts of a title: "Default with memory on karate · 10 % loss". */
@@ -47,7 +67,9 @@ export function createTitles(all: readonly Titled[], context: TitleContext = 'al
       name === 'faults' && simulation.faults?.length
         ? simulation.faults
         : fieldTexts(name, tables.get(valueIn(simulation, name)) ?? valueIn(simulation, name));
-    return { one: simulation, subject, details: mentioned[index].flatMap(describeField) };
+    const implied = IMPLIED_FIELDS.get(epidemicOf(simulation));
+    const names = mentioned[index].filter((name) => !implied?.includes(name));
+    return { one: simulation, subject, details: names.flatMap(describeField) };
   });
   const seeds = seedTexts(all.map(({ seed }) => seed));
   const tieBreakers: ((simulation: Titled) => string)[] = [
@@ -85,10 +107,10 @@ export function displayName(
   return isNamed ? stem : `${stem}-${protocol}`;
 }
 
-/** Returns the subject of a title: the timed protocol, the strategy, or both. */
+/** Returns the subject of a title: the leading protocol, the strategy, or both. */
 export function formatSubject(simulation: Titled): string {
   const strategy = simulation.algorithm === 'default' ? [] : [nameText(simulation.algorithm)];
-  const protocol = nameText(timedProtocolOf(simulation));
+  const protocol = nameText(leadingProtocolOf(simulation));
   const text = [protocol, ...strategy].filter(Boolean).join(', ') || 'default strategy';
   // Capitalize the first letter, except in a mixed-case name such as "eDonkey".
   return text.replace(/^[a-z](?![a-z]*[A-Z])/, (first) => first.toUpperCase());
@@ -99,7 +121,7 @@ export function formatSubject(simulation: Titled): string {
  * dropped.
  */
 export function nameText(name: string): string {
-  if (name === 'swim') return 'SWIM';
+  if (['swim', 'sir', 'si'].includes(name)) return name.toUpperCase();
   const words = name.replace(/(?<=.)(?<!_with)_((complex_)?memory)$/, '_with_$1');
   return words.replaceAll(/_+/g, ' ').trim() || name;
 }

@@ -1,3 +1,4 @@
+import './report.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type {
   GetAnswerResponse,
@@ -31,11 +32,14 @@ export function Report({ title, request }: { title: string; request: AnswerReque
 
 /**
  * Shows the figures that only the report has: the progress curves of all runs, and an outcome plotted against graph
- * measures. The server must read every run to draw them, so they are requested when the user expands the section.
+ * measures. The server must read every run to draw them, so they are requested only once the section is open.
  */
-export function ReportFigures(props: ReportProps) {
+export function ReportFigures({
+  isInitiallyOpen = false,
+  ...props
+}: ReportProps & { isInitiallyOpen?: boolean }) {
   const { value: server } = useServer();
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(isInitiallyOpen);
   if (!server?.hasReports) return null;
   return (
     <details

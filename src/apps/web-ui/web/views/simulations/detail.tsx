@@ -13,6 +13,7 @@ import { download } from '../../charts/download.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
+import { epidemicOf } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { Runs } from './runs.tsx';
 import { selectedParam, watchLink } from './selection.ts';
@@ -24,6 +25,8 @@ import { selectedParam, watchLink } from './selection.ts';
 const GraphMeasures = lazy(() =>
   import('../../measures/graph-measures.tsx').catch(() => ({ default: () => <></> })),
 );
+
+const Course = lazy(() => import('./course.tsx').catch(() => ({ default: () => <></> })));
 
 interface DetailProps {
   readonly folder: string;
@@ -39,14 +42,26 @@ export function Detail(props: DetailProps) {
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
   const { manifest, graphs, summaries } = value;
-  const { isTimed, isWithoutGraph, hasManifest } = value.simulation!;
+  const simulation = value.simulation!;
+  const { isTimed, isWithoutGraph, hasManifest, fields } = simulation;
   const { graph, execution } = readOpenRuns(params);
   // Show the measures of only one graph at a time, because a simulation can have hundreds of graphs.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
+  // The table's means do not tell how an epidemic runs its course, or how the error of a mean falls.
+  const hasCourse = epidemicOf(simulation) !== '' || (!isTimed && fields.aggregate === 'mean');
+  const shown = summaries.find(
+    (summary) =>
+      summaries.length === 1 || (summary.graph === graph && summary.execution === execution),
+  );
   const total = (field: 'runs' | 'cutOff') =>
     summaries.reduce((sum, summary) => sum + summary[field], 0);
   return (
     <div class="detail">
+      {hasCourse && shown && (
+        <Suspense fallback={null}>
+          <Course selection={selectedParam({ ...shown, folder })} />
+        </Suspense>
+      )}
       <StatisticsTable {...props} about={value} />
       {total('cutOff') > 0 && (
         <p class="quiet">

@@ -5,7 +5,13 @@ import {
 } from '../../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
-import { createTitles, fieldName, formatSubject, nameText } from '../../../simulation-titles.ts';
+import {
+  createTitles,
+  fieldName,
+  formatSubject,
+  leadingProtocolOf,
+  nameText,
+} from '../../../simulation-titles.ts';
 import { getFieldValue, STRATEGY_FIELDS } from '../differences.ts';
 import type { Row } from '../rows.ts';
 import { MAX_SELECTED } from '../selection.ts';
@@ -32,7 +38,7 @@ export interface SimulationGroup<T extends Grouped = Simulation> {
 }
 
 /** Simulations that differ in these fields are grouped as a sweep, even if they were started by separate commands. */
-const SWEPT = ['faults', 'protocol', 'fan_out', 'interest'];
+const SWEPT = ['faults', 'protocol', 'fan_out', 'interest', 'beta', 'gamma'];
 
 /**
  * Groups simulations that can be compared with each other, and returns the most recent group first. A sweep is listed
@@ -156,11 +162,12 @@ export function groupTitle(
   const varied = [...(algorithms.size > 1 ? ['strategy'] : []), ...fields].map(fieldName);
   const strategy =
     first.algorithm === 'default' ? 'the default strategy' : nameText(first.algorithm);
+  const name = leadingProtocolOf(first) ? formatSubject(first) : strategy;
   const subjects = new Set(members.map(formatSubject));
-  const subject = subjects.size > 1 ? '' : ` of ${first.isTimed ? formatSubject(first) : strategy}`;
+  const subject = subjects.size > 1 ? '' : ` of ${name}`;
   const what = {
     strategies: `${members.length} strategies`,
-    faults: `${strategy} under faults`,
+    faults: `${name} under faults`,
     settings: `${members.length} simulations${subject} by ${varied.join(', ') || 'settings'}`,
   }[differ];
   return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
