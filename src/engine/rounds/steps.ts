@@ -32,6 +32,8 @@ export interface Steps {
    */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
+  /** Per node: 1 if it has stopped spreading the rumor. Empty without an epidemic or a rule of interest. */
+  readonly stopped: Uint8Array;
   /**
    * Begins a run.
    *
@@ -103,12 +105,13 @@ export function createSteps(configuration: HostConfiguration): Steps {
     },
   };
   const engine = createGeneral(configuration, watcher);
-  const { choice, values, participations } = engine.nodes;
+  const { choice, values, participations, bored } = engine.nodes;
   const { partners } = engine.behavior;
 
   return {
     values,
     participations,
+    stopped: bored,
     weightsOf: (node) => partners.weightsOf(node, values[node], current + 1),
     reset(repetition, node) {
       noted = node;

@@ -14,8 +14,9 @@ import {
   SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { complete, ring } from '../../../graph/generators/index.ts';
-import { BASE } from '../../../model/configuration.fixture.ts';
+import { BASE, withEpidemic } from '../../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
+import { countNodes } from './affected.ts';
 import { type OpenedRun, openReplay, runHandlers } from './handlers.ts';
 import { createHistoryDecoder } from './history-decoder.ts';
 import { createReplay } from './replay.ts';
@@ -46,14 +47,15 @@ function simulated(host: Partial<HostConfiguration> = {}, lastRound: number | nu
 
 /** A stored run that cannot be replayed. */
 function stored(rounds: number[][]): OpenedRun {
-  const history = () => rounds.map((values) => Float64Array.from(values));
+  const history = () => rounds.map((values) => ({ values: Float64Array.from(values) }));
   const replay = { problem: 'it has no manifest' };
   return { names: NAMES, aggregate: 'minimum', tolerance: 0, lastRound: 2, history, replay };
 }
 
 async function valuesOf(run: OpenedRun): Promise<number[][]> {
   const rounds: number[][] = [];
-  for await (const values of run.history(new AbortController().signal)) rounds.push([...values]);
+  for await (const { values } of run.history(new AbortController().signal))
+    rounds.push([...values]);
   return rounds;
 }
 
@@ -220,7 +222,7 @@ test('stops when the caller disconnects', async () => {
   let closed = 0;
   async function* history(signal: AbortSignal) {
     try {
-      yield* replay.history(signal);
+      yield* replay.snapshots(signal);
     } finally {
       closed++;
     }
@@ -253,5 +255,25 @@ function timeUp(): AbortController {
   setTimeout(() => gone.abort(reason), 1);
   return gone;
 }
+
+test('the history of an epidemic has its stopped nodes, and a node has beta', async () => {
+  const place = { folder: 'f', graph: 'g' };
+  async function read(host: HostConfiguration) {
+    const { client } = clientOf(() => simulated(host));
+    const decoder = createHistoryDecoder();
+    for await (const { part } of client.readHistory({ place })) decoder.add(part!);
+    const { beta } = await client.getNode({ place, round: 1 });
+    return { beta, stopped: decoder.rounds.map(({ stopped }) => stopped && countNodes(stopped)) };
+  }
+  const onRing = (gamma: number) =>
+    withEpidemic(
+      { ...HOST, graph: ring(5), start: { kind: 'source', source: 'random', count: 1 } },
+      { beta: 1, gamma },
+    );
+  assert.equal(await read(onRing(1)), { beta: 1, stopped: [0, 1, 3, 5] });
+  assert.equal(await read(onRing(0)), { beta: 1, stopped: [0, 0, 0] });
+  const plain = await read(HOST);
+  assert.equal([plain.beta, plain.stopped[1]], [undefined, undefined]);
+});
 
 test.run();

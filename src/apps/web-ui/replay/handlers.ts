@@ -13,7 +13,7 @@ import {
 } from '../../../cluster/host/converters/index.ts';
 import type { Aggregate } from '../../../model/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts';
-import type { Replay } from './replay.ts';
+import type { Replay, Snapshot } from './replay.ts';
 import { yielding } from './yield.ts';
 
 /** An opened run, which is the data source of `runHandlers`. It does not change while it is open. */
@@ -29,11 +29,11 @@ export interface OpenedRun {
   /** The last round, or null if it is unknown and must be found by reading the history. */
   readonly lastRound: number | null;
   /**
-   * Yields the values of all nodes at the start and after each round. Each array is valid only until the next array is
+   * Yields the state of all nodes at the start and after each round. Each array is valid only until the next array is
    * requested. The method can be called several times, even concurrently, and callers can stop iterating early. During
    * long computations, it lets other tasks run, and throws the signal's reason if the signal has aborted.
    */
-  history(signal: AbortSignal): AsyncIterable<Float64Array> | Iterable<Float64Array>;
+  history(signal: AbortSignal): AsyncIterable<Snapshot> | Iterable<Snapshot>;
   /** The replay of the run, or the reason why it cannot be replayed. */
   readonly replay: Replay | { readonly problem: string };
 }
@@ -57,7 +57,7 @@ export function openReplay(
   lastRound: number | null,
 ): OpenedRun {
   const { aggregate, tolerance } = replay.configuration;
-  return { names, aggregate, tolerance, lastRound, history: replay.history, replay };
+  return { names, aggregate, tolerance, lastRound, history: replay.snapshots, replay };
 }
 
 /** Maximum number of recently used runs to keep open. Users typically switch between only a few runs. */
@@ -91,9 +91,9 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
       const simulation = 'problem' in run.replay ? undefined : run.replay.configuration;
       let encoder: HistoryEncoder | null = null;
       let round = 0;
-      for await (const values of yielding(run.history(signal), signal)) {
+      for await (const { values, stopped } of yielding(run.history(signal), signal)) {
         encoder ??= createHistoryEncoder({ ...about, simulation, start: values.slice() });
-        const part = encoder.add(round++, values);
+        const part = encoder.add(round++, values, stopped);
         if (part !== null) yield { part };
       }
       const part = encoder?.flush() ?? null;
@@ -139,6 +139,7 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
         name: names[node],
         values: [...values],
         participations,
+        beta: replay.configuration.behavior?.beta ?? undefined,
         neighbors: toNeighborMessages(named, node, weights),
         meetings: meetings.map((meeting) => ({ ...meeting, name: names[meeting.node] })),
         choice: choice === null ? undefined : toExplainResponse(named, node, choice),
@@ -157,7 +158,7 @@ async function findLastRound(run: OpenedRun, signal: AbortSignal): Promise<numbe
 async function valuesAfter(run: OpenedRun, round: number, signal: AbortSignal) {
   if (!('problem' in run.replay)) return run.replay.values(round, signal);
   let passed = 0;
-  for await (const values of yielding(run.history(signal), signal))
+  for await (const { values } of yielding(run.history(signal), signal))
     if (passed++ === round) return values;
   return null;
 }

@@ -52,7 +52,7 @@ export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
   function addRound(message: Round): void {
     if (beginning === null) throw invalidHistoryError('it has no beginning');
     const { nodes } = beginning;
-    const { round, changed, holding, distinct, spread, affected } = message;
+    const { round, changed, holding, distinct, spread, affected, stopped } = message;
     const before = cache.figures.at(-1);
     if (before !== undefined && round <= before.round) {
       throw invalidHistoryError(`round ${round} comes after round ${before.round}`);
@@ -85,7 +85,14 @@ export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
       latest[node] = codes[i];
     }
     cache.add(
-      { round, holding, distinct, spread, ...(affected && { affected }) },
+      {
+        round,
+        holding,
+        distinct,
+        spread,
+        ...(affected && { affected }),
+        ...(stopped && { stopped }),
+      },
       changedNodes,
       latest,
     );
@@ -138,6 +145,8 @@ export interface RoundFigures {
   readonly spread: number;
   /** The nodes that simulated faults affected in the round. Absent if no node was affected. */
   readonly affected?: Affected;
+  /** The set of nodes that have stopped spreading the rumor. Absent if the history does not tell them from active ones. */
+  readonly stopped?: Uint8Array;
 }
 
 /** A compact, random-access store for the value codes of many rounds. */
@@ -202,6 +211,7 @@ function createRoundCache(): RoundCache {
         storedCodes.byteLength +
         (nodes?.byteLength ?? 0) +
         countBytes(round.affected) +
+        (round.stopped?.length ?? 0) +
         ROUND_OVERHEAD_BYTES;
     },
     codes(index) {

@@ -18,7 +18,7 @@ import {
   finalValue,
   spread,
 } from '../../../model/index.ts';
-import { countBytes, listAffected } from './affected.ts';
+import { countBytes, createSet, listAffected } from './affected.ts';
 import { createCodeScale, type ValueCodes } from './scale.ts';
 
 /** The run to encode. */
@@ -49,8 +49,10 @@ export interface HistoryEncoder {
    * Adds the values of all nodes after a round. Rounds must be added in ascending order, but may be skipped. Returns a
    * part once enough data has accumulated, and null otherwise. For the minimum and maximum aggregates, throws
    * GossipError `input` if a value is not one of the start values.
+   *
+   * @param stopped 1 for each node that has stopped spreading the rumor, if that is known
    */
-  add(round: number, values: Float64Array): HistoryPart | null;
+  add(round: number, values: Float64Array, stopped?: Uint8Array): HistoryPart | null;
   /** Returns a part with the remaining rounds; null if there are none. */
   flush(): HistoryPart | null;
 }
@@ -82,7 +84,7 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   let rounds: Round[] = [];
   let bytes = 8 * beginning.levels.length;
 
-  function write(round: number, values: Float64Array): void {
+  function write(round: number, values: Float64Array, stopped?: Uint8Array): void {
     const changed: number[] = [];
     const written: number[] = [];
     let before = 0;
@@ -104,11 +106,13 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
       distinct: countDistinct(scale.kind === 'levels' ? codes : values),
       spread: spread(values),
       affected: faults && round > 0 ? listAffected(faults.ofRound(round), nodes) : undefined,
+      stopped: stopped && createSet((node) => stopped[node] === 1, nodes),
     });
     if (scale.kind === 'steps') message.steps = Uint8Array.from(written);
     else message[scale.kind] = written;
     rounds.push(message);
     bytes += 32 + changed.length * BYTES_PER_CHANGE[scale.kind] + countBytes(message.affected);
+    bytes += message.stopped?.length ?? 0;
   }
 
   function flush(): HistoryPart | null {
@@ -121,8 +125,8 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   }
 
   return {
-    add(round, values) {
-      write(round, values);
+    add(round, values, stopped) {
+      write(round, values, stopped);
       return bytes >= PART_BYTES ? flush() : null;
     },
     flush,

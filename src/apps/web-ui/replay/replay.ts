@@ -6,6 +6,7 @@ import {
   type Steps,
 } from '../../../engine/index.ts';
 import { type HostConfiguration, isOver, type Progress } from '../../../model/index.ts';
+import { PLAIN } from '../../../model/node/settings.ts';
 import { createYield } from './yield.ts';
 
 /** The settings of a run. */
@@ -15,20 +16,29 @@ export interface ReplaySettings {
   readonly maxRounds: number;
 }
 
+/** The state of all nodes at the start of a run, or after a round. */
+export interface Snapshot {
+  readonly values: Float64Array;
+  /** As in `Steps`. Present only in an epidemic, or with a rule of interest. */
+  readonly stopped?: Uint8Array;
+}
+
 /**
  * A run that is simulated again from its seed, so that users can explore it. Seeking forward simulates only the rounds
  * between the current round and the target. Seeking backward restarts the run. Asking for the history of a different
  * node also restarts it.
  *
  * During long computations, the methods let other tasks run, and throw the signal's reason if the signal has aborted.
- * Concurrent calls are executed one after another, except for calls of `history`.
+ * Concurrent calls are executed one after another, except for calls of `snapshots` and `history`.
  */
 export interface Replay {
   readonly configuration: HostConfiguration;
   /**
-   * Yields the values of all nodes at the start and after each round. Each array is valid until the next one is
+   * Yields the state of all nodes at the start and after each round. Each array is valid until the next one is
    * requested.
    */
+  snapshots(signal?: AbortSignal): AsyncGenerator<Snapshot>;
+  /** Yields only the values of `snapshots`. */
   history(signal?: AbortSignal): AsyncGenerator<Float64Array>;
   /** Returns the values after a round, or null if the run ends before that round. */
   values(round: number, signal?: AbortSignal): Promise<Float64Array | null>;
@@ -95,18 +105,22 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     return done;
   }
 
+  async function* snapshots(signal?: AbortSignal): AsyncGenerator<Snapshot> {
+    const yieldIfDue = createYield(signal);
+    const historyHost = await createHistoryHost(host);
+    let progress = await historyHost.reset(repetition);
+    for (let completedRounds = 0; ; progress = await historyHost.runRound(++completedRounds)) {
+      await yieldIfDue();
+      yield await historyHost.snapshot();
+      if (endsAfter(completedRounds, progress)) return;
+    }
+  }
+
   return {
     configuration: host,
+    snapshots,
     async *history(signal) {
-      const historyHost = createHost();
-      const yieldIfDue = createYield(signal);
-      await historyHost.configure(host);
-      let progress = await historyHost.reset(repetition);
-      for (let completedRounds = 0; ; progress = await historyHost.runRound(++completedRounds)) {
-        await yieldIfDue();
-        yield await historyHost.values();
-        if (endsAfter(completedRounds, progress)) return;
-      }
+      for await (const { values } of snapshots(signal)) yield values;
     },
     values: (target, signal) =>
       serialize(async () => (await reach(target, null, signal))?.values.slice() ?? null),
@@ -120,6 +134,28 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
         (await reach(target, node, signal)) === null ? null : recorder!.history(nameOf),
       ),
   };
+}
+
+interface HistoryHost {
+  reset(repetition: number): Progress | Promise<Progress>;
+  runRound(round: number): Progress | Promise<Progress>;
+  snapshot(): Snapshot | Promise<Snapshot>;
+}
+
+/** A host is faster than `Steps`, but does not tell which nodes have stopped. */
+async function createHistoryHost(configuration: HostConfiguration): Promise<HistoryHost> {
+  const { interest, beta } = configuration.behavior ?? PLAIN;
+  if ((interest ?? beta) !== null) {
+    const { reset, runRound, values, stopped } = createSteps(configuration);
+    return {
+      reset: (repetition) => reset(repetition, null),
+      runRound,
+      snapshot: () => ({ values, stopped }),
+    };
+  }
+  const host = createHost();
+  await host.configure(configuration);
+  return { ...host, snapshot: async () => ({ values: await host.values() }) };
 }
 
 /** Copies the exchanges, since the next round overwrites them. */

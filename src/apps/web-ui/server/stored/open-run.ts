@@ -103,7 +103,7 @@ function fromHistory(
     aggregate: (manifest?.spec.aggregate ?? 'minimum') as OpenedRun['aggregate'],
     tolerance: manifest?.spec.tolerance ?? 0,
     lastRound: values.length - 1,
-    history: () => values,
+    history: () => values.map((round) => ({ values: round })),
     replay: { problem },
   };
 }

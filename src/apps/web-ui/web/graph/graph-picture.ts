@@ -14,7 +14,7 @@ import { type NodeColors, nodeColor } from './colors.ts';
 import { listCuts } from './cuts.ts';
 import { computeBounds, computeRadii } from './geometry.ts';
 import { shortName } from './names.ts';
-import { holdsText, type Paint, RUMOR_STATES, type ValueRange } from './paint.ts';
+import { holdsText, nameStates, type Paint, type ValueRange } from './paint.ts';
 
 /** The content of an exported image: the state of a graph at one moment of a run. */
 export interface GraphMoment {
@@ -119,19 +119,17 @@ function drawEdges(
 
 function drawLegend({ paint, scale, final, isMean, palette, colors, communities }: GraphMoment) {
   const y = HEIGHT - 24;
+  const states = nameStates(paint.active !== undefined);
   const text = (content: string, x: number) => label(content, [x, y], palette.quiet, { size: 15 });
   const dot = (x: number, fill: string) => disc(x, y - 5, 7, fill);
   const shapes: SvgShape[] = [
     dot(420, hex(colors.informed)),
-    text(paint.isRumor ? RUMOR_STATES.knows : holdsText(final, isMean), 434),
+    text(paint.isRumor ? states.knows : holdsText(final, isMean), 434),
   ];
   if (!isMean)
-    shapes.push(
-      dot(660, hex(colors.news)),
-      text(paint.isRumor ? RUMOR_STATES.news : 'just now', 674),
-    );
+    shapes.push(dot(660, hex(colors.news)), text(paint.isRumor ? states.news : 'just now', 674));
   if (paint.isRumor) {
-    shapes.push(dot(BOX.left + 7, hex(colors.uninformed)), text(RUMOR_STATES.not, BOX.left + 21));
+    shapes.push(dot(BOX.left + 7, hex(colors.uninformed)), text(states.not, BOX.left + 21));
   } else {
     const { shades } = colors;
     const bar = Array.from({ length: 32 }, (_, step): SvgShape => {

@@ -2,7 +2,7 @@ import { hex } from '../../../../simulation/pictures/colors.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import type { Affected } from '../../replay/affected.ts';
 import { valueShades } from './colors.ts';
-import { holdsText, RUMOR_STATES, type ValueRange } from './paint.ts';
+import { holdsText, nameStates, type ValueRange } from './paint.ts';
 
 export interface ValueLegendProps {
   readonly scale: ValueRange;
@@ -17,16 +17,32 @@ export interface ValueLegendProps {
   /** The number of communities that are shown as areas, or null if communities are hidden. */
   readonly communities?: number | null;
   readonly affected?: Affected;
+  /** Whether a rumor's colors stand for susceptible, active and stopped nodes. */
+  readonly hasStates?: boolean;
 }
 
 /** The legend of a drawn graph: the colors of nodes and areas. */
 export function ValueLegend(props: ValueLegendProps) {
   const { scale, final, isMean = false, isRumor = false, communities = null } = props;
+  const states = nameStates(props.hasStates);
+  const marks = [
+    final !== null && (
+      <span key="informed">
+        <span class="dot informed" />{' '}
+        {isRumor ? states.knows : (props.holds ?? holdsText(final, isMean))}
+      </span>
+    ),
+    final !== null && !isMean && (
+      <span key="news">
+        <span class="dot news" /> {isRumor ? states.news : 'just now'}
+      </span>
+    ),
+  ];
   return (
     <p class="value-legend">
       {isRumor ? (
         <span>
-          <span class="dot uninformed" /> {RUMOR_STATES.not}
+          <span class="dot uninformed" /> {states.not}
         </span>
       ) : (
         <span>
@@ -34,17 +50,7 @@ export function ValueLegend(props: ValueLegendProps) {
           {shortNumber(scale.high)}
         </span>
       )}
-      {final !== null && (
-        <span>
-          <span class="dot informed" />{' '}
-          {isRumor ? RUMOR_STATES.knows : (props.holds ?? holdsText(final, isMean))}
-        </span>
-      )}
-      {final !== null && !isMean && (
-        <span>
-          <span class="dot news" /> {isRumor ? RUMOR_STATES.news : 'just now'}
-        </span>
-      )}
+      {props.hasStates ? marks.toReversed() : marks}
       {Boolean(props.affected?.down.length) && (
         <span>
           <span class="dot down" /> down

@@ -2,6 +2,7 @@ import { Aggregate } from '../../../../base/gen/gossip/v1/host_pb.ts';
 import { shortNumber } from '../../../../simulation/pictures/film.ts';
 import {
   formsRumor,
+  JUST_NOW,
   markReceived,
   type Paint as NodePaint,
   RUMOR_STATES,
@@ -17,7 +18,9 @@ export {
   markHolding,
   type ValueRange,
 } from '../../../../simulation/pictures/paint.ts';
-export { RUMOR_STATES };
+
+/** The meaning of a rumor's three colors if nodes can stop. Active nodes take the color that draws the eye. */
+const EPIDEMIC_STATES = { not: 'susceptible', news: 'active', knows: 'stopped' } as const;
 
 /**
  * The colors and shapes of a graph's nodes. Passing a new `Paint` object triggers a redraw, even if it reuses the
@@ -29,6 +32,8 @@ export interface Paint extends NodePaint {
    * squares.
    */
   readonly affected?: Affected;
+  /** The number of active nodes, if `JUST_NOW` marks these instead of the nodes that have just learned the rumor. */
+  readonly active?: number;
 }
 
 /**
@@ -46,6 +51,27 @@ export function markNews(
   if (round > 0 && !decoder.rounds.some((figures) => figures.round === round - 1)) return;
   const before = round === 0 ? null : decoder.codes(round - 1);
   markReceived(held, (node) => before !== null && decoder.valueOf(before[node]) === final);
+}
+
+/** Marks the nodes that have the rumor and have not stopped as `JUST_NOW`, and returns their number. */
+export function markActive(held: Paint['held'], hasStopped: (node: number) => boolean): number {
+  markReceived(held, hasStopped);
+  return held.reduce((active, mark) => active + Number(mark === JUST_NOW), 0);
+}
+
+/** Returns what the three colors of a rumor stand for. */
+export function nameStates(hasStates = false): Record<keyof typeof RUMOR_STATES, string> {
+  return hasStates ? EPIDEMIC_STATES : RUMOR_STATES;
+}
+
+/** Returns "susceptible", "active" or "stopped"; null if the paint does not show these states. */
+export function stateOf(
+  { active, held }: Pick<Paint, 'active' | 'held'>,
+  node: number,
+): string | null {
+  if (active === undefined) return null;
+  if (held[node] === 0) return EPIDEMIC_STATES.not;
+  return held[node] === JUST_NOW ? EPIDEMIC_STATES.news : EPIDEMIC_STATES.knows;
 }
 
 /** Returns whether the values of a run represent a rumor. */

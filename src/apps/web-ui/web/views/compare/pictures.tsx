@@ -1,5 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import { hasNode } from '../../../replay/affected.ts';
 import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import type { LoadedHistory } from '../../calls/history.ts';
 import { useCall } from '../../calls/use-request.ts';
@@ -10,6 +11,7 @@ import {
   computePaint,
   createPaint,
   isRumor,
+  markActive,
   markHolding,
   markNews,
   type ValueRange,
@@ -43,6 +45,10 @@ export function Pictures({
     ),
   };
   const areRumors = beginnings.every(isRumor);
+  // The graphs share one legend, so they show active and stopped nodes only if all runs have them.
+  const hasStates =
+    areRumors &&
+    histories.slice(0, MAX_PICTURES).every(({ decoder }) => decoder.rounds[0]?.stopped);
   const finals = new Set(beginnings.map(({ final }) => final));
   return (
     <>
@@ -55,6 +61,7 @@ export function Pictures({
             history={histories[index]}
             scale={scale}
             isRumor={areRumors}
+            hasStates={hasStates}
             link={link}
           />
         ))}
@@ -65,6 +72,7 @@ export function Pictures({
           final={finals.size === 1 ? [...finals][0] : null}
           isMean={beginnings.some(({ aggregate }) => aggregate === Aggregate.MEAN)}
           isRumor={areRumors}
+          hasStates={hasStates}
           affected={histories
             .map(
               ({ decoder }) =>
@@ -96,16 +104,18 @@ interface PictureProps {
   readonly scale: ValueRange;
   /** Whether all graphs show a rumor, which is drawn in two colors instead of on the color scale. */
   readonly isRumor: boolean;
+  /** Whether the colors stand for susceptible, active and stopped nodes. */
+  readonly hasStates: boolean;
   readonly link: CameraLink;
 }
 
 /** An execution's graph after a round, with that round's statistics. */
-function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) {
+function Picture({ shown, round, history, scale, isRumor, hasStates, link }: PictureProps) {
   const { folder, graph } = shown.place;
   const { value, error } = useCall('getGraph', { folder, graph });
   const { decoder } = history;
   const figures = decoder.rounds.findLast((figures) => figures.round <= round);
-  const paint = usePaint(history, round, figures, scale, isRumor);
+  const paint = usePaint(history, round, figures, scale, isRumor, hasStates);
   const picture = value?.graph;
   const summaryText =
     figures === undefined || decoder.beginning === null
@@ -153,6 +163,7 @@ function usePaint(
   figures: RoundFigures | undefined,
   scale: ValueRange,
   isRumor: boolean,
+  hasStates: boolean,
 ) {
   const { decoder } = history;
   const { beginning } = decoder;
@@ -172,9 +183,10 @@ function usePaint(
     // With the `mean` aggregate, nodes approach the final value but rarely reach it exactly.
     const isMean = aggregate === Aggregate.MEAN;
     markHolding(values, final, isMean ? (figures?.holding ?? 0) : null, painted.held);
-    if (!isMean) markNews(painted.held, decoder, round, final);
+    if (hasStates) markActive(painted.held, (node) => hasNode(figures?.stopped, node));
+    else if (!isMean) markNews(painted.held, decoder, round, final);
     return { ...painted, isRumor, affected: figures?.affected };
-  }, [history, arrays, round, scale.low, scale.high, isRumor]);
+  }, [history, arrays, round, scale.low, scale.high, isRumor, hasStates]);
   if (nodes > 0) before.current = now;
   return before.current;
 }

@@ -6,6 +6,7 @@ import type {
 import type { HistoryPlace, LoadedHistory } from '../../calls/history.ts';
 import { createCameraLink } from '../../graph/camera.ts';
 import type { NodePositions } from '../../graph/geometry.ts';
+import { stateOf } from '../../graph/paint.ts';
 import { TitleLine } from '../../name.tsx';
 import { goTo, linkWith, parsePlace, useInUrl } from '../../place.ts';
 import { titleText } from '../../simulation-titles.ts';
@@ -132,6 +133,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
               node={selected}
               name={names[selected]}
               value={track.shown.values[selected]}
+              state={stateOf(track.shown.paint, selected)}
               faults={describeNodeStatus(track.shown.paint.affected, selected)}
               round={track.position.round - (track.position.exchange === null ? 0 : 1)}
               known={known}

@@ -50,4 +50,21 @@ test('returns the command that runs a simulation again', () => {
   );
 });
 
+test('an epidemic counts its three states, which include the nodes that are down', () => {
+  const moment = {
+    position: { round: 2, exchange: null },
+    last: 5,
+    isWhole: true,
+    nodes: 10,
+    holding: 4,
+    active: 3,
+  };
+  const text = 'round 2 of 5: 6 susceptible, 3 active, 1 stopped';
+  assert.is(momentText(moment), text);
+  assert.is(
+    momentText({ ...moment, affected: { down: Uint8Array.of(3) } }),
+    `${text} (of all these, 2 down)`,
+  );
+});
+
 test.run();

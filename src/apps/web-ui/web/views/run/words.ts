@@ -20,6 +20,8 @@ export interface Moment {
   readonly isMean: boolean;
   /** Whether the run spreads a rumor. If so, the text says that nodes "know the rumor" instead of "hold" a value. */
   readonly isRumor?: boolean;
+  /** The number of nodes that still spread the rumor, if it is known. */
+  readonly active?: number;
   /** The largest node value minus the smallest. Used only if the run computes the mean. */
   readonly spread: number;
   readonly affected?: Affected;
@@ -34,9 +36,14 @@ const FAULTS = [
 export function momentText(moment: Moment): string {
   const faults = FAULTS.flatMap(([set, word]) => {
     const nodes = countNodes(moment.affected?.[set]);
-    return nodes === 0 ? [] : [`, ${count(nodes)} ${word}`];
+    return nodes === 0 ? [] : [`${count(nodes)} ${word}`];
   });
-  return `${whenText(moment)}: ${holdingText(moment)}${faults.join('')}`;
+  // The three states add up to all nodes, so faults must not read as further states.
+  const suffix =
+    moment.active === undefined || faults.length === 0
+      ? ['', ...faults].join(', ')
+      : ` (of all these, ${faults.join(', ')})`;
+  return `${whenText(moment)}: ${holdingText(moment)}${suffix}`;
 }
 
 /** Describes the faults that affect a node, such as "down". Returns an empty string if there are none. */
@@ -64,7 +71,9 @@ function whenText({ position, last, isWhole, exchanges }: Moment): string {
 }
 
 function holdingText(moment: Moment): string {
-  const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
+  const { nodes, holding, final, isMean, isRumor, spread, position, active } = moment;
+  if (active !== undefined)
+    return `${count(nodes - holding)} susceptible, ${count(active)} active, ${count(holding - active)} stopped`;
   if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know the rumor`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
   // Nodes within the tolerance are counted only when a round ends, so omit their number during a round.

@@ -8,6 +8,7 @@ import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
 import { Select } from '../../../select.tsx';
+import { epidemicOf } from '../../../simulation-titles.ts';
 import type { RunParams } from '../run-params.ts';
 import { formatRerunCommand } from '../words.ts';
 
@@ -36,6 +37,11 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
         <Fact term="algorithm" text={simulation?.algorithm ?? ''} />
         {parameters && <Fact term="parameters" text={parameters} />}
         <Fact term="protocol" text={simulation?.fields.protocol ?? ''} />
+        {simulation &&
+          epidemicOf(simulation) !== '' &&
+          ['beta', 'gamma'].map((name) => (
+            <Fact key={name} term={name} text={simulation.fields[name]} />
+          ))}
         <Fact term="faults" text={simulation?.faults.join('; ') ?? ''} />
         <Fact
           term="aggregate"

@@ -1,5 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
+import { countNodes } from '../../../../replay/affected.ts';
 import type { RoundFigures } from '../../../../replay/history-decoder.ts';
+import type { LoadedHistory } from '../../../calls/history.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
 import { byRound } from '../../../charts/lines.ts';
 
@@ -9,7 +11,7 @@ interface CurveProps {
    * array, or pass a new object as the prop `known`.
    */
   readonly rounds: readonly RoundFigures[];
-  readonly known: unknown;
+  readonly known: LoadedHistory;
   readonly isMean: boolean;
   readonly isRumor?: boolean;
   /** The selected round. */
@@ -22,16 +24,25 @@ interface CurveProps {
 
 /**
  * Plots a run by round: the number of nodes that have the final value and, except for a rumor, the number of distinct
- * values. For the aggregate `mean`, it plots only the spread of the values (max − min).
+ * values. For the aggregate `mean`, it plots only the spread of the values (max − min). If the rounds tell which nodes
+ * have stopped, it plots the three states.
  */
 export function Curve({ rounds, known, isMean, isRumor, round, onPick, fileName }: CurveProps) {
   const [logarithmic, setLogarithmic] = useState(true);
   const lines = useMemo(() => {
-    const line = (label: string, figure: 'holding' | 'distinct' | 'spread', color: number) => ({
+    const line = (label: string, figure: Parameters<typeof byRound>[1], color: number) => ({
       label,
       values: byRound(rounds, figure),
       color: `var(--series-${color})`,
     });
+    if (isRumor && rounds[0]?.stopped) {
+      const nodes = known.decoder.beginning?.nodes ?? 0;
+      return [
+        line('susceptible', ({ holding }) => nodes - holding, 8),
+        line('active', ({ holding, stopped }) => holding - countNodes(stopped), 3),
+        line('stopped', ({ stopped }) => countNodes(stopped), 1),
+      ];
+    }
     if (isRumor) return [line('nodes that know', 'holding', 2)];
     return isMean
       ? [line('max − min', 'spread', 1)]

@@ -25,6 +25,8 @@ interface NodePanelProps {
   readonly name: string;
   /** The node's value at the selected moment. */
   readonly value: number;
+  /** Whether it is susceptible, active or stopped at that moment; null if the run has no such states. */
+  readonly state: string | null;
   /** The faults that affect the node at the selected moment, such as "down", or an empty string if there are none. */
   readonly faults: string;
   /** The last round that is complete at the selected moment. */
@@ -65,6 +67,12 @@ export function NodePanel(props: NodePanelProps) {
       <p>
         {rumor === null ? 'Value:' : 'This node'} <b>{valueText(value, rumor)}</b>
         {rumor === null ? '.' : ' the rumor.'}
+        {props.state !== null && (
+          <>
+            {' '}
+            It is <b>{props.state}</b>.
+          </>
+        )}
         {props.faults !== '' && ` This node is ${props.faults}.`}
         {seen !== undefined &&
           ` This node took part in ${formatCount(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
@@ -85,7 +93,11 @@ export function NodePanel(props: NodePanelProps) {
       {seen !== undefined && (
         <>
           <LastPick rumor={rumor} history={seen} onSelect={onSelect} />
-          <Neighbors rows={neighborRows(seen)} columns={NEIGHBOR_COLUMNS} onSelect={onSelect} />
+          <Neighbors
+            rows={neighborRows(seen)}
+            {...(seen.beta === undefined ? { columns: NEIGHBOR_COLUMNS } : CONTACT_TABLE)}
+            onSelect={onSelect}
+          />
         </>
       )}
     </NodeSection>
@@ -140,9 +152,20 @@ const NEIGHBOR_COLUMNS: Readonly<Record<string, (row: NeighborRow) => string | n
   'Last round': ({ lastRound }) => lastRound ?? '–',
 };
 
+/** The table of neighbors in an epidemic, which has neither weights nor answers. */
+const CONTACT_TABLE = {
+  chanceName: 'Probability of a contact in a round, while this node is active and up',
+  columns: {
+    'Chance if active': ({ chance }) => percent(chance),
+    Sent: ({ asked }) => asked,
+    Received: ({ answered }) => answered,
+    'Last round': NEIGHBOR_COLUMNS['Last round'],
+  } satisfies typeof NEIGHBOR_COLUMNS,
+};
+
 /** Explains how a node selected its last partner. */
 function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: number | null }) {
-  const { choice } = history;
+  const { choice, beta } = history;
   const exchange = choice?.exchange;
   if (choice === undefined || exchange === undefined) {
     return <p class="quiet">This node has not selected a partner yet.</p>;
@@ -153,13 +176,25 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
     <section aria-label="Last selected partner">
       <h3>Last selected partner</h3>
       <p>
-        In round {exchange.round}, exchange {exchange.turn + 1}, this node asked{' '}
+        In round {exchange.round}, exchange {exchange.turn + 1}, this node{' '}
+        {beta === undefined ? 'asked' : 'sent the rumor to'}{' '}
         <button type="button" class="link" onClick={() => onSelect(exchange.other)}>
           <Name text={exchange.otherName} />
         </button>
-        {describeLoss(exchange.fate)}. {describeValueChange(exchange, rumor)}
+        {describeLoss(exchange.fate)}. {beta === undefined && describeValueChange(exchange, rumor)}
       </p>
-      {choice.draws.length === 0 ? (
+      {beta !== undefined ? (
+        <>
+          <p>
+            In each round, an active node contacts each neighbor independently, with a chance of{' '}
+            <b>{percent(beta)}</b>.
+          </p>
+          <details>
+            <summary>The draw in numbers</summary>
+            <p class="derivation">{choice.derivation}</p>
+          </details>
+        </>
+      ) : choice.draws.length === 0 ? (
         <p>This node asks every neighbor in each turn, so no partner was drawn at random.</p>
       ) : (
         <>

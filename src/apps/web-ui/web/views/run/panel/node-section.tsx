@@ -53,6 +53,8 @@ interface NeighborsProps<Row> {
   readonly rows: readonly Row[];
   /** The heading and the cells of each column after the names. The first also has the bars. */
   readonly columns: Readonly<Record<string, (row: Row) => string | number>>;
+  /** What the bars show. */
+  readonly chanceName?: string;
   readonly onSelect: (node: number) => void;
 }
 
@@ -60,9 +62,14 @@ interface NeighborsProps<Row> {
 const INITIAL_ROWS = 20;
 
 /** A table of a node's neighbors, with a bar for the probability that it selects each of them next. */
-export function Neighbors<Row extends Neighbor>({ rows, columns, onSelect }: NeighborsProps<Row>) {
+export function Neighbors<Row extends Neighbor>({
+  rows,
+  columns,
+  chanceName = 'Probability of being selected next',
+  onSelect,
+}: NeighborsProps<Row>) {
   const [all, setAll] = useState(false);
-  const greatest = rows[0]?.chance ?? 1;
+  const greatest = rows[0]?.chance || 1;
   const [[barName, barTextOf], ...others] = Object.entries(columns);
   return (
     <section aria-label="Neighbors">
@@ -88,10 +95,7 @@ export function Neighbors<Row extends Neighbor>({ rows, columns, onSelect }: Nei
                   )}
                   {row.note && <span class="quiet"> {row.note}</span>}
                 </th>
-                <td
-                  class="weight"
-                  title={`Probability of being selected next: ${percent(row.chance)}`}
-                >
+                <td class="weight" title={`${chanceName}: ${percent(row.chance)}`}>
                   <span class="bar" style={{ width: `${(2 * row.chance) / greatest}rem` }} />
                   {barTextOf(row)}
                 </td>

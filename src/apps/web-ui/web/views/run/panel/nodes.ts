@@ -22,7 +22,7 @@ export interface NeighborRow {
   readonly node: number;
   readonly name: string;
   readonly weight: number;
-  /** The probability that the node selects this neighbor next, from 0 to 1. */
+  /** The probability that the node selects this neighbor next, from 0 to 1. In an epidemic, it is beta. */
   readonly chance: number;
   /** `asked` counts the exchanges that the node initiated, and `answered` counts those that the neighbor initiated. */
   readonly asked: number;
@@ -35,7 +35,8 @@ export interface NeighborRow {
 export function neighborRows({
   neighbors,
   meetings,
-}: Pick<GetNodeResponse, 'neighbors' | 'meetings'>): NeighborRow[] {
+  beta,
+}: Pick<GetNodeResponse, 'neighbors' | 'meetings' | 'beta'>): NeighborRow[] {
   const met = new Map(meetings.map((meeting) => [meeting.node, meeting]));
   // Divide all weights by the largest weight, because the sum of large weights could overflow.
   const greatest = neighbors.reduce((max, { weight }) => Math.max(max, weight), 0);
@@ -48,7 +49,7 @@ export function neighborRows({
       node,
       name,
       weight,
-      chance: (greatest === 0 ? 1 : weight / greatest) / sum,
+      chance: beta ?? (greatest === 0 ? 1 : weight / greatest) / sum,
       asked: met.get(node)?.initiated ?? 0,
       answered: met.get(node)?.answered ?? 0,
       lastRound: met.get(node)?.lastRound ?? null,

@@ -138,6 +138,7 @@ export function RunDetails(props: RunDetailsProps) {
         values={values}
         rumor={paint.isRumor ? final : null}
         held={paint.held}
+        active={paint.active}
         affected={paint.affected}
         quantized={isMean && !beginning?.exact ? { place, position: track.position } : undefined}
         onSelect={props.select}

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Affected } from '../../../../replay/affected.ts';
 import type { HistoryPlace } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
-import { valueText } from '../../../graph/paint.ts';
+import { stateOf, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll, VirtualRows } from '../../../table.tsx';
 import { useSettled } from '../../../use-settled.ts';
@@ -16,6 +16,8 @@ export interface ValueTableProps {
   readonly rumor: number | null;
   /** One flag per node. A nonzero flag means that the node holds the final value. */
   readonly held: Uint8Array;
+  /** As in `Paint`. */
+  readonly active?: number;
   readonly affected?: Affected;
   /**
    * If `values` is quantized to 256 levels, this identifies the run and the moment, so that the table can request the
@@ -60,6 +62,7 @@ function Rows({
   values,
   rumor,
   held,
+  active,
   heldName = 'Final',
   affected,
   onSelect,
@@ -89,7 +92,9 @@ function Rows({
                 )}
                 {affected && <span class="quiet"> {describeNodeStatus(affected, node)}</span>}
               </th>
-              <td class="number">{valueText(values[node], rumor)}</td>
+              <td class="number">
+                {stateOf({ held, active }, node) ?? valueText(values[node], rumor)}
+              </td>
               {rumor === null && <td>{held[node] > 0 ? 'yes' : ''}</td>}
             </tr>
           )}

@@ -52,10 +52,11 @@ export function exchangeText(
   names: readonly string[],
   atOnce: boolean,
   rumor: number | null = null,
+  verb = 'asked',
 ): string {
   const pair = [names[initiator], names[partner]];
   const when = atOnce ? ' at the end of the round' : '';
-  const describe = (change: string) => `${pair.join(' asked ')}: ${change}${describeLoss(fate)}`;
+  const describe = (change: string) => `${pair.join(` ${verb} `)}: ${change}${describeLoss(fate)}`;
   if (rumor === null) {
     const result = [...new Set(after.map(formatNumber))].join(' and ');
     return describe(`${before.map(formatNumber).join(' and ')} → ${result}${when}`);

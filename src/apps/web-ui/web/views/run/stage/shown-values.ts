@@ -7,6 +7,7 @@ import {
   computePaint,
   createPaint,
   isRumor,
+  markActive,
   markHolding,
   markNews,
   type Paint,
@@ -62,8 +63,22 @@ export function useShown(
     const stats = rounds.findLast((record) => record.round <= completedRound);
     const { final } = beginning;
     const holding = markHolding(values, final, isMean ? (stats?.holding ?? 0) : null, paint.held);
-    if (!isMean) markNews(paint.held, decoder, round, final);
-    return { values, paint, scale, final, isMean, holding, spread: stats?.spread ?? 0 };
+    const stopped = paint.isRumor ? stats?.stopped : undefined;
+    // A source that restarts is active again from the beginning of the round.
+    const restarted = exchange === null ? undefined : paint.affected?.restarted;
+    const active =
+      stopped &&
+      markActive(paint.held, (node) => hasNode(stopped, node) && !hasNode(restarted, node));
+    if (!isMean && !stopped) markNews(paint.held, decoder, round, final);
+    return {
+      values,
+      paint: { ...paint, active },
+      scale,
+      final,
+      isMean,
+      holding,
+      spread: stats?.spread ?? 0,
+    };
   }, [known, nodes, round, exchange, exchanges, atOnce]);
 }
 

@@ -5,7 +5,7 @@ import type { CameraLink } from '../../../graph/camera.ts';
 import { GraphView, type GraphViewProps } from '../../../graph/graph-view.tsx';
 import { ValueLegend } from '../../../graph/legend.tsx';
 import { shortName } from '../../../graph/names.ts';
-import { valueText } from '../../../graph/paint.ts';
+import { stateOf, valueText } from '../../../graph/paint.ts';
 import type { Track } from './use-track.ts';
 
 /** What a stage draws. */
@@ -45,7 +45,7 @@ export function Stage(props: StageProps) {
     <section class="stage" aria-label={picture.name}>
       <GraphView
         textOf={(node) =>
-          `${shortName(picture.names[node])}: ${valueText(values[node], paint.isRumor ? final : null)}`
+          `${shortName(picture.names[node])}: ${stateOf(paint, node) ?? valueText(values[node], paint.isRumor ? final : null)}`
         }
         {...view}
         picture={picture}
@@ -67,6 +67,7 @@ export function Stage(props: StageProps) {
           ) : (
             shareText(holding, track.counted ?? values.length)
           )}
+          {paint.active !== undefined && <small> reached</small>}
         </p>
         <p class="moment" aria-hidden="true">
           <b>{text}</b>{' '}
@@ -80,6 +81,7 @@ export function Stage(props: StageProps) {
         isMean={isMean}
         isRumor={paint.isRumor}
         affected={paint.affected}
+        hasStates={paint.active !== undefined}
         communities={communities && new Set(Array.from(communities)).size}
       />
     </section>

@@ -71,10 +71,13 @@ export function useTrack(settings: TrackSettings): Track | null {
     [within, position.exchange, flight === null],
   );
   if (shown === null) return null;
+  // The nodes of an epidemic ask for nothing.
+  const verb = shown.paint.active === undefined ? 'asked' : 'contacted';
   const text = momentText({
     ...shown,
     isRumor: shown.paint.isRumor ?? false,
     affected: shown.paint.affected,
+    active: shown.paint.active,
     position,
     last,
     isWhole: beginning?.lastRound !== undefined || known.isWhole,
@@ -88,7 +91,9 @@ export function useTrack(settings: TrackSettings): Track | null {
     flight,
     text,
     exchangeText:
-      exchange === null ? '' : exchangeText(exchange, names, isAtOnce, getRumorValue(beginning)),
+      exchange === null
+        ? ''
+        : exchangeText(exchange, names, isAtOnce, getRumorValue(beginning), verb),
   };
 }
 
