@@ -12,6 +12,7 @@ import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
 import { comparisonDownloads, runDownloads } from './flows/downloads.ts';
 import { badFile, hostileFile, hostileGraph, readFile } from './flows/dropped.ts';
+import { epidemic } from './flows/epidemic.ts';
 import { faults } from './flows/faults.ts';
 import { firstAnswer } from './flows/first-answer.ts';
 import { firstMinute } from './flows/first-minute.ts';
@@ -65,6 +66,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'leaving: a view that was left does not come back': leaving,
   'node: found by its name, it says what it has been through': node,
   'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
+  'epidemic: from the form to its answer and its three states, also in an export': epidemic,
   'time: times and counts are those of the stored rows, and paths add up': timedItems,
   'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
   'time: membership marks the false deaths of the stored row, also in an export': timedMembership,
