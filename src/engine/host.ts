@@ -37,6 +37,12 @@ export interface Host {
   stop(): Promise<void>;
 }
 
+/** A host whose nodes are all in this process. */
+interface LocalHost extends Host {
+  /** Returns 1 for each node that has stopped spreading the rumor; undefined without an epidemic or a rule of interest. */
+  stopped(): Uint8Array | undefined;
+}
+
 /** The engine for each loop. A host simulates one run at a time, so it has no lanes. */
 const ENGINES: Readonly<Record<Loop, (configuration: HostConfiguration) => Engine | null>> = {
   epidemic: createEpidemic,
@@ -46,7 +52,7 @@ const ENGINES: Readonly<Record<Loop, (configuration: HostConfiguration) => Engin
 };
 
 /** Creates a host with all nodes of the graph in this process. */
-export function createHost(): Host {
+export function createHost(): LocalHost {
   let engine: Engine | null = null;
   const configured = () => {
     if (engine === null) throw new Error('the host is not configured');
@@ -75,6 +81,7 @@ export function createHost(): Host {
       return configured().damage();
     },
     faults: () => configured().faults(),
+    stopped: () => (configured().behavior.interests ? configured().nodes.bored : undefined),
     async stop() {
       engine = null;
     },

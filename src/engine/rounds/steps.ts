@@ -32,8 +32,6 @@ export interface Steps {
    */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
-  /** Per node: 1 if it has stopped spreading the rumor. Empty without an epidemic or a rule of interest. */
-  readonly stopped: Uint8Array;
   /**
    * Begins a run.
    *
@@ -105,13 +103,12 @@ export function createSteps(configuration: HostConfiguration): Steps {
     },
   };
   const engine = createGeneral(configuration, watcher);
-  const { choice, values, participations, bored } = engine.nodes;
+  const { choice, values, participations } = engine.nodes;
   const { partners } = engine.behavior;
 
   return {
     values,
     participations,
-    stopped: bored,
     weightsOf: (node) => partners.weightsOf(node, values[node], current + 1),
     reset(repetition, node) {
       noted = node;

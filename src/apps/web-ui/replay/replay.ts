@@ -6,7 +6,6 @@ import {
   type Steps,
 } from '../../../engine/index.ts';
 import { type HostConfiguration, isOver, type Progress } from '../../../model/index.ts';
-import { PLAIN } from '../../../model/node/settings.ts';
 import { createYield } from './yield.ts';
 
 /** The settings of a run. */
@@ -19,7 +18,7 @@ export interface ReplaySettings {
 /** The state of all nodes at the start of a run, or after a round. */
 export interface Snapshot {
   readonly values: Float64Array;
-  /** As in `Steps`. Present only in an epidemic, or with a rule of interest. */
+  /** See `LocalHost.stopped`. */
   readonly stopped?: Uint8Array;
 }
 
@@ -107,11 +106,12 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
 
   async function* snapshots(signal?: AbortSignal): AsyncGenerator<Snapshot> {
     const yieldIfDue = createYield(signal);
-    const historyHost = await createHistoryHost(host);
+    const historyHost = createHost();
+    await historyHost.configure(host);
     let progress = await historyHost.reset(repetition);
     for (let completedRounds = 0; ; progress = await historyHost.runRound(++completedRounds)) {
       await yieldIfDue();
-      yield await historyHost.snapshot();
+      yield { values: await historyHost.values(), stopped: historyHost.stopped() };
       if (endsAfter(completedRounds, progress)) return;
     }
   }
@@ -134,28 +134,6 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
         (await reach(target, node, signal)) === null ? null : recorder!.history(nameOf),
       ),
   };
-}
-
-interface HistoryHost {
-  reset(repetition: number): Progress | Promise<Progress>;
-  runRound(round: number): Progress | Promise<Progress>;
-  snapshot(): Snapshot | Promise<Snapshot>;
-}
-
-/** A host is faster than `Steps`, but does not tell which nodes have stopped. */
-async function createHistoryHost(configuration: HostConfiguration): Promise<HistoryHost> {
-  const { interest, beta } = configuration.behavior ?? PLAIN;
-  if ((interest ?? beta) !== null) {
-    const { reset, runRound, values, stopped } = createSteps(configuration);
-    return {
-      reset: (repetition) => reset(repetition, null),
-      runRound,
-      snapshot: () => ({ values, stopped }),
-    };
-  }
-  const host = createHost();
-  await host.configure(configuration);
-  return { ...host, snapshot: async () => ({ values: await host.values() }) };
 }
 
 /** Copies the exchanges, since the next round overwrites them. */
