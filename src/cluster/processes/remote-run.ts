@@ -17,6 +17,7 @@ import {
   type RunStart,
 } from '../../model/index.ts';
 import { pickCounts, ZERO_COUNTS } from '../../model/node/counters.ts';
+import { excusedNodes } from '../../model/node/progress.ts';
 import { canStop, PLAIN } from '../../model/node/settings.ts';
 
 /** The cost of the exchanges between hosts in a run. */
@@ -168,8 +169,11 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       lastRound = round;
       ofRound = faults?.ofRound(round) ?? null;
       const byDefault = computeProgress(
-        ...([aggregate, values, beginning, canStop(behavior) ? spreading : null] as const),
-        ofRound,
+        aggregate,
+        values,
+        beginning,
+        canStop(behavior) ? spreading : null,
+        excusedNodes(configuration, ofRound),
       );
       const progress =
         ending?.judge(byDefault, { values, beginning, faults: ofRound, isStuck }) ?? byDefault;

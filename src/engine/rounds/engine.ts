@@ -8,6 +8,7 @@ import {
   computeProgress,
   computeRunStart,
   countHolding,
+  excusedNodes,
   type Progress,
   type RoundActivity,
   type RunStart,
@@ -132,7 +133,14 @@ export function createEngine(
   function progress(known?: number, active?: number): Progress {
     if (aggregate !== 'mean') holding = known ?? countHolding(values, beginning.final);
     const spreading = canStop(configuration.behavior) ? (active ?? +isAnyNodeSpreading()) : null;
-    return computeProgress(aggregate, values, beginning, spreading, faults, holding);
+    return computeProgress(
+      aggregate,
+      values,
+      beginning,
+      spreading,
+      excusedNodes(configuration, faults),
+      holding,
+    );
   }
 
   return {

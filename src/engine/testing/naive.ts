@@ -125,7 +125,9 @@ export function createNaive(configuration: HostConfiguration) {
     const holds = (value: number) =>
       mean ? Math.abs(value - final) <= tolerance * range : value === final;
     const holding = values.filter(holds).length;
-    const up = nodes.filter(({ index }) => !ofRound?.isDown(index));
+    const up = nodes.filter(({ index }) =>
+      beta === null ? !ofRound?.isDown(index) : isLeft(index),
+    );
     if (gamma) return { converged: listActive().length === 0, holding };
     if (interest !== null) {
       return { converged: up.every((node) => node.value !== final || node.hasLost), holding };

@@ -82,6 +82,14 @@ export function computeRunStart(configuration: HostConfiguration, repetition: nu
   return { values, final: finalValue(aggregate, values), allowed: tolerance * spread(values) };
 }
 
+/** Returns the `faults` for `computeProgress`. An epidemic waits for the nodes that come back, so only the others count. */
+export function excusedNodes(
+  { behavior }: Pick<HostConfiguration, 'behavior'>,
+  faults: RoundFaults | null,
+): Pick<RoundFaults, 'isDown'> | null {
+  return faults && typeof behavior?.beta === 'number' ? { isDown: faults.isGone } : faults;
+}
+
 /** Upper bound for the rounding error of a mean, relative to the size of the values. */
 const ROUNDING = 1e-9;
 

@@ -29,6 +29,11 @@ export type Start =
       readonly count?: number;
     };
 
+/** Returns the value of the sources, which will spread: the smaller of 0 and 1 for a minimum, otherwise the larger. */
+export function rumorValue(aggregate: Aggregate): number {
+  return aggregate === 'minimum' ? 0 : 1;
+}
+
 /** Returns the start values of a graph's nodes. `key` seeds the draws of a random start. */
 export function startValues(
   graph: Graph,
@@ -50,9 +55,8 @@ export function startValues(
       }
       return values;
     case 'source': {
-      // Source nodes hold the value that will spread: the smaller value for a minimum, otherwise the larger.
-      values.fill(aggregate === 'minimum' ? 1 : 0);
-      const rumor = aggregate === 'minimum' ? 0 : 1;
+      const rumor = rumorValue(aggregate);
+      values.fill(1 - rumor);
       if (typeof start.source === 'object' && 'nodes' in start.source) {
         for (const node of start.source.nodes) values[node] = rumor;
         return values;

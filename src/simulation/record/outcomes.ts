@@ -29,6 +29,8 @@ export interface Measurements {
   readonly t99: number | null;
   /** The last round in which the number of nodes holding the final value grew; 0 if it never did. */
   readonly tLast: number;
+  /** The number of nodes that forgot the rumor of an epidemic, and lack it at the end. 0 in other runs. */
+  readonly forgetful: number;
   /** The largest number of active nodes, from round 0 on. Valid only in an epidemic. */
   readonly peak: number;
   /** See the outcome `mean_error`. Null without a mean, or if no node is up at the end. */
@@ -256,7 +258,7 @@ const TABLE = {
     subject: 'reach',
     definition: 'share of nodes that never got the rumor',
     ...IF_NODES_STOP,
-    of: (run) => 1 - run.holding / run.nodes,
+    of: (run) => 1 - (run.holding + run.forgetful) / run.nodes,
     implied: (row) => complement(row.reached) ?? (isAllReached(row) ? 0 : null),
     summary: { kind: 'interval', decimals: 4 },
     priority: 1,
@@ -347,9 +349,9 @@ const TABLE = {
   final_size: {
     ...EPIDEMIC_COUNT,
     heading: 'final size',
-    definition: 'number of nodes that have the rumor at the end, including the sources',
+    definition: 'number of nodes that ever had the rumor, including the sources',
     lessIsBetter: false,
-    of: (run) => run.holding,
+    of: (run) => run.holding + run.forgetful,
     priority: 1,
   },
   peak: {
@@ -367,6 +369,13 @@ const TABLE = {
     exists: () => false,
     isAddedTo: (spec) => spec.aggregate === 'mean',
     of: (run) => run.meanError,
+    // The error at the round limit can still grow. Timed runs are read by this declaration too, and have no such limit.
+    missing: {
+      policy: 'partial',
+      reason: 'did not converge',
+      isUnfinished: (run) => 'num_rounds' in run && CENSORED_UNLESS_CONVERGED.isUnfinished(run),
+      isMoot: () => true,
+    },
   },
 } as const satisfies Record<string, RoundsOutcomeDeclaration>;
 

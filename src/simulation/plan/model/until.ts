@@ -62,13 +62,16 @@ export function describeEnd(spec: Parameters<typeof describeGoal>[0], endsCutOff
 function describeGoal({
   until = {},
   interest,
+  beta,
   gamma,
   faults,
-}: Pick<SimulationSpec, 'until' | 'interest' | 'gamma' | 'faults'>): string {
+}: Pick<SimulationSpec, 'until' | 'interest' | 'beta' | 'gamma' | 'faults'>): string {
   const { among = 'up', rounds = 1, coverage, fixed } = until;
-  if (canStop({ interest, gamma })) return 'until no node spreads the rumor';
+  if (gamma) return 'until no node is active';
+  if (interest !== undefined) return 'until no node spreads the rumor';
   if (coverage !== undefined) return `until ${100 * coverage} % of the nodes hold the final value`;
   if (fixed !== undefined) return `until the fixed end after round ${fixed}`;
-  const who = among === 'up' && faults !== undefined ? 'all nodes that are up' : 'all nodes';
+  const awaited = beta === undefined ? 'all nodes that are up' : 'all surviving nodes';
+  const who = among === 'up' && faults !== undefined ? awaited : 'all nodes';
   return `until ${who} agree${rounds === 1 ? '' : ` for ${rounds} rounds in a row`}`;
 }

@@ -24,6 +24,7 @@ import { addCounts, type Counts, ZERO_COUNTS } from '../../../model/node/counter
 import type { CutOff } from '../../../model/node/cut-off.ts';
 import { isProgram } from '../../../model/protocols/program-context.ts';
 import { hasFullViews } from '../../../model/protocols/timed-protocol.ts';
+import { type Reach, trackReach } from './reach.ts';
 import { createTally, type RunResult, type RunTally } from './tally.ts';
 import { watchRun } from './watchdog.ts';
 
@@ -62,6 +63,7 @@ export async function executeRun(
   const counts = { ...ZERO_COUNTS };
   const start = isMean ? measureValues(values) : null;
   const tally = createTally(values.length, holding, start ? roundSpread(start.spread) : holding);
+  let reach: Reach | null = null;
   do {
     const round = tally.rounds + 1;
     const roundResult = await host.runRound(round);
@@ -73,7 +75,11 @@ export async function executeRun(
       tally.add(progress.holding, roundSpread(now.spread));
       tally.addMeanError(Math.abs(now.mean - start.mean) / (start.spread || 1));
     }
-    if (progress.active !== undefined) tally.addActive(progress.active);
+    if (progress.active !== undefined) {
+      tally.addActive(progress.active);
+      if (round === 1) reach = trackReach(host.faults?.(), settings.aggregate);
+      reach?.add(await host.values());
+    }
     if (roundResult.arrivals.length > 0) {
       await tally.addTimes(roundResult.arrivals, (place) => host.timeOf!(round, place));
     }
@@ -96,6 +102,7 @@ export async function executeRun(
     converged: progress.converged,
     cutOff: progress.cutOff,
     value: progress.converged && agree ? finalValue(settings.aggregate, values) : null,
+    forgetful: reach === null ? 0 : reach.count() - progress.holding,
     counts,
     busiest,
     damage,

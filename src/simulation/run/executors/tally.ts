@@ -58,6 +58,8 @@ interface RunEnd extends Pick<RunResult, 'converged' | 'value'> {
   readonly damage?: Damage;
   /** The number of nodes that are cut off; see `Progress.cutOff`. */
   readonly cutOff?: number;
+  /** See `Measurements.forgetful`. */
+  readonly forgetful?: number;
 }
 
 /** Measures a run round by round. */
@@ -134,7 +136,7 @@ export function createTally(nodes: number, holding: number, height: number): Run
         if (holding >= size) times[index] ??= await timeOf(arrivals[size - before - 1]);
       }
     },
-    end: ({ converged, value, counts, busiest, damage, cutOff = 0 }) => ({
+    end: ({ converged, value, counts, busiest, damage, cutOff = 0, forgetful = 0 }) => ({
       rounds: tally.rounds,
       converged,
       value,
@@ -147,6 +149,7 @@ export function createTally(nodes: number, holding: number, height: number): Run
       tLast,
       times,
       maxLoad: busiest / tally.rounds,
+      forgetful,
       peak,
       meanError,
       curve: curve.values,
