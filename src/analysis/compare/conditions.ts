@@ -49,5 +49,6 @@ export interface EndFields {
  */
 export function inferCutOffRule({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
   if (end.includes(', or until')) return 'end';
-  return /crash \((?![^)]*recover)/.test(faults) && !end.includes('fixed end') ? 'go on' : null;
+  const endsAnyway = /fixed end|no node is active/.test(end);
+  return /crash \((?![^)]*recover)/.test(faults) && !endsAnyway ? 'go on' : null;
 }

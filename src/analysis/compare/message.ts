@@ -15,7 +15,7 @@ import {
 } from '../answer/answer.ts';
 import { shareText } from '../answer/format.ts';
 import { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';
-import { subjectOf } from './combination.ts';
+import { isEpidemicRow, subjectOf } from './combination.ts';
 import type { ComparedRow } from './compared-graph.ts';
 import { compare, compareByRounds } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
@@ -23,7 +23,7 @@ import type { Contrast } from './contrast.ts';
 import { distinguish, withoutContained } from './distinguish/distinguish.ts';
 import { withDifferingInputs } from './distinguish/inputs.ts';
 import { defaultBaseline } from './groups.ts';
-import { kindOf, kindOfRows } from './kinds/index.ts';
+import { defaultOutcome, kindOf, kindOfRows } from './kinds/index.ts';
 import { isAboutRollouts } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import { listStatistics } from './statistic.ts';
@@ -137,7 +137,13 @@ export function answerMessage(
   });
   const { trend, choice, graphs } = comparison;
   const ofKind = samples.filter((sample) => kindOf(sample) === kindOfRows({ graphs }));
-  const answered = trend ? questionMessage(trend) : { outcome: kindOf(ofKind[0]).speedOf(ofKind) };
+  const answered = trend
+    ? questionMessage(trend)
+    : {
+        outcome: ofKind.some(isEpidemicRow)
+          ? defaultOutcome(ofKind)
+          : kindOf(ofKind[0]).speedOf(ofKind),
+      };
   const isRollout = !trend?.isAsked && !choice && isAboutRollouts(ofKind);
   return {
     comparison,
@@ -259,7 +265,7 @@ function explainMissingSpeedUp(
 ): string {
   if (objection) return objection.problem;
   if (baseline.objection) return `with the baseline, ${baseline.objection.problem}`;
-  if (isReach) return 'nodes can lose interest, so runs are compared by how many nodes they reach';
+  if (isReach) return 'the rumor can die out, so runs are compared by how many nodes they reach';
   return meanRounds === null
     ? `${shareText(runs - converged, runs, 'runs did not converge')}, so it has no mean`
     : 'some runs of the baseline did not converge, so the baseline has no mean';

@@ -116,8 +116,8 @@ function reachesAll(run: ComparedRun, experiment: Experiment): boolean | null {
   const { conditions, settings } = experiment;
   const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
   const { nodes } = conditions;
-  if (run.final_size !== undefined && nodes !== null) return run.final_size === nodes;
   if (reached !== 1 || (nodes ?? 0) < SHARE_ROUNDING_NODE_COUNT) return reached === 1;
+  if (run.final_size !== undefined && !hasReturns(experiment)) return run.final_size === nodes;
   if (time100 === null || run.cut_off) return false;
   // With these faults, the result is unknown: nodes that are down are not required to agree, and may have forgotten the
   // value.
@@ -442,17 +442,26 @@ export function checkOutcome(
   if (inapplicable)
     throw questionError(field, statistic.name, `${inapplicable.problem}: ${inapplicable.fix}`);
   const isUnseen = statistic.outcome === 'reached_all' && listSources(samples).has('reached_all');
-  const { isAddedTo } = OUTCOMES.find(({ name }) => name === statistic.outcome) ?? {};
-  if (
-    samples.some(
-      (sample) => !sample.timedKind && !isRecorded(sample) && isAddedTo?.(sample.settings),
-    )
-  )
-    throw questionError(field, statistic.name, STORED_BEFORE);
   const why = isUnseen
     ? `${explainUnknownReach()}; use reached`
-    : explainMissingOutcome(statistic, samples);
+    : (explainUnrecorded(samples, statistic) ?? explainMissingOutcome(statistic, samples));
   throw questionError(field, statistic.name, why);
+}
+
+/** Explains why runs in rounds have no column for an outcome, although others of their kind can. Null if they have it. */
+export function explainUnrecorded(
+  samples: readonly Sample[],
+  statistic: Statistic,
+): Message | null {
+  const { read } = findSource(statistic);
+  const lacking = samples.filter(
+    (sample) => !sample.timedKind && sample.runs.some((run) => read(run, sample) === undefined),
+  );
+  const { isAddedTo } = OUTCOMES.find(({ name }) => name === statistic.outcome) ?? {};
+  if (lacking.some(({ settings }) => isAddedTo?.(settings))) return STORED_BEFORE;
+  return lacking.length > 0 && statistic.outcome === 'final_size'
+    ? 'only sir, si and cascade have this outcome: use "reached", which is a share of the nodes'
+    : null;
 }
 
 /**

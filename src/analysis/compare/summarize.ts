@@ -11,7 +11,7 @@ import {
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { type Estimate, estimate, measuredPart } from './estimate.ts';
 import { kindOf } from './kinds/index.ts';
-import { findOutbreaks, type Outbreaks } from './outbreaks.ts';
+import { findOutbreaks, type Outbreaks } from './kinds/outbreaks.ts';
 import { countUnpublished, type Unpublished } from './pooled.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from './statistic.ts';
@@ -152,7 +152,11 @@ export function summarizeSamples(samples: readonly Sample[], table = samples): R
   // If nodes lose interest in any row of the table, compute the residue for the other rows too, so that the rows can be
   // compared.
   const implied = has('residue') ? ['residue', 'reached_all'] : has('reached') ? ['reached'] : [];
-  const further = implied.map((name) => [name, estimate(samples, parseStatistic(name))]);
+  const quantiles = has('final_size') ? ['final_size:p10', 'final_size:p90'] : [];
+  const further = [...implied, ...quantiles].map((name) => [
+    name,
+    estimate(samples, parseStatistic(name)),
+  ]);
   const estimates: Estimates = { ...Object.fromEntries(further), ...summary.estimates };
   if (!has('residue')) return { ...summary, estimates };
   const { rumor, runs } = summary;

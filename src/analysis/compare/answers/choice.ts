@@ -39,7 +39,7 @@ import { nameText, placeText, variableColumn } from '../distinguish/variables.ts
 import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
 import { kindOf } from '../kinds/index.ts';
 import { isDeliveredShare } from '../pooled.ts';
-import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
+import { defaultStatistic, explainUnrecorded, isDetection, type Statistic } from '../statistic.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { findFailures, LONG_EXCLUSION_MS } from './findings/failures.ts';
 import { answerWith, type Failure } from './findings/finding.ts';
@@ -62,6 +62,7 @@ export function choiceParts(choice: Choice): AnswerParts {
     objected: choice.cases.flatMap(({ candidates }) => candidates),
     conclusions: answerWith([
       ...decisions(choice),
+      ...warnings('unrecorded', ...unrecordedTexts(choice)),
       ...warnings('proviso', ...provisoTexts(choice)),
     ]),
     tables: [choiceTable(choice)],
@@ -107,6 +108,21 @@ function evidenceTexts(choice: Choice): string[] {
       ([text, names]) =>
         `Evidence for ${names.length > 1 ? 'each of ' : ''}${listText(names)}: ${text}.`,
     );
+}
+
+/** Names the candidates whose runs did not record the cost or a limited outcome. */
+function unrecordedTexts(choice: Choice): Message[] {
+  const candidates = choice.cases.flatMap((each) => each.candidates);
+  return [choice.cost, ...choice.requirements.map(({ statistic }) => statistic)].flatMap(
+    (statistic) => {
+      const lacking = candidates.filter(({ samples }) => explainUnrecorded(samples, statistic));
+      const why = lacking.length > 0 && explainUnrecorded(lacking[0].samples, statistic);
+      const names = new Set(lacking.map((candidate) => formatCandidateName(choice, candidate)));
+      return why
+        ? [msg`But ${statistic.outcome} is unknown for ${listText([...names])}, since ${why}.`]
+        : [];
+    },
+  );
 }
 
 function provisoTexts(choice: Choice): Message[] {
@@ -237,7 +253,8 @@ function decide(
   const amount = () =>
     'checks' in chosen ? bareText(chosen.cost, cost) : formatValue(value!, cost);
   const rivals = all.filter((other) => 'isRival' in other && other.isRival).map(name);
-  const isDisputed = ({ objection }: Alternative) => objection !== undefined;
+  const isDisputed = (other: Alternative) =>
+    other.objection !== undefined || other.cost.value === null;
   const lowest = `the lowest ${all.some((other) => other.verdict === 'meets' && isDisputed(other)) ? 'comparable ' : ''}${cost.label}`;
   const price =
     value === null

@@ -5,7 +5,7 @@ import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { about, type DraftNote, findings, type Note, warnings } from '../../answer/answer.ts';
 import { EMPTY_CELL, percentText, textCell } from '../../answer/format.ts';
 import { includedClause } from '../ends.ts';
-import type { OutbreakGroup } from '../outbreaks.ts';
+import type { OutbreakGroup } from '../kinds/outbreaks.ts';
 import { defaultStatistic } from '../statistic.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 import { describeScope } from './findings/sentences.ts';
@@ -24,6 +24,16 @@ function describeCourse({ peak, rounds }: Pick<OutbreakGroup, 'peak' | 'rounds'>
   return `peaks at ${formatMean(peak, 'active node')} and lasts ${formatMean(rounds, 'round')}`;
 }
 
+/** Gives the usual range of the final sizes if it is so wide that their mean says little. */
+function describeScatter({ estimates }: OutcomeRow): string | false {
+  const low = estimates['final_size:p10']?.value ?? 0;
+  const high = estimates['final_size:p90']?.value ?? 0;
+  return (
+    high > 2 * low &&
+    `Final sizes vary widely: the 10th percentile is ${formatMean(low, 'node')}, and the 90th ${formatMean(high, 'node')}.`
+  );
+}
+
 /** Returns the final size, the peak and the duration of a single row; null if runs stopped at the round limit. */
 export function describeEpidemic(row: OutcomeRow, place: string, name: string): DraftNote[] | null {
   const { outbreaks, runs, estimates, meanRounds: rounds } = row;
@@ -34,7 +44,7 @@ export function describeEpidemic(row: OutcomeRow, place: string, name: string): 
   if (outbreaks === undefined) {
     const average = runs > 1 ? ' on average' : '';
     const text = msg`On ${place}, ${name}${average} reaches ${describeSize(size, row)}, ${describeCourse({ peak, rounds })}${includedClause([row])}${scope}.`;
-    return about('final_size', findings('reach', text));
+    return about('final_size', findings('reach', text, describeScatter(row)));
   }
   const { small, large } = outbreaks;
   return about(

@@ -171,10 +171,11 @@ export function parseCriteria(
   );
   const cost = parseStatistic(minimize ?? (limitsTraffic ? speed : traffic), 'minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
+  const share = cost.outcome === 'final_size' ? 'reached' : cost.name;
   throw questionError(
     'minimize',
     minimize!,
-    msg`higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use ${setting({ require: `${cost.name}>=0.99` })}`,
+    msg`higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use ${setting({ require: `${share}>=0.99` })}`,
   );
 }
 

@@ -2,8 +2,8 @@
  * Finds the two groups into which the runs of an epidemic often fall: the rumor either dies out near its sources or
  * reaches a large part of the graph. The mean final size then describes no run.
  */
-import { mean } from '../../base/statistics/index.ts';
-import type { ComparedRun } from './samples.ts';
+import { mean } from '../../../base/statistics/index.ts';
+import type { ComparedRun } from '../samples.ts';
 
 /** The number of runs in a group, and their mean outcomes. */
 export interface OutbreakGroup {
@@ -29,6 +29,8 @@ const MIN_GROUP_SHARE = 0.05;
 const MIN_GROUP_RUNS = 2;
 /** Closer groups, in nodes, may be apart only because sizes are integers. */
 const MIN_DISTANCE = 4;
+/** In standard errors. A stricter limit would miss half of the real valleys in 30 runs. */
+const MIN_VALLEY_DEPTH = 1.5;
 
 /** Splits the runs of an epidemic by their final size. Returns null if they form one group, or if one is unfinished. */
 export function findOutbreaks(runs: readonly OutbreakRun[]): Outbreaks | null {
@@ -64,15 +66,15 @@ function hasGap(sizes: readonly number[], split: number): boolean {
 }
 
 /**
- * Whether runs are less than half as frequent midway between the groups' means as around each, by more than two
- * standard errors. Below the epidemic threshold, few runs are near the mean too, but their long tail has no valley.
+ * Whether runs are less than half as frequent midway between the groups' means as around each, by more than
+ * `MIN_VALLEY_DEPTH`. Below the epidemic threshold, few runs are near the mean too, but their long tail has no valley.
  */
 function hasValley(sizes: readonly number[], low: number, high: number): boolean {
   const countNear = (center: number) =>
     sizes.filter((size) => Math.abs(size - center) <= (high - low) / 4).length;
   const valley = countNear((low + high) / 2);
   const hill = Math.min(countNear(low), countNear(high));
-  return 2 * valley < hill && hill - valley > 2 * Math.sqrt(hill + valley);
+  return 2 * valley < hill && hill - valley > MIN_VALLEY_DEPTH * Math.sqrt(hill + valley);
 }
 
 function summarizeGroup(runs: readonly OutbreakRun[]): OutbreakGroup {

@@ -8,10 +8,11 @@ import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import { inPixels, lineMarks } from './lines.ts';
 import { SERIES } from './palette.ts';
 
+/** Gray, amber and plum, as in the web UI's replay. */
 const STYLES = {
-  susceptible: { color: SERIES[0], dash: '5,3' },
-  active: { color: SERIES[5], dash: 'none' },
-  stopped: { color: SERIES[2], dash: '1.5,2.5' },
+  susceptible: { color: '#858c99', dash: '5,3', width: 2 },
+  active: { color: SERIES[1], dash: 'none', width: 2 },
+  stopped: { color: SERIES[3], dash: '1.5,2.5', width: 2 },
 } as const;
 
 /** Returns the drawing for a table, with one panel per epidemic; null if the table has none. */

@@ -61,6 +61,41 @@ test('the headline gives both groups if the rumor often misses the hub', async (
   assert.match(captions, 'shows only the large outbreaks');
 });
 
+test('si waits for a source that is paused, and sir lets it stop meanwhile', async () => {
+  const flags = '--beta 1 --source hub --pause name=hub@1-10 --repetitions 1';
+  const [si] = (await compare(STAR, `--protocol si ${flags}`)).records;
+  assert.equal([si.final_size, si.num_rounds], [201, 10]);
+  const [sir] = (await compare(STAR, `--protocol sir --gamma 1 ${flags}`)).records;
+  assert.equal([sir.final_size, sir.num_rounds], [1, 1]);
+});
+
+test('the final size includes the nodes that forgot the rumor', async () => {
+  const faults = { crash: { nodes: [1], at: 3, recover: 2, amnesia: true } };
+  const options = { protocol: 'cascade', beta: 1, source: 0, faults, seed: 1, repetitions: 1 };
+  const [row] = (await simulate('0 1\n1 2\n2 3\n3 4\n', options)).rows;
+  assert.equal([row.final_size, row.residue, row.reached], [5, 0, 0.8]);
+});
+
+test('the error of a mean at the round limit meets no limit', async () => {
+  const flags = '--aggregate mean --protocol push --require mean_error<=0.9';
+  assert.match(
+    (await compare('0 1\n1 2\n', flags)).stdout,
+    'With 95 % confidence, this combination meets',
+  );
+  assert.not.match(
+    (await compare('0 1\n1 2\n', `${flags} --max-rounds 1`)).stdout,
+    'With 95 % confidence, this combination meets',
+  );
+});
+
+test('a choice names the rows that lack a limited outcome', async () => {
+  const { stdout } = await compare(
+    '0 1\n1 2\n',
+    '--protocol si,push --beta 1 --require final_size>=2',
+  );
+  assert.match(stdout, 'final_size is unknown for push');
+});
+
 test('the error of a mean leaves out the nodes that are down', async () => {
   // Nodes 0 and 1 keep their sum of 1, whereas the mean of all three is 3.
   const { records, captions } = await compare(
