@@ -70,10 +70,12 @@ test('si waits for a source that is paused, and sir lets it stop meanwhile', asy
 });
 
 test('the final size includes the nodes that forgot the rumor', async () => {
-  const faults = { crash: { nodes: [1], at: 3, recover: 2, amnesia: true } };
+  // The rumor has left node 1 behind when it restarts.
+  const path = Array.from({ length: 49 }, (_, node) => `${node} ${node + 1}\n`).join('');
+  const faults = { crash: { nodes: [1], at: 4, recover: 2, amnesia: true } };
   const options = { protocol: 'cascade', beta: 1, source: 0, faults, seed: 1, repetitions: 1 };
-  const [row] = (await simulate('0 1\n1 2\n2 3\n3 4\n', options)).rows;
-  assert.equal([row.final_size, row.residue, row.reached], [5, 0, 0.8]);
+  const [row] = (await simulate(path, options)).rows;
+  assert.equal([row.final_size, row.residue, row.reached], [50, 0, 0.98]);
 });
 
 test('the error of a mean at the round limit meets no limit', async () => {
