@@ -9,7 +9,8 @@ import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.t
 
 const ALL_ROWS = [...ROWS, ...MORE_ROWS];
 const namesOf = (rows: readonly Row[]): string => rows.map(({ name }) => name).join(', ');
-const [FEWEST_NODES, MAX_NODES] = [100, 2 ** 22];
+const FEWEST_NODES = 100;
+const MAX_NODES = 2 ** 22;
 /** Duration in minutes. */
 const SOAK = 30;
 
@@ -49,7 +50,8 @@ One of the other measurements:
   --soak [minutes] [--share <cores>]  over TCP for ${SOAK} minutes, or as given`;
 
 try {
-  const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const;
+  const flag = { type: 'boolean' } as const;
+  const text = { type: 'string' } as const;
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {

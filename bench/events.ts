@@ -87,7 +87,8 @@ async function besideC(
     delays,
     sourcesOf(graph),
   ]);
-  const [ours, c]: number[][] = [[], []];
+  const ours: number[] = [];
+  const c: number[] = [];
   const end = performance.now() + 1000 * budget;
   while (ours.length === 0 || performance.now() < end) {
     // Lets Ctrl-C end the process.
@@ -123,7 +124,8 @@ async function besideC(
 async function growWith(graph: Graph, items: number): Promise<void> {
   const before = await collectGarbage();
   const run = createTimedRun(floodOn(graph, items), REPETITION);
-  let [long, short] = [0, 0];
+  let long = 0;
+  let short = 0;
   for (let tenth = 0; tenth < 10; tenth++) {
     const { seconds, events } = timed(floodOn(graph, items / 10));
     const start = processorSeconds();

@@ -58,11 +58,9 @@ if (isProbe) {
     await probe(name as Program, Number(values.probe));
   }
 } else {
-  const [host, plain, joined] = [
-    await search('host'),
-    await search('plain'),
-    await search('joined'),
-  ];
+  const host = await search('host');
+  const plain = await search('plain');
+  const joined = await search('joined');
   console.log();
   row('program', 'sustained/s', 'host / program');
   for (const [name, rate] of Object.entries({ host, plain, joined })) {
@@ -76,7 +74,9 @@ if (isProbe) {
 
 /** Returns the most messages a second that were received at a rate that held; 0 if none did. */
 async function search(name: Program): Promise<number> {
-  let [low, high, most] = [MIN_RATE, PROGRAMS[name].mostRate, 0];
+  let low = MIN_RATE;
+  let high = PROGRAMS[name].mostRate;
+  let most = 0;
   while (high / low > PRECISION) {
     const rate = Math.round(Math.sqrt(low * high));
     let received = 0;

@@ -22,8 +22,10 @@ const MAX_GROWTH = 1.2;
 const CLUSTER_NODES = 25;
 const PAIRS = 3;
 const STARTS = 300;
-/** The number of items, over all nodes, before the measurement, while V8 optimizes the module, and during it. */
-const [WARM_UP_ITEMS, ITEMS] = [2500, 7500];
+/** The number of items, over all nodes, before the measurement, while V8 optimizes the module. */
+const WARM_UP_ITEMS = 2500;
+/** The number of items during the measurement. */
+const ITEMS = 7500;
 const NEIGHBORS = ['n1', 'n2', 'n3', 'n4'];
 
 /** A line for the node, and the number of lines that the node writes in response. */
@@ -47,7 +49,8 @@ function createItems(first: number, count: number): Input[] {
 
 /** The input of each node: first in the warm-up, then in the measurement. */
 function createInputs(nodes: number): Input[][] {
-  const [warmUp, measured] = [WARM_UP_ITEMS / nodes, ITEMS / nodes];
+  const warmUp = WARM_UP_ITEMS / nodes;
+  const measured = ITEMS / nodes;
   return [
     [
       input('c1', { type: 'init', node_id: 'n0', node_ids: ['n0', ...NEIGHBORS] }, 1),

@@ -30,7 +30,8 @@ export const MORE_PROTOCOL_ROWS: Readonly<Record<string, string>> = {
 /** A command that does almost nothing but start. */
 const START_UP = '--nodes 4 --peers 2 --items 1 --protocol flood';
 /** A row is repeated until it has reached both limits, because the times of short commands vary the most. */
-const [MIN_PAIRS, MIN_SECONDS] = [3, 10];
+const MIN_PAIRS = 3;
+const MIN_SECONDS = 10;
 /** A ratio to another checkout has to show differences of a few percent. */
 const MIN_SECONDS_BESIDE = 90;
 

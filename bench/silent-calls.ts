@@ -41,7 +41,8 @@ async function besiege(name: string, { args, path }: { args: string[]; path: str
     while (!(await waitFor(port).catch(() => null))) await sleep(100);
     const strangers = new Worker(new URL(import.meta.url), { workerData: { port, path } });
     const end = performance.now() + SIEGE;
-    let [longest, memory] = [0, 0];
+    let longest = 0;
+    let memory = 0;
     while (performance.now() < end) {
       longest = Math.max(longest, await waitFor(port));
       memory = Math.max(memory, figuresOf(child.pid!).memory);

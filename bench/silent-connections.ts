@@ -77,7 +77,9 @@ async function besiege(hosts: MeasuredHosts, game: Running): Promise<Taken> {
   const addresses = [client.address, peerAddress];
   const before = await inspect(hosts);
   const callers = startCallers(perPort, addresses);
-  let [rounds, slowest, most] = [0, 0, 0];
+  let rounds = 0;
+  let slowest = 0;
+  let most = 0;
   while (callers.said() === null) {
     const begin = performance.now();
     await game.run();

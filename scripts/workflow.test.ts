@@ -56,7 +56,8 @@ function stepsOf(suites: string) {
 
 /** Provides the needs of the suites after these steps. Returns what they printed if one fails or is skipped, or else null. */
 function findMissing(suites: string, steps): string | null {
-  const [home, bin] = [temporaryFolder(), temporaryFolder()];
+  const home = temporaryFolder();
+  const bin = temporaryFolder();
   const added = steps.flatMap(({ uses = '' }) => OF_ACTION[uses.split('@')[0]] ?? []);
   for (const name of ['id', ...ON_RUNNER, ...added])
     writeFileSync(join(bin, name), STAND_IN, { mode: 0o755 });

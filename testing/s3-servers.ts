@@ -27,8 +27,10 @@ export const S3_SERVERS: Readonly<Record<string, () => Promise<StartedServer>>> 
 /** Starts the `garage` on the PATH as one node in the region "garage". It also serves BUCKET.localhost. */
 async function startGarage(): Promise<StartedServer> {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-garage-'));
-  const [port, rpcPort] = [await freePort(), await freePort()];
-  const [user, password] = [`GK${'1'.repeat(24)}`, '2'.repeat(64)];
+  const port = await freePort();
+  const rpcPort = await freePort();
+  const user = `GK${'1'.repeat(24)}`;
+  const password = '2'.repeat(64);
   const file = join(folder, 'garage.toml');
   writeFileSync(
     file,

@@ -37,7 +37,8 @@ await once(socket, 'connect');
 
 /** The frames from `written` to `filled` wait for their write. */
 let frames = Buffer.alloc(JOINED_BYTES);
-let [written, filled] = [0, 0];
+let written = 0;
+let filled = 0;
 
 function flush(): void {
   if (written < filled) socket.write(frames.subarray(written, filled));
@@ -75,9 +76,11 @@ for (let node = 0; node < NODES; node++) setTimer(node, WAIT * Math.random());
 await sleep(WARM_UP);
 [sent, lateness] = [0, []];
 received.fill(0);
-const [begin, before] = [performance.now(), process.cpuUsage()];
+const begin = performance.now();
+const before = process.cpuUsage();
 await sleep(DURATION);
-const [passed, { user, system }] = [performance.now() - begin, process.cpuUsage(before)];
+const passed = performance.now() - begin;
+const { user, system } = process.cpuUsage(before);
 const probe: Probe = {
   // The sleep may have ended late.
   sent: (sent * DURATION) / passed,

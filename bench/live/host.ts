@@ -55,7 +55,8 @@ export async function probeHost(rate: number): Promise<Probe> {
       if (share * (WARM_UP + DURATION) < WARM_UP) return;
       samples.push({ time: performance.now(), ticks: pids.map(processorTime) });
     });
-    const [first, last] = [samples[0], samples.at(-1)!];
+    const first = samples[0];
+    const last = samples.at(-1)!;
     const [runnerLoad, load] = pids.map(
       (_, at) => (TICK * (last?.ticks[at] - first?.ticks[at])) / (last?.time - first?.time),
     );

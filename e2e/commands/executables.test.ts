@@ -59,7 +59,8 @@ onUnix('the results of a binary executable can be exported, imported and repeate
   inFolder({}, async (folder) => {
     // The shell never reads past `exit`, and a zero byte makes the file binary, like a compiled program.
     const script = writeScript(folder, 'mine', `${FLOOD_SCRIPT}\nexit\n\0`);
-    const [archive, imported] = [join(folder, 'a.tar.gz'), join(folder, 'imported')];
+    const archive = join(folder, 'a.tar.gz');
+    const imported = join(folder, 'imported');
     for (const command of [
       liveArguments(script, '--duration', '4s'),
       ['results', 'export', `${script}-results`, '--output', archive],

@@ -50,7 +50,8 @@ timedTest('hosts at given addresses give the same results as in memory, and stop
       const token = { GOSSIP_TOKEN: 'secret' };
       const hostFlags = ['--hosts', addresses.join(',')];
       for (const algorithm of ['default', 'default_complex_memory']) {
-        const [here, there] = [join(folder, `here-${algorithm}`), join(folder, algorithm)];
+        const here = join(folder, `here-${algorithm}`);
+        const there = join(folder, algorithm);
         const args = [...RUN, '--algorithm', algorithm, '--results'];
         const memory = await gossip('run', ...args, here);
         const remote = await gossipWith(token, 'runner', ...args, there, ...hostFlags);
@@ -110,7 +111,8 @@ timedTest('names hosts that cannot be used', () =>
 timedTest('nodes with the published protocol and a SEED give the same results as in memory', () =>
   inFolder({}, async (folder) => {
     const [{ graph, adjacencyText }] = (await readResources([KARATE])).graphs;
-    const [here, there] = [join(folder, 'here'), join(folder, 'there')];
+    const here = join(folder, 'here');
+    const there = join(folder, 'there');
     const memory = await gossip('run', ...RUN, '--results', here);
     assert.is(memory.code, 0, memory.stderr);
     const shared = { ALGORITHM: 'default', REPETITIONS: '4', SEED: '3' };

@@ -37,7 +37,8 @@ async function tryReset(headers) {
 }
 
 async function checkGenerated(algorithm, more) {
-  const [cwd, inMemory] = [temporaryFolder(), temporaryFolder()];
+  const cwd = temporaryFolder();
+  const inMemory = temporaryFolder();
   const flags =
     `testing/configured/labels.csv --algorithm ${algorithm} ${more} --repetitions 5 --seed 1`.split(
       ' ',

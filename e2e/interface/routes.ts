@@ -25,7 +25,8 @@ const SILENCE = '5S';
 
 /** Starts each server of the program on a free port, and lists the procedures and paths that it answers. */
 export async function listRoutes(): Promise<string[]> {
-  const [methods, paths] = [await findMethods(), findPaths()];
+  const methods = await findMethods();
+  const paths = findPaths();
   const routes: string[] = [];
   const ask = async (server: string, port: number, calls: readonly DescMethod[]) => {
     routes.push(...(await listServer(server, port, paths, calls)));

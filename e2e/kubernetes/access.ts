@@ -97,7 +97,8 @@ await check('a pod that is not restricted is rejected', async () => {
 await check(
   'pods of every kind are admitted, have listed images, and both examples are complete',
   async () => {
-    const [seen, images] = [new Set<string>(), new Set<string>()];
+    const seen = new Set<string>();
+    const images = new Set<string>();
     const inspect = () => {
       for (const { component, image } of pods()) {
         seen.add(component);

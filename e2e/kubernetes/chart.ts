@@ -20,8 +20,10 @@ const SECONDS = 300;
 const RELEASE = ['gossip', '--namespace', NAMESPACE, '--wait', '--timeout', `${SECONDS}s`];
 const STORAGE = 'storage.endpoint=minio:9000,storage.user=gossip,storage.password=only-to-try';
 const READER = ['--set', 'clusterReader.enabled=true'];
-/** A labeled namespace with the objects of deploy/namespace, and one that only has the label. */
-const [LABELED, BARE] = ['simulations', 'bare'];
+/** A labeled namespace with the objects of deploy/namespace. */
+const LABELED = 'simulations';
+/** A namespace that only has the label. */
+const BARE = 'bare';
 const LABEL = 'gossip.io/simulations';
 const INSTALLED = [
   'deployments',

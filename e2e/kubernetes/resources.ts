@@ -76,10 +76,12 @@ function published(): void {
 function takes(what: string, resource: Resource): void {
   const wrong: string[] = [];
   const apply = ['apply', '--validate=strict', '--server-side', '-f', '-', '-o', 'json'];
-  const [first, again] = [attempt(apply, resource), attempt(apply, resource)];
+  const first = attempt(apply, resource);
+  const again = attempt(apply, resource);
   if (first.failed || again.failed) wrong.push(first.said, again.said);
   else {
-    const [kept, later] = [JSON.parse(first.said), JSON.parse(again.said)];
+    const kept = JSON.parse(first.said);
+    const later = JSON.parse(again.said);
     if (sorted(kept.spec) !== sorted(resource.spec)) wrong.push(`kept: ${sorted(kept.spec)}`);
     if (kept.metadata.generation !== later.metadata.generation) wrong.push('it changed');
     if (!schemaOf(resource).safeParse(kept).success)

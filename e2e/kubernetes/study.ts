@@ -27,11 +27,9 @@ process.exitCode = exitCode();
 
 async function sameAsInMemory(): Promise<string[]> {
   const on = ['--on', 'kubernetes', '--namespace', NAMESPACE, '--deployment', 'memory'];
-  const [there, again, here] = [
-    await study('there', ...on),
-    await study('again', ...on),
-    await study('here'),
-  ];
+  const there = await study('there', ...on);
+  const again = await study('again', ...on);
+  const here = await study('here');
   const wrong: string[] = [];
   if (there !== here) wrong.push('the output in memory differs', there, here);
   if (again !== there) wrong.push('repeating the command gives different output', again);

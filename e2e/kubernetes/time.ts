@@ -135,7 +135,8 @@ async function resource(): Promise<string[]> {
   const last = await ended('regions', PATIENCE);
   const wrong = notComplete(last);
   if (wrong.length === 0) {
-    const [there, here] = [await objectsInCluster(last), await objectsInMemory([simulation], 3)];
+    const there = await objectsInCluster(last);
+    const here = await objectsInMemory([simulation], 3);
     wrong.push(...differences(there, here).map((key) => `differs: ${key}`));
   }
   await remove('regions');

@@ -13,10 +13,12 @@ import { measure } from './measure.ts';
 import { compare } from './prediction.ts';
 
 /** One way, in milliseconds. What is measured has the time of the delay line and of the hosts on top. */
-const [DELAY, MAX_DELAY] = [20, 22];
+const DELAY = 20;
+const MAX_DELAY = 22;
 const BOUNDS = { mean_ms: 0.15, bytes_per_item: 0.15, bytes_per_s: 0.15 };
 /** With few nodes on a host and few peers, an item crosses several links. */
-const [HOSTS, NODES] = [8, 32];
+const HOSTS = 8;
+const NODES = 32;
 const FLOOD = { protocol: 'flood', peers: 4, items: 10, 'item-interval': '300ms', duration: '4s' };
 
 const { machines, hosts } = await startDelayedHosts(import.meta.filename, HOSTS, DELAY);
@@ -62,7 +64,9 @@ async function runLive(flags: { protocol: string; [flag: string]: unknown }): Pr
 /** Prints times in milliseconds. Returns a problem if one is below the delay of a link, or their median far above. */
 function areDelays(what: string, times: number[]): string[] {
   if (times.length === 0) return [`${what}: there is none`];
-  const [least, middle, most] = [Math.min(...times), median(times), Math.max(...times)];
+  const least = Math.min(...times);
+  const middle = median(times);
+  const most = Math.max(...times);
   const range = times.length > 1 ? ` (${least.toFixed(2)} to ${most.toFixed(2)})` : '';
   console.log(`  ${what}: ${middle.toFixed(2)} ms${range}`);
   return least >= DELAY && middle <= MAX_DELAY ? [] : [`${what}: not ${DELAY} to ${MAX_DELAY} ms`];

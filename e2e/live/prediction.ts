@@ -20,7 +20,8 @@ export function compare(measurement: Measurement, bounds: Bounds): string[] {
         live.reduce((sum, one) => sum + one.runs * (one.outcomes[name]?.[side] ?? Number.NaN), 0) /
         runs,
     );
-    const [share, allowed] = [measured / predicted - 1, `${100 * bound} %`];
+    const share = measured / predicted - 1;
+    const allowed = `${100 * bound} %`;
     row(name, measured, predicted, percent(share), allowed);
     if (Math.abs(share) <= bound) continue;
     wrong.push(`${name}: the difference is ${percent(share)}, not within ${allowed}`);

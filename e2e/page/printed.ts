@@ -38,10 +38,8 @@ export async function unprinted(
       .locator('tbody tr')
       .all();
     for (const [at, line] of lines.entries()) {
-      const [{ name: outcome }, side] = [
-        outcomes[at % outcomes.length],
-        Math.floor(at / outcomes.length),
-      ];
+      const { name: outcome } = outcomes[at % outcomes.length];
+      const side = Math.floor(at / outcomes.length);
       const shown = (await line.locator('.number').allInnerTexts()).join('\n');
       const { [OUTCOME[outcome].heading]: printed = '', delivered = '100 %' } = rows[side] ?? {};
       // The terminal leaves out narrow intervals.

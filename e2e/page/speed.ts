@@ -250,7 +250,8 @@ async function firstPicture(page: Page): Promise<number> {
 /** Drags and zooms the picture. */
 async function moveAbout(page: Page): Promise<void> {
   const { x, y, width, height } = (await page.locator('.graph-canvas').boundingBox())!;
-  const [left, top] = [x + width / 2, y + height / 2];
+  const left = x + width / 2;
+  const top = y + height / 2;
   await page.mouse.move(left, top);
   await page.mouse.down();
   for (let step = 1; step <= 100; step++) {

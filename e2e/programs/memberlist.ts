@@ -170,7 +170,8 @@ function readEstimate(
 function agree(real: Estimate, model: Estimate): boolean {
   if (real.mean === null || model.mean === null) return false;
   if (Math.abs(model.mean - real.mean) <= TOLERANCE * real.mean) return true;
-  const [first, second] = [real.interval, model.interval];
+  const first = real.interval;
+  const second = model.interval;
   return first !== null && second !== null && first.low <= second.high && second.low <= first.high;
 }
 

@@ -109,7 +109,8 @@ async function rateOf(host: ReturnType<typeof createHost>, run: number): Promise
 
 /** Returns the slope of the line that fits best. */
 export function slope(x: readonly number[], y: readonly number[]): number {
-  const [meanX, meanY] = [mean(x), mean(y)];
+  const meanX = mean(x);
+  const meanY = mean(y);
   const covariance = x.reduce((sum, value, i) => sum + (value - meanX) * (y[i] - meanY), 0);
   return covariance / x.reduce((sum, value) => sum + (value - meanX) ** 2, 0);
 }

@@ -130,7 +130,8 @@ export function iroh(judge: Judge): string {
     ] as const
   ).flatMap(([senders, source, mostRedundancy, mostHops]) => {
     const ours = simulate({ ...small, protocol: 'plumtree+hyparview', source });
-    const [delivered, hops] = [ours('delivered'), ours('max_hops')];
+    const delivered = ours('delivered');
+    const hops = ours('max_hops');
     const redundancy = (ours('duplicates') * 100) / 99;
     return [
       judge(`${senders}: delivered`, 'all', `${shown(100 * delivered)} %`, delivered === 1),

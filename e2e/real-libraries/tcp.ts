@@ -36,7 +36,8 @@ const TOLERANCE = {
 
 /** Returns the mean time of a measured case, in milliseconds. */
 function simulate(row: Row, streams: string): number {
-  const [receivers, loss] = [Number(row.receivers), Number(row.loss)];
+  const receivers = Number(row.receivers);
+  const loss = Number(row.loss);
   const leaves = Uint32Array.from({ length: receivers }, (_, leaf) => leaf + 1);
   const times: number[] = [];
   // The sender of the measurement knew at once when all had a message, so the nodes share this list.

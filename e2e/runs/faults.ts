@@ -61,7 +61,8 @@ async function simulate(
     ...more,
   );
   const child = spawn('sh', ['-c', `${limit}; exec "$0" "$@"`, program, ...args]);
-  let [rows, said] = ['', ''];
+  let rows = '';
+  let said = '';
   child.stdout.on('data', (text) => {
     rows += text;
   });

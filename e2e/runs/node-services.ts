@@ -202,7 +202,8 @@ await check(
       '1',
     ];
     const kept = await keep(...simulation.slice(0, -2), '--results', temporaryFolder());
-    const [results, inMemory] = [temporaryFolder(), temporaryFolder()];
+    const results = temporaryFolder();
+    const inMemory = temporaryFolder();
     const where = ['--deployment', 'node-services', '--hosts', kept.addresses.join()];
     const countFiles = () => readdirSync(results, { recursive: true }).length;
     try {

@@ -38,7 +38,8 @@ test('worker threads do not change the results', () =>
       assert.is(code, 0, stderr);
       return { stdout, files: timeless(filesBelow(results)) };
     };
-    const [alone, threads] = [await simulate('1'), await simulate('2')];
+    const alone = await simulate('1');
+    const threads = await simulate('2');
     assert.ok(Object.keys(alone.files).length > 17);
     assert.equal(threads, alone);
   }));

@@ -64,7 +64,8 @@ const cut = (rounds: Float64Array, study: number) =>
 
 const covered = { mean: 0, paired: 0, separate: 0 };
 for (let study = 0; study < STUDIES; study++) {
-  const [above, below] = [cut(slow, study), cut(fast, study)];
+  const above = cut(slow, study);
+  const below = cut(fast, study);
   const elsewhere = cut(fast, (study + 1) % STUDIES);
   if (holds(meanInterval(above), mean(slow))) covered.mean++;
   if (holds(ratioInterval(pairedMeans(above, below), 0.05), truth)) covered.paired++;

@@ -57,7 +57,8 @@ function measure(population: Sample, outcome: string): [number, number][] {
   const limit = statistic.lessIsBetter ? `<${truth}` : `>=${Math.min(truth + 1e-6, 1 - 1e-9)}`;
   const requirement = parseRequirement(`${outcome}${limit}`, [population]);
   return RUNS.map((count) => {
-    let [covered, refused] = [0, 0];
+    let covered = 0;
+    let refused = 0;
     for (let trial = 0; trial < TRIALS; trial++) {
       const samples = [resample(population, count, draw)];
       const { low, high } = pooledInterval(samples, statistic, 0.95);

@@ -82,7 +82,8 @@ function withShare(share: number): Sample {
 }
 
 function checkInterval(what: string, pool: Sample, name: string, counts: number[]): void {
-  const [statistic, truth] = [parseStatistic(name), truthOf(pool, name)];
+  const statistic = parseStatistic(name);
+  const truth = truthOf(pool, name);
   check(what, counts, (runs) => {
     const { interval } = estimate([drawn(pool, runs)], statistic);
     return interval !== null && interval.low <= truth && truth <= interval.high;

@@ -162,7 +162,8 @@ function gossip(args: readonly string[], environment: Readonly<Record<string, st
     env: { ...process.env, ...minio.environment, ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  let [stdout, stderr] = ['', ''];
+  let stdout = '';
+  let stderr = '';
   child.stdout.on('data', (data) => {
     stdout += data;
   });

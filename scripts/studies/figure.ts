@@ -49,7 +49,8 @@ export function studyFigure(comparison: Comparison): string {
           }));
   const svg = document.createElementNS(SVG, 'svg') as unknown as SVGSVGElement;
   const ground = add('rect', { rx: 8, fill: PAPER.ground });
-  let [width, top] = [0, MARGIN];
+  let width = 0;
+  let top = MARGIN;
   for (const { title, drawn } of figures) {
     if (title !== '') {
       const font = { 'font-family': 'Inter, system-ui, sans-serif', 'font-size': 13 };

@@ -50,7 +50,10 @@ async function fastDetection(own: Answered, ask: Ask): Promise<string[]> {
     candidates.find(
       ({ levels }) => levels.probe_interval_ms === interval && levels.suspicion_mult === mult,
     )!;
-  const [hasty, fast, patient, usual] = [at(500, 1), at(500, 2), at(500, 3), at(1000, 4)];
+  const hasty = at(500, 1);
+  const fast = at(500, 2);
+  const patient = at(500, 3);
+  const usual = at(1000, 4);
   assert(fast.isChosen && fast.cost.value! < 3000, 'the chosen setting takes under 3 s');
   assert(hasty.verdict === 'fails' && patient.verdict !== 'meets' && usual.verdict === 'meets');
   const deaths = ({ checks: [{ events, nodeHours }] }: Candidate) =>
@@ -67,7 +70,8 @@ async function fastDetection(own: Answered, ask: Ask): Promise<string[]> {
 }
 
 async function flapping(own: Answered, ask: Ask): Promise<string[]> {
-  const [healthy, detection] = [await ask('healthy_deaths'), await ask('first_dead_ms')];
+  const healthy = await ask('healthy_deaths');
+  const detection = await ask('first_dead_ms');
   const among = await ask('deaths_among_healthy');
   const at = (of: Answered, preset: string, seconds: number, lifeguard = 'true') =>
     pointAt(of, { preset, lifeguard, slow_delay_ms: 1000 * seconds });
@@ -142,7 +146,8 @@ async function retransmits(own: Answered): Promise<string[]> {
 }
 
 async function zones(own: Answered, ask: Ask): Promise<string[]> {
-  const [total, delivered] = [await ask('bytes_per_s'), await ask('delivered')];
+  const total = await ask('bytes_per_s');
+  const delivered = await ask('delivered');
   const at = (of: Answered, nodes: number, mult = 4) =>
     pointAt(of, { nodes, retransmit_mult: mult });
   const shareAt = (nodes: number, mult: number) =>

@@ -48,8 +48,10 @@ async function writeStudy(name: string): Promise<void> {
     ...testClaims(published[name] ?? [], comparison),
   ];
   const text = await readFile(page, 'utf8');
-  const [open, close] = [`<!-- ${name} -->`, `<!-- /${name} -->`];
-  const [from, to] = [text.indexOf(open), text.indexOf(close)];
+  const open = `<!-- ${name} -->`;
+  const close = `<!-- /${name} -->`;
+  const from = text.indexOf(open);
+  const to = text.indexOf(close);
   assert(from >= 0 && to > from, `${page} lacks ${open} and ${close}`);
   await keep(name, page, [text.slice(0, from) + open, ...blocks, text.slice(to)].join('\n\n'));
   await keep(name, figure, studyFigure(comparison));

@@ -206,7 +206,8 @@ test('the interfaces keep their defaults for repetitions and the seed', async ()
   for (const name of ['flags', 'study', 'simulate', 'compare', 'server', 'resource']) {
     const repetitions = name === 'resource' ? 1 : 30;
     assert.equal(await idsOf(name, { seed: 1 }), await idsOf('flags', { seed: 1, repetitions }));
-    const [first, second] = [await idsOf(name, {}), await idsOf(name, {})];
+    const first = await idsOf(name, {});
+    const second = await idsOf(name, {});
     assert.is(
       `${first}` === `${second}`,
       name === 'study',

@@ -67,7 +67,8 @@ test('hashes everything in a source that results depend on, but not its file', (
 });
 
 test('ignores an adjacency list in the canonical form', () => {
-  const [graph, own] = [graphOf(['0', '2'], ['2', '7']), '0 2,2 7,7'];
+  const graph = graphOf(['0', '2'], ['2', '7']);
+  const own = '0 2,2 7,7';
   const hashOf = (adjacencyText: string | null) =>
     sourceHash({
       name: 'g',

@@ -54,7 +54,8 @@ test('a part has the numbers that its edges have in the whole graph', () => {
 });
 
 test('only used numbers enter the hash and the resource, which gives the same hash again', () => {
-  const [one, other] = [sourceOf('c b 1e-7', 'b a -2', 'a c'), sourceOf('c b 5', 'b a -2', 'a c')];
+  const one = sourceOf('c b 1e-7', 'b a -2', 'a c');
+  const other = sourceOf('c b 5', 'b a -2', 'a c');
   assert.is(sourceHash(one), sourceHash(sourceOf('c b', 'b a', 'a c')));
   assert.not('edgeAttributes' in toGraphResource(one).spec);
   const used = useAttributes(one, WEIGHT);

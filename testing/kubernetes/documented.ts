@@ -9,7 +9,8 @@ import { linkCommand } from '../linked-command.ts';
  */
 export function documented(file: string, heading: string): string {
   const commands: string[] = [];
-  let [inside, fence] = [false, ''];
+  let inside = false;
+  let fence = '';
   for (const line of readFileSync(file, 'utf8').split('\n')) {
     const [, language] = /^```(.*)$/.exec(line) ?? [];
     if (language !== undefined) fence = fence === '' ? language || 'text' : '';

@@ -70,7 +70,8 @@ export async function runOn(what: RunnerToStart): Promise<Simulated> {
   const ended = once(runner, 'exit').then(([code]) => {
     left = code ?? -1;
   });
-  let [ready, firstRun] = [Number.NaN, Number.NaN];
+  let ready = Number.NaN;
+  let firstRun = Number.NaN;
   let most: Figures = { memory: 0, own: 0, descriptors: 0, sockets: 0 };
   let host = most;
   while (left === null) {

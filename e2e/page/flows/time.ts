@@ -72,7 +72,8 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     ),
     results,
   );
-  const [row, other] = [await rowOf(results, 'gossipsub'), await rowOf(results, 'plumtree')];
+  const row = await rowOf(results, 'gossipsub');
+  const other = await rowOf(results, 'plumtree');
   return served(stage, results, async (tab) => {
     const { page } = tab;
     const link = page.getByRole('link', { name: `${NODES}-nodes-gossipsub`, exact: true });

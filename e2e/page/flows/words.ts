@@ -94,7 +94,8 @@ function measure(): string[] {
   const read = number(first) + perPixel * (middle('.ranking circle') - middle(first));
   const isRight = Math.abs(read - number('.ranking .number b')) < 2 * perPixel;
   document.querySelector('.stored')!.scrollIntoView();
-  const [list, chosen] = [box('.stored'), box('.chosen')];
+  const list = box('.stored');
+  const chosen = box('.chosen');
   return [
     ...(isRight ? [] : [`the first dot of the ranking is at ${read}`]),
     ...(chosen.left >= list.right || chosen.top >= list.bottom

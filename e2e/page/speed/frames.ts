@@ -13,10 +13,12 @@ export function scrub(page: Page, duration: number): Promise<Frames> {
   return page.evaluate((duration) => {
     const slider = document.querySelector<HTMLInputElement>('.timeline [type=range]')!;
     const shown = () => document.querySelector('.moment b')!.textContent!;
-    let [round, way] = [slider.valueAsNumber, 1];
+    let round = slider.valueAsNumber;
+    let way = 1;
     return new Promise<number[]>((resolve, reject) => {
       const frames: number[] = [];
-      let [first, last] = [0, 0];
+      let first = 0;
+      let last = 0;
       requestAnimationFrame(function next(now) {
         if (last === 0) first = now;
         else frames.push(now - last);

@@ -7,7 +7,8 @@ import { gossip } from '../stage.ts';
 import { openTab } from '../tab.ts';
 import { timeTasks } from './script.ts';
 
-const [FRAMES, MIN_FLYING] = [100, 5000];
+const FRAMES = 100;
+const MIN_FLYING = 5000;
 
 /** Plays a protocol on 1,000 nodes, and describes its frames with just over 5,000 messages in flight, and with more. */
 export async function timeFrames(

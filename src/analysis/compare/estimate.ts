@@ -153,7 +153,8 @@ function summarizeValues(values: number[], statistic: Statistic, level: number):
   if (allEqual || interval === null || !Number.isFinite(interval.high - interval.low))
     return { value, interval: null, runs, isAlike: allEqual };
   const { min, max } = outcomeBounds(statistic);
-  const [low, high] = [Math.max(min, interval.low), Math.min(max, interval.high)];
+  const low = Math.max(min, interval.low);
+  const high = Math.min(max, interval.high);
   return { value, interval: { low, high }, runs, isAlike: allEqual };
 }
 
@@ -217,7 +218,8 @@ export function detectedIn(experiments: readonly Experiment[]): number {
  * @param absent the value to use for a run without the outcome (default: skip the run)
  */
 function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent?: number): number {
-  let [sum, count] = [0, 0];
+  let sum = 0;
+  let count = 0;
   for (const { runs } of experiments.filter((experiment) => hasOutcome(experiment, name))) {
     for (const run of runs) {
       const share = run[name] ?? absent;

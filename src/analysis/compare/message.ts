@@ -273,7 +273,8 @@ function explainMissingSpeedUp(
 
 /** Describes how the conditions of a sample differ from those of the baseline. */
 function differenceText(baseline: Sample, sample: Sample): string {
-  const [base, other] = [baseline.conditions, sample.conditions];
+  const base = baseline.conditions;
+  const other = sample.conditions;
   const unknown = [baseline, sample].find(({ conditions }) => conditions.sha256 === null);
   if (base.sha256 !== other.sha256 && base.graph !== other.graph) {
     return `its graph is ${other.graph}, but the baseline's is ${base.graph}`;

@@ -161,7 +161,8 @@ export function pooledInterval(
   statistic: Pooled,
   level: number,
 ): Interval {
-  const [runs, jump] = [readDeliveries(experiments, statistic), outlierShare(experiments)];
+  const runs = readDeliveries(experiments, statistic);
+  const jump = outlierShare(experiments);
   const { probability } = statistic;
   if (probability !== null)
     return delayQuantileInterval(

@@ -46,7 +46,8 @@ export function findUnmet(
   when: RunConditions = {},
 ): string | undefined {
   return Object.keys(when).find((name) => {
-    const [wanted, value] = [when[name], readNumber(row, name)];
+    const wanted = when[name];
+    const value = readNumber(row, name);
     return !(typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below);
   });
 }

@@ -58,7 +58,8 @@ function meansIn(
   other: readonly Sample[],
   statistic: Statistic,
 ): TwoMeans | null {
-  const [numerator, denominator] = [valuesIn(first, statistic), valuesIn(other, statistic)];
+  const numerator = valuesIn(first, statistic);
+  const denominator = valuesIn(other, statistic);
   if (
     !isTestedByMeans(statistic) ||
     Math.min(numerator.length, denominator.length) < MIN_VALUES_FOR_INTERVAL

@@ -24,7 +24,8 @@ test('only random starts are drawn again, and only with redraw: run', () => {
     [{ kind: 'source', source: { node: 2 } }, FROM_NODE, FROM_NODE],
   ];
   for (const [start, graph, run] of cases) {
-    const [once, again] = [describeStart(start, 'graph'), describeStart(start, 'run')];
+    const once = describeStart(start, 'graph');
+    const again = describeStart(start, 'run');
     assert.equal([once.furtherRuns, again.furtherRuns], [graph, run]);
     assert.is(once.start, start.kind);
     // `start` differs whenever the intervals apply to different further runs.

@@ -166,7 +166,8 @@ const ROUND_SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
       unit: 'messages per node',
       definition: `${MESSAGES.definition}, per node`,
       read(run, experiment) {
-        const [messages, { nodes }] = [MESSAGES.read(run, experiment), experiment.conditions];
+        const messages = MESSAGES.read(run, experiment);
+        const { nodes } = experiment.conditions;
         return typeof messages === 'number' && nodes !== null ? messages / nodes : undefined;
       },
     },

@@ -182,7 +182,8 @@ function summarizeOutcomes(
     ({ name, summary }) => summary?.isImplied || runs.every((run) => run[name] !== undefined),
   );
   const estimates: Record<string, Estimate> = {};
-  const [roundMeans, outcomes]: Means[] = [{}, {}];
+  const roundMeans: Means = {};
+  const outcomes: Means = {};
   for (const outcome of available) {
     const statistic = defaultStatistic(outcome);
     estimates[statistic.name] = estimate(experiments, statistic);

@@ -31,7 +31,8 @@ export function describeContent(kind: string, message: unknown, item?: number): 
 /** Keeps the beginning of a long text, and what surrounds a position. */
 function shorten(text: string, position: number): string {
   if (text.length <= MAX_CONTENT_LENGTH) return text;
-  const [from, until] = [position - CONTEXT_LENGTH, position + CONTEXT_LENGTH];
+  const from = position - CONTEXT_LENGTH;
+  const until = position + CONTEXT_LENGTH;
   if (until <= MAX_CONTENT_LENGTH) return `${text.slice(0, MAX_CONTENT_LENGTH)}…`;
   const beginning = text.slice(0, MAX_CONTENT_LENGTH - 2 * CONTEXT_LENGTH);
   return `${beginning}…${text.slice(from, until)}${until < text.length ? '…' : ''}`;

@@ -141,7 +141,8 @@ function drawArrow(
   { steps, x, y }: Layout,
 ): string[] {
   if (arrives === null) {
-    const [tip, level] = [x(to) + 22 * Math.sign(x(from) - x(to)), top + ROW / 3];
+    const tip = x(to) + 22 * Math.sign(x(from) - x(to));
+    const level = top + ROW / 3;
     const stroke = COLORS.problem;
     return [
       element('path', {

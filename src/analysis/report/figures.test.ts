@@ -58,7 +58,8 @@ test('by graph measure, each protocol and fan-out has its own rounds', () => {
 });
 
 test('curves are found under the name that the graph has in their own simulation', () => {
-  const [one, other] = [sample({}, 5), sample({ protocol: 'push' }, 9)];
+  const one = sample({}, 5);
+  const other = sample({ protocol: 'push' }, 9);
   const renamed = { ...other, conditions: { ...other.conditions, graph: 'copy' } };
   const spreads = [one, renamed].map(({ folder, conditions: { graph } }) => ({
     folder,

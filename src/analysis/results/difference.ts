@@ -109,7 +109,8 @@ type Found = Omit<Difference, 'key'>;
 function diffRounds(stored: Rounds | null, repeated: Rounds | null): Found | null {
   if (stored === null || repeated === null) return null;
   for (let i = 0; i < Math.max(stored.length, repeated.length); i++) {
-    const [before, after] = [stored[i], repeated[i]];
+    const before = stored[i];
+    const after = repeated[i];
     if (before === undefined || after === undefined || before.round !== after.round) {
       const shown = (round: Rounds[0] | undefined) =>
         round === undefined ? 'nothing' : `round ${round.round}`;
@@ -123,12 +124,11 @@ function diffRounds(stored: Rounds | null, repeated: Rounds | null): Found | nul
 
 function diffFields(what: string, stored: object | null, repeated: object | null): Found | null {
   if (stored === null || repeated === null) return null;
-  const [before, after] = [new Map(Object.entries(stored)), new Map(Object.entries(repeated))];
+  const before = new Map(Object.entries(stored));
+  const after = new Map(Object.entries(repeated));
   for (const name of new Set([...after.keys(), ...before.keys()])) {
-    const [storedValue, repeatedValue] = [
-      JSON.stringify(before.get(name)),
-      JSON.stringify(after.get(name)),
-    ];
+    const storedValue = JSON.stringify(before.get(name));
+    const repeatedValue = JSON.stringify(after.get(name));
     if (storedValue === repeatedValue) continue;
     const shown = /^[\w.-]+$/.test(name) ? name : JSON.stringify(name);
     return {

@@ -75,7 +75,8 @@ async function run(args: readonly string[], atTerminal: boolean): Promise<Said> 
   process.stderr.write = keep('stderr', '');
   try {
     const code = await main(args);
-    const [stdout, stderr] = [said.stdout.join(''), said.stderr.join('')];
+    const stdout = said.stdout.join('');
+    const stderr = said.stderr.join('');
     if (/\[object Object]|"parts": ?\[/.test(stdout + stderr))
       throw new Error(`a message was printed without being rendered: ${stdout}${stderr}`);
     return { code, stdout, stderr };

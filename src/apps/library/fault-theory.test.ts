@@ -101,7 +101,9 @@ for (const loss of [0.1, 0.5]) {
  * node that is down is lost, so that round i multiplies it by (1/e)^((1 - f)^i).
  */
 test('K_n, averaging with crashes: the error of the survivors is that of the theory', async () => {
-  const [nodes, rounds, share] = [300, 5, 0.1];
+  const nodes = 300;
+  const rounds = 5;
+  const share = 0.1;
   const { rows } = await simulate(completeGraph(nodes), {
     aggregate: 'mean',
     schedule: 'random',
@@ -112,7 +114,9 @@ test('K_n, averaging with crashes: the error of the survivors is that of the the
     repetitions: IS_LONG ? 10_000 : 800,
   });
   const start = (101 ** 2 - 1) / 12;
-  let [expected, spread, left] = [0, start, 1];
+  let expected = 0;
+  let spread = start;
+  let left = 1;
   for (let round = 1; round <= rounds; round++) {
     left *= 1 - share;
     expected += (share * spread) / (nodes * left);

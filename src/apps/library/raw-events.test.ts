@@ -130,7 +130,8 @@ function measureHoldings(events, { nodes, duration, fault }, { keepsItems, membe
   const supersedes = membership?.supersedes;
   const hasLapsed = ({ node, at }) => supersedes && node === fault.node && at < fault.until;
   const heldSince = (node, publication) => {
-    const [source, item] = [publication.node, publication.args[0]];
+    const source = publication.node;
+    const item = publication.args[0];
     const since =
       node === fault.node && !keepsItems && !hasLapsed(publication) ? fault.until : -Infinity;
     const covers = (copy) =>
@@ -258,7 +259,8 @@ test('each cell of the default table follows from the raw deliveries, sends and 
       crash: { at: `${from}ms` },
       leave: { at: `${from}ms`, until: `${until}ms`, grace: `${GRACE}ms` },
     }[kind] ?? { from: `${from}ms`, until: `${until}ms` };
-    const [protocol, logs] = [withFlooding(TIMED_PROTOCOLS[name]), []];
+    const protocol = withFlooding(TIMED_PROTOCOLS[name]);
+    const logs = [];
     const { nodes, items, source, seed } = given;
     const { tables, rows: stored } = await compare({
       nodes,

@@ -30,7 +30,8 @@ const PAIRS = {
     ];
   },
   async TCP() {
-    const [a, b] = [await freePort(), await freePort()];
+    const a = await freePort();
+    const b = await freePort();
     return [
       { neighbors: [`b=127.0.0.1:${b}`], peerPort: a },
       { neighbors: [`a=localhost:${a}`], peerPort: b },

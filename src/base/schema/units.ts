@@ -46,7 +46,8 @@ export function unitsOf(dimension: Dimension): string[] {
 export function parseAmount(text: string, dimension: Dimension): number | null {
   const factors = READABLE[dimension];
   const terms = dimension === 'duration' ? text.trim().split(/(?<=[a-z])(?=\.?\d)/) : [text.trim()];
-  let [sum, previous] = [0, Infinity];
+  let sum = 0;
+  let previous = Infinity;
   for (const term of terms) {
     const [, digits, written] = /^(\d+(?:\.\d*)?|\.\d+) ?([^\d\s.]*)$/.exec(term) ?? [];
     if (digits === undefined) return null;

@@ -16,7 +16,8 @@ export function binomialTail(hits: number, trials: number, probability: number):
  */
 export function shareInterval(hits: number, trials: number, level = 0.95): Interval {
   const lowest = (count: number) => {
-    let [low, high] = [0, count / trials];
+    let low = 0;
+    let high = count / trials;
     while (high - low > 1e-13) {
       const middle = (low + high) / 2;
       if (binomialTail(count, trials, middle) < (1 - level) / 2) low = middle;

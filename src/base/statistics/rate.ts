@@ -71,7 +71,8 @@ function clusterSize(
 
 /** Finds the quantile of the gamma distribution with scale 1 by bisection. */
 function gammaQuantile(probability: number, shape: number): number {
-  let [low, high] = [0, shape + 10 * Math.sqrt(shape) + 40];
+  let low = 0;
+  let high = shape + 10 * Math.sqrt(shape) + 40;
   for (let step = 0; step < 100 && high - low > 1e-12 * high; step++) {
     const middle = (low + high) / 2;
     if (incompleteGamma(middle, shape) < probability) low = middle;

@@ -89,7 +89,8 @@ export function ratioInterval(means: TwoMeans, level: number): Interval | null {
   const ratio = means.numerator / means.denominator;
   const isOutside = (tried: number) => (ratioProbability(means, tried) ?? 0) < level;
   // The limits of the search. An interval that reaches either limit is treated as unbounded.
-  const [lowest, highest] = [ratio * 1e-9, ratio * 1e9];
+  const lowest = ratio * 1e-9;
+  const highest = ratio * 1e9;
   if (!Number.isFinite(ratio) || !isOutside(lowest) || !isOutside(highest)) return null;
   return {
     low: findBound(isOutside, lowest, ratio),
@@ -128,7 +129,8 @@ function computeMeans(
 }
 
 function covarianceOfMeans(values: ArrayLike<number>, other: ArrayLike<number>): number {
-  const [center, otherCenter] = [mean(values), mean(other)];
+  const center = mean(values);
+  const otherCenter = mean(other);
   let sum = 0;
   for (let i = 0; i < values.length; i++) sum += (values[i] - center) * (other[i] - otherCenter);
   return sum / (values.length - 1) / values.length;

@@ -86,7 +86,8 @@ export function differenceInterval(
   const error = Math.sqrt(a + b);
   if (!(error > 1e-12 * (Math.abs(mean(sample)) + Math.abs(mean(other))))) return null;
   const freedom = (a + b) ** 2 / (a ** 2 / (sample.length - 1) + b ** 2 / (other.length - 1));
-  const [center, half] = [mean(sample) - mean(other), studentQuantile(0.975, freedom) * error];
+  const center = mean(sample) - mean(other);
+  const half = studentQuantile(0.975, freedom) * error;
   return { low: center - half, high: center + half };
 }
 

@@ -182,7 +182,8 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
   yield* invalid;
   if (invalid.length > 0) return;
 
-  const [NAME, NEIGHBORS] = [nameOption('name'), nameOption('neighbors')];
+  const NAME = nameOption('name');
+  const NEIGHBORS = nameOption('neighbors');
   const names = neighbors.map((text) => parseNamedAddress(text)!.name);
   const seen = new Set<string>();
   const twice = names.find((neighbor) => seen.size === seen.add(neighbor).size);

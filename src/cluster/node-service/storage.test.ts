@@ -135,7 +135,8 @@ test('calls fail while the storage does, and reads do not write', async () => {
 });
 
 test('saves the exchanges that another transport delivers', async () => {
-  const [storage, transport] = [createStorage(), createMemoryTransport()];
+  const storage = createStorage();
+  const transport = createMemoryTransport();
   const node = await start(storage, { transport, value: 9 });
   for (const value of [8, 9, 7]) await transport.exchange('a', { name: 'b', value });
   await node.close();

@@ -184,7 +184,8 @@ async function probeAll(ask: Streams['ask'], hosts: readonly Host[]): Promise<Li
  */
 function estimateClockOffset(links: Links, host: number): number {
   if (host === 0) return 0;
-  const [there, back] = [links[0][host], links[host][0]];
+  const there = links[0][host];
+  const back = links[host][0];
   return Math.round(there.shortest <= back.shortest ? there.offset : -back.offset);
 }
 

@@ -178,7 +178,8 @@ export function createProcessExecutor(
     atOnce: settings.runsAtOnce ?? MAX_CONCURRENT_RUNS,
     execute: (setup, repetition, onRound) =>
       executeWithRetries(setup, repetition, async (given, replays) => {
-        const [run, begin] = [given as RemoteRun, performance.now()];
+        const run = given as RemoteRun;
+        const begin = performance.now();
         const outcome = await executeRun(run, setup.run, repetition, abort.signal, onRound);
         const seconds = (performance.now() - begin) / 1000;
         return {

@@ -295,7 +295,8 @@ function join(
   }
   const joined = (name: 'held' | 'missing') =>
     Float64Array.from(parts.flatMap((part) => part[name]));
-  const [held, missing] = [joined('held'), joined('missing')];
+  const held = joined('held');
+  const missing = joined('missing');
   const sum = mergeRoundActivity(
     parts.map((part) => ({ ...ZERO_COUNTS, ...part.counts, ...part })),
   );

@@ -62,7 +62,8 @@ export async function findTlsMismatch(
       msg`uses TLS: add ${FLAGS}, and set them to runner.pem, runner-key.pem and ca.pem from the folder that contains the host's certificates`,
     );
   }
-  const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
+  const from = new Date(certificate.valid_from);
+  const to = new Date(certificate.valid_to);
   if (Date.now() > to.getTime()) {
     return describe(
       `has a certificate that expired at ${to.toISOString()}: run "gossip certificates" to create new certificates, and use them for both the host and this command`,
@@ -106,7 +107,8 @@ function isVerified(cert: string, ca: string): boolean {
     (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
       (block) => new X509Certificate(block),
     );
-  const [chain, now] = [parsed(cert), Date.now()];
+  const chain = parsed(cert);
+  const now = Date.now();
   return (
     chain.every(
       ({ validFrom, validTo }) => Date.parse(validFrom) <= now && now <= Date.parse(validTo),

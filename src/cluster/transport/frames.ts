@@ -66,7 +66,8 @@ export function writeRefusal(frames: BinaryWriter, id: number, error: TransportE
 }
 
 /** The protobuf tag bytes of the `message` and `part` fields. */
-const [MESSAGE_TAG, PART_TAG] = [(6 << 3) | 2, (7 << 3) | 2];
+const MESSAGE_TAG = (6 << 3) | 2;
+const PART_TAG = (7 << 3) | 2;
 /**
  * Maximum length of one part of a message that is split over several frames, in bytes. Together with its field tag and
  * length prefix, a part of this length exactly fills a frame of the maximum size.

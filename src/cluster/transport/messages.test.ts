@@ -124,7 +124,8 @@ for (const credentials of [undefined, ours.host]) {
     const { got, address } = await receiver(create, { token, credentials });
     const sender = create({ token, credentials });
     const sent = fc.sample(messages, { seed: 1, numRuns: 100 });
-    const [size, content] = [MAX_LIVE_MESSAGE_BYTES, Buffer.of(7)];
+    const size = MAX_LIVE_MESSAGE_BYTES;
+    const content = Buffer.of(7);
     sent.splice(50, 0, { content, size, padded: Buffer.concat([content], size) });
     for (const [index, { content, size }] of sent.entries()) {
       sender.post(address, content, size, () => {});

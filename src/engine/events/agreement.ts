@@ -70,7 +70,8 @@ export function createAgreement(
    * disagree, there is no agreement, so no new scan is needed. A node's value changes only about once per gossip
    * period, so the scans take amortized constant time per turn.
    */
-  let [low, high] = [0, 0];
+  let low = 0;
+  let high = 0;
   let isCheckDue = false;
   let expected = 0;
   let agreedAt: number | null = null;

@@ -49,7 +49,8 @@ export function createDeliveryTimes(
   const delays = createDelayRecorder(duration);
   const items: (Item | undefined)[] = [];
   const newest = new Map<number, number>();
-  let [published, inTime] = [0, 0];
+  let published = 0;
+  let inTime = 0;
 
   function record(state: Item, delay: number): void {
     state.missing--;

@@ -89,7 +89,9 @@ export interface Workload {
  */
 export type Instrument = (run: RunContext, program: Program) => readonly [RunContext, Program];
 
-const [UP, PAUSED, CRASHED] = [0, 1, 2];
+const UP = 0;
+const PAUSED = 1;
+const CRASHED = 2;
 
 type Call = readonly [type: number, node: number, argument: number, payload: unknown];
 
@@ -223,13 +225,9 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler, la
   const latest = { type: ACTION, id: 0, events: 0 };
 
   const post = createPost(run, protocol, scheduler, incarnations);
-  const { node, enter, exit, report } = createNodeView(
-    run,
-    program,
-    post,
-    late.add,
-    (when, id, timer) => schedule(scheduler, when, TIMEOUT, id, incarnations[id], timer),
-  );
+  const setTimer = (when: number, id: number, timer: unknown) =>
+    schedule(scheduler, when, TIMEOUT, id, incarnations[id], timer);
+  const { node, enter, exit, report } = createNodeView(run, program, post, late.add, setTimer);
 
   function call(type: number, id: number, argument: number, payload: unknown): void {
     if (faults.hasOutages && !isDue(type, id, argument, payload)) return;
@@ -285,7 +283,9 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler, la
    * state, bit 1 is set if it begins to leave, and the higher bits are the node index.
    */
   function onChange(change: number): void {
-    const [id, forgets, leaves] = [change >> 2, (change & 1) !== 0, (change & 2) !== 0];
+    const id = change >> 2;
+    const forgets = (change & 1) !== 0;
+    const leaves = (change & 2) !== 0;
     program.flush?.();
     const isCrashed = faults.isCrashed(id, event.time);
     statuses[id] = isCrashed ? CRASHED : faults.isPaused(id, event.time) ? PAUSED : UP;

@@ -195,7 +195,8 @@ function areAlike(one: number[][], other: number[][]): boolean {
   return one[0].every((_, column) => {
     const [a, b] = [one, other].map((runs) => runs.map((times) => times[column]));
     const steps = [...a.map((time) => [time, 1]), ...b.map((time) => [time, -1])];
-    let [ahead, most] = [0, 0];
+    let ahead = 0;
+    let most = 0;
     for (const [index, [time, step]] of steps.sort(([x], [y]) => x - y).entries()) {
       ahead += step;
       if (steps[index + 1]?.[0] !== time) most = Math.max(most, Math.abs(ahead));
@@ -232,7 +233,8 @@ for (const [name, setup] of Object.entries(SETUPS)) {
       ['push-sum', { ...MEAN, tolerance: 0.2 }],
     ]) {
       const changes = { ...CLOCKS, ...setup, ...task, protocol };
-      const [inTime, inRounds] = [timesInTime(changes, RUNS), await timesInRounds(changes, RUNS)];
+      const inTime = timesInTime(changes, RUNS);
+      const inRounds = await timesInRounds(changes, RUNS);
       assert.ok(areAlike(inTime, inRounds), `${protocol}, ${task.aggregate}`);
     }
   });

@@ -117,7 +117,8 @@ export function createExchanges(
       behavior.ask(id, slot, round(), request);
       if (memory !== null) remember(memory, slot);
       const partner = isComplete ? slot + +(slot >= id) : neighbors[slot];
-      const [numbers, hops] = [copyNumbers(request), hopCount(id, request)];
+      const numbers = copyNumbers(request);
+      const hops = hopCount(id, request);
       node.sendDatagram(partner, { kind: 'request', numbers, hops, started }, time.itemBytes);
     }
     // Tell the agreement tracker about this node even though it received nothing, because a protocol may change a
@@ -136,7 +137,8 @@ export function createExchanges(
     if (isReply) fill(reply, datagram.numbers);
     else behavior.answer(id, slot, round(), request, reply);
     if (!isReply && behavior.hasReplies) {
-      const [numbers, hops] = [copyNumbers(reply), hopCount(id, reply)];
+      const numbers = copyNumbers(reply);
+      const hops = hopCount(id, reply);
       const answer: Datagram = { kind: 'reply', numbers, hops, started, request: datagram.numbers };
       node.sendDatagram(from, answer, time.itemBytes);
     }

@@ -48,7 +48,8 @@ test('only events that are due come out, and a clock that waits for the earliest
   fc.assert(
     fc.property(fc.array(fc.tuple(delay, delay), { maxLength: 60, size: 'max' }), (steps) => {
       const queue = createQueue();
-      let [now, times] = [0, []];
+      let now = 0;
+      let times = [];
       for (const [wait, delay] of steps) {
         push(queue, now + delay, 0, 0, 0);
         times = [...times, now + delay].sort((a, b) => a - b);

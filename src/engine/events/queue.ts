@@ -159,7 +159,8 @@ export function pop(queue: Queue): boolean {
 export function earliest(queue: Queue): number {
   const bucket = firstBucket(queue);
   if (bucket === -1) return Infinity;
-  const [wheel, digit] = [bucket >> 10, bucket & (BUCKETS - 1)];
+  const wheel = bucket >> 10;
+  const digit = bucket & (BUCKETS - 1);
   if (wheel === 3) return digit * LOW_RANGE;
   return (
     queue.high * LOW_RANGE + ((queue.low & (-BUCKETS << (10 * wheel))) | (digit << (10 * wheel)))

@@ -134,10 +134,8 @@ test('a pause keeps messages and timers, a crash only timers, and amnesia neithe
 });
 
 test('distances are along great circles, at 200 km per millisecond', () => {
-  const [latitudes, longitudes] = [
-    [0, 0, 90, 0, 51.5],
-    [0, 180, 17, -0.01, -120],
-  ];
+  const latitudes = [0, 0, 90, 0, 51.5];
+  const longitudes = [0, 180, 17, -0.01, -120];
   const latency = {
     kind: 'distance',
     latitudes: Float64Array.from(latitudes),

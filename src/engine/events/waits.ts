@@ -33,7 +33,8 @@ const CONNECTION_WAITS = ['handshake', 'window', 'uplink', 'retransmission'] as 
 export function createStopwatch(first: ConnectionWait, opened: number): Stopwatch {
   const totals = { handshake: 0, window: 0, uplink: 0, retransmission: 0 };
   const messages = new Map<object, { start: typeof totals; end?: typeof totals; sent?: number }>();
-  let [current, since] = [first, opened];
+  let current = first;
+  let since = opened;
   const read = (time: number) => ({ ...totals, [current]: totals[current] + time - since });
   return {
     switchTo(cause, time) {

@@ -102,7 +102,8 @@ export function createHostedRun(
   const facts = createFactList();
   // Measure lateness separately for the nodes' timers and for the host's periodic clock checks (ticks). In a long run,
   // the many ticks would otherwise hide the few timers that affect the results.
-  const [timers, ticks] = [createLatenessMeter(), createLatenessMeter()];
+  const timers = createLatenessMeter();
+  const ticks = createLatenessMeter();
   const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
   const record: Recorder['record'] = (type, node, peer, detail, amount) =>
     facts.add(driver.now(), type, node, peer, detail, amount);
@@ -170,11 +171,10 @@ export function createHostedRun(
     },
     take: () => ({ facts: facts.take(), until: driver.now() }),
     lateness() {
-      const [timerLateness, tickLateness] = [timers.read(), ticks.read()];
-      const [p99, max] = [
-        Math.max(timerLateness.p99, tickLateness.p99),
-        Math.max(timerLateness.max, tickLateness.max),
-      ];
+      const timerLateness = timers.read();
+      const tickLateness = ticks.read();
+      const p99 = Math.max(timerLateness.p99, tickLateness.p99);
+      const max = Math.max(timerLateness.max, tickLateness.max);
       return { timers: timerLateness.timers + tickLateness.timers, p99, max };
     },
     end() {
@@ -296,15 +296,15 @@ function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
   };
 }
 
-/**
- * The bucket width of the lateness histogram, in microseconds, and its number of buckets. Together they cover one
- * second. If the 99th percentile is beyond that range, the maximum lateness is reported instead.
- */
-const [BUCKET_WIDTH_US, BUCKET_COUNT] = [100, 10_000];
+/** The bucket width of the lateness histogram, in microseconds. */
+const BUCKET_WIDTH_US = 100;
+/** The buckets cover one second. If the 99th percentile is beyond that, the maximum lateness is reported instead. */
+const BUCKET_COUNT = 10_000;
 
 function createLatenessMeter(): { add(lateness: number): void; read(): Lateness } {
   const buckets = new Uint32Array(BUCKET_COUNT + 1);
-  let [timers, max] = [0, 0];
+  let timers = 0;
+  let max = 0;
   return {
     add(lateness) {
       timers++;

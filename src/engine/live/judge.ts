@@ -86,7 +86,8 @@ export function createJudge(
    * ended before that fact.
    */
   function judgeNext(before: number): boolean {
-    let [next, time] = [-1, before];
+    let next = -1;
+    let time = before;
     for (let index = 0; index < hosts.length; index++) {
       const { pieces, at } = hosts[index];
       // Clamp an infinite time, so that the fact is rejected instead of staying in the queue forever.

@@ -111,7 +111,9 @@ const PIECE = 4096 * WIDTH;
 export function createFactList(): FactList {
   let full: Float64Array[] = [];
   let piece = new Float64Array(PIECE);
-  let [taken, at, count] = [0, 0, 0];
+  let taken = 0;
+  let at = 0;
+  let count = 0;
   return {
     add(time, type, node, peer, detail, amount) {
       if (++count > MAX_FACTS) {

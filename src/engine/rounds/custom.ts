@@ -12,8 +12,13 @@ import type { Protocol } from '../../model/protocols/protocol.ts';
  * of its fields, and the flag bits that say whether the request and the reply arrive.
  */
 export const WORDS_PER_EXCHANGE = 6;
-const [NODE, PARTNER, SLOT, COUNTER, FLAGS] = [0, 1, 2, 3, 5];
-const [REQUEST, REPLY] = [1, 2];
+const NODE = 0;
+const PARTNER = 1;
+const SLOT = 2;
+const COUNTER = 3;
+const FLAGS = 5;
+const REQUEST = 1;
+const REPLY = 2;
 
 /**
  * Running totals for the current round. `useful` and `rumors` are as in `Counts`. `arrived`

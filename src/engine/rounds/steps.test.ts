@@ -110,7 +110,8 @@ test('useful counts the exchanges in which a node hears a better value than it h
     const protocol = behavior?.origin.protocol.name ?? 'push-pull';
     const isBetter = (received: number, own: number) =>
       ({ minimum: received < own, maximum: received > own, mean: received !== own })[aggregate];
-    const [host, steps] = [createHost(), createSteps(configuration)];
+    const host = createHost();
+    const steps = createSteps(configuration);
     await host.configure(configuration);
     await host.reset(1);
     steps.reset(1, null);
@@ -118,7 +119,8 @@ test('useful counts the exchanges in which a node hears a better value than it h
       steps.runRound(round);
       const { initiatorsBefore, partnersBefore, fates } = steps.exchanges();
       const counted = initiatorsBefore.filter((initiator, turn) => {
-        const [partner, fate] = [partnersBefore[turn], fates[turn] ?? 'delivered'];
+        const partner = partnersBefore[turn];
+        const fate = fates[turn] ?? 'delivered';
         const isReceiver = protocol !== 'pull' && fate !== 'request lost';
         const isAnswered = !['push', 'push-sum'].includes(protocol) && fate === 'delivered';
         return (

@@ -3,7 +3,11 @@
 /** Returns a congestion window, with the letters of RFC 9438. */
 function naiveWindow(rtt: number, isQuic: boolean) {
   const state = { w: isQuic ? 32 : 10, threshold: Infinity };
-  let [W, K, t, e, isNewEpoch] = [0, 0, 0, 0, true];
+  let W = 0;
+  let K = 0;
+  let t = 0;
+  let e = 0;
+  let isNewEpoch = true;
   return {
     state,
     idle(timeouts: number): void {
@@ -41,7 +45,10 @@ export function naiveConnection(link) {
   const messages = [];
   /** All flights so far. */
   const flights = [];
-  let [reducedAfter, timeouts, isClosed, timer] = [0, 0, false, -1];
+  let reducedAfter = 0;
+  let timeouts = 0;
+  let isClosed = false;
+  let timer = -1;
   const outstanding = () => flights.filter((flight) => !flight.isSettled);
   const inFlight = () => outstanding().flatMap((flight) => flight.segments).length;
   const room = () => Math.floor(window.state.w) - inFlight();
@@ -119,7 +126,8 @@ export function naiveConnection(link) {
   }
 
   function settle(time: number): void {
-    const [open, used] = [outstanding().filter(({ left }) => left >= 0), inFlight()];
+    const open = outstanding().filter(({ left }) => left >= 0);
+    const used = inFlight();
     const latest = open.findLast(({ due }) => due <= time);
     for (const flight of latest.isLost ? open : open.slice(0, open.indexOf(latest) + 1)) {
       const { message, segments, losses } = flight;

@@ -28,7 +28,9 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     graph.nodeCount,
   );
   const coin = deriveStreamKey(configuration, Purpose.dialer, repetition);
-  const [events, trace, counts] = [[], [], []];
+  const events = [];
+  const trace = [];
+  const counts = [];
   const clock = { now: 0, end: warmUp + time!.duration, isOver: false, calls: 0 };
   const nodes = Array.from({ length: graph.nodeCount }, (_, id) => {
     const timeOut = (to: number, when: number) => callAt(when, nodes[id], 'unreachable', to);
@@ -91,12 +93,14 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       backlog: node.sender.backlog,
       neighbors: () => [...graph.neighbors.subarray(graph.offsets[id], graph.offsets[id + 1])],
       hasDialed(peer: number) {
-        const [low, high] = [Math.min(id, peer), Math.max(id, peer)];
+        const low = Math.min(id, peer);
+        const high = Math.max(id, peer);
         return id === (word(coin.k0, coin.k1, low, high) >= 2 ** 31 ? low : high);
       },
       random: () => random(id),
       sample(entries, count: number) {
-        const [rest, chosen] = [[...entries], []];
+        const rest = [...entries];
+        const chosen = [];
         while (chosen.length < count && rest.length > 0) {
           const place = Math.floor(random(id) * rest.length);
           chosen.push(rest[place]);

@@ -142,7 +142,8 @@ export function createExchanges(
   /** Makes both nodes speak, and returns what is left to do: to hear, and to conclude. */
   function speak(side: NaiveSide, place: number) {
     const back = backOf(side);
-    const [initiator, partner] = [side.owner, back.owner];
+    const initiator = side.owner;
+    const partner = back.owner;
     const request = say(side, true);
     if (protocol === 'push' && request === null) return null;
     const reply = say(back, false);
@@ -151,7 +152,8 @@ export function createExchanges(
       learner?.piggyback(node.owner.index, node.owner.value, round, numbers);
       return numbers;
     };
-    const [asked, answered] = [reported(side), reported(back)];
+    const asked = reported(side);
+    const answered = reported(back);
     const knew = [knows(initiator), knows(partner)];
     const fate = faults?.drawFate(place, initiator.index, partner.index) ?? 'delivered';
     const isAsked = fate !== 'request lost';

@@ -30,7 +30,8 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
   const kept = ids.map(() => ({ turns: 0, duplicates: 0, time: 0, hops: 0 }));
   const exchanges = [];
   const round = () => Math.floor((clock.now - warmUp) / workload.period) + 1;
-  let [isCheckDue, isAgreed] = [false, false];
+  let isCheckDue = false;
+  let isAgreed = false;
 
   function awaitTurn(node, before: number, fixed: number): void {
     const rate = rates?.[node.id] ?? 1;

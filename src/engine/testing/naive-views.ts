@@ -43,10 +43,14 @@ export function naiveMembership(
   const wrong = () => nodes.reduce((sum, peer) => sum + wrongOf(peer), 0);
   const departures: Departure[] = [];
   const counts = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, deathsAmongHealthy: 0 };
-  let [since, upTime, wrongTime, hasRecovered] = [warmUp, 0, 0, false];
+  let since = warmUp;
+  let upTime = 0;
+  let wrongTime = 0;
+  let hasRecovered = false;
   let agreed: number | null = null;
   const hasJoined = [...up];
-  let [restarts, longestExclusion] = [0, 0];
+  let restarts = 0;
+  let longestExclusion = 0;
   /** For each node and each peer that it has declared dead or left: for how long both have been up since, without a break. */
   const exclusions = nodes.map(() => new Map<number, number>());
 

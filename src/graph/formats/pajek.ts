@@ -91,7 +91,8 @@ export async function readPajek(
       for (const word of words) {
         if (!isNumeric(word))
           throw inputError(`found ${quoted(word)} instead of a number`, { place });
-        const [from, to] = [Math.floor(cells / width()), firstMode + (cells++ % width())];
+        const from = Math.floor(cells / width());
+        const to = firstMode + (cells++ % width());
         if (Number(word) !== 0) listed.push(from, to, Number(firstMode === 0), Number(word));
         isWeighted ||= Number(word) !== 0 && Number(word) !== 1;
       }
@@ -119,7 +120,8 @@ export async function readPajek(
   function* edges(): Generator<ListedEdge> {
     for (let at = 0; at < listed.length; at += 4) {
       const values = isWeighted ? [['weight', listed[at + 3]] as const] : [];
-      const [source, target] = [nodes[listed[at]].id, nodes[listed[at + 1]].id];
+      const source = nodes[listed[at]].id;
+      const target = nodes[listed[at + 1]].id;
       yield { source, target, isArc: listed[at + 2] === 1, values, place };
     }
   }

@@ -101,7 +101,8 @@ function isGraphical(degrees: readonly number[]): boolean {
 }
 
 test('joins many nodes of low degree quickly', () => {
-  const [nodeCount, degree] = [400_001, 4];
+  const nodeCount = 400_001;
+  const degree = 4;
   // The first node is joined with all others.
   const offsets = Uint32Array.from({ length: nodeCount + 1 }, (_, place) =>
     place === 0 ? 0 : nodeCount - 1 + (place - 1) * degree,

@@ -177,7 +177,8 @@ function toSourceWith(
 }
 
 /** An origin may describe this many times the nodes and edges of its file, or up to `SMALL_SIZE` of them. */
-const [MAX_LEFT_OUT_RATIO, SMALL_SIZE] = [100, 1e6];
+const MAX_LEFT_OUT_RATIO = 100;
+const SMALL_SIZE = 1e6;
 
 /**
  * Regenerates the graph that an `Origin` describes. Returns null, without generating anything, if the result cannot have

@@ -20,7 +20,8 @@ test('joins exactly the points within the radius', () => {
     const { graph } = randomGeometric.make({ nodeCount: 300, radius }, key);
     const place = (node: number) => [0, 1].map((axis) => unit(key.k0, key.k1, node, axis));
     checkPairs(graph, (a, b) => {
-      const [[x, y], [otherX, otherY]] = [place(a), place(b)];
+      const [x, y] = place(a);
+      const [otherX, otherY] = place(b);
       return Math.hypot(x - otherX, y - otherY) <= radius;
     });
   }
@@ -36,7 +37,8 @@ test('joins exactly the points of a hyperbolic disk within its radius', () => {
   ]) {
     const disk = drawDisk(300, radius, growth, deriveKey([radius * 10]));
     const distance = (a: number, b: number) => {
-      const [r, s] = [Math.log(disk.powers[a]), Math.log(disk.powers[b])];
+      const r = Math.log(disk.powers[a]);
+      const s = Math.log(disk.powers[b]);
       const cosine =
         disk.directions[2 * a] * disk.directions[2 * b] +
         disk.directions[2 * a + 1] * disk.directions[2 * b + 1];

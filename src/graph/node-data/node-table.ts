@@ -169,7 +169,8 @@ function expandRows({ columns, countColumn, lines }: NodeTable): number[] {
 export function tableLabels(table: NodeTable): string[] | null {
   const { file, columns, lines, nodeColumn, countColumn } = table;
   if (nodeColumn === undefined) return null;
-  const [names, counts] = [columns.get(nodeColumn)!, columns.get(countColumn ?? '')];
+  const names = columns.get(nodeColumn)!;
+  const counts = columns.get(countColumn ?? '');
   const labels = new Set<string>();
   const members = new Map<string, number>();
   for (const row of expandRows(table)) {

@@ -95,7 +95,8 @@ export function changeFaults(
   change: (listed: ListedFault) => object | undefined,
 ): FaultSpec | undefined {
   if (faults === undefined) return undefined;
-  const [singles, schedule]: [FaultSpec, ScheduleEntry[]] = [{ ...faults }, []];
+  const singles: FaultSpec = { ...faults };
+  const schedule: ScheduleEntry[] = [];
   for (const listed of listFaults(faults)) {
     const fields = Object.entries({ ...listed.fault, ...checkFault(listed, () => change(listed)) });
     const changed = {

@@ -22,7 +22,8 @@ test('the faults of a round do not depend on the rounds that were asked for befo
     fc.property(faults, rounds, fc.maxSafeNat(), (settings, asked, seed) => {
       const create = () =>
         createFaults({ graph: ring(NODES), faults: settings, seed, graphWords: [1] })!;
-      const [inOrder, inAnyOrder] = [create(), create()];
+      const inOrder = create();
+      const inAnyOrder = create();
       inOrder.begin(2);
       inAnyOrder.begin(2);
       const expected = Array.from({ length: 12 }, (_, index) => readRound(inOrder, index + 1));

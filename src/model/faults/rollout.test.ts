@@ -31,7 +31,8 @@ test('each batch gets its own delay of up to 1s, in each run', async () => {
     delays.push(...batches.slice(1).map(({ from }, at) => from - batches[at].until - 1));
   }
   assert.is(new Set(delays).size, 30);
-  const [min, max] = [Math.min(...delays), Math.max(...delays)];
+  const min = Math.min(...delays);
+  const max = Math.max(...delays);
   assert.ok(min >= 0 && min < 0.2 && max > 0.8 && max <= 1, `${delays}`);
 });
 

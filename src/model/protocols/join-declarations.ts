@@ -28,7 +28,8 @@ interface Joined {
  */
 export function joinDeclarations(upper: TimedProtocol, lower: MembershipProtocol): Joined {
   const { views, bytesPerMember, addresses } = lower.membership;
-  const [upperKinds, lowerKinds] = [upper.kinds ?? ['item'], lower.kinds ?? ['message']];
+  const upperKinds = upper.kinds ?? ['item'];
+  const lowerKinds = lower.kinds ?? ['message'];
   const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
   const { parameters, caveats, toLower, fromLower, lowerNames } = exposeParameters(upper, lower);
   const presets = Object.keys({ ...upper.presets, ...lower.presets }).map((name) => [

@@ -18,7 +18,8 @@ export function mergeDowntime(faults: readonly Stops[], nodeCount: number): Down
   const ends = new Uint32Array(nodeCount + 1);
   for (const { nodes } of faults) for (const node of nodes) ends[node + 1]++;
   for (let node = 0; node < nodeCount; node++) ends[node + 1] += ends[node];
-  const [downs, ups] = [new Float64Array(ends[nodeCount]), new Float64Array(ends[nodeCount])];
+  const downs = new Float64Array(ends[nodeCount]);
+  const ups = new Float64Array(ends[nodeCount]);
   for (const fault of faults) {
     for (const [stop, node] of fault.nodes.entries()) {
       downs[ends[node]] = fault.times[2 * stop];

@@ -359,7 +359,8 @@ function visitChanges(
 ): void {
   for (const { nodes, times, forgets, grace } of outages) {
     for (const [stop, node] of nodes.entries()) {
-      const [from, until] = [times[2 * stop], times[2 * stop + 1]];
+      const from = times[2 * stop];
+      const until = times[2 * stop + 1];
       visit(node, from, false, grace !== undefined);
       if (grace !== undefined && from + grace < end) visit(node, from + grace, false, false);
       if (until < end) visit(node, until, forgets, false);

@@ -85,7 +85,10 @@ export interface Network {
 const FIRST_HANDSHAKE_WAIT = 1_000_000;
 
 /** The places of the times that the links keep for `retrace`. */
-const [OPENED, SENT, ARRIVED, RELEASED] = [0, 1, 2, 3];
+const OPENED = 0;
+const SENT = 1;
+const ARRIVED = 2;
+const RELEASED = 3;
 
 /** Creates the network for a repetition (counted from 1). */
 export function createNetwork(...given: Parameters<typeof createLinks>): Network {

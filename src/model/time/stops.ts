@@ -49,7 +49,8 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
     rollout: { batch, interval, stagger = 0, staggersFirst } = { batch: 1, interval: 0 },
   } = outage;
   const { k0, k1 } = deriveKey([0], key);
-  const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
+  const from = begin + (outage.from ?? 0);
+  const until = begin + (outage.until ?? Infinity);
   const places = placeNodes(select(outage.nodes, nodeCount, deriveKey([1], key)));
   const affected = Uint32Array.from(places.keys()).sort();
   const batches = Math.ceil(places.size / batch);
@@ -79,7 +80,8 @@ function drawOutage(outage: Outage, key: Key, { nodeCount, begin, end }: Run, ro
       msg`nodes stop and come back more than ${MAX_CHANGES} times in a run: make nodes stay up or down for longer, or use a shorter ${setting('duration')}`,
     );
   });
-  const [nodes, times] = [new Uint32Array(count), new Float64Array(2 * count)];
+  const nodes = new Uint32Array(count);
+  const times = new Float64Array(2 * count);
   let stop = 0;
   forEachStop((node, down, back) => {
     nodes[stop] = node;

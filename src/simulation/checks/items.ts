@@ -36,7 +36,9 @@ interface Published extends Publication {
 }
 
 /** What a node has of an item: nothing, a copy from before it last lost its state, or a copy that it still holds. */
-const [NEVER, FORMER, HELD] = [0, 1, 2];
+const NEVER = 0;
+const FORMER = 1;
+const HELD = 2;
 
 /** Creates the check of one run. `supersedes` says whether an item replaces earlier ones from its source. */
 export function createItemCheck(
@@ -52,7 +54,8 @@ export function createItemCheck(
 
   function addCopy(node: number, item: number, time: number): void {
     if (!copies.has(item)) copies.set(item, new Uint8Array(resetAt.length));
-    const [ofItem, published] = [copies.get(item)!, publications.get(item)];
+    const ofItem = copies.get(item)!;
+    const published = publications.get(item);
     if (published && ofItem[node] === NEVER) published.spreadUntil = time;
     ofItem[node] = time >= resetAt[node] ? HELD : FORMER;
     if (published && ofItem[node] === HELD)

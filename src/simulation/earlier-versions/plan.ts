@@ -244,7 +244,8 @@ function formerWorkload(
   defaulted: Defaulted,
 ): Partial<SimulationSpec> {
   if (!items || itemInterval === undefined || duration === undefined) return {};
-  const [interval, length] = [microseconds(itemInterval), microseconds(duration)];
+  const interval = microseconds(itemInterval);
+  const length = microseconds(duration);
   // Earlier versions published items with a custom membership protocol even if that protocol's default number of items
   // was 0.
   const hadItems = spec.items !== 0 || protocol.sha256 !== null;

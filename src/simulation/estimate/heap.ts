@@ -42,7 +42,9 @@ export function estimateHeap(plan: SimulationPlan, updateBytes: number): HeapEst
   if (plan.timedKind === undefined) return undefined;
   const { isBroadcast } = plan.timedKind;
   if (isBroadcast ? !declaredCost(plan).heap : plan.protocol.sha256 !== null) return undefined;
-  let [nodes, min, max] = [0, 0, 0];
+  let nodes = 0;
+  let min = 0;
+  let max = 0;
   for (const graph of plan.graphs) {
     const { nodeCount } = graph.source.graph;
     nodes = Math.max(nodes, nodeCount);

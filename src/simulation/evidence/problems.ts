@@ -22,7 +22,8 @@ import {
 import type { Problem } from './verdict.ts';
 
 /** A suggested run continues for this many milliseconds after its last fault, or for this many items. */
-const [AFTER_FAULT_MS, ITEMS_AFTER_FAULT] = [60_000, 20];
+const AFTER_FAULT_MS = 60_000;
+const ITEMS_AFTER_FAULT = 20;
 
 /** Describes runs that had nothing to check. */
 export function describeNothingOwed(observation: Observation): Problem {

@@ -143,7 +143,8 @@ export function trackRemovals(
   windows: readonly FaultWindow[],
 ): (window: FaultWindow) => 'none' | 'unknown' | 'all' {
   const removedAt = new Map<string, number>();
-  let [first, firstUnnamed] = [Infinity, Infinity];
+  let first = Infinity;
+  let firstUnnamed = Infinity;
   for (const window of windows) {
     if (!isRemoval(window)) continue;
     const names = window.meanWait === undefined ? listNames(window) : undefined;

@@ -99,7 +99,8 @@ export async function confirm(
 function isCatchingUp(shorter: Trial, longer: Trial): boolean {
   const listLacking = ({ violations }: Trial) =>
     violations.filter(({ item }) => item !== undefined).map(({ node, item }) => `${node} ${item}`);
-  const [before, after] = [listLacking(shorter), new Set(listLacking(longer))];
+  const before = listLacking(shorter);
+  const after = new Set(listLacking(longer));
   // A protocol that loses more than it gains would never be done.
   if (after.size === 0 || after.size > before.length) return false;
   return before.some((pair) => !after.has(pair));

@@ -34,7 +34,8 @@ export function connectionText(connection: Connection, nodes: number): string {
  * @param getCell returns the value of a column in the simulation's rows
  */
 export function connectionNote(getCell: (column: string) => unknown): string {
-  const [nodes, edges] = [Number(getCell('left_out_nodes')), Number(getCell('added_edges'))];
+  const nodes = Number(getCell('left_out_nodes'));
+  const edges = Number(getCell('added_edges'));
   if (nodes > 0) return `${nodes} node${nodes === 1 ? '' : 's'} left out`;
   return edges > 0 ? `${edges} edge${edges === 1 ? '' : 's'} added` : '';
 }

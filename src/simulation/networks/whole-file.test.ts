@@ -219,7 +219,8 @@ const CHANGES = {
   },
   'a node with the name of a keyword': (file) => {
     const { model, pick } = file;
-    const [old, name] = [pick(model.nodes), pick(KEYWORDS)];
+    const old = pick(model.nodes);
+    const name = pick(KEYWORDS);
     Object.assign(model, JSON.parse(JSON.stringify(model).replaceAll(`"${old}"`, `"${name}"`)));
     file.document = file.write(model);
     return [name];

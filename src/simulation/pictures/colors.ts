@@ -82,7 +82,8 @@ function interpolateShades(...stops: readonly Color[]): Uint8Array {
   return Uint8Array.from({ length: 3 * 256 }, (_, at) => {
     const place = (Math.floor(at / 3) / 255) * (stops.length - 1);
     const low = Math.min(stops.length - 2, Math.floor(place));
-    const [from, to] = [stops[low][at % 3], stops[low + 1][at % 3]];
+    const from = stops[low][at % 3];
+    const to = stops[low + 1][at % 3];
     return Math.round(from + (to - from) * (place - low));
   });
 }

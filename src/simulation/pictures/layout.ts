@@ -52,7 +52,8 @@ export interface LayoutInProgress {
 }
 
 /** The number of entries per node and per edge in the arrays of `iterate`. */
-const [PER_NODE, PER_EDGE] = [10, 3];
+const PER_NODE = 10;
+const PER_EDGE = 3;
 
 /**
  * Starts computing the same layout as `layOut`, but lets the caller run one iteration at a time. `first` optionally

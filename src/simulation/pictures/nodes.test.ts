@@ -41,7 +41,8 @@ for (const [kind, labels] of Object.entries(STARS)) {
     assert.is(new Set(covered).size, covered.length);
     const { left, top, width, height } = GRAPH_BOX;
     const isInside = (pixel: number) => {
-      const [x, y] = [pixel % FRAME.width, Math.floor(pixel / FRAME.width)];
+      const x = pixel % FRAME.width;
+      const y = Math.floor(pixel / FRAME.width);
       return x >= left && x < left + width && y >= top && y < top + height;
     };
     assert.ok(covered.every(isInside));

@@ -268,7 +268,8 @@ function lateFaults({ spec }: Planned): Message[] {
       const lasts = times.filter((time) => time.listed === listed && time.role === 'last');
       const isStaggered = role === 'last' && lasts.length > 1;
       const value = isStaggered ? lasts[1].value : first;
-      let [when, never] = ['begins at', 'this fault never happens'];
+      let when = 'begins at';
+      let never = 'this fault never happens';
       if (role === 'last') [when, never] = ['lasts until', 'not all of its nodes restart'];
       if (isStaggered) when = 'may last until';
       if (isStaggered && first === value) never = 'some of its nodes may not restart';

@@ -52,7 +52,8 @@ test('the order of keys in maps does not change the id', async () => {
     });
     return planOne({ name: 'one', spec, place: 'a test' }, graphs, openStrategies(), 1);
   };
-  const [one, two] = [await planOf({ b: '1', a: '2' }), await planOf({ a: '2', b: '1' })];
+  const one = await planOf({ b: '1', a: '2' });
+  const two = await planOf({ a: '2', b: '1' });
   assert.is(one.id, two.id);
   assert.is(JSON.stringify(one.spec), JSON.stringify(two.spec));
 });

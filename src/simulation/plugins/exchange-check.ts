@@ -200,7 +200,8 @@ function checkValues(
   values: Float64Array,
   problems: Problems,
 ): void {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   const expected = finalValue(aggregate, start);
   if (aggregate !== 'mean') {
     if (low === expected && high === expected) return;

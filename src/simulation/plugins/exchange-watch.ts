@@ -145,11 +145,9 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
     },
     hear(node, index) {
       for (const calls of [deferred.say, deferred.isNews]) while (calls.length > 0) calls.pop()!();
-      const [said, received, before] = [
-        sentMessages[node.said[0]],
-        sentMessages[index[0]],
-        node.value,
-      ];
+      const said = sentMessages[node.said[0]];
+      const received = sentMessages[index[0]];
+      const before = node.value;
       received.isNews ??=
         received.message !== null && prepareCall('isNews', node, received.message)() === true;
       if (received.message !== null)

@@ -8,7 +8,8 @@ export function createAlarm(): {
   arm(node: Node, deadline: number): void;
   isDue(node: Node, timer: number): boolean;
 } {
-  let [wanted, pending] = [Infinity, Infinity];
+  let wanted = Infinity;
+  let pending = Infinity;
 
   function arm(node: Node, deadline: number): void {
     wanted = deadline;

@@ -22,9 +22,21 @@ export const FUEL_EXPORT = 'gossip:fuel';
 export const START_EXPORT = 'gossip:start';
 
 const PAGE_BYTES = 2 ** 16;
-const [UNREACHABLE, LOOP, IF, END, GLOBAL_GET, GLOBAL_SET] = [0x00, 0x03, 0x04, 0x0b, 0x23, 0x24];
-const [I32_CONST, I32_LT_S, I32_SUB, I32_SHR_U] = [0x41, 0x48, 0x6b, 0x76];
-const [I32, NO_RESULT, MUTABLE, FUNCTION_EXPORT, GLOBAL_EXPORT] = [0x7f, 0x40, 1, 0, 3];
+const UNREACHABLE = 0x00;
+const LOOP = 0x03;
+const IF = 0x04;
+const END = 0x0b;
+const GLOBAL_GET = 0x23;
+const GLOBAL_SET = 0x24;
+const I32_CONST = 0x41;
+const I32_LT_S = 0x48;
+const I32_SUB = 0x6b;
+const I32_SHR_U = 0x76;
+const I32 = 0x7f;
+const NO_RESULT = 0x40;
+const MUTABLE = 1;
+const FUNCTION_EXPORT = 0;
+const GLOBAL_EXPORT = 3;
 
 /**
  * Returns a copy of a module with a fuel counter and a memory limit. The module must be valid, must import only
@@ -67,7 +79,9 @@ function append(content: Uint8Array, entries: readonly number[][]): Uint8Array {
 
 function limitMemory(content: Uint8Array): Uint8Array {
   const cursor = { bytes: content, at: 0 };
-  const [count, flags, initial] = [readNumber(cursor), readNumber(cursor), readNumber(cursor)];
+  const count = readNumber(cursor);
+  const flags = readNumber(cursor);
+  const initial = readNumber(cursor);
   if (count > 1) throw unsupported('several memories');
   if (flags > 1) throw unsupported(flags & 2 ? 'threads' : '64-bit memory');
   const limit = PROGRAM_LIMITS.memoryBytes / PAGE_BYTES;

@@ -3,8 +3,10 @@ import { visibleLine } from '../../base/text/index.ts';
 import { NodeFailure } from '../../model/protocols/node-failure.ts';
 import type { Environment } from './program.ts';
 
-/** How many lines of stderr an error shows, and how many characters of each. */
-const [LOG_LINES, LOG_LINE_LENGTH] = [10, 200];
+/** How many lines of stderr an error shows. */
+const LOG_LINES = 10;
+/** How many characters of each line it shows. */
+const LOG_LINE_LENGTH = 200;
 
 /** Checks whether a line is the first of a panic in Go or Rust. A long stack trace may follow it. */
 export function isPanic(line: string): boolean {

@@ -12,7 +12,9 @@ import {
   writeSections,
 } from './wasm-binary.ts';
 
-const [ACTIVE, I32_CONST, END] = [0, 0x41, 0x0b];
+const ACTIVE = 0;
+const I32_CONST = 0x41;
+const END = 0x0b;
 /** Segments that lie far apart stay separate, because untouched gaps need no physical memory. */
 const MAX_GROWTH = 2;
 
@@ -30,7 +32,8 @@ export function mergeData(bytes: Uint8Array): Uint8Array {
 }
 
 function mergeSegments(content: Uint8Array): Uint8Array {
-  let [first, end] = [Infinity, 0];
+  let first = Infinity;
+  let end = 0;
   const isPlain = visitSegments(content, (start, { length }) => {
     first = Math.min(first, start);
     end = Math.max(end, start + length);

@@ -8,7 +8,8 @@ import { type Environment, type Instance, type Launch, PROGRAM_LIMITS } from './
 /** How often a node collects the output of its process, in microseconds. */
 const POLL_US = 1000;
 /** The shortest and the longest time between two reads of a node that receives nothing, in microseconds. */
-const [MIN_READ_GAP_US, MAX_READ_GAP_US] = [2000, 50_000];
+const MIN_READ_GAP_US = 2000;
+const MAX_READ_GAP_US = 50_000;
 /** How long to wait for the last output of a process that has exited, in milliseconds. */
 const DRAIN_MS = 200;
 const MAX_BUFFER = `${PROGRAM_LIMITS.outputBytes / 2 ** 20} MiB`;
@@ -33,12 +34,14 @@ export function openExecutable(file: string): Launch {
 
 function createInstance(file: string, { onLog }: Environment): Instance {
   // Output arrives between steps, but a node can act on it only within a step.
-  const [lines, logs]: string[][] = [[], []];
+  const lines: string[] = [];
+  const logs: string[] = [];
   const stdout = createLineSplitter((line) => lines.push(line));
   const stderr = createLineSplitter((line) => logs.push(line));
   let outputBytes = 0;
   let failure: Error | undefined;
-  let [inputAt, readAt] = [0, 0];
+  let inputAt = 0;
+  let readAt = 0;
   const { child, kill } = startProcess(file);
 
   function fail(error: Error): void {

@@ -7,7 +7,8 @@ import { broadcasts, needsReads } from './program-node.ts';
 import { createProbeRandom } from './program-protocol.ts';
 
 /** The number of starts and of events to time. */
-const [STARTS, EVENTS] = [3, 41];
+const STARTS = 3;
+const EVENTS = 41;
 const NODES = [0, 1].map(nodeAddress);
 
 /**
@@ -35,7 +36,10 @@ function measureCost(
   load: number,
 ): ProtocolCost {
   let instance: Instance | undefined;
-  let [requests, now, deadline, externalBytes] = [0, 0, 0, 0];
+  let requests = 0;
+  let now = 0;
+  let deadline = 0;
+  let externalBytes = 0;
 
   function step(body?: object | string): void {
     const result = instance!.step(now, body && formatRequest(0, ++requests, body));

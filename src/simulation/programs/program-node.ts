@@ -53,6 +53,8 @@ export function checkReply({ type, code, text }: Message['body'], isInitialized:
     throw new Error(`the program answered a request with the error ${quoted(`${text ?? code}`)}`);
 }
 
+const NO_INIT_OK_AT_END = msg`the program had not answered init with init_ok when the run ended: if it starts slowly, use a longer ${setting('warmUp')}`;
+
 /**
  * Creates the state of a node, and schedules the start of its program.
  *
@@ -76,8 +78,10 @@ export function createProgramNode(
   let held: string[] | null = [];
   let lacksTopology = declaration?.membership === undefined;
   let inputs = 0;
-  /** The time of the program's latest step, in microseconds, and whether it may have new items since it was last read. */
-  let [clock, isUnread] = [0, false];
+  /** The time of the program's latest step, in microseconds. */
+  let clock = 0;
+  /** Whether the program may have new items since it was last read. */
+  let isUnread = false;
   let selfMessages = 0;
   let items: readonly number[] = [];
   let unansweredSince: number | undefined;
@@ -177,9 +181,7 @@ export function createProgramNode(
     isUnread ||= unansweredSince !== undefined && !isFormer;
     readItems();
     if (!isInitial || instance === undefined || held === null) return;
-    throw new NodeFailure(
-      msg`the program had not answered init with init_ok when the run ended: if it starts slowly, use a longer ${setting('warmUp')}`,
-    );
+    throw new NodeFailure(NO_INIT_OK_AT_END);
   }
 
   const enter =

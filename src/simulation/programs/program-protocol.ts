@@ -71,7 +71,8 @@ export function createProbeRandom(): () => number {
 function* probe(launch: Launch): Generator<number, Declaration | undefined> {
   const log = createLogTail();
   const instance = launch({ random: createProbeRandom(), onLog: log.onLog });
-  let [now, requests] = [0, 0];
+  let now = 0;
+  let requests = 0;
   let advice = '';
   const step = (body?: object | string) =>
     instance.step(now, body === undefined ? undefined : formatRequest(0, ++requests, body));

@@ -39,11 +39,21 @@ export type SystemCall = (...parameters: never[]) => number | Blocked;
 export const BLOCKING_CALLS: readonly string[] = ['fd_read', 'poll_oneoff'];
 
 const ERRNO = { success: 0, again: 6, badf: 8, inval: 28, noent: 44, notsup: 58, spipe: 70 };
-const [STDIN, STDOUT, STDERR, ROOT, DISCARDED] = [0, 1, 2, 3, 4];
+const STDIN = 0;
+const STDOUT = 1;
+const STDERR = 2;
+const ROOT = 3;
+const DISCARDED = 4;
 const FILE_TYPES = { characterDevice: 2, directory: 3, regularFile: 4 };
-const [NONBLOCK, CREATE, ABSOLUTE_TIME, REALTIME] = [4, 1, 1, 0];
+const NONBLOCK = 4;
+const CREATE = 1;
+const ABSOLUTE_TIME = 1;
+const REALTIME = 0;
 const EVENT = { clock: 0, read: 1, write: 2 };
-const [SUBSCRIPTION_BYTES, EVENT_BYTES, IOVEC_BYTES, FILESTAT_BYTES] = [48, 32, 8, 64];
+const SUBSCRIPTION_BYTES = 48;
+const EVENT_BYTES = 32;
+const IOVEC_BYTES = 8;
+const FILESTAT_BYTES = 64;
 const PROGRAM_NAME = Buffer.from('node\0');
 
 /**
@@ -153,7 +163,8 @@ function createFileCalls(system: System): Record<string, SystemCall> {
 
 function createStreamCalls(system: System): Record<string, SystemCall> {
   function bufferAt(iovecs: number, index: number): Uint8Array {
-    const [memory, at] = [system.memory(), iovecs + index * IOVEC_BYTES];
+    const memory = system.memory();
+    const at = iovecs + index * IOVEC_BYTES;
     system.charge(IOVEC_BYTES);
     return bytesAt(system, memory.getUint32(at, true), memory.getUint32(at + 4, true));
   }
@@ -201,7 +212,8 @@ function poll(system: System, { subscriptions, events, count, result }: Poll): n
   let deadline = Infinity;
   for (let index = 0; index < count; index++) {
     const at = subscriptions + index * SUBSCRIPTION_BYTES;
-    const [type, clockOrFd] = [memory.getUint8(at + 8), memory.getUint32(at + 16, true)];
+    const type = memory.getUint8(at + 8);
+    const clockOrFd = memory.getUint32(at + 16, true);
     const isInput = type === EVENT.read && clockOrFd === STDIN;
     // All other files are always ready.
     let due = isInput ? Infinity : system.now;

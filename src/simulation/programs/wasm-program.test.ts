@@ -66,7 +66,8 @@ withModules('a module sees no file, environment variable or socket of the host',
   const path = '(data (i32.const 16) "etc/passwd")';
   const call = `(call $path_open (i32.const 3) (i32.const 0) (i32.const 16) (i32.const 10) (i32.const 0)
     (i64.const 2) (i64.const 0) (i32.const 0) (i32.const 0))`;
-  const [ENOENT, ENOTSUP] = [44, 58];
+  const ENOENT = 44;
+  const ENOTSUP = 58;
   assert.is(await evaluate(open, call, path), ENOENT);
   const count = `(block (result i32) (i32.store (i32.const 0) (i32.const 7))
     (drop (call $environ_sizes_get (i32.const 0) (i32.const 4))) (i32.load (i32.const 0)))`;

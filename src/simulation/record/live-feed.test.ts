@@ -20,7 +20,8 @@ async function feedUntil(pieces, storage, feed, trace) {
 test('passes on each fact once, and leaves nothing behind, not even of a killed runner', async () => {
   const { storage } = memoryStorage();
   await storage.put(`.live.${RUN.folder}.1000000000000.0000000`, 'left');
-  const [feed, facts] = [createLiveFeed(storage), [fact(5)]];
+  const feed = createLiveFeed(storage);
+  const facts = [fact(5)];
   await feedUntil(2, storage, feed, { hosts: HOSTS, facts, until: 6 });
   facts.push(fact(7), fact(8));
   await feedUntil(3, storage, feed, { hosts: HOSTS, facts, until: 9 });

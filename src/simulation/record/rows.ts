@@ -132,7 +132,8 @@ async function findRows(
   storage: Storage,
   manifest: Manifest,
 ): Promise<boolean> {
-  const [size, form] = [runsPerBlockOf(manifest), resolveRowForm(manifest)];
+  const size = runsPerBlockOf(manifest);
+  const form = resolveRowForm(manifest);
   let all = true;
   function* missing() {
     for (const run of coarseToFine(runs)) {

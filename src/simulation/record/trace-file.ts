@@ -100,7 +100,9 @@ export async function readTraceFile(
 ): Promise<TraceHead> {
   const hash = createHash('sha256');
   let found: z.infer<typeof head> | undefined;
-  let [number, rest, isWhole] = [1, '', false];
+  let number = 1;
+  let rest = '';
+  let isWhole = false;
   const maxLineLength = () => (number === 1 ? MAX_HEAD_BYTES : MAX_ROW_BYTES);
 
   function parseLine(line: string): void {

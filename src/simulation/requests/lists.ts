@@ -17,7 +17,8 @@ export const MAX_VALUES = 10_000;
  */
 export function expandRange(value: unknown): number[] | string | null {
   const [, first, last, drawn] = (typeof value === 'string' && RANGE.exec(value.trim())) || [];
-  const [from, to] = [Number(first), Number(last)];
+  const from = Number(first);
+  const to = Number(last);
   if (Number.isNaN(from + to)) return null;
   if (drawn !== undefined)
     return 'a trailing "?" draws a random value from a range, which only works for graph parameters: remove the "?"';

@@ -39,7 +39,9 @@ test('runs a limited number at a time, and starts the next when one ends', async
 
 test('limits the bytes that are held at a time', async () => {
   const background = createBackground(10, 100);
-  const [first, second, third] = [controlled(), controlled(), controlled()];
+  const first = controlled();
+  const second = controlled();
+  const third = controlled();
   await background.start(60, first.work);
   await background.start(40, second.work);
   let started = false;
@@ -57,7 +59,8 @@ test('limits the bytes that are held at a time', async () => {
 
 test('work above the limit runs alone, and start waits for it', async () => {
   const background = createBackground(10, 100);
-  const [small, large] = [controlled(), controlled()];
+  const small = controlled();
+  const large = controlled();
   await background.start(1, small.work);
   let begun = false;
   let over = false;
@@ -93,7 +96,9 @@ test('several waiting callers do not exceed the limit', async () => {
 
 test('the next start and the end throw the first failure, after all work has settled', async () => {
   const background = createBackground(3, 100);
-  const [bad, worse, good] = [controlled(), controlled(), controlled()];
+  const bad = controlled();
+  const worse = controlled();
+  const good = controlled();
   for (const { work } of [bad, worse, good]) await background.start(1, work);
   const message = (promise: Promise<void>) => promise.then(String, (error) => error.message);
   bad.fail(new Error('first'));

@@ -242,7 +242,8 @@ async function executeTimedPilot(
   const before = process.memoryUsage();
   const begin = performance.now();
   const slice = Math.ceil(Math.min(max.events, max.slice));
-  let [externalBytes, grownBytes] = [0, 0];
+  let externalBytes = 0;
+  let grownBytes = 0;
   for (let events = slice; ; events += slice) {
     const measured = run.advance(slice);
     const seconds = (performance.now() - begin) / 1000;

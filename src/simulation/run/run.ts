@@ -230,7 +230,8 @@ async function repeatLastRun(
   options: RunOptions,
 ): Promise<RepeatedRun> {
   const manifest = await claim(options.storage, plan.folder, wanted);
-  const [graph, execution] = [plan.graphs.length - 1, plan.executions.length - 1];
+  const graph = plan.graphs.length - 1;
+  const execution = plan.executions.length - 1;
   const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options, false);
   return { manifest, result: await executor.execute(setup, plan.spec.repetitions) };
 }

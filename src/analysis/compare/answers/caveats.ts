@@ -37,10 +37,8 @@ export function fairnessSentences(rows: readonly Row[]): Message[] {
 
 /** Returns by how much `delivered` exceeds `delivered_to_survivors`; 0 if a row lacks either. */
 export function findSurvivorGap(row: Row): number {
-  const [expected, owed] = [
-    knownMean(row, 'delivered').value,
-    knownMean(row, 'delivered_to_survivors').value,
-  ];
+  const expected = knownMean(row, 'delivered').value;
+  const owed = knownMean(row, 'delivered_to_survivors').value;
   return expected === null || owed === null ? 0 : expected - owed;
 }
 

@@ -593,7 +593,8 @@ function choiceNotes(choice: Choice): DraftNote[] {
   const { requirements, cases } = choice;
   const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
   const counts = candidates.map(({ cost }) => cost.runs);
-  const [runs, minRuns] = [rangeText(counts), Math.min(...new Set(counts))];
+  const runs = rangeText(counts);
+  const minRuns = Math.min(...new Set(counts));
   const assuming = requirements.filter(assumesNoOutliers);
   const maxima = requirements.filter(({ statistic }) => statistic.kind === 'maximum');
   const hasRates = requirements.some(({ statistic }) => statistic.kind === 'rate');

@@ -258,7 +258,8 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
   const hasSeveralPresets = new Set(rows.flatMap(({ settings }) => settings.preset ?? [])).size > 1;
   return [...groups.values()].map((group) => {
     const { product, block, keys, defaults } = group[0].timedKind!.description!.config!;
-    const [named, others]: string[][] = [[], []];
+    const named: string[] = [];
+    const others: string[] = [];
     for (const [name, key] of Object.entries(keys)) {
       const values = [
         ...new Set(

@@ -260,10 +260,8 @@ function withFirstItem(column: OutcomeColumn): OutcomeColumn {
     ...column,
     definition: `${column.definition} Where "first item" is shown, the main value covers only the later items.`,
     cell(row) {
-      const [first, later] = [
-        row.estimates.first_duplicates?.value,
-        row.estimates.later_duplicates?.value,
-      ];
+      const first = row.estimates.first_duplicates?.value;
+      const later = row.estimates.later_duplicates?.value;
       const cell = column.cell(row);
       if (typeof first !== 'number' || typeof later !== 'number') return cell;
       if (Math.abs(first - later) <= Math.max(1, Math.min(first, later))) return cell;

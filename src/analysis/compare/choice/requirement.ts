@@ -117,7 +117,8 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
     );
   }
   const statistic = parseStatistic(name.trim(), 'require', kinds);
-  const [relation, limit] = [sign as Requirement['relation'], parseLimit(number, statistic)];
+  const relation = sign as Requirement['relation'];
+  const limit = parseLimit(number, statistic);
   const { min, max } = outcomeBounds(statistic);
   if (!Number.isFinite(limit) || limit < min || limit > max) {
     const range = max === 1 ? ' from 0 to 1, such as 0.99' : min === 0 ? ' of at least 0' : '';
@@ -431,7 +432,8 @@ function decide(
 ): Judgment {
   if (isDecided(count, level))
     return { verdict: isPromising ? 'meets' : 'fails', isPromising, runsToDecide: null };
-  let [low, high] = [count, MAX_RUNS + 1];
+  let low = count;
+  let high = MAX_RUNS + 1;
   while (high - low > 1) {
     const middle = Math.min(2 * low, Math.floor((low + high) / 2));
     if (isDecided(middle, level)) high = middle;
@@ -565,7 +567,8 @@ function meanTest(
     const exact = boundedMeanTest(signed, limit, bound);
     return { isPromising, isDecided: (runs, level) => exact(runs) <= level };
   }
-  const [lowest, highest] = [signed[0], signed.at(-1)!];
+  const lowest = signed[0];
+  const highest = signed.at(-1)!;
   const margin =
     Math.max(highest - lowest, estimateOutlierMargin(samples, requirement, center, sign)) || 1;
   const test = boundedMeanTest(signed, limit, Math.min(bound, Math.max(highest, limit) + margin));

@@ -116,7 +116,8 @@ export function withDifferingInputs<Sample extends Described>(
   const bySample = Map.groupBy(differing.flat(), ({ sample }) => sample);
   return samples.map((sample) => {
     if (!bySample.has(sample)) return sample;
-    const [settings, fields] = [{ ...sample.settings }, { ...sample.conditions.fields }];
+    const settings = { ...sample.settings };
+    const fields = { ...sample.conditions.fields };
     for (const { name, value } of bySample.get(sample)!) {
       settings[name] = value;
       if (NETWORK_INPUTS.test(name)) fields[name.replaceAll('_', ' ')] = value;

@@ -107,7 +107,8 @@ function measureUnion(
   aftermath: number,
   duration: number,
 ): number {
-  let [total, covered] = [0, 0];
+  let total = 0;
+  let covered = 0;
   for (const { from, until } of windows.flatMap(listOccurrences).sort((a, b) => a.from - b.from)) {
     const end = Math.min(duration, until + aftermath);
     total += Math.max(0, end - Math.max(from, covered));

@@ -31,7 +31,8 @@ export function findIncomplete(experiments: readonly Experiment[], claim: Claim)
     isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
   if (!benefitsFromMisses || accepts?.misses || poolsRuns(claim)) return null;
   const share = completeShare(experiments, claim);
-  const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
+  const name = isAboutCrashes ? 'detected' : 'delivered';
+  const percentage = percentText(share);
   const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
   const example = setting({ require: `${name}>=${share > 0.99 ? 0.99 : 0.95}` });
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {

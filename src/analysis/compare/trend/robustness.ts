@@ -136,7 +136,8 @@ function describeDegradations(
     const places = groupBy(stratum, placeVariables).map((subset) => {
       const leaders = findLeastDegraded(subset, lessIsBetter!);
       const isBest = ({ ratio }: Degradation) => ratio === leaders[0].ratio;
-      const [best, rivals] = [leaders.filter(isBest), leaders.filter((entry) => !isBest(entry))];
+      const best = leaders.filter(isBest);
+      const rivals = leaders.filter((entry) => !isBest(entry));
       return { best, rivals, isAlone: subset.length === 1 };
     });
     const namesOf = (entries: readonly Degradation[]) =>
@@ -191,7 +192,8 @@ function formatRatioRange(degradations: readonly Degradation[]): string {
 function findLeastDegraded(subset: readonly Degradation[], lessIsBetter: boolean): Degradation[] {
   const ranked = subset.toSorted((a, b) => (lessIsBetter ? 1 : -1) * (a.ratio - b.ratio));
   const leaders = findLeaders([...ranked.keys()], (first, other) => {
-    const [a, b] = [ranked[first], ranked[other]];
+    const a = ranked[first];
+    const b = ranked[other];
     if (a.means === null || b.means === null) return a.ratio !== b.ratio;
     return (sameRatioProbability([a.means, b.means]) ?? 1) < bonferroniLevel(subset.length - 1);
   });

@@ -146,7 +146,8 @@ function linearAxis(from: number, to: number, step: number): Axis {
  * @param hasZero whether to add a tick for 0. It is placed where `from / 10` would be.
  */
 function logAxis(from: number, to: number, hasZero = false): Axis {
-  const [low, high] = [Math.log10(from) - Number(hasZero), Math.log10(to)];
+  const low = Math.log10(from) - Number(hasZero);
+  const high = Math.log10(to);
   const first = Math.floor(Math.log10(from));
   const ticksAt = (digits: readonly number[]) => [
     ...(hasZero ? [0] : []),
@@ -187,7 +188,8 @@ export function fittingTicks(axis: Axis, length: number, isHorizontal: boolean):
 
 /** Formats a tick without rounding errors: "0.3", "20,000", "1e-6". */
 export function tickText(tick: number): string {
-  const [value, size] = [Number(tick.toPrecision(12)), Math.abs(tick)];
+  const value = Number(tick.toPrecision(12));
+  const size = Math.abs(tick);
   if (size >= 1e7 || (size > 0 && size < 0.99e-4)) return value.toExponential().replace('+', '');
   return size >= 1000 ? value.toLocaleString('en-US') : `${value}`;
 }

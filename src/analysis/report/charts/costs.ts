@@ -224,7 +224,8 @@ export function computeCostPoints(
 }
 
 function computeReachedPercent(row: ComparedRow) {
-  const [residue, missed] = [computeResidue(row), row.rumor?.interval ?? null];
+  const residue = computeResidue(row);
+  const missed = row.rumor?.interval ?? null;
   const reached = (share: number) => 100 * (1 - share);
   return {
     value: residue === null ? null : reached(residue),

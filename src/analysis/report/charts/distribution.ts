@@ -25,7 +25,8 @@ export function drawDistribution(
     .flatMap(({ rounds }) => rounds.filter((count) => count !== null))
     .sort((a, b) => a - b);
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
-  const [min, max] = [Math.min(all[0], ...ends), Math.max(all.at(-1)!, ...ends)];
+  const min = Math.min(all[0], ...ends);
+  const max = Math.max(all.at(-1)!, ...ends);
   const isWide = min > 0 && max / min > WIDE_RANGE;
   // An axis needs at least two ticks.
   const margin = min === max ? 1 : 0.5;

@@ -68,10 +68,8 @@ function createLiveStyles({ palette }: Canvas, parts: readonly LivePart[], areLi
     dash: string,
     isHollow = false,
   ) => (areLines ? { color, dash } : { color, symbol, isHollow });
-  const [onTime, late] = [
-    createStyle(SERIES[0], 'circle', 'none'),
-    createStyle(SERIES[5], 'triangle', '1.5,2.5'),
-  ];
+  const onTime = createStyle(SERIES[0], 'circle', 'none');
+  const late = createStyle(SERIES[5], 'triangle', '1.5,2.5');
   const predicted = createStyle(palette.ink, 'square', '5,3', true);
   const measuredStyle = ({ row }: LivePart) => (row.isLate ? late : onTime);
   const used = [predicted, ...parts.map(measuredStyle)];

@@ -97,7 +97,8 @@ export function drawMeasures(
 function fitLine(spots: readonly Spot[]): Spot[] {
   const { length } = spots;
   if (length < MIN_GRAPHS_FOR_FIT) return [];
-  const [centerX, centerY] = [mean(spots.map(({ x }) => x)), mean(spots.map(({ y }) => y))];
+  const centerX = mean(spots.map(({ x }) => x));
+  const centerY = mean(spots.map(({ y }) => y));
   const variance = mean(spots.map(({ x }) => (x - centerX) ** 2));
   const slope = mean(spots.map(({ x, y }) => (x - centerX) * (y - centerY))) / variance;
   const at = (x: number) => centerY + slope * (x - centerX);

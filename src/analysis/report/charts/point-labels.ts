@@ -165,11 +165,14 @@ export function shareSentence(estimates: readonly Estimate[]): string | false {
  * line that connects it to the point.
  */
 function computePlacement({ x, y, text }: LabeledPoint, distance: number, angle: number) {
-  const [right, down] = [Math.cos(angle), -Math.sin(angle)];
-  const [x2, y2] = [x + distance * right, y + distance * down];
+  const right = Math.cos(angle);
+  const down = -Math.sin(angle);
+  const x2 = x + distance * right;
+  const y2 = y + distance * down;
   const width = textWidth(text, SIZE) + 4;
   const side = (part: number) => (Math.abs(part) < 0.5 ? 0 : Math.sign(part));
-  const [x1, y1] = [x2 + ((side(right) - 1) * width) / 2, y2 + ((side(down) - 1) * HEIGHT) / 2];
+  const x1 = x2 + ((side(right) - 1) * width) / 2;
+  const y1 = y2 + ((side(down) - 1) * HEIGHT) / 2;
   return {
     box: { x1, y1, x2: x1 + width, y2: y1 + HEIGHT },
     side: side(right),
@@ -191,7 +194,8 @@ function overlap(a: Box, b: Box): boolean {
  * and has corners on both sides of the line.
  */
 function crosses({ x1, y1, x2, y2 }: Box, box: Box): boolean {
-  const [left, top] = [Math.min(x1, x2), Math.min(y1, y2)];
+  const left = Math.min(x1, x2);
+  const top = Math.min(y1, y2);
   if (!overlap({ x1: left, x2: Math.max(x1, x2), y1: top, y2: Math.max(y1, y2) }, box))
     return false;
   const sides = [box.x1, box.x2].flatMap((x) =>

@@ -42,7 +42,8 @@ function spliced(bytes: Uint8Array, { at, removed, added }: Change): Buffer {
 async function changedArchive(changes: readonly Change[]): Promise<Buffer> {
   const entries = [...HONEST];
   for (const one of changes) {
-    const [index, other] = [one.object % entries.length, one.other % entries.length];
+    const index = one.object % entries.length;
+    const other = one.other % entries.length;
     const [key, content] = entries[index];
     if (one.what === 'leave out' && entries.length > 1) entries.splice(index, 1);
     if (one.what === 'double') entries.push(entries[index]);

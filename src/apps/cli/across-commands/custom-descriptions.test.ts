@@ -54,7 +54,8 @@ slow(test)('a renamed copy of swim has its answer, its report and its plan', () 
       }
       return [...texts, report, ...plans].map((text) => text.replaceAll('swix', 'swim'));
     }
-    const [builtIn, copied] = [await outputsOf('swim'), await outputsOf('swix')];
+    const builtIn = await outputsOf('swim');
+    const copied = await outputsOf('swix');
     for (const [index, text] of builtIn.entries()) assert.snapshot(copied[index], text);
     assert.match(copied[0], "In Consul's terms (gossip_lan): probe_interval 1s");
     assert.match(copied[3], 'SWIM (Das, Gupta and Motivala 2002)');
@@ -132,7 +133,8 @@ test('results keep a description, so that they are answered without the code', (
   return inFolder(relay(description), async (folder) => {
     await ask(folder, `run ${RELAY} --parameter twice=false,true`);
     rmSync(join(folder, 'p'), { recursive: true });
-    const [results, report] = [join(folder, 'results'), join(folder, 'report.html')];
+    const results = join(folder, 'results');
+    const report = join(folder, 'report.html');
     const { stdout } = await gossip('compare', results, '--outcome', 'waste', '--report', report);
     assert.match(stdout, 'With relay, each copy goes out twice.');
     assert.not.match(stdout, 'links fail');

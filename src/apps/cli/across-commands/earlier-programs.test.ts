@@ -31,7 +31,8 @@ function withModule(
 ) {
   return inFolder({}, async (folder) => {
     const name = stored.endsWith('-topology') ? 'sleepy' : 'ring';
-    const [file, results] = [join(folder, `${name}.wasm`), join(folder, 'results')];
+    const file = join(folder, `${name}.wasm`);
+    const results = join(folder, 'results');
     const [simulation] = readdirSync(stored);
     writeFileSync(file, await moduleFromText(readFileSync(join(INPUTS, `${name}.wat`), 'utf8')));
     cpSync(stored, results, { recursive: true });

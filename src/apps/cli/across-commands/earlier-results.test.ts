@@ -119,7 +119,8 @@ for (const kind of KINDS) {
   if (isTimed(kind)) {
     test(`${kind}: an archive has the same bytes`, () =>
       inFolder({}, async (folder) => {
-        const [file, copy] = [join(folder, 'all.tar.gz'), join(folder, 'copy')];
+        const file = join(folder, 'all.tar.gz');
+        const copy = join(folder, 'copy');
         await gossip('results', 'export', results, '--output', file);
         const { code, stderr } = await gossip('results', 'import', file, '--results', copy);
         assert.is(code, 0, stderr);

@@ -56,7 +56,8 @@ slow(test)(
 
 test('a graph that is not stored verifies with its file, but not with other weights', () =>
   inFolder({ 'calls.csv': CALLS }, async (folder) => {
-    const [file, results] = [join(folder, 'calls.csv'), join(folder, 'results')];
+    const file = join(folder, 'calls.csv');
+    const results = join(folder, 'results');
     await succeed('run', file, ...WEIGHTED, '--results', results);
     const stored = Object.keys(filesBelow(results)).find((path) => path.endsWith('graph.json'));
     rmSync(join(results, stored!));
@@ -67,7 +68,8 @@ test('a graph that is not stored verifies with its file, but not with other weig
 
 test('algorithms with and without weights are compared on the same graph', () =>
   inFolder({ 'calls.csv': CALLS }, async (folder) => {
-    const [file, results] = [join(folder, 'calls.csv'), join(folder, 'results')];
+    const file = join(folder, 'calls.csv');
+    const results = join(folder, 'results');
     await succeed('run', file, '--algorithm', 'default,edge_weighted', '--results', results);
     const { stdout } = await succeed('compare', results, '--format', 'csv');
     const [names, ...rows] = stdout

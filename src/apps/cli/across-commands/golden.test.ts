@@ -64,7 +64,8 @@ const typeOf = (value) => (value === null ? 'null' : Array.isArray(value) ? 'arr
 
 /** Returns where a value lacks something of a golden one. It may have further fields. */
 function findChanges(golden, actual, path, hasFixedValues = true): string[] {
-  const [type, actualType] = [typeOf(golden), typeOf(actual)];
+  const type = typeOf(golden);
+  const actualType = typeOf(actual);
   if (type !== actualType) return [`${path} was of type ${type}, and is ${actualType}`];
   // This lists the columns that are new, so it grows with them.
   if (path.endsWith('.addedOutcomes'))

@@ -143,7 +143,8 @@ const editing = (name, spec, files, second, flags = []) =>
     after: { spec: { ...spec, ...also }, files, flags },
   }));
 const network = (edits) => ({ 'net.json': graphFile(edits) });
-const [PUSH, PLUMTREE] = [MODES.rounds[1], MODES.broadcasts[1]];
+const PUSH = MODES.rounds[1];
+const PLUMTREE = MODES.broadcasts[1];
 const FILE_CHANGES = Object.entries({
   'edge latencies': editing(
     'edge latencies',

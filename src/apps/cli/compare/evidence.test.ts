@@ -222,10 +222,8 @@ test('without healthy nodes, a limit on their deaths is undecided', () =>
 test('without items, a rival does not change the load of swim', async () => {
   const flags =
     '--nodes 20 --items 0 --crash 1@10s --require load_bytes_per_s<=300 --repetitions 10 --protocol';
-  const [[alone], both] = [
-    await candidates(`${flags} swim`),
-    await candidates(`${flags} swim,hyparview`),
-  ];
+  const [alone] = await candidates(`${flags} swim`);
+  const both = await candidates(`${flags} swim,hyparview`);
   assert.equal(
     [both.length, both[0].verdict, both[0].checks[0].value],
     [2, 'meets', alone.checks[0].value],
@@ -273,7 +271,8 @@ test('--exit-code tells a pass from a failure and from no verdict', async () => 
 test('stored results meet no limit until all their runs have finished', async () => {
   const limit = (name) =>
     gossip('compare', join(STORED, name), '--exit-code', '--require', 'converged>=0.01');
-  const [half, whole] = [await limit('half-finished'), await limit('whole')];
+  const half = await limit('half-finished');
+  const whole = await limit('whole');
   assert.equal([half.code, whole.code], [3, 0]);
   assert.match(half.stdout, '3 of 5 runs did not finish');
 });

@@ -50,7 +50,8 @@ slow(test)(
   'a study of loss gives one figure of rounds against loss, and says which protocol degrades least',
   () =>
     inFolder({ 'loss.yaml': LOSS }, async (folder) => {
-      const [study, results] = [join(folder, 'loss.yaml'), join(folder, 'results')];
+      const study = join(folder, 'loss.yaml');
+      const results = join(folder, 'results');
       const { stdout } = await gossip('study', study, '--results', results, '--explain');
       // By pandas, the mean rounds are 70.30 and 49.55 on ba, and 44.95 and 33.15 on ws.
       assert.match(

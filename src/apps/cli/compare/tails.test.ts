@@ -99,10 +99,8 @@ test('a quantile on a missing delivery is not reached, and fails only a limit th
     'compare --nodes 20 --protocol flood --partition 0.2@0s-1h --items 3 --duration 20s --repetitions 10',
     async (output, compare) => {
       assert.match(output, /^flood .* 50\.0 ms.* not reached +not reached /m);
-      const [short, long] = [
-        candidate(await compare('--require delivery_p99_ms<=14s --format json')),
-        candidate(await compare('--require delivery_p99_ms<=21s --format json')),
-      ];
+      const short = candidate(await compare('--require delivery_p99_ms<=14s --format json'));
+      const long = candidate(await compare('--require delivery_p99_ms<=21s --format json'));
       assert.equal([short.verdict, short.checks[0].value], ['fails', null]);
       assert.equal([long.verdict, long.objection.reason], ['undecided', 'cut-short']);
       assert.match(

@@ -108,7 +108,8 @@ test('a duration is a numeric axis, defaults that follow are no variables, and p
 
 test('rounds and time get separate answers, and a kind that cannot answer says why', () =>
   inFolder({}, async (folder) => {
-    const [mixed, timed] = [join(folder, 'mixed'), join(folder, 'timed')];
+    const mixed = join(folder, 'mixed');
+    const timed = join(folder, 'timed');
     const run = ['run', KARATE, '--seed', '1', '--jobs', '1', '--repetitions', '5', '--results'];
     await printed(...run, mixed);
     const alone = await json('compare', mixed);

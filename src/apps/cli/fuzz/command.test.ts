@@ -45,7 +45,8 @@ test('a check names the node and the item of each known bug, and passes the corr
     ]) {
       const check = (name) =>
         inside(folder, 'run', `${flags} ${ONCE} --check delivery --protocol ${name}`, ...PROTOCOLS);
-      const [broken, correct] = [await check(protocol), await check('reliable')];
+      const broken = await check(protocol);
+      const correct = await check('reliable');
       assert.equal([broken.code, correct.code], [1, 0], broken.stderr);
       assert.match(broken.stdout, expected);
       assert.match(correct.stdout, '"delivery" holds in this run');
@@ -59,10 +60,8 @@ slow(test)('any number of threads finds the same case, whose command fails in th
   inFolder({}, async (folder) => {
     const flags =
       '--protocol trusts-sender --faults partition,crash,loss --seed 1 --format json --jobs';
-    const [one, three] = [
-      await inside(folder, 'fuzz', `${flags} 1`, ...PROTOCOLS),
-      await inside(folder, 'fuzz', `${flags} 3`, ...PROTOCOLS),
-    ];
+    const one = await inside(folder, 'fuzz', `${flags} 1`, ...PROTOCOLS);
+    const three = await inside(folder, 'fuzz', `${flags} 3`, ...PROTOCOLS);
     assert.equal([one.code, three.code, three.stdout], [1, 1, one.stdout]);
     const { args, violations, explanation } = JSON.parse(one.stdout);
     const again = await inside(folder, 'run', '--format json', ...args);

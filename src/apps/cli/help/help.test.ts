@@ -37,7 +37,8 @@ test('-h of every command fits 50 lines', async () => {
 });
 
 test('both levels begin with the same examples, and only --help has all flags', async () => {
-  const [short, complete] = [await gossip('run', '-h'), await gossip('run', '--help')];
+  const short = await gossip('run', '-h');
+  const complete = await gossip('run', '--help');
   const start = ({ stdout }) => stdout.split('\n\n').slice(0, 3);
   assert.equal(start(short), start(complete));
   assert.match(start(short)[2], /^Examples:\n/);

@@ -255,10 +255,8 @@ async function partsOf(parts: AsyncIterable<Parameters<typeof toJson>[1]>) {
 
 test('an exported page executes further runs and pages through many, but starts no simulations', () =>
   inFolder({}, async (folder) => {
-    const [karate, seed] = [
-      [KARATE, '--algorithm', 'default'],
-      ['--seed', '7'],
-    ];
+    const karate = [KARATE, '--algorithm', 'default'];
+    const seed = ['--seed', '7'];
     const results = await run(folder, ...karate, ...seed, '--repetitions', '2');
     const { offline, folders } = await exportOf(results);
     const place = { folder: folders[0], graph: 'karate', execution: 1, run: 5 };

@@ -206,10 +206,8 @@ test('the size of the results bounds the changes of a mean, and includes custom 
 test('the memory includes what queues in the uplinks', async () => {
   const flags =
     '--nodes 100 --protocol flood --item-size 100kB --items 20 --item-interval 100ms --duration 1min --repetitions 1 --seed 1';
-  const [free, limited] = [
-    await needsOf(...flags.split(' ')),
-    await needsOf(...flags.split(' '), '--upload', '10Mbit'),
-  ];
+  const free = await needsOf(...flags.split(' '));
+  const limited = await needsOf(...flags.split(' '), '--upload', '10Mbit');
   // The 20 items wait on each of 2,000 links, with hundreds of bytes each.
   assert.ok(limited.memory - free.memory > 4e6, `${limited.memory} and ${free.memory}`);
 });

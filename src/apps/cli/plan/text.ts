@@ -44,7 +44,8 @@ export function needsText(
 
 function heading({ name, graphs }: SimulationSizes, way: ExecutionTarget, { runs }: Needs): string {
   const nodes = graphs.map((graph) => graph.nodes);
-  const [min, max] = [Math.min(...nodes), Math.max(...nodes)];
+  const min = Math.min(...nodes);
+  const max = Math.max(...nodes);
   const size = min === max ? countText(max) : `${countText(min)} to ${countText(max)}`;
   const of = graphs.length === 1 ? 'a graph' : formatCount(graphs.length, 'graph');
   const where = { memory: 'in memory', processes: 'on processes', kubernetes: 'on Kubernetes' };

@@ -155,7 +155,8 @@ test('--with-measures adds measures of graphs to the runs', () =>
 
 test('--with-measures prints notices of measures, and adds each measure once', () =>
   inFolder({}, async (folder) => {
-    const [ring, results] = [join(folder, 'ring.yaml'), join(folder, 'results')];
+    const ring = join(folder, 'ring.yaml');
+    const results = join(folder, 'results');
     await said('generate', 'ring', '--node-count', '6', '--output', ring);
     await said('run', ring, '--repetitions', '2', '--results', results);
     const measured = ['--format', 'csv', '--with-measures', 'assortativity,assortativity'];

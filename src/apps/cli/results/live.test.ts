@@ -73,7 +73,8 @@ test('traces pass through an archive and a bucket with the same bytes', () =>
   inFolder({}, async (folder) => {
     const server = await startS3Server('honored');
     try {
-      const [file, bucket] = [join(folder, 'live.tar.gz'), 's3://results'];
+      const file = join(folder, 'live.tar.gz');
+      const bucket = 's3://results';
       const packed = await gossip('results', 'export', LIVE, '--output', file);
       assert.equal([packed.code, packed.stderr], [0, '']);
       await gossipWith(server.environment, 'results', 'import', file, '--results', bucket);
@@ -102,7 +103,8 @@ test('an archive with a damaged trace, or a trace of no live run, is refused who
     const others = Object.keys(filesBelow(results)).filter((one) => one !== key);
     const entries = others.map((one): Entry => [one, readFileSync(join(results, one))]);
     await inFolder({}, async (folder) => {
-      const [file, to] = [join(folder, 'live.tar.gz'), join(folder, 'results')];
+      const file = join(folder, 'live.tar.gz');
+      const to = join(folder, 'results');
       writeFileSync(file, await archiveOf([...entries, [key, content]]));
       const { code, stderr } = await gossip('results', 'import', file, '--results', to);
       assert.match(stderr, expected);

@@ -83,7 +83,8 @@ test('resumes a simulation with missing blocks and writes the same bytes', () =>
 
 test('gives the same rows from blocks and from the published layout', () =>
   inFolder({}, async (folder) => {
-    const [blocks, published] = [join(folder, 'blocks'), join(folder, 'published')];
+    const blocks = join(folder, 'blocks');
+    const published = join(folder, 'published');
     const one = await simulated(blocks);
     const other = await left(published, ...SWEEP, '--history', 'summaries');
     const csv = Object.keys(one).find((key) => key.endsWith('runs.csv'))!;

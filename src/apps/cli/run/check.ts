@@ -85,7 +85,8 @@ export async function checkRuns(
       continue;
     }
     const [explanation] = await explain(run, [violations[0]], options.signal);
-    const [failed, steps] = [describeRun(selected), formatSteps(explanation)];
+    const failed = describeRun(selected);
+    const steps = formatSteps(explanation);
     return {
       result: {
         verdict: judgeCheck(true, null),

@@ -136,7 +136,8 @@ test('the same command continues an earlier simulation under its rule, and says 
 
 test('a study continues its simulations under their rule', () =>
   inFolder({}, async (folder) => {
-    const [file, results] = [join(folder, 'study.yaml'), join(folder, 'results')];
+    const file = join(folder, 'study.yaml');
+    const results = join(folder, 'results');
     const faults = 'faults: {crash: {count: 2, at: 1}}\nmaxRounds: 12\nrepetitions: 5\nseed: 7';
     writeFileSync(file, `graphs: ${FRIENDS}\nalgorithm: [default, default_memory]\n${faults}\n`);
     assert.match(await printed('study', file, '--results', results), 'were cut off');

@@ -47,7 +47,8 @@ function histories(files: Record<string, string>): string[] {
 
 test('writes the same files when a command is repeated', () =>
   inFolder({}, async (folder) => {
-    const [one, two] = [join(folder, '1'), join(folder, '2')];
+    const one = join(folder, '1');
+    const two = join(folder, '2');
     const first = await simulate(one, KARATE, ...SEEDED, '--format', 'json');
     const second = await simulate(two, KARATE, ...SEEDED, '--format', 'json');
     assert.ok(Object.keys(first.files).length > 30);

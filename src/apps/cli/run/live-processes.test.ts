@@ -95,7 +95,8 @@ slow(test)('a repeat has a folder of its own, and --resume completes the latest 
 
 slow(test)('--from completes a measurement in its folder, and begins another one elsewhere', () =>
   inFolder({}, async (folder) => {
-    const [results, other] = [join(folder, 'results'), join(folder, 'other')];
+    const results = join(folder, 'results');
+    const other = join(folder, 'other');
     await simulate(results, ...SHORT);
     const [name] = readdirSync(results);
     const before = withoutSecondRun(join(results, name));

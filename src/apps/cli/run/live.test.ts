@@ -33,7 +33,8 @@ function planOfFile(lines: readonly string[], flags: object = {}) {
 
 test('the simulations of a command share a measurement, and a repeat has another', async () => {
   const flags = { nodes: 10, live: true, seed: 1, protocol: ['push-pull', 'flood'] };
-  const [first, again] = [await plansOf(flags), await plansOf(flags)];
+  const first = await plansOf(flags);
+  const again = await plansOf(flags);
   const { measurement } = first[0].spec;
   assert.match(measurement, /^\d{8}-\d{6}-[0-9a-f]{8}$/);
   assert.is(first[1].spec.measurement, measurement);

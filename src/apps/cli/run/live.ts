@@ -108,7 +108,8 @@ export async function openCountdown(
     },
     left(share) {
       if (live.length < plans.length) return undefined;
-      const [plan, total] = [next(), sumLiveRuns(live, remainingRuns)];
+      const plan = next();
+      const total = sumLiveRuns(live, remainingRuns);
       const passed =
         plan === undefined ? 0 : Math.min(1, Math.max(0, share)) * computeLiveSizes(plan).seconds;
       return realTimeText({ ...total, seconds: total.seconds - passed });

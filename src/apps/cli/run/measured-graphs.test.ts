@@ -46,10 +46,8 @@ test('adds the measures of the graph to each row of JSON and CSV', () =>
     // They follow the columns of the stored table.
     const place = csv[0].split(',').indexOf('betweenness_sample') + 1;
     const ends = csv.map((line) => line.split(',').slice(place, place + 2));
-    const [nine, twelve] = [
-      ['4', `${1 / 4}`],
-      ['6', `${2 / 11}`],
-    ];
+    const nine = ['4', `${1 / 4}`];
+    const twelve = ['6', `${2 / 11}`];
     assert.equal(ends, [['diameter', 'density'], nine, nine, twelve, twelve]);
     // The stored table does not depend on the output flags of the command.
     const { folder: stored } = JSON.parse(await said(folder, ...args, '--format', 'json'))

@@ -188,7 +188,8 @@ test('every fault takes a selection, and durations as Go writes them', async () 
 
 test('in rounds, a selection is the same as the list of its nodes, and an exact name wins', async () => {
   const rounds = (source: string) => run(`run named.gml --start source ${ONCE} --source ${source}`);
-  const [selected, listed] = [await rounds('tier=c'), await rounds('2,3')];
+  const selected = await rounds('tier=c');
+  const listed = await rounds('2,3');
   assert.equal([selected.spec.sources, selected.rows[0].exchanges], [2, listed.rows[0].exchanges]);
   assert.is((await rounds('c=d')).spec.source, '3');
 });

@@ -47,7 +47,8 @@ slow(test)('writes the same files for one seed in memory, on one process and on 
         `${processes}`,
       );
       assert.is(there.stdout, memory.stdout);
-      const [files, expected] = [reproducible(there.files), reproducible(memory.files)];
+      const files = reproducible(there.files);
+      const expected = reproducible(memory.files);
       assert.equal(Object.keys(files), Object.keys(expected));
       assert.equal(
         Object.keys(files).filter((path) => files[path] !== expected[path]),

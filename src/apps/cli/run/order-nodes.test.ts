@@ -41,7 +41,8 @@ test('warns that the order of lines matters, and --order-nodes name makes the ro
         assert.is(said.code, 0, said.stderr);
         return said;
       };
-      const [a, b] = [await run('a/k.txt'), await run('b/k.txt')];
+      const a = await run('a/k.txt');
+      const b = await run('b/k.txt');
       assert.is.not(a.stdout, b.stdout);
       const ranked = ['--algorithm', 'default,default_memory'];
       const { stderr } = await run('a/k.txt', ...ranked);

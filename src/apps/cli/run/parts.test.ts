@@ -56,7 +56,8 @@ function withFiles(name: string, use, files: Record<string, string> = FILES): vo
 }
 
 withFiles('plays the largest part as a file with only this part, and says so', async ({ run }) => {
-  const [whole, part] = [await run('./islands.txt'), await run('./part/islands.txt')];
+  const whole = await run('./islands.txt');
+  const part = await run('./part/islands.txt');
   assert.equal(
     whole.rows,
     part.rows.map((row) => ({ ...row, id: whole.row.id, left_out_nodes: '5' })),

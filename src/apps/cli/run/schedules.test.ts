@@ -130,10 +130,8 @@ test('a time until all know says so if it leaves out some leaves', () =>
 test('answers about a partition say whether swim reconnects, which decides whether it heals', () =>
   inFolder({}, async (folder) => {
     const flags = '--protocol swim --partition 0.5@0s-20s --duration 150s --repetitions 5';
-    const [serf, plain] = [
-      await run(folder, flags),
-      await run(folder, `${flags} --preset memberlist`),
-    ];
+    const serf = await run(folder, flags);
+    const plain = await run(folder, `${flags} --preset memberlist`);
     assert.match(serf.stdout, 'nodes try to reconnect to failed members, as in Serf and Consul');
     assert.not.match(serf.stdout, 'views had not agreed');
     assert.match(plain.stdout, /views had not agreed by the end.*nodes do not reconnect/s);

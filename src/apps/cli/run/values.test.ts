@@ -113,7 +113,8 @@ test('verifies a simulation whose source was given by name, without its file', (
   inFolder(
     { 'g.graphml': readFileSync('testing/networks/igraph.graphml', 'utf8') },
     async (folder) => {
-      const [graph, results] = [join(folder, 'g.graphml'), join(folder, 'r')];
+      const graph = join(folder, 'g.graphml');
+      const results = join(folder, 'r');
       const run = ['run', graph, '--start', 'source', '--seed', '1', '--results', results];
       assert.match(await said(...run, '--source', 'fay,ann'), 'source n0,n5; sources 2');
       await said(...run, '--source', 'n0,fay', '--resume');

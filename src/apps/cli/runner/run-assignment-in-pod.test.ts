@@ -76,7 +76,8 @@ async function withPod(
   try {
     await inFolder({}, async (folder) => {
       const results = join(folder, 'results');
-      const [file, log] = [join(folder, 'assignment.json'), join(folder, 'termination-log')];
+      const file = join(folder, 'assignment.json');
+      const log = join(folder, 'termination-log');
       const whole = { ...(await accepted()), results: storage ?? results, play };
       writeFileSync(file, assignment ?? JSON.stringify(whole));
       writeFileSync(join(folder, 'kubeconfig'), kubeconfigOf(api));

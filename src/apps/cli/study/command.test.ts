@@ -436,7 +436,8 @@ test('gossip study init writes a valid study, and overwrites no file', () =>
 
 test('a study that cannot run where it is asked to writes nothing', () =>
   inFolder({}, async (folder) => {
-    const [file, results] = [join(folder, 'timed.yaml'), join(folder, 'results')];
+    const file = join(folder, 'timed.yaml');
+    const results = join(folder, 'results');
     for (const [field, flags, message] of [
       ['live: true', [], 'use gossip run --live'],
       ['', ['--on', 'processes'], 'remove --on processes'],

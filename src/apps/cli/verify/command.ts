@@ -100,7 +100,8 @@ async function verify(
       `live runs are not repeated: the outcomes of ${recomputed === 1 ? '1 live run are recomputed from its trace' : `${recomputed} live runs are recomputed from their traces`}`,
     );
   }
-  let [equal, index] = [0, 0];
+  let equal = 0;
+  let index = 0;
   // Print each message only once, since many simulations may share a graph.
   const printLine = withoutRepeats((line) => printRead([line]));
   const options = {

@@ -51,7 +51,8 @@ const runs = fc
     const rounds = new Map<number, Float64Array>();
     for (let round = 0; round <= changes.length; round++) {
       for (const [a, b] of round === 0 ? [] : changes[round - 1]) {
-        const [to, from] = [a % start.length, b % start.length];
+        const to = a % start.length;
+        const from = b % start.length;
         values[to] = rest.aggregate === 'mean' ? values[to] / 2 + values[from] / 2 : values[from];
       }
       if (!leftOut[round]) rounds.set(round, values.slice());

@@ -98,7 +98,8 @@ function revive(value: unknown): unknown {
   }
   if (typeof value !== 'string' || value[0] !== MARK) return value;
   const colon = value.indexOf(':');
-  const [type, text] = [value.slice(1, colon), value.slice(colon + 1)];
+  const type = value.slice(1, colon);
+  const text = value.slice(colon + 1);
   if (type === 'string') return text;
   if (type === 'number') return Number(text);
   if (type === 'bigint')

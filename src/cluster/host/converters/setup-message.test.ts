@@ -89,10 +89,8 @@ const byNode = (first: number) => Float64Array.of(first, ...Array(9).fill(0));
 const regionOf = new Uint32Array(10).fill(1, 5);
 
 test('hosts read the setup of a live run', () => {
-  const [nodes, never] = [
-    { kind: 'nodes', nodes: [3] },
-    { kind: 'fixed', rounds: Infinity },
-  ] as const;
+  const nodes = { kind: 'nodes', nodes: [3] } as const;
+  const never = { kind: 'fixed', rounds: Infinity } as const;
   const outages = [{ nodes, first: never, down: never, up: never, forgets: true }];
   const slow = { nodes, delay: 5, from: 0, until: Infinity };
   const cases: Changes[] = [
@@ -104,10 +102,8 @@ test('hosts read the setup of a live run', () => {
     { faults: { loss: 0.5, outages, partitions: [], slow: [slow] } },
   ];
   for (const changes of cases) {
-    const [{ graph: _, ...read }, { graph: __, ...sent }] = [
-      parseLive(changes),
-      toSetup(liveFlood(changes)),
-    ];
+    const { graph: _, ...read } = parseLive(changes);
+    const { graph: __, ...sent } = toSetup(liveFlood(changes));
     deepStrictEqual(read, sent);
   }
   const values = Float64Array.from(Array(10).keys());
@@ -148,7 +144,8 @@ test('rejects invalid settings of a live run and names the field', async () => {
 
 test('a setup may have a duration that was rounded beyond its bound', async () => {
   const setup = parse(configureRequest(liveFlood(), 1, ''));
-  const [minimum, maximum] = [100 / 3, 200 / 3];
+  const minimum = 100 / 3;
+  const maximum = 200 / 3;
   const wait = { type: 'duration', description: 'a wait', default: 50, minimum, maximum } as const;
   const protocol = { ...flood, parameters: { wait } };
   const problemOf = (wait: number) => {

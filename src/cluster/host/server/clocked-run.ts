@@ -88,7 +88,8 @@ export function createClockedRun(
   const nodes = findOwnProcess(processes, ranges);
   const measured = applyLatencies(configuration, processes, latencies);
   const { regionOf } = measured.time!.network.measured!;
-  let [begin, endedAt] = [Infinity, Infinity];
+  let begin = Infinity;
+  let endedAt = Infinity;
   let failure: unknown;
   let onEnd = () => {};
 
@@ -208,7 +209,8 @@ interface Waker {
 /** @param delayUntil returns the wall-clock milliseconds until a time of the run */
 function createWaker(onWake: () => void, delayUntil: (time: number) => number): Waker {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let [timerAt, isWoken] = [Infinity, false];
+  let timerAt = Infinity;
+  let isWoken = false;
 
   function onTimer(): void {
     timerAt = Infinity;

@@ -113,7 +113,8 @@ export function hostService(
       };
     }),
     inspect: withConnectErrors(() => {
-      const [status, epoch] = [live.status(), host.configured?.epoch];
+      const status = live.status();
+      const epoch = host.configured?.epoch;
       return status ? { epoch, repetition: status.repetition, live: status } : host.inspect();
     }),
     explain: withConnectErrors(({ node }) => host.explain(node)),
@@ -205,7 +206,8 @@ function watchUpdates(
       const onRound = ({ epoch, repetition, round, ...state }: HostRound) =>
         emit(() => ({ epoch, repetition, round, nodes: toNodeMessages(state) }));
       function onStatus(): void {
-        const [epoch, status] = [host.configured?.epoch, live.status()];
+        const epoch = host.configured?.epoch;
+        const status = live.status();
         if (status) emit(() => ({ epoch, repetition: status.repetition, live: status }));
       }
       if (host.last !== null) onRound(host.last);

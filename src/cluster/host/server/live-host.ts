@@ -74,7 +74,8 @@ export function createLiveHost(
   let past = { runs: 0, sent: 0, sentBytes: 0, received: 0, delivered: 0 };
 
   function totals(): typeof past {
-    const [sums, status] = [{ ...past }, latest?.status()];
+    const sums = { ...past };
+    const status = latest?.status();
     if (status === undefined) return sums;
     sums.runs++;
     for (const name of ['sent', 'sentBytes', 'received', 'delivered'] as const) {

@@ -9,8 +9,10 @@ import flood from '../../../model/protocols/builtin/flood.ts';
 import { configureRequest } from '../converters/setup-message.ts';
 import { clientOf } from './host.fixture.ts';
 
-/** For tests: the token of peers, and the id of every run. */
-export const [SECRET, RUN_ID] = ['a secret of peers', 41];
+/** For tests: the token of peers. */
+export const SECRET = 'a secret of peers';
+/** For tests: the id of every run. */
+export const RUN_ID = 41;
 /** A duration that no test waits for, in microseconds. */
 const ENDLESS = 3600e6;
 /** For tests: what the hosts of `liveFlood` count together for one item. It crosses each edge, and one of them twice. */
@@ -87,7 +89,8 @@ export function liveDriverOf(
   token = '',
 ) {
   const clients = hosts.map((host) => clientOf(host, token));
-  let [epoch, count] = [0, 0];
+  let epoch = 0;
+  let count = 0;
 
   async function counts(): Promise<typeof FLOODED> {
     const all = await Promise.all(clients.map((client) => client.inspect({})));

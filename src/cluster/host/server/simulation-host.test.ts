@@ -182,10 +182,8 @@ timedTest('exchanges of an earlier run do not affect a later one', async () => {
   const sent: Parameters<Transport['send']>[] = [];
   const transport = createDirect(new Map(), 'a:1');
   const host = createSimulationHost({ ...transport, send: (...args) => void sent.push(args) });
-  const [nodes, others] = [
-    { first: 0, end: 1 },
-    { first: 1, end: 2 },
-  ];
+  const nodes = { first: 0, end: 1 };
+  const others = { first: 1, end: 2 };
   const peers = [
     { nodes, address: 'a:1' },
     { nodes: others, address: 'b:1' },

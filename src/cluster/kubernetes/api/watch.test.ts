@@ -300,7 +300,9 @@ function unreliableServer(draw: () => number) {
   const objects = new Map<string, ConfigMap>();
   const log: { readonly version: number; readonly text: string }[] = [];
   const streams = new Set<ServerResponse>();
-  let [version, forgotten, ends] = [1, 0, 0];
+  let version = 1;
+  let forgotten = 0;
+  let ends = 0;
 
   const answer = ({ query }: ApiCall): ApiReply => {
     if (draw() < 0.1) return draw() < 0.5 ? cut : status(500, 'InternalError');

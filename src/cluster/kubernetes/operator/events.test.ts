@@ -82,7 +82,8 @@ timedTest('counts repetitions in one Event, and writes others separately', async
 });
 
 test('another process writes Events of its own', async () => {
-  const [one, two] = [recording(), recording()];
+  const one = recording();
+  const two = recording();
   for (const { record, flush } of [one, two]) {
     record(OBJECT, BAD);
     await flush();

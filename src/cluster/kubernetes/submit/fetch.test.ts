@@ -110,7 +110,8 @@ test("without Jobs, runs where the Simulation's pods ran, not where the operator
     priorityClassName: 'low',
     imagePullSecrets: [{ name: 'own' }],
   };
-  const [placed, plain] = [await withoutJobs(cluster, { pod }), await withoutJobs(cluster)];
+  const placed = await withoutJobs(cluster, { pod });
+  const plain = await withoutJobs(cluster);
   for (const [field, value] of Object.entries(pod)) {
     assert.equal(placed[field], value, field);
     assert.is(plain[field], undefined, field);

@@ -10,18 +10,17 @@ import { manifestKey, runsCsv, runsCsvKey } from '../../../simulation/storage/in
 import { storeDownload } from './store-download.ts';
 
 const { folder, objects, rows } = ownObjects('own', ['a'], 2);
-const [MANIFEST, RUNS] = [manifestKey(folder), runsCsvKey(folder)];
+const MANIFEST = manifestKey(folder);
+const RUNS = runsCsvKey(folder);
 const IN_CLUSTER = { ...objects, [RUNS]: runsCsv(rows) };
 const UNFINISHED = { ...objects, [MANIFEST]: `${objects[MANIFEST]}\n` };
 
 /** Downloads into a storage that has `local`, and returns what was said and the manifest afterward. */
 async function download(local) {
   const temporary = mkdtempSync(join(tmpdir(), 'gossip-download-'));
-  const [file, storage, said] = [
-    join(temporary, 'results.tar.gz'),
-    memoryStorage(local).storage,
-    [],
-  ];
+  const file = join(temporary, 'results.tar.gz');
+  const storage = memoryStorage(local).storage;
+  const said = [];
   writeFileSync(file, await archiveOf(Object.entries(IN_CLUSTER)));
   await storeDownload(file, storage, { notice: (text) => said.push(render(text, spellOption)) })
     .catch((error) => said.push(`${error.code}: ${error.message}`))

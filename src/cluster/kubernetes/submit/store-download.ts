@@ -21,7 +21,8 @@ export async function storeDownload(
     await unpackSimulation(file, storage, NO_LIMIT, signal);
   } catch (error) {
     if (!(error instanceof ArchiveConflictError)) throw error;
-    const [place, runs] = [`${storage.describe()}/${error.folder}`, runsCsvKey(error.folder)];
+    const place = `${storage.describe()}/${error.folder}`;
+    const runs = runsCsvKey(error.folder);
     if (error.keys.includes(runs) || (await storage.get(runs)) === null) {
       throw inputError(
         msg`${place} already has unfinished or different runs of this simulation, and nothing was overwritten: ${FIX}`,

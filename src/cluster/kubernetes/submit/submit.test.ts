@@ -426,7 +426,8 @@ test(
 needs(test, 'Node 24')(
   'names a module by its hash, and does not upload it',
   inCluster(async (cluster, folder) => {
-    const [first, second] = [await floodModule(), await floodModule('log("new")')];
+    const first = await floodModule();
+    const second = await floodModule('log("new")');
     const flags = { protocols: folder, protocol: ['mine'], name: 'a', seed: 1 };
     writeFileSync(join(folder, 'mine.wasm'), first);
     const { all, said } = await bring(cluster, folder, ['ring.txt'], flags);

@@ -1,7 +1,9 @@
 import type { Membership } from '../measurements.ts';
 
 /** The stages of detecting a crash. Reaching a stage implies all earlier stages. */
-export const [FIRST_SUSPECT, FIRST_DEAD, ALL_DEAD] = [0, 1, 2];
+export const FIRST_SUSPECT = 0;
+export const FIRST_DEAD = 1;
+export const ALL_DEAD = 2;
 
 /** Measures how long it takes to detect crashes. Times are microseconds since the nodes started. */
 export interface Detections {

@@ -98,11 +98,6 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   let recovered = Infinity;
   let agreed: number | null = null;
 
-  function checkPeer(node: number, peer: number): number {
-    if (peer >>> 0 === peer && peer < nodeCount && peer !== node) return peer;
-    throw new Error(`the peer is ${peer}, but must be another node, from 0 to ${nodeCount - 1}`);
-  }
-
   /** Records which stage the detection of an absent node has reached. Does nothing if the node is up. */
   function updateDetection(node: number, time: number): void {
     if (up[node] === 1) return;
@@ -137,7 +132,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
 
   return {
     neighbors: beliefs.view,
-    beliefOf: (node, peer) => BELIEFS[beliefs.get(node, checkPeer(node, peer))],
+    beliefOf: (node, peer) => BELIEFS[beliefs.get(node, checkPeer(node, peer, nodeCount))],
     isUp: (node) => up[node] === 1,
     lacksAddress: outdated.has,
     count: tally.count,
@@ -148,7 +143,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
         throw new Error(
           `the belief passed to believe() is ${name}, but must be one of ${BELIEFS.join(', ')}`,
         );
-      const before = beliefs.get(node, checkPeer(node, peer));
+      const before = beliefs.get(node, checkPeer(node, peer, nodeCount));
       outdated.believe(node, peer, address, time);
       if (belief === before) return watchAgreement(time);
       // A node that is leaving still runs, but it is no member, and so its beliefs do not count.
@@ -167,14 +162,15 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       watchAgreement(time);
     },
     accuse(node, peer, time) {
-      checkPeer(node, peer);
+      checkPeer(node, peer, nodeCount);
       if (up[node] === 0) return;
       if (up[peer] === 0) detections.reach(peer, FIRST_SUSPECT, time);
       else if (time >= warmUp) alarms.falseSuspicions++;
     },
     contact: createContacts(run, up, started),
     change(node, time, forgets) {
-      const [wasUp, isUp] = [up[node] === 1, !faults.isAbsent(node, time)];
+      const wasUp = up[node] === 1;
+      const isUp = !faults.isAbsent(node, time);
       if (wasUp === isUp && !forgets) return;
       tally.advance(time);
       exclusions.change(node, time, forgets);
@@ -262,7 +258,10 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
    */
   const entries = [0, 0];
   let upCount = up.reduce((sum, flag) => sum + flag, 0);
-  let [suspects, since, upTime, wrongTime] = [0, warmUp, 0, 0];
+  let suspects = 0;
+  let since = warmUp;
+  let upTime = 0;
+  let wrongTime = 0;
   const hasJoined = up.slice();
   let restarts = 0;
   const wrong = () => upCount * (upCount - 1) - entries[1] + entries[0];
@@ -301,4 +300,9 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
     restarts: () => restarts,
     wrongShare: () => wrongTime && wrongTime / upTime / (up.length - 1),
   };
+}
+
+function checkPeer(node: number, peer: number, nodeCount: number): number {
+  if (peer >>> 0 === peer && peer < nodeCount && peer !== node) return peer;
+  throw new Error(`the peer is ${peer}, but must be another node, from 0 to ${nodeCount - 1}`);
 }

@@ -70,7 +70,8 @@ export function createSynchronousMoves(nodes: ShardNodes): Moves {
   /** Handles an exchange that may involve a node in its current round. Requests to other hosts are left to `send`. */
   function handleExchange(node: number, round: number, turn: number): void {
     const { initiators, partners } = plan(round);
-    const [initiator, partner] = [initiators[turn], partners[turn]];
+    const initiator = initiators[turn];
+    const partner = partners[turn];
     if (partner === UNDECIDED) return;
     const fate = nodes.drawFate(round, turn);
     if (fate === 'request lost' && initiator === node) {

@@ -46,7 +46,10 @@ export async function readEdgeList(
   const comments = createComments(layout, { ...layout, areIntegers });
   const { addNumbers, weight } = findNumbers(layout, into);
   const { isDirected, type } = findDirection(layout);
-  let [count, largest, lacking, firstLacking] = [0, 0, 0, 0];
+  let count = 0;
+  let largest = 0;
+  let lacking = 0;
+  let firstLacking = 0;
 
   const shown = (column: number) => (names?.[column] ? quoted(names[column]) : column + 1);
 

@@ -24,7 +24,11 @@ export async function readMatrixMarket(
       banner.line,
     );
   }
-  let [rows, columns, declared, count, zeros] = [0, 0, 0, 0, 0];
+  let rows = 0;
+  let columns = 0;
+  let declared = 0;
+  let count = 0;
+  let zeros = 0;
   await sample.forEachRow(
     { separator: ' ', hasQuotes: false, firstLine: sample.firstLine },
     (row) => {

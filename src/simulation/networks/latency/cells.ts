@@ -31,7 +31,9 @@ export function createCellReader(table: Table, common: LatencyMeaning, meanings:
   let factor = oneWayFactor(meaning);
   const sites = createSites(table);
   const samples = createSamples();
-  let [withUnit, withPoint, withComma] = [0, '', ''];
+  let withUnit = 0;
+  let withPoint = '';
+  let withComma = '';
   let hasEmptyCells = false;
   let negatives: { text: string; line: number; count: number } | undefined;
 

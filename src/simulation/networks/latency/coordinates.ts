@@ -210,9 +210,12 @@ function placeByNeighbors(
   const isPlaced = (node: number) => !Number.isNaN(latitudes[node]);
 
   function computeCenter(nodes: readonly number[]): number[] {
-    let [x, y, z] = [0, 0, 0];
+    let x = 0;
+    let y = 0;
+    let z = 0;
     for (const node of nodes) {
-      const [latitude, longitude] = [latitudes[node] * RADIANS, longitudes[node] * RADIANS];
+      const latitude = latitudes[node] * RADIANS;
+      const longitude = longitudes[node] * RADIANS;
       x += Math.cos(latitude) * Math.cos(longitude);
       y += Math.cos(latitude) * Math.sin(longitude);
       z += Math.sin(latitude);

@@ -154,7 +154,8 @@ test('says what it assumes about the numbers of edges, and only that', async () 
 });
 
 test('places nodes without coordinates on the great circle between their neighbors', async () => {
-  const [west, east] = ['lat 60 lon 170', 'lat 60 lon -170'];
+  const west = 'lat 60 lon 170';
+  const east = 'lat 60 lon -170';
   const { graphs, warnings } = await planOf('g.gml', gml(west, '', east, '', ''), {
     latency: 'distance',
   });
@@ -279,7 +280,8 @@ test('the id has the content of a table, not its path, for flags, studies and th
       const at = (path: string) => join(folder, path);
       const run = (table: string) =>
         rowOf(at(`${table}-results`), 'run', at('g.txt'), ...FLOOD, '--latency', at(table));
-      const [one, other] = [await run('one.csv'), await run('other.csv')];
+      const one = await run('one.csv');
+      const other = await run('other.csv');
       assert.is.not(other.id, one.id);
       assert.is.not(other.latency, one.latency);
       assert.is((await rowOf(at('r'), 'study', at('study/s.yaml'))).id, one.id);

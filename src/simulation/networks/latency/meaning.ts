@@ -153,7 +153,8 @@ function warnIfLikelyRoundTrip(
 
 /** Returns the minimum and maximum of the delays, or zeros if there are none. */
 export function delayRange(delays: Float64Array): [low: number, high: number] {
-  let [low, high] = [Infinity, 0];
+  let low = Infinity;
+  let high = 0;
   for (let index = 0; index < delays.length; index++) {
     low = Math.min(low, delays[index]);
     high = Math.max(high, delays[index]);

@@ -234,7 +234,8 @@ function readPairs(
   { sites, startRow, add }: CellReader,
 ) {
   return forEachDataRow(table, header !== null, (row) => {
-    const [sender, receiver] = [textAt(row, from), textAt(row, to)];
+    const sender = textAt(row, from);
+    const receiver = textAt(row, to);
     // Concatenated logs repeat their header.
     if (sender === header?.[from] && receiver === header[to]) return;
     if (SUMMARY.test(sender + receiver) && (sender === '' || receiver === '')) return;

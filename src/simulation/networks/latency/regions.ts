@@ -117,7 +117,8 @@ function chooseRegions(table: Regions, list: string | undefined, factor: number)
   if (duplicate !== undefined)
     throw fieldError('latency', `${names[duplicate]} is named twice: name each region once`);
   const delays = new Float64Array(chosen.length ** 2).map((_, cell) => {
-    const [from, to] = [chosen[Math.floor(cell / chosen.length)], chosen[cell % chosen.length]];
+    const from = chosen[Math.floor(cell / chosen.length)];
+    const to = chosen[cell % chosen.length];
     return Math.round(factor * (ms ? 1000 * ms[from][to] : all[from * names.length + to]));
   });
   if (delays.some((delay) => delay > 1000 * MAX_LATENCY_MS))

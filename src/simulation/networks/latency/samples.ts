@@ -58,7 +58,8 @@ export function createSamples(): Samples {
       for (let sample = 0; sample < size; sample++)
         sorted[--starts[cellIndex(sample)]] = values[sample];
       const ms = new Float64Array(sites ** 2).fill(Number.NaN);
-      let [hasRepeats, failures] = [false, 0];
+      let hasRepeats = false;
+      let failures = 0;
       for (let cell = 0; cell < ms.length; cell++) {
         let start = starts[cell];
         const end = starts[cell + 1];
@@ -200,7 +201,8 @@ function removeImpossibleZeros(delays: Float64Array, count: number): number {
   const areApart = (from: number, to: number) => {
     let votes = 0;
     for (let third = 0; third < count; third += Math.ceil(count / MAX_VOTES)) {
-      const [some, other] = [delays[from * count + third], delays[to * count + third]];
+      const some = delays[from * count + third];
+      const other = delays[to * count + third];
       if (third === from || third === to || !(some > 0 && other > 0)) continue;
       votes += Math.abs(some - other) > MAX_NEIGHBOR_DIFFERENCE ? 1 : -1;
     }
@@ -209,7 +211,8 @@ function removeImpossibleZeros(delays: Float64Array, count: number): number {
   const cells: number[] = [];
   for (let from = 0; from < count; from++) {
     for (let to = from + 1; to < count; to++) {
-      const [forth, back] = [from * count + to, to * count + from];
+      const forth = from * count + to;
+      const back = to * count + from;
       if (delays[forth] === 0 && delays[back] === 0 && areApart(from, to)) cells.push(forth, back);
     }
   }

@@ -99,7 +99,9 @@ test('adding, removing or reordering entries of a schedule redraws no other faul
 });
 
 test('faultTimes has every time of every fault, and the moment of the last join', () => {
-  const [one, span, mean] = [{ count: 1 }, { from: '1s', until: '2s' }, { mean: '3s' }];
+  const one = { count: 1 };
+  const span = { from: '1s', until: '2s' };
+  const mean = { mean: '3s' };
   const spec = faultSpec.parse({
     crash: { at: '1s', recover: '3s' },
     churn: { session: mean, pause: mean },

@@ -66,7 +66,9 @@ export function resolveFaults(
   );
   const collect = <List extends keyof Parts>(list: List) =>
     parts.flatMap((part) => part[list] ?? []) as NonNullable<Parts[List]>[];
-  const [slow, join, bursts] = [collect('slow'), collect('join'), collect('bursts')];
+  const slow = collect('slow');
+  const join = collect('join');
+  const bursts = collect('bursts');
   return {
     loss: spec!.loss ?? 0,
     outages: collect('outages'),

@@ -56,7 +56,8 @@ test('swim publishes nothing, and its runs outlast their faults', async () => {
 test('a source or an interval asks for items, and has no effect without any', async () => {
   assert.is(await workOf({ source: 3 }), '20 8B 70s 10s');
   assert.is(await workOf({ itemInterval: '1s', duration: '5s' }), '5 8B 5s 10s');
-  const [plain, other] = [await plan({}), await plan({ items: 0, source: 3, itemInterval: '1s' })];
+  const plain = await plan({});
+  const other = await plan({ items: 0, source: 3, itemInterval: '1s' });
   assert.is(other.id, plain.id);
   assert.equal(
     other.warnings.map((warning) => render(warning, spellOption)),

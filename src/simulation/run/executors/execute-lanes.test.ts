@@ -167,7 +167,8 @@ test('lanes cut runs off in the same round as a host', async () => {
     const host = { ...BASE, graph, start, redraw, endsCutOff: true } as const;
     assert.is(chooseLoop(host, repetitions.length), 'lanes');
     const setup = { host, run: { maxRounds: 1000, aggregate: host.aggregate } };
-    const [together, alone] = [createExecutor(), createExecutor()];
+    const together = createExecutor();
+    const alone = createExecutor();
     await together.executeAll!(setup, repetitions, async (repetition, result) => {
       assert.ok(result.cutOff > 0 && result.rounds < 100);
       assert.equal(result, asInLanes(await alone.execute(setup, repetition), host));

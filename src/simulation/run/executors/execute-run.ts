@@ -241,7 +241,8 @@ export interface TimedListeners {
  * Limits a slice: the events between two checks of whether it is time to yield to the event loop. Its length adapts,
  * because an event of a program can take a thousand times as long as one of a built-in protocol.
  */
-const [MAX_SLICE_EVENTS, SLICE_MS] = [4096, 0.25];
+const MAX_SLICE_EVENTS = 4096;
+const SLICE_MS = 0.25;
 
 /**
  * Starts one repetition of a timed simulation. The event engine is loaded on demand, so that round-based simulations

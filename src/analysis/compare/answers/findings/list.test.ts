@@ -56,11 +56,9 @@ test('a row that delivers less is not called faster', () => {
 });
 
 test('a difference that may be chance names no winner', () => {
-  const [a, b, c] = [
-    timed('a', { time: 100 }),
-    timed('bbb', { time: 100.5 }),
-    timed('c', { time: 300 }),
-  ];
+  const a = timed('a', { time: 100 });
+  const b = timed('bbb', { time: 100.5 });
+  const c = timed('c', { time: 300 });
   assert.match(headline(a, b)[0], /with no significant difference\.$/);
   assert.match(
     headline(a, b, c)[0],

@@ -65,7 +65,8 @@ export function followCauses(recorder: Recorder): Instrument {
     const delay = createDelay(run.configuration, run.time.network.latency, run.repetition);
     const inFlight = new Map<number, Cause>();
     const states: unknown[] = [];
-    let [lastCauseId, now] = [0, 0];
+    let lastCauseId = 0;
+    let now = 0;
     let current: Cause;
     let listWaits: () => Wait[];
     let instrumented: { -readonly [Name in keyof Node]: Node[Name] };
@@ -94,7 +95,8 @@ export function followCauses(recorder: Recorder): Instrument {
         dial: post(node.dial),
         sendDatagram: post(node.sendDatagram),
         setTimer(wait, value) {
-          const [name, due] = [describeTimer(protocol, value), now + Math.round(wait * 1000)];
+          const name = describeTimer(protocol, value);
+          const due = now + Math.round(wait * 1000);
           const from = current.message ? current : before();
           const cause: Cause = { before: from, begin: now, node: node.id, name, due };
           node.setTimer(wait, { cause, value });
@@ -112,10 +114,7 @@ export function followCauses(recorder: Recorder): Instrument {
       instrumented.now = node.now;
       instrumented.state = node.state;
       now = Math.round(node.now * 1000);
-      current =
-        typeof cause === 'string'
-          ? { before: null, begin: -Infinity, node: node.id, name: cause, due: -Infinity }
-          : cause;
+      current = typeof cause === 'string' ? createRootCause(node.id, cause) : cause;
       recorder.beginEdges(now, peersOf);
       const result = handler(instrumented);
       if (cause === 'start') states[node.id] = result;
@@ -249,3 +248,8 @@ const STEPS: Readonly<Record<Wait[0] | 'measured' | 'earlierLoss', Step>> = {
   receiver: { kind: StepKind.DELAY, cause: 'a slow receiver' },
   measured: { kind: StepKind.DELAY, cause: 'the latency measured between the hosts' },
 };
+
+/** Returns the cause of a handler call that no message or timer has triggered. */
+function createRootCause(node: number, name: string): Cause {
+  return { before: null, begin: -Infinity, node, name, due: -Infinity };
+}

@@ -41,7 +41,12 @@ export interface Messages {
 
 /** Creates a list that records the messages that arrive at or after `begin`. */
 export function createMessages(begin: number): Messages {
-  const [senders, receivers, kinds, lefts, arrivals, fates]: number[][] = [[], [], [], [], [], []];
+  const senders: number[] = [];
+  const receivers: number[] = [];
+  const kinds: number[] = [];
+  const lefts: number[] = [];
+  const arrivals: number[] = [];
+  const fates: number[] = [];
   let cutAt = Infinity;
   return {
     add(from, to, kind, left, arrived, isLost) {
@@ -87,7 +92,10 @@ interface Changes {
 
 /** Creates an empty list of changes. */
 export function createChanges(): Changes {
-  const [times, nodes, peers, values]: number[][] = [[], [], [], []];
+  const times: number[] = [];
+  const nodes: number[] = [];
+  const peers: number[] = [];
+  const values: number[] = [];
   let cutAt = Infinity;
   return {
     add(time, node, peer, value) {

@@ -232,10 +232,8 @@ test('marks the copies that are delivered after a validation', async () => {
 test("shows Plumtree's eager links shrink to a tree", async () => {
   const graph = graphFromEdges(4, Uint32Array.of(0, 0, 1, 2), Uint32Array.of(1, 2, 2, 3));
   const configuration = broadcastOf(plumtree, { graph, items: 2 });
-  const [first, second] = [
-    await recordRun(configuration, 1, { item: 1 }),
-    await recordRun(configuration, 1, { item: 2 }),
-  ];
+  const first = await recordRun(configuration, 1, { item: 1 });
+  const second = await recordRun(configuration, 1, { item: 2 });
   const changes = ({ edges }) =>
     edges.times.map(
       (time, at) => `${time} ${edges.nodes[at]}${edges.values[at] ? '+' : '-'}${edges.peers[at]}`,
@@ -280,7 +278,8 @@ test('reads a live run from its trace, also while it goes on', async () => {
   );
   assert.ok(messages.fates.every((fate) => fate === MessageFate.FIRST_COPY));
   const [all] = trace.facts;
-  const [first, rest] = [all.slice(0, 6 * 4), all.slice(6 * 4)];
+  const first = all.slice(0, 6 * 4);
+  const rest = all.slice(6 * 4);
   const recorder = follow();
   const early = await recorder({ ...trace, facts: [first], until: 70_000 });
   assert.equal([early.items[0].reached, early.begin + early.length, early.outcomes], [1, 70, {}]);

@@ -150,7 +150,8 @@ export function createTraceRecorder(
   const addMessages = followFacts(measured, repetition, recorder);
   const judge = createJudge(configuration, repetition, 1, recorder);
   const yieldIfDue = createYield(options.signal);
-  let [pieces, until] = [0, -Infinity];
+  let pieces = 0;
+  let until = -Infinity;
   return async (trace) => {
     while (pieces < trace.facts.length) {
       const piece = trace.facts[pieces++];

@@ -116,7 +116,8 @@ test('keeps all dots within the picture', () => {
     const { shapes, height } = picture([{ ...ROW, rounds: [1, 1, 1, 100] }, ROW], null, width);
     for (const { tag, attributes } of shapes) {
       if (tag !== 'circle') continue;
-      const [x, y] = [Number(attributes.cx), Number(attributes.cy)];
+      const x = Number(attributes.cx);
+      const y = Number(attributes.cy);
       assert.ok(x > 0 && x < width && y > 0 && y < height, `${x} ${y}`);
     }
   }

@@ -40,7 +40,8 @@ export function computeAxisRange(rows: readonly DotRow[], startsAtZero: boolean)
     ...(interval === undefined ? [] : [interval.low, interval.high]),
   ]);
   if (startsAtZero || ends.length === 0) ends.push(0);
-  const [low, high] = [Math.min(...ends), Math.max(...ends)];
+  const low = Math.min(...ends);
+  const high = Math.max(...ends);
   const margin = 0.06 * (high - low) || 1;
   return { low: low - margin, high: high + margin };
 }

@@ -229,7 +229,8 @@ function bindPointer(
   onHover: (node: number | null) => void,
   onPick: (node: number | null) => void,
 ): void {
-  const [mouse, touch] = [renderer.getMouseCaptor(), renderer.getTouchCaptor()];
+  const mouse = renderer.getMouseCaptor();
+  const touch = renderer.getTouchCaptor();
   // Remove sigma's own pointer handlers. To find the node under the pointer, they would read pixels back from WebGL on
   // every move.
   mouse.removeAllListeners();

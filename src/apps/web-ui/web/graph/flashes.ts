@@ -24,7 +24,8 @@ export function drawFlashes(
   context.lineWidth = areMany ? 1 : 4;
   context.beginPath();
   for (const { initiator, partner } of flashes) {
-    const [from, to] = [positionOf(initiator), positionOf(partner)];
+    const from = positionOf(initiator);
+    const to = positionOf(partner);
     context.moveTo(from.x, from.y);
     context.lineTo(to.x, to.y);
   }

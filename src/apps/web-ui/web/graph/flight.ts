@@ -54,7 +54,8 @@ export function drawFlight(
   for (let index = Math.ceil(first / step) * step; index < end; index += step) {
     const passed = isAtOnce ? at / count : 1 - (index + 1 - at) / visibleSpan;
     if (passed <= 0 || passed >= 1) continue;
-    const [from, to] = [positionOf(initiators[index]), positionOf(partners[index])];
+    const from = positionOf(initiators[index]);
+    const to = positionOf(partners[index]);
     const part = passed * passed * (3 - 2 * passed);
     const carries = [initiatorsBefore[index] === final, partnersBefore[index] === final];
     const fate = exchanges.fates?.[index] ?? 0;

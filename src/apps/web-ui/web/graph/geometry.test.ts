@@ -3,7 +3,8 @@ import * as assert from 'uvu/assert';
 import { computeDegrees, computeRadii, nodeAt } from './geometry.ts';
 
 test('without a measure, all nodes have the same size, which shrinks with their number', () => {
-  const [few, many] = [computeRadii(30, null, 500_000), computeRadii(3000, null, 500_000)];
+  const few = computeRadii(30, null, 500_000);
+  const many = computeRadii(3000, null, 500_000);
   assert.is(new Set(few).size, 1);
   assert.ok(few[0] > many[0]);
   assert.ok(many[0] > 1);

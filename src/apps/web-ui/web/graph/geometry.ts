@@ -12,7 +12,8 @@ export const LARGE_GRAPH = 2000;
 
 /** Returns the minimum and maximum coordinate. */
 export function computeBounds(coordinates: ArrayLike<number>): [least: number, greatest: number] {
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   for (let node = 0; node < coordinates.length; node++) {
     min = Math.min(min, coordinates[node]);
     max = Math.max(max, coordinates[node]);

@@ -61,7 +61,8 @@ export function graphPicture(moment: GraphMoment): Picture {
     shapes.push({ ...gaps, attributes: { ...gaps.attributes, 'stroke-dasharray': '5 3' } });
   }
   if (exchange !== null) {
-    const [from, to] = [exchange.initiator, exchange.partner];
+    const from = exchange.initiator;
+    const to = exchange.partner;
     shapes.push(line([x[from], y[from]], [x[to], y[to]], hex(colors.news), 5));
   }
   for (let node = 0; node < nodes; node++) {
@@ -91,7 +92,8 @@ function fitToBox({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } 
   const [left, right] = computeBounds(x);
   const [top, bottom] = computeBounds(y);
   const scale = Math.min(BOX.width / (right - left || 1), BOX.height / (bottom - top || 1));
-  const [middle, center] = [BOX.left + BOX.width / 2, BOX.top + BOX.height / 2];
+  const middle = BOX.left + BOX.width / 2;
+  const center = BOX.top + BOX.height / 2;
   return {
     x: x.map((at) => round(middle + (at - (left + right) / 2) * scale)),
     y: y.map((at) => round(center + (at - (top + bottom) / 2) * scale)),
@@ -107,7 +109,8 @@ function drawEdges(
 ): SvgShape {
   let d = '';
   for (let edge = 0; edge < sources.length; edge++) {
-    const [from, to] = [sources[edge], targets[edge]];
+    const from = sources[edge];
+    const to = targets[edge];
     d += `M${x[from]} ${y[from]}L${x[to]} ${y[to]}`;
   }
   const opacity = round(Math.min(0.7, 20 / Math.sqrt(Math.max(1, sources.length))));

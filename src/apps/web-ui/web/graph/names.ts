@@ -84,7 +84,8 @@ export function drawNames(
   /** Draws the name on the first free side of a node. Returns whether there was one. */
   function writeBeside({ x, y, reach, name }: NamedDisc): boolean {
     context.font = `${FONT_SIZE}px ${family}`;
-    const [halfWidth, halfHeight] = [context.measureText(name).width / 2, FONT_SIZE / 2];
+    const halfWidth = context.measureText(name).width / 2;
+    const halfHeight = FONT_SIZE / 2;
     // Any closer, and the text could share a cell with its own node.
     const gap = Math.max(reach + 2, CORE * reach + CELL);
     for (const [right, down] of SIDES) {
@@ -92,7 +93,8 @@ export function drawNames(
       const margin = halfWidth + 2;
       const middleX = Math.max(margin, Math.min(width - margin, x + right * (gap + halfWidth)));
       const middleY = y + down * (gap + halfHeight);
-      const [left, top] = [middleX - halfWidth, middleY - halfHeight];
+      const left = middleX - halfWidth;
+      const top = middleY - halfHeight;
       const box = [left, top, middleX + halfWidth, middleY + halfHeight] as const;
       if (top < 0 || box[3] > height || !cells(...box, false)) continue;
       cells(...box, true);

@@ -30,7 +30,8 @@ export function drawMarks(
     drawFlight(context, flight, colors, size, place);
   }
   if (exchange !== null) {
-    const [from, to] = [place(exchange.initiator), place(exchange.partner)];
+    const from = place(exchange.initiator);
+    const to = place(exchange.partner);
     drawArrow(context, from, to, theme);
     for (const end of [from, to]) drawCircle(context, end, end.radius + 2.5, 3, rgb(theme.accent));
   }
@@ -85,8 +86,10 @@ function drawArrow(
 ): void {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length < from.radius + to.radius + 6) return;
-  const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const [start, end] = [from.radius + 4, length - to.radius - 4];
+  const x = (to.x - from.x) / length;
+  const y = (to.y - from.y) / length;
+  const start = from.radius + 4;
+  const end = length - to.radius - 4;
   const head = Math.min(12, (end - start) / 2);
   const at = (along: number, aside = 0): [number, number] => [
     from.x + x * along - y * aside,

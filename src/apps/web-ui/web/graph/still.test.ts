@@ -5,11 +5,9 @@ import { createPaint } from './paint.ts';
 import { drawStill } from './still.ts';
 
 test('a still has each node in the color of its state, and the edges between them', () => {
-  const [informed, uninformed, line] = [
-    [1, 2, 3],
-    [4, 5, 6],
-    [7, 8, 9],
-  ];
+  const informed = [1, 2, 3];
+  const uninformed = [4, 5, 6];
+  const line = [7, 8, 9];
   const image = { width: 256, height: 100, data: new Uint8ClampedArray(4 * 256 * 100) };
   const paint = { ...createPaint(2), held: Uint8Array.of(1, 0), isRumor: true };
   const theme = { line, nodes: { informed, uninformed } } as unknown as GraphTheme;

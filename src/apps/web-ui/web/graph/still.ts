@@ -41,7 +41,8 @@ export function drawStill(
   const shades = Uint8Array.from({ length: 4 * 256 }, (_, at) =>
     at % 4 === 3 ? 255 * (1 - clear ** (at >> 2)) : theme.line[at % 4],
   );
-  const [words, shadeWords] = [new Uint32Array(data.buffer), new Uint32Array(shades.buffer)];
+  const words = new Uint32Array(data.buffer);
+  const shadeWords = new Uint32Array(shades.buffer);
   for (let at = 0; at < words.length; at++) words[at] = shadeWords[Math.min(255, crossings[at])];
 
   const [radius] = computeRadii(x.length, null, width * height);

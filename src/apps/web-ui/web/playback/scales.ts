@@ -24,7 +24,8 @@ export interface Scale {
 
 const ROUND_SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60];
 /** The default speed is the slowest that plays a whole run within this many seconds. */
-const [MAX_ROUNDS_SECONDS, MAX_TIME_SECONDS] = [12, 20];
+const MAX_ROUNDS_SECONDS = 12;
+const MAX_TIME_SECONDS = 20;
 
 /** Rounds. A speed is in rounds per second. */
 export const ROUNDS: Scale = {

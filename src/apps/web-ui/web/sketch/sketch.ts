@@ -89,7 +89,8 @@ function createProjection(
 }
 
 function range(values: readonly number[]): [number, number] {
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   for (const value of values) {
     min = Math.min(min, value);
     max = Math.max(max, value);

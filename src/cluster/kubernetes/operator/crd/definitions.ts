@@ -172,7 +172,8 @@ const simulationDefinition = createDefinition({
  */
 function immutabilityRule([field, schema]: [string, Structural]) {
   const object = (name: string) => (isUntyped(schema) ? `dyn(${name})` : name);
-  const [after, before] = [`${object('self')}.${field}`, `${object('oldSelf')}.${field}`];
+  const after = `${object('self')}.${field}`;
+  const before = `${object('oldSelf')}.${field}`;
   const equal = isUntyped(schema) ? `${after} in [${before}]` : `${after} == ${before}`;
   return {
     rule: `has(${after}) == has(${before}) && (!has(${after}) || ${equal})`,

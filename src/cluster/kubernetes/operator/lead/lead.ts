@@ -115,7 +115,8 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
    * milliseconds, or undefined if none needs to be scheduled.
    */
   async function reconcileKey(key: string): Promise<number | undefined> {
-    const [resource, simulation] = [known.get(key), known.parsed(key)];
+    const resource = known.get(key);
+    const simulation = known.parsed(key);
     if (resource === null || simulation === null) {
       polls.forget(key);
       lastReady.delete(key);

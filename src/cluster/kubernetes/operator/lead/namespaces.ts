@@ -321,7 +321,8 @@ async function untilAllowed(
   onRefused: () => void,
   { notice, signal, pause = DEFAULT_PAUSE_MS }: WatchSettings,
 ): Promise<void> {
-  let [refused, failed] = [false, false];
+  let refused = false;
+  let failed = false;
   await retry(request, {
     delayOf: () => 0,
     patience: Number.POSITIVE_INFINITY,

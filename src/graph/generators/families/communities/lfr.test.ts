@@ -30,7 +30,10 @@ test('makes graphs with the requested degrees, sizes and mixing', () => {
 });
 
 test('has the requested average degree and slope of degrees: normal, level 0.001', () => {
-  let [sum, squares, low, middle] = [0, 0, 0, 0];
+  let sum = 0;
+  let squares = 0;
+  let low = 0;
+  let middle = 0;
   const nodes = 5 * 2000;
   for (let seed = 0; seed < 5; seed++) {
     for (const degree of planted(lfr.make(PARAMETERS, deriveKey([seed]))).degrees) {

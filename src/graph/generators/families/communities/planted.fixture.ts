@@ -19,8 +19,11 @@ export function planted({ graph, communities }: { graph: Graph; communities?: Ui
   if (communities === undefined) throw new Error('no communities');
   const count = communities.reduce((most, community) => Math.max(most, community + 1), 0);
   const zeros = (length: number): number[] => new Array(length).fill(0);
-  const [sizes, ends, endsInside] = [zeros(count), zeros(count), zeros(count)];
-  const [degrees, inside] = [zeros(graph.nodeCount), zeros(graph.nodeCount)];
+  const sizes = zeros(count);
+  const ends = zeros(count);
+  const endsInside = zeros(count);
+  const degrees = zeros(graph.nodeCount);
+  const inside = zeros(graph.nodeCount);
   for (let node = 0; node < graph.nodeCount; node++) {
     const community = communities[node];
     sizes[community]++;

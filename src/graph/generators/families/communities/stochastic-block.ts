@@ -123,7 +123,8 @@ function parseProbabilities(text: string, count: number): number[][] {
   for (let i = 0; i < count; i++) {
     for (let j = 0; j < i; j++) {
       if (matrix[i][j] === matrix[j][i]) continue;
-      const [below, above] = [matrix[i][j], matrix[j][i]];
+      const below = matrix[i][j];
+      const above = matrix[j][i];
       throw matrixError(
         `row ${i + 1}, column ${j + 1} is ${below}, but row ${j + 1}, column ${i + 1} is ${above}; edges have no direction, so the matrix must be symmetric`,
       );

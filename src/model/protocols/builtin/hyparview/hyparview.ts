@@ -98,7 +98,8 @@ type Node = MembershipNode<State, Message, Timer, Values>;
  * The sizes of iroh's messages in bytes, excluding the topic and framing. A peer is encoded as a key plus one IPv4
  * address.
  */
-const [KEY_BYTES, ADDRESS_BYTES] = [32, 12];
+const KEY_BYTES = 32;
+const ADDRESS_BYTES = 12;
 const peersBytes = ({ length }: readonly number[]) =>
   varint(length) + length * (KEY_BYTES + ADDRESS_BYTES);
 const JOIN_BYTES = 2 + ADDRESS_BYTES;

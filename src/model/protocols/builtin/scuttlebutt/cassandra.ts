@@ -70,7 +70,8 @@ function receive(node: Node, from: number, message: CassandraMessage): void {
 /** Compares two digests, for the members that the SYN lists (examineGossiper). */
 function answerSyn(node: Node, from: number, theirs: Digest): void {
   const mine = createDigest(node.state.members);
-  const [newer, requests]: number[][] = [[], []];
+  const newer: number[] = [];
+  const requests: number[] = [];
   for (let member = 0; member < node.nodeCount; member++) {
     if (theirs.heartbeats[member] === 0) continue;
     const lead =

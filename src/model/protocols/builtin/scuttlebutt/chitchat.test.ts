@@ -80,7 +80,8 @@ test('a restarted peer stays alive when its earlier life dies, and both are in t
 
 test('later lives are matched by id, whatever their order in a digest', () => {
   const node = start();
-  const [early, late] = [lifeOf(2, 7, NODES), lifeOf(3, 8, NODES)];
+  const early = lifeOf(2, 7, NODES);
+  const late = lifeOf(3, 8, NODES);
   node.receive(1, syn({ [late]: 1 }));
   node.receive(1, keys(late, 0, [0, 1]));
   const { digest, delta } = answer(node, { [early]: 10, [late]: 20 }, { [late]: 1 });

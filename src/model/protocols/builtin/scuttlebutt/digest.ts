@@ -50,10 +50,8 @@ export function align(members: Members, digest: Digest): Digest {
     for (let index = 0; index < own.length; index++) moved[own[index]] = column[listed[index]];
     return moved;
   }
-  const [heartbeats, versions] = [
-    move(digest.heartbeats),
-    digest.versions && move(digest.versions),
-  ];
+  const heartbeats = move(digest.heartbeats);
+  const versions = digest.versions && move(digest.versions);
   return { lives: members.lives, heartbeats, versions, size: digest.size };
 }
 

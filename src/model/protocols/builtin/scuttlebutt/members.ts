@@ -8,7 +8,11 @@ import type { Item } from '../../protocol.ts';
 import type { Windows } from './detector.ts';
 
 /** The statuses of a member. A new one is known, but has no verdict yet. The node itself is not judged. */
-export const [UNKNOWN, SELF, NEW, LIVE, DEAD] = [0, 1, 2, 3, 4];
+export const UNKNOWN = 0;
+export const SELF = 1;
+export const NEW = 2;
+export const LIVE = 3;
+export const DEAD = 4;
 
 /** A member list. */
 export interface Members extends Windows {

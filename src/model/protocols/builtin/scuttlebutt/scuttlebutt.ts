@@ -23,8 +23,10 @@ import { runRound } from './round.ts';
 import { maxMembers } from './sizes.ts';
 import type { Message, Node, Rules, State } from './state.ts';
 
-/** The memory for a row of the member list, and for each interval of a short window. */
-const [MEMBER_BYTES, INTERVAL_BYTES] = [35, 16];
+/** The memory for a row of the member list. */
+const MEMBER_BYTES = 35;
+/** The memory for each interval of a short window. */
+const INTERVAL_BYTES = 16;
 
 const rulesOf = ({ parameters }: Pick<Node, 'parameters'>): Rules =>
   parameters.cassandraRules ? cassandra : chitchat;

@@ -1,7 +1,8 @@
 /** The sizes of messages in bytes, with IPv4 addresses and without compression. */
 
 /** Assumed lengths of names in chitchat. */
-const [CLUSTER_NAME, KEY_NAME] = [9, 8];
+const CLUSTER_NAME = 9;
+const KEY_NAME = 8;
 
 /** chitchat's wire format V0. A member's name is added to `entry` and `member`, and a value to `key`. */
 export const CHITCHAT = {

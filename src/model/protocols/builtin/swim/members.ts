@@ -5,7 +5,11 @@
 import type { TimedNode } from '../../protocol.ts';
 
 /** The statuses of a member. From `DEAD` on, a member is gone. */
-export const [UNLISTED, ALIVE, SUSPECT, DEAD, LEFT] = [0, 1, 2, 3, 4];
+export const UNLISTED = 0;
+export const ALIVE = 1;
+export const SUSPECT = 2;
+export const DEAD = 3;
+export const LEFT = 4;
 
 /** One packed entry per node: 8 * incarnation + status. */
 export type Entries = Uint8Array | Uint32Array;
@@ -32,7 +36,8 @@ export const incarnationIn = (entries: Entries, member: number): number => entri
  * first pass over the members to probe, at a random position.
  */
 export function createMembers(node: Draws, nodeCount: number, known: readonly number[]): Members {
-  const [entries, order] = [new Uint8Array(nodeCount), new Uint16Array(nodeCount)];
+  const entries = new Uint8Array(nodeCount);
+  const order = new Uint16Array(nodeCount);
   const members = { entries, order, length: known.length, cursor: 0 };
   order.set(known);
   for (const member of known) entries[member] = 8 + ALIVE;

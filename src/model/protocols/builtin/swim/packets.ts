@@ -44,8 +44,10 @@ export const aliveBytes = (incarnation: number, metadata: number): number =>
 /** Returns the uncompressed size of a full member list: 80 bytes per member with the default 8 bytes of metadata. */
 export const listBytes = (members: number, metadata: number): number => members * (72 + metadata);
 
-/** The overhead of a compound message in bytes: `BUNDLE` once, plus `PART` for each message it contains. */
-export const [BUNDLE, PART] = [2, 2];
+/** The fixed overhead of a compound message, in bytes. */
+export const BUNDLE = 2;
+/** The overhead of each message in a compound message, in bytes. */
+export const PART = 2;
 /** The size of the checksum added to gossip datagrams and to pings of suspects, in bytes. */
 export const CHECKSUM = 5;
 /** Returns the size of an application's message as a part of a compound message. One byte marks its type. */

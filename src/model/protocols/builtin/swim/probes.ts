@@ -64,7 +64,8 @@ function beginProbe(node: Node): void {
   const { state, parameters } = node;
   const target = nextTarget(node);
   if (target === undefined) return;
-  const [sequence, incarnation] = [++state.sequence, incarnationOf(node, target)];
+  const sequence = ++state.sequence;
+  const incarnation = incarnationOf(node, target);
   const address = listedAddress(node, target);
   // Add one microsecond, so that a deadline that coincides with a tick fires after that tick.
   const deadline = (state.health + 1) * parameters.probeInterval + 0.001;

@@ -59,7 +59,8 @@ export function prune<Entry>({ ranks, slots, entries }: Queue<Entry>, limit: num
 }
 
 /** The entries that `fillDatagram` has taken and will put back. It overwrites them in each call. */
-const [keptRanks, keptSlots]: number[][] = [[], []];
+const keptRanks: number[] = [];
+const keptSlots: number[] = [];
 
 /**
  * Takes as many entries as fit into `room` bytes of a compound message, and returns them with their total size. An

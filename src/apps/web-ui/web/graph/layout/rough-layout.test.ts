@@ -7,7 +7,8 @@ const extent = (coordinates: Float64Array) =>
   computeBounds(coordinates).reduce((low, high) => high - low);
 
 test('a lattice unfolds: it lies along x, and its edges are short', () => {
-  const [width, nodes] = [40, 4000];
+  const width = 40;
+  const nodes = 4000;
   const pairs = Array.from({ length: nodes }, (_, node) => [
     ...((node + 1) % width === 0 ? [] : [[node, node + 1]]),
     ...(node + width < nodes ? [[node, node + width]] : []),

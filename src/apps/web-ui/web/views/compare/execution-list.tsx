@@ -31,7 +31,8 @@ export function ExecutionList({
 
   function row(execution: Compared, index: number) {
     const place = execution.contestant!;
-    const [key, label] = [selectedParam(place), labels[index]];
+    const key = selectedParam(place);
+    const label = labels[index];
     return (
       <tr key={key}>
         <th scope="row">

@@ -81,7 +81,8 @@ function listFlashes(
 ): Flash[] {
   const indexes = indexNames(nodes);
   return nodes.flatMap((state, initiator) => {
-    const [last, partner] = [previous[initiator], indexes.get(state.lastPartner)];
+    const last = previous[initiator];
+    const partner = indexes.get(state.lastPartner);
     if (last === undefined || partner === undefined) return [];
     const isOld =
       isSameRun(last, state) &&
@@ -97,7 +98,8 @@ function describeNodes(
   up: readonly NodeState[],
   holdingText: string,
 ): string {
-  const [down, unknown] = [nodes.length - up.length, addressCount - nodes.length];
+  const down = nodes.length - up.length;
+  const unknown = addressCount - nodes.length;
   const parts = [
     up.length === 0 ? 'no node answers' : `${describePosition(up)}: ${holdingText}`,
     down > 0 && `${count(down)} down`,

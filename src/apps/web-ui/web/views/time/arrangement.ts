@@ -89,7 +89,8 @@ function inGroups(groupOf: readonly number[], labels: readonly string[]): Arrang
   const groups = [...members.entries()].filter(([, { length }]) => length > 0);
   const largest = Math.sqrt(Math.max(...members.map(({ length }) => length))) + 1;
   const ring = groups.length === 1 ? 0 : (1.45 * largest) / Math.sin(Math.PI / groups.length);
-  const [x, y] = [new Float64Array(groupOf.length), new Float64Array(groupOf.length)];
+  const x = new Float64Array(groupOf.length);
+  const y = new Float64Array(groupOf.length);
   const guides = groups.map(([group, nodes], at): Guide => {
     const angle = Math.PI * (1 + (2 * at + +(groups.length > 2) / 3) / groups.length);
     const center = { x: 1.2 * ring * Math.cos(angle), y: ring * Math.sin(angle) };
@@ -120,7 +121,8 @@ function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number)
     const { before } = hops[at];
     if (before !== undefined) sizes[before] += sizes[at];
   }
-  const [x, y] = [new Float64Array(names.length), new Float64Array(names.length)];
+  const x = new Float64Array(names.length);
+  const y = new Float64Array(names.length);
   const place = (node: number, turn: number, radius: number) => {
     x[node] = radius * Math.sin(2 * Math.PI * turn);
     y[node] = -radius * Math.cos(2 * Math.PI * turn);

@@ -6,7 +6,10 @@ import { CRASHED, LEAVING, LEFT, PAUSED, UP } from '../../../replay/time/statuse
 import type { Scene } from './scene.ts';
 
 /** The numeric codes for what a node believes about a peer, as stored in `RecordedBeliefs.changes`. */
-export const [ALIVE, SUSPECT, DEAD, HAS_LEFT] = [0, 1, 2, 4];
+export const ALIVE = 0;
+export const SUSPECT = 1;
+export const DEAD = 2;
+export const HAS_LEFT = 4;
 const UNKNOWN = 3;
 
 /**

@@ -174,7 +174,9 @@ export function drawAbove(
   const sources = hops[1]?.isSource ? [] : hops.slice(0, 1).map(({ node }) => node);
   // The most important labels come first, because those that find no room are left out.
   for (const node of new Set([...(selected === null ? [] : [selected]), ...sources, ...path])) {
-    const [x, y, reach] = [at.x[node], at.y[node], at.radius + 4];
+    const x = at.x[node];
+    const y = at.y[node];
+    const reach = at.radius + 4;
     context.beginPath();
     addDisc(context, x, y, reach);
     if (node === selected || sources.includes(node)) stroke(context, palette.text, 2);
@@ -259,10 +261,12 @@ function drawPartitions(
   context.fillStyle = palette.wrong;
   for (const [index, partition] of partitions.entries()) {
     const peers = hasMarkedPeers(partition, x.length) ? partition.peers : undefined;
-    const [right, down] = [index % 2 ? 1 : -1, index < 2 ? -1 : 1];
+    const right = index % 2 ? 1 : -1;
+    const down = index < 2 ? -1 : 1;
     context.beginPath();
     for (let node = 0; node < x.length; node++) {
-      const [isSelected, isPeer] = [hasNode(partition.side, node), hasNode(peers, node)];
+      const isSelected = hasNode(partition.side, node);
+      const isPeer = hasNode(peers, node);
       if (isSelected) context.rect(x[node] - half, y[node] - half, 2 * half, 2 * half);
       if (isPeer) addDiamond(context, x[node], y[node], Math.SQRT2 * half);
       if (partitions.length === 1 || !(isSelected || isPeer)) continue;
@@ -304,7 +308,8 @@ function drawMessages(context: Context, at: Projection, moment: Moment, palette:
     marks.add(fates[scene.flying[index]] * kindNames.length + kinds[scene.flying[index]]);
   }
   for (const mark of [...marks].sort((key, other) => key - other)) {
-    const [fate, kind] = [Math.floor(mark / kindNames.length), mark % kindNames.length];
+    const fate = Math.floor(mark / kindNames.length);
+    const kind = mark % kindNames.length;
     const isDuplicate = fate === MessageFate.DUPLICATE;
     if (hidden.has(`kind ${kindNames[kind]}`) || (isDuplicate && hidden.has('duplicates')))
       continue;

@@ -2,8 +2,10 @@ import { count } from '../../format.ts';
 import type { ExplanationProps } from './path.tsx';
 import { timeText } from './words.ts';
 
-/** A list of at most `MAX_EXPANDED_ENTRIES` entries starts expanded. No list shows more than `MAX_ENTRIES`. */
-const [MAX_EXPANDED_ENTRIES, MAX_ENTRIES] = [8, 40];
+/** A list of at most this many entries starts expanded. */
+const MAX_EXPANDED_ENTRIES = 8;
+/** No list shows more entries. */
+const MAX_ENTRIES = 40;
 
 /** Something that happens at a time, in milliseconds. */
 export type Entry = readonly [time: number, text: string];

@@ -239,7 +239,8 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
     <div class="explanations" ref={box} tabIndex={-1}>
       {scenes.map((scene, side) => {
         const { item, beliefs, messages, edges, faults, faultsCutAt } = scene.recording;
-        const [subject, given] = [subjects[side], { scene, onSelect, onTime }];
+        const subject = subjects[side];
+        const given = { scene, onSelect, onTime };
         const lists = {
           Messages: messages,
           Edges: edges,

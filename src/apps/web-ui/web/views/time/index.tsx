@@ -25,7 +25,8 @@ import { type Choices, TimedFigure } from './figure.tsx';
  * Special values of the URL parameter `beside`, which normally names the execution to show side by side. `NOTHING`
  * shows no second run. `PREDICTION` shows a simulation of the current live run, and is the default for live runs.
  */
-const [NOTHING, PREDICTION] = ['nothing', 'prediction'];
+const NOTHING = 'nothing';
+const PREDICTION = 'prediction';
 /** The maximum number of simulations offered for a side-by-side view. The newest are offered. */
 const MAX_BESIDE = 24;
 

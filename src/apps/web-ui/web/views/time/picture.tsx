@@ -158,7 +158,8 @@ function project(
       ...computeBounds(places),
       ...guides.flatMap((guide) => [guide[axis] - guide.radius, guide[axis] + guide.radius]),
     ]);
-  const [[left, right], [top, bottom]] = [around(x, 'x'), around(y, 'y')];
+  const [left, right] = around(x, 'x');
+  const [top, bottom] = around(y, 'y');
   const room = (length: number, extent: number) =>
     Math.max(1, length - 2 * PADDING) / (extent || 1e-9);
   const fit = Math.min(room(width, right - left), room(height, bottom - top));

@@ -31,7 +31,8 @@ interface StageProps
  * By default, graph edges are hidden if there are more than `MAX_SHOWN_LINKS`, and overlay edges are hidden if there
  * are more than `MAX_SHOWN_EDGES`. Drawing that many edges would obscure the picture.
  */
-const [MAX_SHOWN_LINKS, MAX_SHOWN_EDGES] = [400, 5000];
+const MAX_SHOWN_LINKS = 400;
+const MAX_SHOWN_EDGES = 5000;
 
 /** Shows a recording at one moment: its progress, the picture, and a legend with toggles. */
 export function Stage(props: StageProps) {
@@ -109,7 +110,8 @@ interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
 /** The legend for the symbols that appear in a recording, with checkboxes to hide them. */
 function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
   const { messages, network, edgesName, hops, outages } = scene.recording;
-  const [kinds, fates] = [new Set(messages!.kinds), new Set(messages!.fates)];
+  const kinds = new Set(messages!.kinds);
+  const fates = new Set(messages!.fates);
   const statuses = new Set(outages!.values);
   const toggle = (
     name: Parameters<Hidden['has']>[0],

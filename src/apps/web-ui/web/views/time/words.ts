@@ -32,7 +32,8 @@ export function stepText(
   { kind, node, peer, name, cause }: RecordedStep,
   names: readonly string[],
 ): string {
-  const [nodeName, message] = [names[node], kindText(name)];
+  const nodeName = names[node];
+  const message = kindText(name);
   switch (kind) {
     case StepKind.LINK:
       return `${message} on the link ${nodeName} → ${names[peer]}`;

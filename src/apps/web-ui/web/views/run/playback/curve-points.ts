@@ -21,7 +21,8 @@ export function computeRoundPoints(
   const step = Math.ceil(rounds.length / MAX_POINTS);
   const sampled = rounds.filter((_, index) => index % step === 0 || index === rounds.length - 1);
   if (!isMean) return sampled.map(({ round, holding }) => [round, holding / beginning.nodes]);
-  const [first, end] = [rounds[0]?.spread ?? 0, rounds.at(-1)?.spread ?? 0];
+  const first = rounds[0]?.spread ?? 0;
+  const end = rounds.at(-1)?.spread ?? 0;
   const minSpread = Math.max(end, first * 1e-6);
   const logRange = Math.log(first / minSpread) || 1;
   return sampled.map(({ round, spread }) => [

@@ -58,7 +58,8 @@ export function AnswerCard({ group, about, isLarge }: CardProps) {
 function estimateHeight({ differ, members }: SimulationGroup, isLarge: boolean): number {
   const chart = 4 + 2.1 * Math.min(members.length, MAX_CHART_ROWS);
   if (!isLarge) return chart;
-  const [headline, film] = [7, 12];
+  const headline = 7;
+  const film = 12;
   return headline + chart + (differ === 'settings' ? 0 : film);
 }
 

@@ -30,7 +30,8 @@ export function selectFrames(
   const last = rounds.at(-1)?.round ?? 0;
   const nodes = decoder.beginning?.nodes ?? 1;
   const progress = rounds.map(({ round, holding }) => round / Math.max(1, last) + holding / nodes);
-  const [first = 0, end = 0] = [progress[0], progress.at(-1)];
+  const first = progress[0] ?? 0;
+  const end = progress.at(-1) ?? 0;
   const steps = Math.max(1, Math.min(rounds.length, MAX_FRAMES) - 1);
   const chosen = new Set(
     Array.from({ length: steps + 1 }, (_, step) =>

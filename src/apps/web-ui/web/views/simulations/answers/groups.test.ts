@@ -115,10 +115,8 @@ test('groups that differ only in long seeds show their first digits', () => {
 });
 
 test('ranks a simulation with faults against the same without them', () => {
-  const [lossy, plain] = [
-    simulation({ folder: 'a', fields: { faults: 'loss 0.1' } }),
-    simulation({ fields: {} }),
-  ];
+  const lossy = simulation({ folder: 'a', fields: { faults: 'loss 0.1' } });
+  const plain = simulation({ fields: {} });
   assert.equal(groupSimulations([lossy, plain]), [
     { differ: 'faults', members: [plain, lossy], graphs: ['karate'] },
   ]);
