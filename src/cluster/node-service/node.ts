@@ -86,7 +86,7 @@ export interface GossipNode {
 /**
  * Creates the node that the settings describe.
  *
- * The node uses src/engine for partner selection and memory, on a graph that consists only of its own neighbors. The
+ * The node uses src/model for partner selection and memory, on a graph that consists only of its own neighbors. The
  * neighbors have the indexes 0 to degree - 1, in their given order. As in an in-memory simulation, each random
  * draw depends on (seed, graph, repetition, round, node), and each call to `pick` counts as one round. The node
  * therefore has the same start value and picks the same partners as in an in-memory simulation, provided that:

@@ -80,7 +80,7 @@ for (const fields of process.env.GOSSIP_RUNS === 'full' ? MEASURED : []) {
 }
 
 test('a run that may fit gets a warning, not a refusal', async () => {
-  // This one was seen to finish in 64 MiB.
+  // This run can finish in 64 MiB.
   const estimate = estimateRunHeap(
     await createPlan({ protocol: 'gossipsub', nodes: 20_000, items: 2 }),
   );
@@ -90,7 +90,7 @@ test('a run that may fit gets a warning, not a refusal', async () => {
 });
 
 test('the suggested limit leaves a fifth of the heap free, since V8 may abort a fuller one', async () => {
-  // This run retains up to 100 MiB, including the program. With a limit of 108 MiB, it was aborted now and then.
+  // This run retains up to 100 MiB, including the program. With a limit of 108 MiB, V8 sometimes aborts it.
   const estimate = estimateRunHeap(
     await createPlan({ protocol: 'plumtree', nodes: 60_000, items: 2 }),
   );
