@@ -32,6 +32,17 @@ test('a fault is idle only if its own nodes are gone', () => {
   assert.is(findMissingEvidence(observe(after(['York']))), null);
 });
 
+test('a random fault must be expected to strike three times over all runs', () => {
+  // One node is exposed for 100 runs of 100 s.
+  const strike = (times) => {
+    const lengths = (mean) => ({ distribution: 'exponential', mean });
+    const churn = { count: 1, session: lengths(`${10_000 / times}s`), pause: lengths('1s') };
+    return findMissingEvidence(observe({ churn }));
+  };
+  assert.is(strike(2.5).reason, 'missed-fault');
+  assert.is(strike(3.2), null);
+});
+
 for (const state of ['isSplit', 'isWrong']) {
   test(`over 5 % of runs with ${state} prevent a pass, unless a limit accepts that`, () => {
     assert.is(findBadEnd(observe({}, { state, count: 6 })).reason, 'bad-end');

@@ -22,6 +22,17 @@ test('too few node-hours are named, with the repetitions and the duration that a
   assert.is(tablesOf(comparison)[0].rows[0][1], '0 (at most 0.031)');
 });
 
+test('the runs that would decide a limit include those without a crash', () => {
+  const needed = (of) =>
+    candidatesOf([members('swim', { of })], { require: ['detected>=0.9'] })[0].runsToDecide;
+  const all = needed(() => ({}));
+  assert.ok(all > 12);
+  assert.is(
+    needed((run) => run % 2 === 0 && NO_CRASH),
+    2 * all,
+  );
+});
+
 test('a longer run is no advice if it would dilute a fault', () => {
   const cut = members('swim', cutUntil());
   const comparison = compare([cut], SAFE);

@@ -20,6 +20,11 @@ test('reads the weights of edges, and skips those of nodes', async () => {
   for (const content of files) assert.is(edgesOf(await read(content), 'weight'), '1–2:7 2–3:8');
 });
 
+test('skips the sizes of nodes, which come before their weights', async () => {
+  const files = ['3 2 100\n9 2\n9 1 3\n9 2\n', '3 2 110\n9 8 2\n9 8 1 3\n9 8 2\n'];
+  for (const content of files) assert.is(edgesOf(await read(content)), '1–2 2–3');
+});
+
 test('tells a ring that is larger than the sample from an edge list with the same first line', async () => {
   const nodes = Array.from({ length: 3000 }, (_, node) => node);
   const metis = nodes.map((node) => `${((node + 2999) % 3000) + 1} ${((node + 1) % 3000) + 1}`);
