@@ -19,6 +19,7 @@ suite_lint() {
   tests 'suites and their paths' node scripts/suites.test.ts
   tests "GitHub's jobs can provide what their suites need" node scripts/workflow.test.ts
   tests 'deno.lock follows package-lock.json' node scripts/deno-lock.test.ts
+  tests 'the tests that npm run check selects' node scripts/nearest-tests.test.ts
   tests 'the test runner' node testing/run.test.ts
   tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }

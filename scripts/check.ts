@@ -1,29 +1,30 @@
-// npm run check [BASE]: checks a change before you commit it: types, lint, and the tests in the folders of changed files.
+// npm run check [BASE]: checks a change before you commit it: types, lint, and the nearest tests of the changed files.
 // Then names the suites of .ci/run that the change calls for. The change is all that differs from BASE, such as main; by
 // default, what is not committed.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { globSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readImporters, selectTests } from './nearest-tests.ts';
 import { suitesFor } from './suites.ts';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 const [base = 'HEAD'] = process.argv.slice(2);
 const changed = [
-  // Both folders of a moved file count.
+  // Both paths of a moved file count.
   ...filesOf('diff', '-z', '--name-only', '--no-renames', base, '--'),
   ...filesOf('ls-files', '-z', '--others', '--exclude-standard'),
 ];
-const folders = new Set(
-  changed.filter((file) => /^(src|e2e)\/.*\/.*\.tsx?$/.test(file)).map(posix.dirname),
-);
-const tests = [...folders].flatMap((folder) =>
-  globSync('*.test.ts', { cwd: folder }).map((file) => `${folder}/${file}`),
-);
+const tests = selectTests(changed, readImporters()).filter(existsSync);
 
 const [types, lint] = await Promise.all([passes('npm run -s types'), passes('npm run -s lint')]);
-const slowTests = tests.filter((file) => readFileSync(file, 'utf8').includes('slow.fixture.ts'));
+// Slow tests take minutes, so only those beside a change run.
+const folders = new Set(changed.map(posix.dirname));
+const slowTests = tests.filter(
+  (file) =>
+    folders.has(posix.dirname(file)) && readFileSync(file, 'utf8').includes('slow.fixture.ts'),
+);
 const tested =
   testsPass(tests, process.env) && testsPass(slowTests, { ...process.env, GOSSIP_RUNS: 'slow' });
 const failed = Object.entries({ types, lint, tests: tested }).filter(([, passed]) => !passed);
