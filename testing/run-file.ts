@@ -10,7 +10,10 @@ patchDenoHttp2();
 process.on('message', async (file: string) => {
   // uvu keeps the suites of all files in this variable, and would run those of the previous file again.
   Object.assign(globalThis, { UVU_QUEUE: [] });
+  const before = process.cpuUsage();
   await run([{ name: file, file: resolve(file) }]);
+  const { user, system } = process.cpuUsage(before);
+  console.log(`  CPU:       ${Math.round((user + system) / 1000)} ms`);
   // Flushes the compile cache, so that threads and processes of later files can use it.
   module.flushCompileCache?.();
 });

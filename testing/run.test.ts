@@ -45,6 +45,13 @@ test('a file that waits or computes forever fails at the timeout', () => {
   assert.is(stdout.match(/did not finish: it took more than 1 s/g).length, 2);
 });
 
+test('lists the ten files that cost the most CPU time', () => {
+  const busy = `test('computes', () => { const from = process.cpuUsage(); while (process.cpuUsage(from).user < 1e6); });`;
+  const { stdout } = runTests([...Array(11).fill(PASSES), busy]);
+  const listed = stdout.match(/(?<=^ +[\d.]+ s {2})\S+/gm);
+  assert.equal([listed.length, listed[0]], [10, 'src/11.test.ts']);
+});
+
 test('rejects a timeout that is not a number', () => {
   const { status, stderr } = runTests([PASSES], { GOSSIP_TEST_TIMEOUT: '5min' });
   assert.is(status, 2);

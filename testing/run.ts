@@ -9,6 +9,7 @@ import { availableParallelism } from 'node:os';
 import { type FileResult, startTestProcess, type TestProcess } from './test-process.ts';
 
 const MAX_TIMEOUT_SECONDS = 86_400;
+const MAX_LISTED_COSTS = 10;
 
 const timeoutSeconds = Number(process.env.GOSSIP_TEST_TIMEOUT || 600);
 if (!(timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS)) {
@@ -20,6 +21,7 @@ if (!(timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS)) {
 const texts = process.argv.length > 2 ? process.argv.slice(2) : ['src/'];
 const total = { files: 0, tests: 0, passed: 0, skipped: 0 };
 const failed: string[] = [];
+const costs: { file: string; cpuMs: number }[] = [];
 const begin = performance.now();
 
 const files = globSync('{src,e2e}/**/*.test.ts')
@@ -40,6 +42,11 @@ const firstFiles = Array.from(
 );
 await Promise.all(firstFiles.map(runFilesFrom));
 
+if (all > MAX_LISTED_COSTS) {
+  console.log('\n  Most CPU time, with threads but without child processes:');
+  for (const { file, cpuMs } of costs.sort((a, b) => b.cpuMs - a.cpuMs).slice(0, MAX_LISTED_COSTS))
+    console.log(`${(cpuMs / 1000).toFixed(1).padStart(8)} s  ${file}`);
+}
 console.log(`\n  Total:     ${total.tests}`);
 console.log(`  Passed:    ${total.passed}`);
 console.log(`  Skipped:   ${total.skipped}`);
@@ -74,6 +81,7 @@ async function runFilesFrom(first: string): Promise<void> {
 /** Counts the tests of a file and prints the result. */
 function report(file: string, result: FileResult, began: number): void {
   const { tests, passed, skipped, output, failure } = result;
+  costs.push({ file, cpuMs: result.cpuMs });
   total.files++;
   total.tests += tests;
   total.passed += passed;

@@ -9,6 +9,8 @@ export interface FileResult {
   readonly tests: number;
   readonly passed: number;
   readonly skipped: number;
+  /** The CPU time of its process and threads, without child processes. 0 if the file did not finish. */
+  readonly cpuMs: number;
   readonly output: string;
   /** Why the file did not finish. Its process cannot run another file then. */
   readonly failure?: string;
@@ -20,8 +22,9 @@ export interface TestProcess {
   close(): Promise<void>;
 }
 
-/** The last lines of uvu's output for a file. */
-const SUMMARY = /Total: +(\d+)\s+Passed: +(\d+)\s+Skipped: +(\d+)\s+Duration: +.+\n/;
+/** The last lines of uvu's output for a file, and the line that run-file.ts adds. */
+const SUMMARY =
+  /Total: +(\d+)\s+Passed: +(\d+)\s+Skipped: +(\d+)\s+Duration: +.+?CPU: +(\d+) ms\n/s;
 /** How long a process may take to exit after its last test. */
 const EXIT_TIMEOUT_MS = 10_000;
 /** How long to wait for the last output of a process. Its own children may keep the pipes open. */
@@ -76,9 +79,10 @@ export function startTestProcess(): TestProcess {
       child.send(file, () => {});
       const end = await Promise.race([promise, exited]);
       clearTimeout(timer);
-      if (typeof end === 'string') return { tests: 1, passed: 0, skipped: 0, output, failure: end };
-      const [tests, passed, skipped] = end;
-      return { tests, passed, skipped, output };
+      if (typeof end === 'string')
+        return { tests: 1, passed: 0, skipped: 0, cpuMs: 0, output, failure: end };
+      const [tests, passed, skipped, cpuMs] = end;
+      return { tests, passed, skipped, cpuMs, output };
     },
 
     async close() {
