@@ -40,7 +40,7 @@ async function checkGenerated(algorithm, more) {
   const cwd = temporaryFolder();
   const inMemory = temporaryFolder();
   const flags =
-    `testing/configured/labels.csv --algorithm ${algorithm} ${more} --repetitions 5 --seed 1`.split(
+    `testing/data/deployments/labels.csv --algorithm ${algorithm} ${more} --repetitions 5 --seed 1`.split(
       ' ',
     );
   const compose = (...args) =>

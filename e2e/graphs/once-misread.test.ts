@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../../src/apps/cli/command.fixture.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
-const CASES = 'testing/cases';
+const CASES = 'testing/data/unusual-graphs';
 /** The numbers of nodes and edges in each file, or the message that rejects it. */
 const GRAPHS = {
   'empty-target.csv': /line 3: column "Target" is empty/,
@@ -156,7 +156,7 @@ test('a link to a folder is not read as a graph file', () =>
 
 test('protocols can forward parts of items, and run again if an import changes', async () => {
   const folder = temporaryFolder();
-  cpSync(`${CASES}/plugins`, folder, { recursive: true });
+  cpSync('testing/data/plugins', folder, { recursive: true });
   const flags = '--nodes 50 --latency 10ms..100ms --repetitions 2 --seed 1 --format json'.split(
     ' ',
   );

@@ -129,7 +129,7 @@ async function checkAccess() {
 async function checkCommand() {
   const path = join(temporaryFolder(), 'path-n3.txt');
   writeFileSync(path, 'a b\nb c\n');
-  const line = `run testing/configured/labels.csv ${path} --name series --strategies examples/strategies --algorithm low_degree --parameter power=1,4 --repetitions 3 --seed 1`;
+  const line = `run testing/data/deployments/labels.csv ${path} --name series --strategies examples/strategies --algorithm low_degree --parameter power=1,4 --repetitions 3 --seed 1`;
   async function run(more) {
     const results = temporaryFolder();
     const { code, stdout, stderr } = await gossip(

@@ -19,7 +19,7 @@ import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { keep } from '../page/kept.ts';
 
 /** Six nodes in two communities, whose labels have spaces, commas, quotes and dollar signs. */
-const LABELS = 'testing/configured/labels.csv';
+const LABELS = 'testing/data/deployments/labels.csv';
 const PATH = join(temporaryFolder(), 'path.txt');
 writeFileSync(PATH, 'a b\nb c\n');
 const SWEEP = `${PATH} --algorithm default_memory --prior-partner-factor 0.1,0.9 --repetitions 40`;

@@ -31,8 +31,8 @@ for (const flags of SIMULATIONS) {
   gossip('run', 'examples/karate.yaml', ring, ...flags.split(' '), ...runs);
 }
 for (const earlier of ['format-1/finished', 'format-1/own-strategy', 'format-2/largest-part']) {
-  for (const name of readdirSync(join('testing/results', earlier)))
-    cpSync(join('testing/results', earlier, name), join(results, name), { recursive: true });
+  for (const name of readdirSync(join('testing/data/results', earlier)))
+    cpSync(join('testing/data/results', earlier, name), join(results, name), { recursive: true });
 }
 for (const [key, text] of Object.entries(publishedObjects('sim-wf-1', 2))) {
   mkdirSync(dirname(join(results, key)), { recursive: true });

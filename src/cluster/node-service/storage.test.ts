@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { createService, WEB_PLATFORM } from './service.ts';
 import { createMemoryTransport } from './transport.ts';
 
-const VERSION_1 = readFileSync('testing/saved-nodes/version-1.json', 'utf8');
+const VERSION_1 = readFileSync('testing/data/saved-nodes/version-1.json', 'utf8');
 const OPTIONS = {
   name: 'a',
   neighbors: ['b', 'c', 'd'],
@@ -92,7 +92,7 @@ test('continues from version 1, also with other addresses and tokens', async () 
 });
 
 test('continues from version 1 with the start value of its runner', async () => {
-  const text = readFileSync('testing/saved-nodes/version-1-value.json', 'utf8');
+  const text = readFileSync('testing/data/saved-nodes/version-1-value.json', 'utf8');
   const node = await start(createStorage(text));
   assert.equal((await inspect(node)).history, [77, 20]);
   await call(node, 'Gossip/Reset');

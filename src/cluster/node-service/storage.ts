@@ -12,7 +12,7 @@ const VERSION = 1;
 const count = z.int().min(0);
 const ordinal = z.int().min(1);
 
-/** The saved form, as JSON. Every later release must read it: see testing/saved-nodes. */
+/** The saved form, as JSON. Every later release must read it: see testing/data/saved-nodes. */
 const SAVED = z.object({
   version: z.literal(VERSION),
   name: z.string(),

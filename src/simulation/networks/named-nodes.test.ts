@@ -8,7 +8,7 @@ import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { parseResources } from '../requests/index.ts';
 
-const FRIENDS = readFileSync('testing/networks/friends.csv', 'utf8');
+const FRIENDS = readFileSync('testing/data/networks/friends.csv', 'utf8');
 const friends = await readGraph(FRIENDS, 'friends.csv');
 
 /** Returns a path whose nodes n0, n1 … have these names. */

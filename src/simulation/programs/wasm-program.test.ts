@@ -162,7 +162,7 @@ slow(withModules)(
   'loops of random bytes, of empty lines and in a start function are stopped',
   async () => {
     for (const name of ['rand', 'nl', 'startloop']) {
-      const file = new URL(`../../../testing/programs/${name}.wat`, import.meta.url);
+      const file = new URL(`../../../testing/data/programs/${name}.wat`, import.meta.url);
       const bytes = await moduleFromText(readFileSync(file, 'utf8'));
       assert.throws(() => loadWasmProtocol(bytes), /without waiting/, name);
     }

@@ -13,7 +13,7 @@ import { manifestKey, openStorage, traceKey } from '../storage/index.ts';
 import { evaluateStoredTrace, openTrace, storeTrace } from './live.ts';
 
 const FLOOD = fileURLToPath(
-  new URL('../../../testing/results/format-2/live-flood', import.meta.url),
+  new URL('../../../testing/data/results/format-2/live-flood', import.meta.url),
 );
 
 /** Returns two measurements of one run: a stored one, and one in which nothing was delivered. */

@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder, timeless } from '../../apps/cli/command.fixture.ts';
 
 const PROTOCOLS = fileURLToPath(
-  new URL('../../../testing/results/inputs/protocols', import.meta.url),
+  new URL('../../../testing/data/results/inputs/protocols', import.meta.url),
 );
 const FILES = { 'path.txt': 'ann bob\nbob cid\n' };
 const SEED = ['--seed', '1'];

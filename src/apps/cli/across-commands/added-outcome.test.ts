@@ -40,7 +40,7 @@ slow(test)('a new outcome reaches the table, requirements, the report and CSV', 
 
 slow(test)('results from before it are compared, verified and resumed without it', () =>
   inFolder({}, async (folder) => {
-    const stored = path('../../../../testing/results');
+    const stored = path('../../../../testing/data/results');
     cpSync(join(stored, 'format-2/time-half-finished'), folder, { recursive: true });
     const flags = '--protocol flood --latency edges --items 3 --loss 0.1 --repetitions 5 --jobs 1';
     const graph = join(stored, 'inputs/calls.csv');

@@ -7,8 +7,8 @@ import { slow } from '../../../base/slow.fixture.ts';
 import { PICTURE_STYLE } from '../../../simulation/manifests/manifest.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
-// The results were written by earlier versions and committed (testing/results/make.ts).
-const TESTING = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+// The results were written by earlier versions and committed (testing/make-results.ts).
+const TESTING = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 const resultsIn = (style: number) => join(TESTING, 'pictures', `style-${style}`);
 const [SIMULATION] = readdirSync(resultsIn(1));
 const [GRAPH, VALUES] = ['friends.txt', 'values.csv'].map((name) => join(TESTING, 'inputs', name));

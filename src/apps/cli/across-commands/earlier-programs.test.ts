@@ -11,8 +11,8 @@ import { reader, refused } from '../../web-ui/server/stored/reading.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 
-// The results were written by earlier versions, and committed (testing/results/make.ts).
-const TESTING = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+// The results were written by earlier versions, and committed (testing/make-results.ts).
+const TESTING = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 const [MODULE, EXECUTABLE] = ['module', 'executable'].map((kind) =>
   join(TESTING, 'programs', kind),
 );

@@ -17,8 +17,8 @@ import {
   WITHOUT_HISTOGRAMS,
 } from './corrected.fixture.ts';
 
-// The results were written by earlier versions and committed (testing/results/make.ts).
-const TESTING = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+// The results were written by earlier versions and committed (testing/make-results.ts).
+const TESTING = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 const INPUTS = join(TESTING, 'inputs');
 const CODE = ['strategies', 'protocols'].flatMap((kind) => [`--${kind}`, join(INPUTS, kind)]);
 const GRAPHS = ['friends.txt', 'villages.yaml', 'islands.txt', 'calls.csv'].map((name) =>

@@ -1,4 +1,4 @@
-/** Sweeps and a study that a version with revision 9 of the rules stored (testing/results/make.ts). */
+/** Sweeps and a study that a version with revision 9 of the rules stored (testing/make-results.ts). */
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 import { SWEEPS_OF_RULES_9 } from './corrected.fixture.ts';
 
-const TESTING = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+const TESTING = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 
 const tablesIn = (folder) =>
   Object.entries(filesBelow(folder)).filter(([path]) => path.endsWith('runs.csv'));

@@ -1,4 +1,4 @@
-// What programs read of commands must stay as it was released: JSON, CSV and the names of folders. testing/golden has it.
+// What programs read of commands must stay as it was released: JSON, CSV and the names of folders. testing/data/golden has it.
 // node src/apps/cli/across-commands/golden.test.ts --update writes the files of new cases, and never changes existing ones.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,9 +8,9 @@ import * as assert from 'uvu/assert';
 import { csvRecords } from '../../../simulation/storage/index.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-const TESTING = fileURLToPath(new URL('../../../../testing', import.meta.url));
-const INPUTS = join(TESTING, 'results/inputs');
-const STORED = join(TESTING, 'results/format-2');
+const DATA = fileURLToPath(new URL('../../../../testing/data', import.meta.url));
+const INPUTS = join(DATA, 'results/inputs');
+const STORED = join(DATA, 'results/format-2');
 
 /** By kind of simulation: the flags of `gossip run`, and the questions that `gossip compare` answers of its results. */
 const KINDS = {
@@ -100,7 +100,7 @@ function parseCsv(text) {
 }
 
 function assertGolden(name, text, hasFixedValues = true) {
-  const file = join(TESTING, 'golden', name);
+  const file = join(DATA, 'golden', name);
   if (process.argv.includes('--update') && !existsSync(file)) {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);
@@ -126,7 +126,7 @@ async function print(command, results, format) {
     .map((word) => (word === 'RESULTS' ? results : word));
   const { code, stdout, stderr } = await gossip(...args, '--format', format);
   assert.is(code, 0, `${command}: ${stderr}`);
-  return stdout.replaceAll(results, 'RESULTS').replaceAll(TESTING, 'testing');
+  return stdout.replaceAll(results, 'RESULTS').replaceAll(DATA, 'testing');
 }
 
 async function assertCommand(name, command, results) {

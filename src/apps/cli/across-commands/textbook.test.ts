@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { simulate } from '../../library/index.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
-const STORED = fileURLToPath(new URL('../../../../testing/results/format-2', import.meta.url));
+const STORED = fileURLToPath(new URL('../../../../testing/data/results/format-2', import.meta.url));
 const STAR = Array.from({ length: 200 }, (_, leaf) => `hub leaf${leaf}\n`).join('');
 
 /** Compares simulations on a graph. Returns the output, the captions and the stored records. */

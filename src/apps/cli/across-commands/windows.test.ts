@@ -7,7 +7,7 @@ import { nameFromGraphFile } from '../../../graph/formats/name.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 import { expandWildcards } from '../flags/wildcards.ts';
 
-const TESTING = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+const TESTING = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 const STORED = join(TESTING, 'study-path-names');
 const readInput = (name) => readFileSync(join(TESTING, 'inputs', name), 'utf8');
 const tablesIn = (folder) =>

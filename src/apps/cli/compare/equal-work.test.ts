@@ -9,7 +9,7 @@ import { compare } from '../../library/index.ts';
 import { FORMER_SWEEPS, UNEQUAL_SWEEPS } from '../across-commands/corrected.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
-const SWEEPS = fileURLToPath(new URL('../../../../testing/results/sweeps', import.meta.url));
+const SWEEPS = fileURLToPath(new URL('../../../../testing/data/results/sweeps', import.meta.url));
 
 /** Runs a command, in which `./` stands for the folder. */
 async function say(folder, command) {

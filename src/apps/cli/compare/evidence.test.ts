@@ -7,7 +7,7 @@ import { gossip, inFolder } from '../command.fixture.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const PROTOCOLS = ['--protocols', join(ROOT, 'testing/protocols')];
-const STORED = join(ROOT, 'testing/results/format-2');
+const STORED = join(ROOT, 'testing/data/results/format-2');
 
 function ask(line) {
   return inFolder({}, (folder) => {
@@ -29,7 +29,7 @@ const json = async (line) => JSON.parse((await ask(`${line} --format json`)).std
 const candidates = async (flags) => (await json(`compare ${flags}`)).choice.cases[0].candidates;
 
 function study(name, ...flags) {
-  const file = join(ROOT, `testing/cases/evidence/${name}-a.yaml`);
+  const file = join(ROOT, `testing/data/evidence/${name}-a.yaml`);
   return inFolder({}, (folder) =>
     gossip('study', file, '--jobs', '1', '--results', folder, ...flags),
   );

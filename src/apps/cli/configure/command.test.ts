@@ -13,7 +13,7 @@ import { timedTest } from '../../../cluster/transport/within.fixture.ts';
 import { filesBelow, gossip, gossipWith, inFolder } from '../command.fixture.ts';
 import { readVariables } from '../node/variables.ts';
 
-const STORED = fileURLToPath(new URL('../../../../testing/configured', import.meta.url));
+const STORED = fileURLToPath(new URL('../../../../testing/data/deployments', import.meta.url));
 const GRAPH = join(STORED, 'labels.csv');
 const LABELS = ['Jean Valjean', 'a,b', `$HOME \${x}`, 'no', "Éponine's `id`", '"#1"'];
 const CUSTOM = {
@@ -272,7 +272,7 @@ test('--results reaches the runner and the web UI, and no secret is written', ()
 
 test("warns if a Compose file has the project of the checkout's compose.yaml", () =>
   inFolder({ 'Gossip/keep': '', 'other/keep': '' }, async (folder) => {
-    const { name: taken } = parse(readFileSync(join(STORED, '../../compose.yaml'), 'utf8'));
+    const { name: taken } = parse(readFileSync(join(STORED, '../../../compose.yaml'), 'utf8'));
     for (const [parent, name, isShared] of [
       ['Gossip', undefined, true],
       ['Gossip', 'friends', false],

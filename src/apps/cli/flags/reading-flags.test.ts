@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, graphYaml, inFolder, KARATE } from '../command.fixture.ts';
 
-const TESTING = fileURLToPath(new URL('../../../../testing', import.meta.url));
+const DATA = fileURLToPath(new URL('../../../../testing/data', import.meta.url));
 /** Columns 1 and 2 are a path of 4 nodes. Columns 2 and 3 are a triangle, and apart from it an edge. */
 const TABLE = '1 2 3\n2 3 4\n3 4 2\n1 8 9\n';
 const RUN_FLAGS = ['--repetitions', '2', '--seed', '1'];
@@ -121,13 +121,15 @@ test('finds a graph that is not stored with the reading in its manifest', () =>
 
 test('verifies and repeats results on files that an earlier version misread', () =>
   inFolder({}, async (folder) => {
-    const results = join(TESTING, 'misread/results');
+    const results = join(DATA, 'results-without-graphs/results');
     const simulations = readdirSync(results);
     assert.is(simulations.length, 14);
     for (const simulation of simulations) {
       const stored = filesBelow(join(results, simulation));
       const [{ file }] = JSON.parse(stored['manifest.json']).graphs;
-      const paths = ['misread', 'networks', 'readers'].map((place) => join(TESTING, place, file));
+      const paths = ['results-without-graphs', 'networks', 'readers'].map((place) =>
+        join(DATA, place, file),
+      );
       const path = paths.find(existsSync);
       const verified = await gossip('verify', join(results, simulation), path);
       assert.is(verified.stdout, '2 of 2 equal\n', verified.stderr);

@@ -8,7 +8,7 @@ import { archiveOf, type Entry } from '../../../analysis/results/archive/archive
 import { startS3Server } from '../../../simulation/storage/s3-server.fixture.ts';
 import { filesBelow, gossip, gossipWith, inFolder } from '../command.fixture.ts';
 
-const STORED = fileURLToPath(new URL('../../../../testing/results/format-2', import.meta.url));
+const STORED = fileURLToPath(new URL('../../../../testing/data/results/format-2', import.meta.url));
 const [LIVE, PREDICTED] = ['live-flood', 'time-flood'].map((kind) => join(STORED, kind));
 const [FOLDER] = readdirSync(LIVE);
 const { measurement } = JSON.parse(filesBelow(LIVE)[`${FOLDER}/manifest.json`]).spec;

@@ -16,7 +16,7 @@ import {
   timeless,
 } from '../command.fixture.ts';
 
-const STORED = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+const STORED = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 const FRIENDS = join(STORED, 'inputs/friends.txt');
 /** The same simulation without the rule, finished and not, and with the rule. */
 const [EARLIER, HALF, LATER] = ['crashes', 'crashes-half-finished', 'cut-off'].map((kind) =>

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { simulate, testNetworks } from './networks.conformance.ts';
 
-const FOLDER = fileURLToPath(new URL('../../../../testing/networks', import.meta.url));
+const FOLDER = fileURLToPath(new URL('../../../../testing/data/networks', import.meta.url));
 
 testNetworks(test, FOLDER);
 

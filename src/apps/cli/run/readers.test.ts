@@ -1,4 +1,4 @@
-// Files that a reader must use as a whole, or say what it left out. testing/readers has those that once failed.
+// Files that a reader must use as a whole, or say what it left out. testing/data/readers has those that once failed.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, gossip, inFolder, wordsOf } from '../command.fixture.ts';
 
-const READERS = fileURLToPath(new URL('../../../../testing/readers', import.meta.url));
+const READERS = fileURLToPath(new URL('../../../../testing/data/readers', import.meta.url));
 const FLOOD = '--protocol flood --items 1 --repetitions 1 --seed 1';
 
 /** Floods, and returns the run and the messages. A word with `@` is a file: one of `files`, or else one in READERS. */

@@ -9,7 +9,7 @@ import { slow } from '../../../base/slow.fixture.ts';
 import { EXACT_ROLLOUTS } from '../across-commands/corrected.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
-const RESULTS = fileURLToPath(new URL('../../../../testing/results', import.meta.url));
+const RESULTS = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
 const SWEEP = join(RESULTS, 'sweeps/rollouts');
 const STORED = [
   [SWEEP, EXACT_ROLLOUTS],

@@ -6,7 +6,7 @@ import { readGraph, simulate } from '../../library/index.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
 const [VALUE, FRIENDS, VALUES] = ['value.graphml', 'friends.csv', 'values.csv'].map((name) =>
-  join('testing/networks', name),
+  join('testing/data/networks', name),
 );
 const MEAN = ['--aggregate', 'mean', '--seed', '1', '--repetitions', '2'];
 
@@ -111,7 +111,7 @@ test('reads communities from a named attribute, and says which attributes exist'
 
 test('verifies a simulation whose source was given by name, without its file', () =>
   inFolder(
-    { 'g.graphml': readFileSync('testing/networks/igraph.graphml', 'utf8') },
+    { 'g.graphml': readFileSync('testing/data/networks/igraph.graphml', 'utf8') },
     async (folder) => {
       const graph = join(folder, 'g.graphml');
       const results = join(folder, 'r');

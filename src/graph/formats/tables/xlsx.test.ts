@@ -7,7 +7,7 @@ import { readChunksFromBytes } from '../read-chunks.ts';
 import { messageOf } from '../temporary-file.fixture.ts';
 import { sheetAsCsv } from './xlsx.ts';
 
-const book = readFileSync(new URL('../../../../testing/networks/book.xlsx', import.meta.url));
+const book = readFileSync(new URL('../../../../testing/data/networks/book.xlsx', import.meta.url));
 const read = async (bytes: Uint8Array) =>
   new TextDecoder().decode(await sheetAsCsv('g.xlsx', readChunksFromBytes('g.xlsx', bytes)));
 const withRows = (rows: string) =>

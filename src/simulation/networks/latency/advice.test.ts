@@ -8,7 +8,7 @@ import { gossip, inFolder, wordsOf } from '../../../apps/cli/command.fixture.ts'
 const FLOOD = '--protocol flood --items 1 --repetitions 1 --seed 1';
 
 const readSample = (path: string) =>
-  readFileSync(new URL(`../../../../testing/${path}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../../testing/data/${path}`, import.meta.url), 'utf8');
 
 /** Floods with a text in place of FILE, verifies the result, and returns the messages and the mean time. */
 function flood(text: string, flags: string): Promise<{ stderr: string; ms?: number }> {

@@ -198,7 +198,7 @@ async function rowOf(results: string, ...args: string[]) {
   return JSON.parse((await gossip('results', results, '--format', 'json')).stdout)[0];
 }
 
-const SAMPLES = fileURLToPath(new URL('../../../../testing/latencies', import.meta.url));
+const SAMPLES = fileURLToPath(new URL('../../../../testing/data/latencies', import.meta.url));
 const [, ...EXPECTED] = readFileSync(join(SAMPLES, 'expected.tsv'), 'utf8').trimEnd().split('\n');
 
 for (const [file, flags, ms, said = ''] of EXPECTED.map((line) => line.split('\t'))) {

@@ -139,7 +139,7 @@ test('timed runs download as gossip results exports them', async () => {
     'live-flood',
   ]) {
     const path = fileURLToPath(
-      new URL(`../../../../../testing/results/format-2/${name}`, import.meta.url),
+      new URL(`../../../../../testing/data/results/format-2/${name}`, import.meta.url),
     );
     const client = reader(createDirectoryStorage(path));
     const [{ folder }] = (await client.listSimulations({})).timed;

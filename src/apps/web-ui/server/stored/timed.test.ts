@@ -10,7 +10,9 @@ import { readTraceFile } from '../../../../simulation/record/trace-file.ts';
 import { createDirectoryStorage } from '../../../../simulation/storage/index.ts';
 import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
-const STORED = fileURLToPath(new URL('../../../../../testing/results/format-2', import.meta.url));
+const STORED = fileURLToPath(
+  new URL('../../../../../testing/data/results/format-2', import.meta.url),
+);
 const SPEC = {
   protocol: 'flood',
   items: 3,

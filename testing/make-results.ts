@@ -1,4 +1,4 @@
-// node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
+// node testing/make-results.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
@@ -24,8 +24,8 @@ import {
   SWEEPS_OF_RULES_9,
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
-} from '../../src/apps/cli/across-commands/corrected.fixture.ts';
-import { moduleFromText } from '../../src/simulation/programs/programs.fixture.ts';
+} from '../src/apps/cli/across-commands/corrected.fixture.ts';
+import { moduleFromText } from '../src/simulation/programs/programs.fixture.ts';
 
 /**
  * Manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
@@ -35,10 +35,10 @@ const STUDY = '/tmp/gossip-study';
 
 const [checkout, folder] = process.argv.slice(2).map((path) => resolve(path));
 if (folder === undefined)
-  throw new Error('usage: node testing/results/make.ts CHECKOUT FOLDER [GROUP]');
+  throw new Error('usage: node testing/make-results.ts CHECKOUT FOLDER [GROUP]');
 
 rmSync(STUDY, { recursive: true, force: true });
-cpSync(fileURLToPath(new URL('inputs', import.meta.url)), STUDY, { recursive: true });
+cpSync(fileURLToPath(new URL('data/results/inputs', import.meta.url)), STUDY, { recursive: true });
 try {
   if (process.argv[4] === 'time') makeInTime();
   else if (process.argv[4] === 'membership') makeMembership();
@@ -414,7 +414,7 @@ function leaveHalf(
 
 /** Writes results of the published system, which we did not create. */
 function published(results: string): void {
-  const objects = new URL('../../src/simulation/storage/fixtures/', import.meta.url);
+  const objects = new URL('../src/simulation/storage/fixtures/', import.meta.url);
   rmSync(results, { recursive: true, force: true });
   for (const run of [1, 2]) {
     const to = join(
