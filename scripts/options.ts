@@ -1,13 +1,21 @@
 /**
- * Writes the types of the library's options and the defaults of settings from the table of settings: `npm run generate`. With
+ * Writes the types of the library's options, and the defaults and texts of settings, from the table of settings: `npm run generate`. With
  * --check, fails if they are out of date. They are written out because the package's types and the web UI's first chunk must
  * not need zod.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as z from 'zod';
 import { LIBRARY_SETTINGS } from '../src/apps/library/check-options.ts';
+import { splitCamelCase } from '../src/base/text/index.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
-import { formatSettingHelp, SETTINGS, settingsWhere, unwrapSchema } from '../src/model/settings.ts';
+import {
+  formatSettingHelp,
+  namesWhere,
+  SETTINGS,
+  settingsWhere,
+  toNumericColumn,
+  unwrapSchema,
+} from '../src/model/settings.ts';
 import { LISTABLE_SETTINGS } from '../src/simulation/requests/parse-request.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
@@ -47,7 +55,20 @@ const defaults = Object.entries(defaultValues())
 const parameterFields = settingsWhere(({ role }) => role === 'parameter')
   .filter(([name]) => name !== 'algorithm' && name !== 'parameters')
   .map(([name]) => `  '${name}',\n`);
+const texts = settingsWhere(() => true).flatMap(([name, setting]) => {
+  const { term, label, hint, topic, isInTitles, absentText } = setting;
+  const declared = { term, label, hint, topic, isInTitles, absentText };
+  if (Object.values(declared).every((value) => value === undefined)) return [];
+  const column =
+    toNumericColumn(name, setting, '0')?.[0] ?? setting.column ?? splitCamelCase(name, '_');
+  return `  ${JSON.stringify({ name, column, ...declared })},\n`;
+});
+const network = namesWhere(({ topic }) => topic === 'network').map((name) => `  '${name}',\n`);
 const FILES = {
+  'model/setting-texts.gen.ts': `/** How the settings are presented: see setting-texts.ts. */
+export const SETTING_TEXTS = [
+${texts.join('')}] as const;
+`,
   'apps/library/settings.gen.ts': `/** The options of \`simulate\` that are settings of a Simulation. */
 export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fromEntries(fields) }, '')}
 
@@ -68,6 +89,10 @@ ${settingsWhere(() => true)
 /** The strategy parameters that every Simulation has as fields, outside of \`parameters\`. */
 export const PARAMETER_FIELDS: readonly string[] = [
 ${parameterFields.join('')}];
+
+/** The settings of the network of a timed simulation. */
+export const NETWORK_SETTINGS = [
+${network.join('')}] as const;
 `,
 };
 

@@ -98,3 +98,17 @@ export const PARAMETER_FIELDS: readonly string[] = [
   'weightingParamA',
   'favor',
 ];
+
+/** The settings of the network of a timed simulation. */
+export const NETWORK_SETTINGS = [
+  'latency',
+  'roundTrip',
+  'latencyUnit',
+  'latencyColumn',
+  'jitter',
+  'upload',
+  'uplink',
+  'mtu',
+  'streams',
+  'streamTimeout',
+] as const;

@@ -18,6 +18,7 @@ import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.t
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
+import type { SettingTexts } from './setting-texts.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import {
   DEFAULT_ITEM_BYTES,
@@ -59,7 +60,7 @@ export type Role =
   | 'output';
 
 /** The declaration of a setting. Only `schema`, `help` and `role` are required for it to work in every interface. */
-export interface Setting {
+export interface Setting extends SettingTexts {
   /**
    * The zod schema of the setting's values. Do not add `.optional()`, because every setting is optional anyway. New
    * settings must not use zod's `.default()`, because that value would become part of every simulation id. Use the
@@ -245,6 +246,7 @@ export const SETTINGS = {
     schema: text.default('default'),
     help: 'the strategy that chooses a node\'s partner; run "gossip strategies" to list the available strategies; outside a cluster, "all" stands for the 28 algorithms of the original Python implementation and your custom ones',
     role: 'parameter',
+    label: 'Strategies',
   },
   repetitions: {
     schema: z.int().min(1).max(1_000_000).default(1),
@@ -254,6 +256,7 @@ export const SETTINGS = {
     column: null,
     singleValueReason:
       'raising the number of repetitions only adds runs and keeps the earlier runs the same, so give only the largest number',
+    hint: 'Number of runs for each combination of settings.',
   },
   randomInitialization: {
     schema: z.boolean(),
@@ -263,6 +266,8 @@ export const SETTINGS = {
     modes: TURNS,
     column: null,
     isInLibrary: false,
+    label: 'Random start values',
+    hint: 'Gives each node a random start value from 0 to 100. By default, random values are used only if the graph has no node values.',
   },
   visualize: {
     schema: z.boolean().default(false),
@@ -273,6 +278,7 @@ export const SETTINGS = {
     singleValueReason: 'writing pictures does not affect the runs',
     isInStudy: false,
     isInLibrary: false,
+    label: 'Save pictures',
   },
   factor: {
     schema: orOne(list(z.number().gt(0))),
@@ -287,6 +293,7 @@ export const SETTINGS = {
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
+    label: 'Memory factor',
   },
   weightingParamA: {
     schema: orOne(list(z.number().min(0).max(1))),
@@ -294,6 +301,7 @@ export const SETTINGS = {
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
+    label: 'Community share',
   },
   favor: {
     schema: z.enum(['inside', 'outside']),
@@ -302,6 +310,7 @@ export const SETTINGS = {
     role: 'parameter',
     isInId: false,
     flag: 'side',
+    label: 'Favored neighbors',
   },
   parameters: {
     schema: createMapSchema(1000, parameterValues, 100).default({}),
@@ -314,6 +323,7 @@ export const SETTINGS = {
     help: 'how the two nodes of an exchange combine their values',
     role: 'condition',
     modes: TURNS,
+    label: 'What nodes agree on',
   },
   protocol: {
     schema: text,
@@ -329,6 +339,7 @@ export const SETTINGS = {
     modes: TURNS,
     isNodeSetting: true,
     flag: 'k',
+    label: 'Fan-out',
   },
   interest: {
     schema: interest,
@@ -339,6 +350,8 @@ export const SETTINGS = {
     isNodeSetting: true,
     text: (rule?: z.output<typeof interest>) =>
       rule === undefined ? 'never lost' : `${rule.after} ${rule.by} ${rule.k}`,
+    label: 'Loss of interest in a rumor',
+    absentText: 'interest never lost',
   },
   beta: {
     schema: z.number().min(0).max(1),
@@ -347,6 +360,7 @@ export const SETTINGS = {
     modes: ROUNDS,
     isNodeSetting: true,
     flag: 'p',
+    hint: 'The probability that an active node passes the rumor to a given neighbor in a round, from 0 to 1.',
   },
   gamma: {
     schema: z.number().min(0).max(1),
@@ -356,12 +370,14 @@ export const SETTINGS = {
     modes: ROUNDS,
     isNodeSetting: true,
     flag: 'p',
+    hint: 'In SIR, the probability that an active node stops at the end of a round, from 0 to 1.',
   },
   tolerance: {
     schema: z.number().gt(0).lt(1).default(0.001),
     help: 'with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread',
     role: 'condition',
     modes: TURNS,
+    hint: 'The nodes count as agreeing once the range of their values (maximum minus minimum) has shrunk to this fraction of the initial range.',
   },
   schedule: {
     schema: z.enum(SCHEDULES).default('ascending'),
@@ -377,6 +393,7 @@ export const SETTINGS = {
     isInId: false,
     flag: 'by',
     column: null,
+    label: 'Order of named nodes',
   },
   connect: {
     schema: z.enum(CONNECT),
@@ -386,6 +403,7 @@ export const SETTINGS = {
     isInId: false,
     flag: 'how',
     column: null,
+    label: 'If the graph is disconnected',
   },
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
@@ -393,6 +411,8 @@ export const SETTINGS = {
     assumed: 'random',
     defaultText: '"values" if the graph has a valueList, otherwise "random"',
     role: 'condition',
+    label: 'Start values',
+    hint: "Nodes can start with the values stored in the graph, their node numbers, random values, or a rumor that only a source node knows. The default is the graph's values, or random values if the graph has none.",
   },
   source: {
     schema: source,
@@ -400,6 +420,8 @@ export const SETTINGS = {
     assumed: 'random',
     role: 'condition',
     flag: 'nodes',
+    label: 'Informed node',
+    hint: 'The nodes that know the rumor at the start. Enter node names, such as "ann,bob". You can also enter "random" for a random choice, or "max-degree" for the node with the most neighbors.',
   },
   sources: {
     schema: z.int().min(1),
@@ -407,6 +429,8 @@ export const SETTINGS = {
     default: 1,
     role: 'condition',
     modes: TURNS,
+    label: 'Number of informed nodes',
+    hint: 'The nodes are chosen at random, unless you name them.',
   },
   clock: {
     schema: clock,
@@ -416,14 +440,22 @@ export const SETTINGS = {
     modes: TURNS,
     column: 'clock_rate',
     text: ({ rate }: z.output<typeof clock>) => String(rate),
+    label: 'Turns per round',
   },
-  faults: { schema: faultSpec, help: 'simulated faults', defaultText: 'none', role: 'condition' },
+  faults: {
+    schema: faultSpec,
+    help: 'simulated faults',
+    defaultText: 'none',
+    role: 'condition',
+    absentText: 'no faults',
+  },
   until: {
     schema: untilSpec,
     help: 'when a run ends',
     defaultText: 'when all running nodes agree',
     role: 'condition',
     modes: ROUNDS,
+    label: 'End of a run',
   },
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
@@ -433,6 +465,7 @@ export const SETTINGS = {
     role: 'condition',
     modes: TURNS,
     flag: 'when',
+    label: 'Draw start values for each',
   },
   communities: {
     schema: z.enum(['louvain', 'planted'], 'it must be "louvain" or "planted"'),
@@ -446,6 +479,7 @@ export const SETTINGS = {
     help: 'seed of all random numbers; the same seed gives the same runs',
     defaultText: 'a random seed, which is saved with the results',
     role: 'replicate',
+    hint: 'The same seed gives the same runs. All simulations of this form share it.',
   },
   maxRounds: {
     schema: z.int().min(1).max(1_000_000_000),
@@ -453,12 +487,14 @@ export const SETTINGS = {
     assumed: 10_000,
     role: 'setup',
     modes: ROUNDS,
+    label: 'Round limit',
   },
   measureDecimals: {
     schema: z.int().min(1).max(15),
     help: 'number of decimal places to which graph measures are rounded',
     defaultText: '4 for graphs with up to 1,000 nodes; no rounding for larger graphs',
     role: 'tuning',
+    label: 'Decimals of measures',
   },
   nodes: {
     schema: z.int().min(2).max(10_000_000),
@@ -466,6 +502,7 @@ export const SETTINGS = {
     defaultText: 'the nodes of the graph',
     role: 'setup',
     column: null,
+    hint: 'The number of nodes to simulate.',
   },
   nodeTable: {
     schema: z.string().min(1).max(MAX_NODE_TABLE_LENGTH, TOO_LONG),
@@ -473,6 +510,8 @@ export const SETTINGS = {
     role: 'condition',
     flag: 'file',
     text: (table?: string) => (table === undefined ? 'none' : tableName(table)),
+    hint: 'An optional table with a row for each node or group of nodes, and columns such as region, upload, class and count.',
+    isInTitles: true,
   },
   peers: {
     schema: z.int().min(1).max(10_000),
@@ -490,6 +529,8 @@ export const SETTINGS = {
       '50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if "period" is set; otherwise the simulation has no latency and runs in rounds',
     role: 'condition',
     flag: 'delay',
+    hint: 'The one-way delay: 50ms, a range such as 10ms..150ms, "regions", or an uploaded table. If it is empty, protocols that spread a value run in rounds, and the others get 50ms.',
+    topic: 'network',
   },
   regions: {
     schema: regionsSpec,
@@ -508,6 +549,8 @@ export const SETTINGS = {
     role: 'condition',
     modes: TIME,
     singleValueReason: 'the latencies in a file are either one-way or round-trip times',
+    label: 'Round-trip times',
+    topic: 'network',
   },
   latencyUnit: {
     schema: z.enum(['s', 'ms', 'us', 'ns']),
@@ -517,6 +560,8 @@ export const SETTINGS = {
     modes: TIME,
     flag: 'unit',
     singleValueReason: 'the latencies in a file have only one unit',
+    label: 'Unit of the latencies',
+    topic: 'network',
   },
   latencyColumn: {
     schema: text.min(1),
@@ -527,12 +572,16 @@ export const SETTINGS = {
     column: null,
     singleValueReason:
       'to compare edge attributes, list them in the latency setting, as in edges:min,edges:max',
+    label: 'Column of the latencies',
+    topic: 'network',
   },
   jitter: {
     ...time,
     help: 'mean of the random extra delay added to each message',
     default: '0ms',
     role: 'condition',
+    topic: 'network',
+    isInTitles: true,
   },
   upload: {
     schema: amountIn('rate', { least: 1, most: MAX_UPLOAD }, 'unlimited', 'nodes'),
@@ -541,6 +590,10 @@ export const SETTINGS = {
     role: 'condition',
     modes: TIME,
     dimension: 'rate',
+    label: 'Upload bandwidth',
+    topic: 'network',
+    isInTitles: true,
+    absentText: 'unlimited upload',
   },
   uplink: {
     schema: z.enum(UPLINKS),
@@ -549,6 +602,8 @@ export const SETTINGS = {
     role: 'condition',
     modes: TIME,
     flag: 'kind',
+    topic: 'network',
+    isInTitles: true,
   },
   mtu: {
     schema: amountIn('size', MTU_RANGE, 'none'),
@@ -558,6 +613,10 @@ export const SETTINGS = {
     role: 'condition',
     modes: TIME,
     dimension: 'size',
+    term: 'MTU',
+    topic: 'network',
+    isInTitles: true,
+    absentText: 'no MTU',
   },
   streams: {
     schema: z.enum(STREAMS),
@@ -569,6 +628,7 @@ export const SETTINGS = {
     role: 'tuning',
     modes: BROADCASTS,
     flag: 'kind',
+    topic: 'network',
   },
   streamTimeout: {
     ...positiveTime,
@@ -578,6 +638,7 @@ export const SETTINGS = {
       "30s for the protocols gossipsub and flood; otherwise the protocol's own default, or 10s if it has none",
     role: 'tuning',
     modes: BROADCASTS,
+    topic: 'network',
   },
   items: {
     schema: z.int().min(0).max(MAX_ITEMS),
@@ -587,6 +648,7 @@ export const SETTINGS = {
       '20, or as many as fit into the duration; more if a fault begins or ends after the last item; 0 with the protocols swim and scuttlebutt',
     role: 'setup',
     modes: BROADCASTS,
+    topic: 'workload',
   },
   itemSize: {
     schema: amountIn('size', { least: 1, most: 2 ** 30 }),
@@ -597,6 +659,7 @@ export const SETTINGS = {
     modes: TIME,
     dimension: 'size',
     column: 'item_bytes',
+    topic: 'workload',
   },
   itemInterval: {
     ...time,
@@ -604,12 +667,15 @@ export const SETTINGS = {
     assumed: '3s',
     role: 'setup',
     modes: BROADCASTS,
+    topic: 'workload',
   },
   warmUp: {
     ...time,
     help: 'length of the initial period in which no items are published, no faults start and no outcomes are counted; all other times are measured from the end of this period',
     defaultText: 'set by the protocol',
     role: 'setup',
+    label: 'Warm-up',
+    topic: 'workload',
   },
   duration: {
     ...positiveTime,
@@ -619,11 +685,15 @@ export const SETTINGS = {
     role: 'setup',
     // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
+    topic: 'workload',
   },
   deadline: {
     ...positiveTime,
     help: 'adds the outcome "delivered_in_time": the share of the expected deliveries that happen within this time of the publication of their item',
     role: 'condition',
+    hint: 'Adds the share of the deliveries that happen within this time after an item is published.',
+    topic: 'workload',
+    isInTitles: true,
   },
   readInterval: {
     ...time,
@@ -633,6 +703,7 @@ export const SETTINGS = {
       '0ms for up to 100 items and in live runs; otherwise 1ms per 10 items, but at most a twentieth of the deadline',
     role: 'setup',
     modes: BROADCASTS,
+    topic: 'workload',
   },
   period: {
     ...positiveTime,
@@ -659,6 +730,8 @@ export const SETTINGS = {
       'the results of live runs already include the results that a simulation predicts, for comparison',
     isInStudy: false,
     isInLibrary: false,
+    isInTitles: true,
+    absentText: 'simulated',
   },
   measurement: {
     schema: z

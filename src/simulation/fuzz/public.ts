@@ -1,5 +1,6 @@
 /** What the library exposes of a search. Its types are published, so they must not depend on the planner's. */
 import type { Settings } from '../../base/schema/record.ts';
+import { NETWORK_SETTINGS } from '../../model/setting-defaults.gen.ts';
 import type { SettingName } from '../../model/settings.ts';
 import type { Property, Violation } from '../checks/properties.ts';
 import type { Evidence, Objection, Verdict } from '../evidence/verdict.ts';
@@ -13,16 +14,7 @@ export const FUZZ_SETTINGS = [
   'nodes',
   'peers',
   'source',
-  'latency',
-  'roundTrip',
-  'latencyUnit',
-  'latencyColumn',
-  'jitter',
-  'upload',
-  'uplink',
-  'mtu',
-  'streams',
-  'streamTimeout',
+  ...NETWORK_SETTINGS,
   'items',
   'itemSize',
   'itemInterval',

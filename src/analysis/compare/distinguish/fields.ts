@@ -5,6 +5,7 @@
  */
 
 import { PARAMETER_FIELDS, SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
+import { TITLE_COLUMNS } from '../../../model/setting-texts.ts';
 import { isDetermined } from './determined.ts';
 
 /** A simulation with the texts of its fields, keyed by column name. See `formatFields`. */
@@ -33,14 +34,9 @@ const NOTABLE_SETTINGS = new Map(
     'clock_rate',
     'sources',
     'until',
-    'jitter_ms',
-    'upload_mbit',
+    // The text column of `upload: nodes`.
     'upload',
-    'node_table',
-    'uplink',
-    'mtu_bytes',
-    'deadline_ms',
-    'live',
+    ...TITLE_COLUMNS,
   ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
 );
 

@@ -3,7 +3,9 @@
  * dependencies between them.
  */
 
+import { splitCamelCase } from '../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
+import { textsOfColumn } from '../../../model/setting-texts.ts';
 import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS, hasFormerWindows } from '../../../simulation/plan/rules.ts';
@@ -179,11 +181,12 @@ function readTimedParameters(parameters: Sample['parameterValues']): Levels {
 /** Implements Kind.describeVariable. */
 export function describeVariable(name: string): Partial<Variable> | null {
   if (name === 'nodes') return { isNetworkSize: true };
-  if (name === 'item_bytes') return { label: 'item size', unit: 'bytes' };
-  if (name === 'mtu_bytes') return { label: 'MTU', unit: 'bytes' };
-  if (name === 'max_duration_ms') return { label: 'duration', unit: 'ms' };
+  const setting = textsOfColumn(name);
+  const term = setting && (setting.term ?? splitCamelCase(setting.name, ' '));
+  if (term && name.endsWith('_bytes')) return { label: term, unit: 'bytes' };
   const [, stem, unit] = /^(.+)_(ms|mbit)$/.exec(name) ?? [];
-  return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;
+  if (stem === undefined) return null;
+  return { label: term ?? stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' };
 }
 
 /**

@@ -8,6 +8,7 @@ import { toRecord } from '../../../base/schema/record.ts';
 import { toBoolean } from '../../../base/text/index.ts';
 import {
   formatSettingHelp,
+  namesWhere,
   SETTINGS,
   type Setting,
   type SettingName,
@@ -112,19 +113,8 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
   ],
   values: ['start', 'source', 'sources', 'redraw', 'randomInitialization'],
   faults: ['faults'],
-  network: [
-    'latency',
-    'roundTrip',
-    'latencyUnit',
-    'latencyColumn',
-    'jitter',
-    'upload',
-    'uplink',
-    'mtu',
-    'streams',
-    'streamTimeout',
-  ],
-  workload: ['items', 'itemSize', 'itemInterval', 'warmUp', 'duration', 'deadline', 'readInterval'],
+  network: namesWhere(({ topic }) => topic === 'network'),
+  workload: namesWhere(({ topic }) => topic === 'workload'),
   output: ['visualize'],
 };
 

@@ -6,6 +6,7 @@
 import { capitalized } from '../../../analysis/answer/format.ts';
 import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
 import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
+import { textsOfSetting } from '../../../model/setting-texts.ts';
 import { flattenPaths } from '../../../simulation/requests/lists.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { fieldName } from './simulation-titles.ts';
@@ -47,76 +48,14 @@ function lengths(field: string, state: string): Record<string, FieldText> {
   };
 }
 
+/** The texts of the parts of settings, and of other controls. A setting declares its own. */
 const FIELD_TEXTS = new Map(
   Object.entries<FieldText>({
     name: [
       'Name',
       "The name under which the results are stored. Listed values and the strategy's name are appended to it.",
     ],
-    algorithm: ['Strategies'],
-    repetitions: ['Repetitions', 'Number of runs for each combination of settings.'],
-    seed: ['Seed', 'The same seed gives the same runs. All simulations of this form share it.'],
-    priorPartnerFactor: ['Memory factor'],
-    weightingParamA: ['Community share'],
-    favor: ['Favored neighbors'],
-    randomInitialization: [
-      'Random start values',
-      'Gives each node a random start value from 0 to 100. By default, random values are used only if the graph has no node values.',
-    ],
-    visualize: ['Save pictures'],
-    aggregate: ['What nodes agree on'],
-    fanOut: ['Fan-out'],
-    // A custom parameter with one of these names gets the label too, so only the hints give the meaning.
-    beta: [
-      'Beta',
-      'The probability that an active node passes the rumor to a given neighbor in a round, from 0 to 1.',
-    ],
-    gamma: [
-      'Gamma',
-      'In SIR, the probability that an active node stops at the end of a round, from 0 to 1.',
-    ],
-    tolerance: [
-      'Tolerance',
-      'The nodes count as agreeing once the range of their values (maximum minus minimum) has shrunk to this fraction of the initial range.',
-    ],
-    orderNodes: ['Order of named nodes'],
-    connect: ['If the graph is disconnected'],
-    start: [
-      'Start values',
-      "Nodes can start with the values stored in the graph, their node numbers, random values, or a rumor that only a source node knows. The default is the graph's values, or random values if the graph has none.",
-    ],
-    source: [
-      'Informed node',
-      'The nodes that know the rumor at the start. Enter node names, such as "ann,bob". You can also enter "random" for a random choice, or "max-degree" for the node with the most neighbors.',
-    ],
-    sources: ['Number of informed nodes', 'The nodes are chosen at random, unless you name them.'],
-    clock: ['Turns per round'],
     'clock.rate': ['Turns per round'],
-    redraw: ['Draw start values for each'],
-    communities: ['Communities'],
-    maxRounds: ['Round limit'],
-    measureDecimals: ['Decimals of measures'],
-    nodes: ['Nodes', 'The number of nodes to simulate.'],
-    nodeTable: [
-      'Node table',
-      'An optional table with a row for each node or group of nodes, and columns such as region, upload, class and count.',
-    ],
-    latency: [
-      'Latency',
-      'The one-way delay: 50ms, a range such as 10ms..150ms, "regions", or an uploaded table. If it is empty, protocols that spread a value run in rounds, and the others get 50ms.',
-    ],
-    roundTrip: ['Round-trip times'],
-    latencyUnit: ['Unit of the latencies'],
-    latencyColumn: ['Column of the latencies'],
-    upload: ['Upload bandwidth'],
-    mtu: ['MTU'],
-    itemSize: ['Item size'],
-    warmUp: ['Warm-up'],
-    deadline: [
-      'Deadline',
-      'Adds the share of the deliveries that happen within this time after an item is published.',
-    ],
-    interest: ['Loss of interest in a rumor'],
     'interest.after': ['Exchanges that count'],
     'interest.by': ['How a node gives up'],
     'interest.k': [
@@ -198,7 +137,6 @@ const FIELD_TEXTS = new Map(
     ...selection('pause', 'pause'),
     'faults.pause.from': ['Time at which nodes stop'],
     'faults.pause.until': ['Time at which nodes resume'],
-    until: ['End of a run'],
     'until.among': ['Nodes that must agree'],
     'until.rounds': ['Rounds of agreement'],
     'until.coverage': ['Share of nodes to reach'],
@@ -231,7 +169,8 @@ const UNITS = {
 
 /** Returns the label of a field. If no label is defined, derives one from the name: "Item interval" for "itemInterval". */
 export function labelOf(name: string): string {
-  return FIELD_TEXTS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
+  const label = textsOfSetting(name)?.label ?? FIELD_TEXTS.get(name)?.[0];
+  return label ?? capitalized(fieldName(name.replaceAll('.', ' ')));
 }
 
 /** Matches a path into the schedule of faults, and captures the entry's index and the rest. */
@@ -263,7 +202,10 @@ function hasControl(path: string): boolean {
 
 /** Returns the hint for a field of the spec, falling back to the schema's description, and says which unit it takes. */
 export function hintOf(name: string, { description = '', ...schema }: FieldSchema): string {
-  const hint = FIELD_TEXTS.get(name)?.[1] ?? sentence(description.replace(/^timed only: /, ''));
+  const hint =
+    textsOfSetting(name)?.hint ??
+    FIELD_TEXTS.get(name)?.[1] ??
+    sentence(description.replace(/^timed only: /, ''));
   const unit = schema['x-duration'] ? 'Enter it in rounds.' : UNITS[schema['x-dimension']!];
   return unit === undefined || name === 'latency' ? hint : `${hint} ${unit}`;
 }

@@ -14,6 +14,7 @@ import {
 } from '../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../base/text/index.ts';
+import { textsOfColumn, textsOfSetting } from '../../../model/setting-texts.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { count } from './format.ts';
 
@@ -197,22 +198,12 @@ const FIELD_FORMATTERS = new Map<string, (value: string) => string>(
     factor: (value) => `factor ${value}`,
     latency: (value) => `latency ${spaced(value.replace('..', ' to ').replace(':', ' '))}`,
     item_bytes: (value) => `items of ${count(Number(value))} bytes`,
-    mtu_bytes: (value) => `MTU ${count(Number(value))} bytes`,
     items: (value) => formatCount(Number(value), 'item'),
     peers: (value) => formatCount(Number(value), 'peer'),
     max_rounds: (value) => `at most ${formatCount(Number(value), 'round')}`,
     live: () => 'live',
   } satisfies Record<string, (value: string) => string>),
 );
-
-/** The text that describes the absence of a setting. */
-const ABSENT_TEXTS = new Map([
-  ['faults', 'no faults'],
-  ['interest', 'interest never lost'],
-  ['upload_mbit', 'unlimited upload'],
-  ['mtu_bytes', 'no MTU'],
-  ['live', 'simulated'],
-]);
 
 const UNITS = new Map([
   ['ms', 'ms'],
@@ -225,16 +216,19 @@ const UNITS = new Map([
  * `Simulation.faults`.
  */
 export function fieldTexts(name: string, value: string): string[] {
-  if (value === NONE) return ABSENT_TEXTS.has(name) ? [ABSENT_TEXTS.get(name)!] : [];
+  if (value === NONE) return [textsOfColumn(name)?.absentText ?? []].flat();
   if (FIELD_FORMATTERS.has(name)) return [FIELD_FORMATTERS.get(name)!(value)];
   if (name.startsWith('graph ')) return [`${name} ${value}`];
   const unit = UNITS.get(name.split('_').at(-1)!);
-  if (unit !== undefined && name.includes('_')) return [`${fieldName(name)} ${value} ${unit}`];
+  const amount = unit === 'bytes' && /^\d+$/.test(value) ? count(Number(value)) : value;
+  if (unit !== undefined && name.includes('_')) return [`${fieldName(name)} ${amount} ${unit}`];
   return [`${fieldName(name)} = ${spaced(shortened(value))}`];
 }
 
 /** Returns the name of a field in words, without its unit: "probe interval", "fan-out". */
 export function fieldName(name: string): string {
+  const { term } = textsOfColumn(name) ?? textsOfSetting(name) ?? {};
+  if (term !== undefined) return term;
   return name
     .replace(/^(property|parameter)_|_(ms|mbit|bytes)$/g, '')
     .replace(/^(fan|warm)_/, '$1-')

@@ -1,4 +1,6 @@
 /** Decides where each control of the form is: unfolded because the question needs it, or in a folded section. */
+
+import { textsOfSetting } from '../../../../../model/setting-texts.ts';
 import { labelOf } from '../../labels.ts';
 import type { Applicable } from './applicable.ts';
 import { PARAMETER } from './form.ts';
@@ -19,7 +21,7 @@ const LAST = ['repetitions', 'seed'];
 /** The choice of protocols, and the settings that stay beside it wherever it is. */
 const PROTOCOL = ['protocol', 'beta', 'gamma'];
 
-/** A title, a pattern for the names of the controls, and the subsections. A control is in the first that matches. */
+/** A title, a pattern for the topics or else the names of the controls, and the subsections. A control is in the first that matches. */
 type Rule = readonly [title: string, names: RegExp, subsections?: readonly Rule[]];
 
 const FAULTS = [
@@ -39,8 +41,8 @@ const RULES: readonly Rule[] = [
   ['Protocols', new RegExp(`^(${PROTOCOL.join('|')})$`)],
   ['Parameters', /^parameter\./],
   ['Faults', /^faults\./, [...FAULTS, [labelOf(SCHEDULE), /^faults\.schedule$/]]],
-  ['Network', /^(nodeTable|latency|roundTrip|peers|jitter|upload|uplink|mtu|stream)/],
-  ['Items and duration', /^(item|warmUp|duration|deadline|period)/],
+  ['Network', /^(network|nodeTable|peers)$/],
+  ['Items and duration', /^(workload|period)$/],
   [labelOf('interest'), /^interest\./],
   [labelOf('until'), /^(until\.|maxRounds)/],
   ['More settings', /./],
@@ -70,7 +72,9 @@ export function arrangeControls(
 }
 
 function groupControls(all: readonly string[], rules: readonly Rule[]): Section[] {
-  const byRule = Map.groupBy(all, (name) => rules.find(([, names]) => names.test(name)));
+  const byRule = Map.groupBy(all, (name) =>
+    rules.find(([, names]) => names.test(textsOfSetting(name)?.topic ?? name)),
+  );
   return rules.flatMap((rule) => {
     const [title, , inner = []] = rule;
     const controls = byRule.get(rule);
