@@ -134,7 +134,7 @@ slow(needs(test, 'Node 24'))('a module that writes a file gets one warning', () 
 );
 
 needs(test, 'POSIX')('an executable is refused', async () => {
-  const chain = join(PROTOCOLS[1], '../results/inputs/programs/chain');
+  const chain = join(PROTOCOLS[1], '../data/results/inputs/programs/chain');
   const { code, stderr } = await gossip('fuzz', '--protocol', chain);
   assert.equal([code, /is an executable.*\.wasm module/.test(stderr)], [2, true], stderr);
 });
