@@ -13,11 +13,11 @@ import { createRemoteHosts } from './remote-host.ts';
 const IDENTITY = { token: 'secret' };
 const RUN = { maxRounds: 10_000, aggregate: BASE.aggregate };
 const SHORT = { host: { ...BASE, graph: ring(10), graphWords: [1, 2, 3, 4] }, run: RUN };
-/** A rumor needs hundreds of rounds to go around this ring. */
+/** A rumor needs over 100 rounds to go around this ring, and a takeover only a few calls. */
 const LONG = {
   host: {
     ...SHORT.host,
-    graph: ring(1000),
+    graph: ring(200),
     schedule: 'synchronous',
     start: { kind: 'source', source: 'random' },
   },
