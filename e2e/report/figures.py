@@ -166,6 +166,9 @@ def table_of(runs, title, caption):
     fixed = {column: value for text in said["Fixed"] for column, value in parts_of(runs, text).items()}
     if last := re.search(r"Runs last \D*(\d+)", caption):
         fixed["until_fixed"] = int(last[1])
+    if "of an epidemic" in caption:
+        # Its caption names no aggregate, because it has no other.
+        fixed["aggregate"] = "minimum"
     for column in GIVEN:
         if not any(column_of(text).startswith(f"{column}_") for text in said.get("Varied", [])):
             value = fixed.get(column, UNSAID.get(column))
