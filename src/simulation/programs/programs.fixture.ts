@@ -1,4 +1,9 @@
 /** For tests: small WASI modules, built from AssemblyScript or from WebAssembly text, so that tests need no Go. */
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+
+/** `npm ci` empties this folder, so it never has the output of another compiler. */
+const CACHE = new URL('../../../node_modules/.cache/gossip-programs/', import.meta.url);
 
 /** The system calls and the line handling that all programs below share. */
 const RUNTIME = `
@@ -100,6 +105,32 @@ export async function floodModule(
         if (!items.includes(item)) forward(item, from);
       }
     }`;
+  return buildOnce(compile, source);
+}
+
+/** For tests: assembles a module from the WebAssembly text format. */
+export function moduleFromText(text: string): Promise<Uint8Array> {
+  return buildOnce(assemble, text);
+}
+
+/** Keeps modules on disk, because loading the compiler alone takes longer than most tests. */
+async function buildOnce(build: typeof compile, source: string): Promise<Uint8Array> {
+  const file = new URL(createHash('sha256').update(`${build}${source}`).digest('hex'), CACHE);
+  if (existsSync(file)) return new Uint8Array(readFileSync(file));
+  const bytes = await build(source);
+  // Another process must never read half of a module.
+  const draft = new URL(randomUUID(), CACHE);
+  try {
+    mkdirSync(CACHE, { recursive: true });
+    writeFileSync(draft, bytes);
+    renameSync(draft, file);
+  } catch {
+    // The checkout is read-only, or on Windows, another process has the same module open.
+  }
+  return bytes;
+}
+
+async function compile(source: string): Promise<Uint8Array> {
   const { compileString } = await import('assemblyscript/asc');
   const options = { exportStart: '_start', use: 'abort=', runtime: 'stub' };
   const { binary, stderr } = await compileString(source, options);
@@ -107,8 +138,7 @@ export async function floodModule(
   return binary;
 }
 
-/** For tests: assembles a module from the WebAssembly text format. */
-export async function moduleFromText(text: string): Promise<Uint8Array> {
+async function assemble(text: string): Promise<Uint8Array> {
   const { default: binaryen } = await import('assemblyscript/binaryen');
   const module = binaryen.parseText(text);
   const { Features } = binaryen;
