@@ -221,6 +221,11 @@ function ineffectiveFields({
       msg`${setting('uplink')} has no effect, since upload rates are unlimited: add ${setting({ upload: '20Mbit' })}`,
     );
   }
+  if (spec.beta === 0 && spec.gamma === 0 && until?.fixed === undefined) {
+    notices.push(
+      msg`with ${setting({ beta: 0 })}, the rumor neither spreads nor stops, so more rounds cannot complete a run: raise ${setting('beta')}`,
+    );
+  }
   const { crash, join } = faults ?? {};
   if (join?.contact !== undefined && !isMembership(protocol.protocol)) {
     notices.push(

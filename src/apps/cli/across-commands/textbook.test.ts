@@ -31,7 +31,8 @@ function compare(graph, flags) {
           .split('\n')
           .map((line) => JSON.parse(line)),
       );
-    return { stdout, records, captions: readFileSync(join(folder, 'figures/captions.md'), 'utf8') };
+    const captions = readFileSync(join(folder, 'figures/captions.md'), 'utf8');
+    return { stdout, stderr, records, captions };
   });
 }
 
@@ -67,6 +68,11 @@ test('si waits for a source that is paused, and sir lets it stop meanwhile', asy
   assert.equal([si.final_size, si.num_rounds], [201, 10]);
   const [sir] = (await compare(STAR, `--protocol sir --gamma 1 ${flags}`)).records;
   assert.equal([sir.final_size, sir.num_rounds], [1, 1]);
+});
+
+test('si without contacts warns that more rounds cannot help', async () => {
+  const { stderr } = await compare(STAR, '--protocol si --beta 0,1 --max-rounds 5 --repetitions 2');
+  assert.match(stderr, 'with --beta 0, the rumor neither spreads nor stops');
 });
 
 test('the final size includes the nodes that forgot the rumor', async () => {
