@@ -179,6 +179,11 @@ const membershipFields = fields.extend({
   publish: fields.shape.publish.optional(),
 });
 
+/** Returns the names of the fields that the schema of such a protocol checks. */
+export function listSchemaFields(protocol: TimedProtocol): string[] {
+  return Object.keys((isMembership(protocol) ? membershipFields : fields).shape);
+}
+
 /** Creates the schema for a custom timed protocol, which is the default export of its file. */
 export function createTimedProtocolSchema(code: unknown): z.ZodType {
   const { publish, membership } = toRecord(code);

@@ -15,6 +15,7 @@ import {
   type TimedProtocol,
   type TimedValues,
 } from '../../model/protocols/timed-protocol.ts';
+import { listSchemaFields } from '../../model/protocols/timed-protocols.ts';
 import { resolveProtocolDefaults } from '../plan/model/workload.ts';
 import { isReservedColumn } from '../record/describe-runs.ts';
 import { IMMUTABLE_FIX, isWriteToFrozen } from './message-guard.ts';
@@ -31,30 +32,11 @@ export interface TimedFinding {
   readonly isHarmless: boolean;
 }
 
-const FIELDS = [
-  'summary',
-  'parameters',
-  'presets',
-  'warmUp',
-  'kinds',
-  'counters',
-  'peakCounters',
-  'picks',
-  'reportsDuplicates',
-  'immutableMessages',
-  'libraryLimits',
-  'description',
-  'estimateCost',
-  'drawing',
-  'settle',
-  'disposeState',
-];
-const MEMBERSHIP_FIELDS = ['membership', 'mostItemBytes', 'whenEnabled', 'defaults'];
-
 const knownFieldNames = (protocol: TimedProtocol): string[] => [
   ...HANDLERS,
-  ...FIELDS,
-  ...(isMembership(protocol) ? MEMBERSHIP_FIELDS : []),
+  ...listSchemaFields(protocol),
+  'description',
+  'drawing',
   ...(isPolled(protocol) ? ['readItems', 'listItems', 'findUnanswered', 'findItems'] : []),
   ...(isProgram(protocol) ? ['runsProgram'] : []),
 ];
