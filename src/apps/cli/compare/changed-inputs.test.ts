@@ -74,6 +74,7 @@ const FREE = [
 const FOLLOW_PROTOCOL = ['warmUp', 'duration', 'streamTimeout'];
 /** Values to try for any setting. Its schema selects among them. */
 const VALUES = [true, false, 2, 3, 0.25, '7s', '20ms', '3kB', '5Mbit'];
+const SIR = { protocol: 'sir', beta: 0.5, gamma: 0.5 };
 const FOR_EDGES = { latency: 'edges', latencyUnit: 'ms', roundTrip: false };
 /** The settings that need other values, or other settings in order to apply, or that answers call otherwise. */
 const SPECIAL = {
@@ -87,6 +88,8 @@ const SPECIAL = {
   preset: { base: { protocol: 'gossipsub' }, values: ['ethereum'] },
   randomInitialization: { values: [false], name: 'start' },
   interest: { base: { start: 'source' }, values: [{ k: 2 }] },
+  beta: { base: SIR },
+  gamma: { base: SIR },
   tolerance: { base: { aggregate: 'mean' } },
   source: { base: { start: 'source' } },
   sources: { base: { start: 'source' } },
@@ -255,7 +258,8 @@ function relatesRows({ graphs, series, slowdowns = [], choice, trend }) {
 function check({ name, before, after }) {
   return inFolder({}, async (results) => {
     if (!(await store(before, 'a', results)) || !(await store(after, 'b', results))) return false;
-    const speed = before.spec.latency || before.spec.protocol ? 'mean_ms' : 'rounds';
+    const { latency, protocol } = before.spec;
+    const speed = latency || (protocol && protocol !== 'sir') ? 'mean_ms' : 'rounds';
     for (const question of [[], ['--outcome', speed], ['--minimize', speed]]) {
       const { code, stdout, stderr } = await gossip('compare', results, ...question);
       assert.is(code, 0, stderr);

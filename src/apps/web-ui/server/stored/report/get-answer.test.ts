@@ -11,6 +11,10 @@ import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { gossip } from '../../../../cli/command.fixture.ts';
 import { inResults, karate, reader, refused, runInto } from '../reading.fixture.ts';
 
+/** The web UI names a control where the command names a flag. */
+const withLabels = (texts) =>
+  texts.map((text) => text.replace('--redraw run', '"Draw start values for each: run"'));
+
 /** Runs 18 simulations, which are more than a ranking can have. */
 async function runSweep(storage: Storage) {
   const simulated = [];
@@ -37,7 +41,7 @@ slow(test)(
       const reported = await client.getTrend({ contestants: [...contestants, contestants[0]] });
       const expected = compare(samples, { outcome: 'rounds' });
       assert.equal([reported.question!.outcome, reported.question!.by], ['rounds', 'loss']);
-      assert.equal(reported.answer, conclusionsOf(expected));
+      assert.equal(reported.answer, withLabels(conclusionsOf(expected)));
       assert.match(reported.answer.at(-1), 'has the best ratio');
       assert.equal(
         reported.table!.rows.map(({ cells }) => cells),
@@ -59,10 +63,13 @@ slow(test)(
       const other = await client.getTrend({ contestants, question, withoutFigure: true });
       assert.equal(
         [other.answer, other.figure],
-        [conclusionsOf(compare(samples, question)), undefined],
+        [withLabels(conclusionsOf(compare(samples, question))), undefined],
       );
       const { document } = parseHTML((await client.getReport({ contestants, question })).html);
-      assert.match(document.querySelector('.answer')!.textContent!, '90 % quantile of messages');
+      assert.match(
+        document.querySelector('.answer')!.textContent!,
+        '90 % quantile of number of messages',
+      );
       assert.is(
         document.querySelector('pre')!.textContent,
         `gossip compare ${contestants.map(({ folder }) => `RESULTS/${folder}`).join(' ')} --outcome messages:p90 --by fanOut --panels protocol --report report.html`,
