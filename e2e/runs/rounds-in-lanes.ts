@@ -68,7 +68,10 @@ export async function roundsInLanes(count: number): Promise<number[]> {
       settings,
       repetitions,
       async (run, outcome) => {
-        const expected = await executeRun(host, settings, run, undefined, hashInto(alone, run));
+        const result = await executeRun(host, settings, run, undefined, hashInto(alone, run));
+        // Without a rumor, this count has no meaning, and no row has it.
+        const rumors = fields.start.kind === 'source' ? result.counts.rumors : 0;
+        const expected = { ...result, counts: { ...result.counts, rumors } };
         if (inLanes[run] === alone[run] && JSON.stringify(outcome) === JSON.stringify(expected))
           return;
         throw new Error(`run ${run} differs: ${JSON.stringify(one)}`);
