@@ -36,7 +36,7 @@ interface DetailProps {
 }
 
 /** The details of a simulation: statistics by graph and execution, and the runs of the selected execution. */
-export function Detail(props: DetailProps) {
+export default function Detail(props: DetailProps) {
   const { folder, params } = props;
   const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;

@@ -1,10 +1,14 @@
 import { Fragment } from 'preact';
+import { lazy, Suspense } from 'preact/compat';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { goTo, linkWith } from '../../place.ts';
 import { Scroll, VirtualRows } from '../../table.tsx';
-import { Detail } from './detail.tsx';
 import { Row } from './row.tsx';
 import { parseSort, type Sort, type SortColumn, sortBy, sortParam, sortRows } from './rows.ts';
+
+const Unavailable = () => <p class="wrong">The details could not be loaded. Reload the page.</p>;
+/** The details need the declarations of all outcomes, so the first view does not load them. */
+const Detail = lazy(() => import('./detail.tsx').catch(() => ({ default: Unavailable })));
 
 type Title = readonly [column: SortColumn, title: string];
 
@@ -80,12 +84,14 @@ export function SimulationTable({
               {row.folder === open && (
                 <tr class="opened">
                   <td colSpan={COLUMNS}>
-                    <Detail
-                      folder={row.folder}
-                      params={params}
-                      chosen={chosen}
-                      onChoose={onChoose}
-                    />
+                    <Suspense fallback={<p class="quiet">Loading…</p>}>
+                      <Detail
+                        folder={row.folder}
+                        params={params}
+                        chosen={chosen}
+                        onChoose={onChoose}
+                      />
+                    </Suspense>
                   </td>
                 </tr>
               )}
