@@ -5,6 +5,7 @@ import type {
   Question as QuestionMessage,
   SpeedUpSchema,
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import { isPooled, OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import {
   type Answer,
   buildCaption,
@@ -190,6 +191,7 @@ function choicesMessage(samples: readonly Sample[]) {
       isShare: kind === 'share',
       unit: wellFormed(unit),
       isMoreBetter: lessIsBetter === false,
+      isPooled: isPooled(OUTCOME[name as OutcomeName] ?? {}),
     })),
     variables: [...new Map(variables.map(({ name, label }) => [name, label]))].map(
       ([name, label]) => ({ name: wellFormed(name), label: wellFormed(label) }),

@@ -3,7 +3,6 @@ import { sortTables } from '../../../../analysis/answer/arrange.ts';
 import type { GetAnswerResponse } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { DotHeads } from '../charts/tracks.ts';
 import { humanizeText } from '../simulation-titles.ts';
-import { defaultSummary } from '../views/compare/outcome-options.ts';
 import { type AnswerRow, listDotRows, listSpeedUpRows } from './dot-rows.ts';
 
 /** The content of a `DotChart` that shows an answer. */
@@ -25,7 +24,7 @@ export function chartAnswer(answer: Answer, choices: Choices): AnswerChart | nul
   const tables = sortTables(answer);
   const outcome = findOutcome(tables, choices);
   if (outcome === undefined) return null;
-  const { name, label, unit } = outcome;
+  const { name, label, unit, isPooled } = outcome;
   const isTime = TIME_UNITS.includes(unit);
   if (isTime && isOverGraphs(tables[0])) return chartSpeedUps(tables.filter(isOverGraphs));
   const shown = tables.map((table) =>
@@ -36,7 +35,7 @@ export function chartAnswer(answer: Answer, choices: Choices): AnswerChart | nul
     heads: {
       name: nameRows(tables[0]),
       axis: label === unit ? label : `${label} (${unit})`,
-      value: defaultSummary(name) === 'mean' ? 'Mean' : 'All runs',
+      value: isPooled ? 'All runs' : 'Mean',
       remark: 'Remark',
     },
   };

@@ -102,7 +102,7 @@ test('an answer about timed runs is that of gossip compare, and so is its report
       [{ detailsUpTo: 3 }, []],
       [{ question: { outcome: 'duplicates' } }, ['--outcome', 'duplicates']],
     ]) {
-      const { answers, executions } = await client.getAnswer({
+      const { answers, executions, outcomes } = await client.getAnswer({
         contestants,
         ...request,
         withoutFigures: true,
@@ -111,6 +111,8 @@ test('an answer about timed runs is that of gossip compare, and so is its report
       const { headline, tables } = JSON.parse(stdout).answer;
       const answer = JSON.parse(answers[0]);
       assert.equal([answer.headline, answer.tables, executions.length], [headline, tables, 4]);
+      const pooled = new Map(outcomes.map(({ name, isPooled }) => [name, isPooled]));
+      assert.equal([pooled.get('delivery_p99_ms'), pooled.get('p99_ms')], [true, false]);
     }
     const { html } = await client.getReport({
       answerTo: { contestants, require: ['p99_ms<=900'], detailsUpTo: 4 },
