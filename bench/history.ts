@@ -82,7 +82,7 @@ for (const [name, { exact = false, ...changes }] of Object.entries(CASES)) {
   const replay = createReplay({ host, maxRounds }, 1);
   lap();
   const rounds: Float64Array[] = [];
-  for await (const values of replay.history()) rounds.push(values.slice());
+  for await (const { values } of replay.snapshots()) rounds.push(values.slice());
   const times = [lap()];
   const lastRound = rounds.length - 1;
   const encoder = createHistoryEncoder({

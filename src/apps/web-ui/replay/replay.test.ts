@@ -23,7 +23,7 @@ async function valuesOfRun({ host, maxRounds }: ReplaySettings, repetition: numb
 
 async function historyOf(replay: Replay, signal?: AbortSignal): Promise<Float64Array[]> {
   const rounds: Float64Array[] = [];
-  for await (const values of replay.history(signal)) rounds.push(values.slice());
+  for await (const { values } of replay.snapshots(signal)) rounds.push(values.slice());
   return rounds;
 }
 

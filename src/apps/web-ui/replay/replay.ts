@@ -28,7 +28,7 @@ export interface Snapshot {
  * node also restarts it.
  *
  * During long computations, the methods let other tasks run, and throw the signal's reason if the signal has aborted.
- * Concurrent calls are executed one after another, except for calls of `snapshots` and `history`.
+ * Concurrent calls are executed one after another, except for calls of `snapshots`.
  */
 export interface Replay {
   readonly configuration: HostConfiguration;
@@ -37,8 +37,6 @@ export interface Replay {
    * requested.
    */
   snapshots(signal?: AbortSignal): AsyncGenerator<Snapshot>;
-  /** Yields only the values of `snapshots`. */
-  history(signal?: AbortSignal): AsyncGenerator<Float64Array>;
   /** Returns the values after a round, or null if the run ends before that round. */
   values(round: number, signal?: AbortSignal): Promise<Float64Array | null>;
   /** Returns the exchanges of a round (numbered from 1), or null if the run ends before that round. */
@@ -119,9 +117,6 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   return {
     configuration: host,
     snapshots,
-    async *history(signal) {
-      for await (const { values } of snapshots(signal)) yield values;
-    },
     values: (target, signal) =>
       serialize(async () => (await reach(target, null, signal))?.values.slice() ?? null),
     exchanges: (target, signal) =>
