@@ -216,7 +216,10 @@ const UNITS = new Map([
  * `Simulation.faults`.
  */
 export function fieldTexts(name: string, value: string): string[] {
-  if (value === NONE) return [textsOfColumn(name)?.absentText ?? []].flat();
+  if (value === NONE) {
+    const text = textsOfColumn(name)?.absentText;
+    return text === undefined ? [] : [text];
+  }
   if (FIELD_FORMATTERS.has(name)) return [FIELD_FORMATTERS.get(name)!(value)];
   if (name.startsWith('graph ')) return [`${name} ${value}`];
   const unit = UNITS.get(name.split('_').at(-1)!);

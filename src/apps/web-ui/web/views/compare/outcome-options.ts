@@ -1,16 +1,11 @@
 import type { QuestionChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { isPooled, OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
 import type { Option } from '../../select.tsx';
 
 /** Checks whether an outcome is a quantile of each item's delivery times, averaged over the items. */
 export function isMeanOverItems(name: string): boolean {
   const outcome = OUTCOME[name as OutcomeName];
   return outcome?.subject === 'delivery time' && outcome.replacedBy !== undefined;
-}
-
-/** Returns how an outcome is summarized over runs if its name has no suffix such as `:median`. */
-export function defaultSummary(name: string): 'pooled' | 'mean' {
-  return isPooled(OUTCOME[name as OutcomeName] ?? {}) ? 'pooled' : 'mean';
 }
 
 /** Returns the options for a dropdown of outcomes. Those that are easily mistaken for others come last. */

@@ -5,7 +5,7 @@ import type {
 import { labelOf } from '../../labels.ts';
 import { MAIN_MEASURES } from '../../measures/words.ts';
 import { type Option, Select } from '../../select.tsx';
-import { defaultSummary, toOutcomeOptions } from './outcome-options.ts';
+import { toOutcomeOptions } from './outcome-options.ts';
 import type { AnswerRequest } from './request.ts';
 
 const POOLED: Option = ['pooled', 'all deliveries together'];
@@ -35,6 +35,8 @@ export function QuestionChoices({
   const by = asked.by || response.question!.by;
   const isShare = (name: string) =>
     outcomes.some((option) => option.name === name && option.isShare);
+  const defaultSummary = (name: string) =>
+    outcomes.some((option) => option.name === name && option.isPooled) ? 'pooled' : 'mean';
   const choose = (name: string, kind: string) =>
     onChange({
       outcome: kind === defaultSummary(name) || isShare(name) ? name : `${name}:${kind}`,
