@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Row, readGraph, simulate } from '../../src/apps/library/index.ts';
 import { mean, normalQuantile, standardDeviation } from '../../src/base/statistics/index.ts';
+import { csvRecords } from '../../src/simulation/storage/csv-records.ts';
 import { publicData } from '../../testing/public-data.ts';
 import { exitCode, report, skip } from '../../testing/report.ts';
 
@@ -47,10 +48,7 @@ process.exitCode = exitCode();
 
 function readReferences(): Reference[] {
   const text = readFileSync(new URL('epidemics.csv', import.meta.url), 'utf8');
-  const [names, ...rows] = text
-    .trim()
-    .split('\n')
-    .map((line) => line.split(','));
+  const [names, ...rows] = [...csvRecords(text)] as string[][];
   return rows.map((cells) => Object.fromEntries(names.map((name, index) => [name, cells[index]])));
 }
 
