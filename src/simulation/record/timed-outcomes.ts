@@ -3,7 +3,9 @@ import { msg, setting } from '../../base/errors/index.ts';
 import { countDelays, delayQuantile } from '../../base/statistics/delays.ts';
 import type { LateCount } from '../../base/statistics/index.ts';
 import type {
+  Held,
   Membership,
+  OverlaySummary,
   QueuedItems,
   Spread,
   TimedMeasurements,
@@ -115,6 +117,17 @@ const withReports = (feature: 'probes' | 'suspects', reports: string) => ({
   existsWith: `a membership protocol with full views that reports ${reports}`,
 });
 
+/** Creates the `of` function of an outcome that exists only with a membership protocol. */
+const fromMembership =
+  (compute: (membership: Membership) => number | null) => (run: TimedMeasurements) =>
+    compute(run.membership!);
+/** Creates the `of` function of an outcome that exists only with partial views. */
+const fromOverlay = (compute: (overlay: OverlaySummary) => number) =>
+  fromMembership(({ overlay }) => compute(overlay!));
+/** Creates the `of` function of an outcome that exists only if nodes come back or join. */
+const fromHeld = (compute: (held: Held) => number | null) => (run: TimedMeasurements) =>
+  compute(run.spread.held!);
+
 const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
   ({
     ...TIME,
@@ -206,7 +219,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
     },
     definition: `time from a crash until ${until}, averaged over the crashes for which that happened`,
     isNullable: true,
-    of: ({ membership }: TimedMeasurements) => membership!.times[name],
+    of: fromMembership(({ times }) => times[name]),
     summary: interval(0),
   }) as const;
 
@@ -249,8 +262,7 @@ const alarms = (
     dimension: 'event rate',
     unit: 'per node and hour',
     subject: 'alarms',
-    of: ({ membership }: TimedMeasurements) =>
-      membership![name] && (membership![name] * HOUR) / membership!.upTime,
+    of: fromMembership(({ [name]: count, upTime }) => count && (count * HOUR) / upTime),
     summary: { kind: 'rate', decimals: 3 },
   }) as const;
 
@@ -277,8 +289,7 @@ const leaveShare = (name: 'known' | 'mistaken') =>
     priority: 1,
     unit: 'share of leaves',
     isNullable: true,
-    of: ({ membership }: TimedMeasurements) =>
-      membership!.leaves ? membership!.leaves[name] / membership!.leaves.count : null,
+    of: fromMembership(({ leaves }) => (leaves ? leaves[name] / leaves.count : null)),
   }) as const;
 
 const WITH_RETURNS = {
@@ -495,7 +506,7 @@ export const TIMED_OUTCOMES = {
     unit: 'crashes',
     definition:
       'number of crashes; a crash counts only if the crashed node was in the view of a node that stayed up',
-    of: ({ membership }) => membership!.crashes,
+    of: fromMembership(({ crashes }) => crashes),
   },
   detected: {
     ...SHARE,
@@ -509,8 +520,7 @@ export const TIMED_OUTCOMES = {
       'share of the crashes that were detected; a crash is detected if all running nodes remove the crashed node from their views before that node recovers or the run ends',
     lessIsBetter: false,
     isNullable: true,
-    of: ({ membership }) =>
-      membership!.crashes === 0 ? null : membership!.detected / membership!.crashes,
+    of: fromMembership(({ crashes, detected }) => (crashes === 0 ? null : detected / crashes)),
     summary: { ...interval(1), omittedAt: 1 },
   },
   first_suspect_ms: {
@@ -538,7 +548,7 @@ export const TIMED_OUTCOMES = {
     unit: 'hours',
     definition:
       'total uptime of all nodes, including the time during which a node is slow, paused or cut off',
-    of: ({ membership }) => membership!.upTime / HOUR,
+    of: fromMembership(({ upTime }) => upTime / HOUR),
   },
   false_suspicions: {
     ...alarms(
@@ -579,7 +589,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'time from the end of the last fault, such as a partition or a restart, until every view contains exactly the nodes that are up, and no node is suspected',
     isNullable: true,
-    of: ({ membership }) => membership!.agreed,
+    of: fromMembership(({ agreed }) => agreed),
     summary: interval(0),
   },
   wrong_views: {
@@ -590,7 +600,7 @@ export const TIMED_OUTCOMES = {
     unit: 'share of pairs',
     definition:
       'share of the other nodes that a view gets wrong, averaged over the run; a view gets a node wrong if the node is down but in the view, or up but missing from the view',
-    of: ({ membership }) => membership!.wrongShare,
+    of: fromMembership(({ wrongShare }) => wrongShare),
     summary: interval(3),
   },
   view_size: {
@@ -603,7 +613,7 @@ export const TIMED_OUTCOMES = {
     unit: 'nodes',
     definition: 'mean number of running neighbors that a running node has at the end of the run',
     lessIsBetter: null,
-    of: ({ membership }) => share(membership!.overlay!.links, membership!.overlay!.nodes),
+    of: fromOverlay(({ links, nodes }) => share(links, nodes)),
     summary: interval(2),
   },
   one_sided: {
@@ -617,7 +627,7 @@ export const TIMED_OUTCOMES = {
     unit: 'share of links',
     definition:
       'share of the directed links between running nodes that have no reverse link; a node has a link to each node in its view',
-    of: ({ membership }) => share(membership!.overlay!.oneSided, membership!.overlay!.links),
+    of: fromOverlay(({ oneSided, links }) => share(oneSided, links)),
     summary: { ...interval(1), omittedAt: 0 },
   },
   largest_part: {
@@ -632,7 +642,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'size of the largest connected component of the overlay at the end of the run, as a share of all running nodes',
     lessIsBetter: false,
-    of: ({ membership }) => share(membership!.overlay!.largestPart, membership!.overlay!.nodes),
+    of: fromOverlay(({ largestPart, nodes }) => share(largestPart, nodes)),
     summary: interval(1),
   },
   is_late: {
@@ -778,7 +788,7 @@ export const TIMED_OUTCOMES = {
     unit: 'leaves',
     definition:
       'number of graceful leaves; a leave counts only if its node was in the view of a node that stayed up',
-    of: ({ membership }) => membership!.leaves?.count ?? 0,
+    of: fromMembership(({ leaves }) => leaves?.count ?? 0),
   },
   leaves_known: {
     ...leaveShare('known'),
@@ -806,7 +816,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'time from the beginning of a leave until no running node has the node in its view, averaged over the leaves for which that happened',
     isNullable: true,
-    of: ({ membership }) => membership!.leaves?.time ?? null,
+    of: fromMembership(({ leaves }) => leaves?.time ?? null),
     summary: interval(0),
   },
   mistaken_leaves: {
@@ -874,7 +884,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'share of the published items that a node holds when the run ends, averaged over the nodes that are up. Unlike a delivery, this is undone if the node loses its state. An item that supersedes others counts as held if a newer one is, but not once its source has lost its state',
     lessIsBetter: false,
-    of: ({ spread: { held } }) => (held!.pairs === 0 ? null : held!.held / held!.pairs),
+    of: fromHeld(({ pairs, held }) => (pairs === 0 ? null : held / pairs)),
     summary: interval(1),
   },
   catch_up_ms: {
@@ -891,7 +901,7 @@ export const TIMED_OUTCOMES = {
     },
     definition:
       'time from when a node joins or comes back until it holds all items that were published before, except those that no node holds anymore; averaged over the nodes that lacked items and caught up',
-    of: ({ spread }) => spread.held!.catchUpTime,
+    of: fromHeld(({ catchUpTime }) => catchUpTime),
     summary: interval(0),
   },
   caught_up: {
@@ -903,7 +913,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'among the joins and returns of nodes that lacked items, the share after which the node caught up before it stopped again or the run ended',
     lessIsBetter: false,
-    of: ({ spread: { held } }) => (held!.returns === 0 ? null : held!.caughtUp / held!.returns),
+    of: fromHeld(({ returns, caughtUp }) => (returns === 0 ? null : caughtUp / returns)),
     summary: { ...interval(1), omittedAt: 1 },
   },
   longest_exclusion_ms: {
@@ -915,7 +925,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'longest time for which a running node holds a running peer dead, or believes that it has left. This includes a peer that was rightly declared dead and has come back, which is no false death',
     isAdded: true,
-    of: ({ membership }) => membership!.longestExclusion,
+    of: fromMembership(({ longestExclusion }) => longestExclusion),
     summary: { ...interval(0), omittedAt: 0 },
   },
   false_deaths_per_restart: {
@@ -932,8 +942,9 @@ export const TIMED_OUTCOMES = {
     isAdded: true,
     isNullable: true,
     storedDecimals: SHARE.storedDecimals,
-    of: ({ membership }) =>
-      membership!.restarts === 0 ? null : membership!.falseDeaths / membership!.restarts,
+    of: fromMembership(({ restarts, falseDeaths }) =>
+      restarts === 0 ? null : falseDeaths / restarts,
+    ),
     summary: { ...interval(3), omittedAt: 0 },
   },
   ended_in_fault: {
@@ -954,7 +965,7 @@ export const TIMED_OUTCOMES = {
     label: 'share of runs that end split',
     isEndState: true,
     definition: 'whether running nodes had lost each other at the end, and not just for a moment',
-    of: ({ membership }) => +membership!.isSplit,
+    of: fromMembership(({ isSplit }) => +isSplit),
   },
   queued_midway: queuedItems('midway', 'middle'),
   queued_at_last: queuedItems('atLast', 'last'),
