@@ -55,6 +55,9 @@ export interface TimedKind {
   readonly description?: StoredDescription;
 }
 
+/** A sample or a row that is known to belong to a timed simulation. */
+export type Timed<Simulated> = Simulated & { readonly timedKind: TimedKind };
+
 /** The declaration of a timed outcome. */
 export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
   /** Checks whether a simulation's runs have this outcome. If absent, all timed runs do. */

@@ -12,6 +12,7 @@ import {
   preferredOutcome,
   type RunOutcome,
 } from '../../../simulation/record/outcomes.ts';
+import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
 import { type Cell, type ColumnSpec, explanations, type Note } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
@@ -27,6 +28,9 @@ export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {
   readonly outcomeRanges?: Partial<Record<OutcomeName, Interval | null>>;
 }
 
+/** A row of timed runs. */
+export type TimedOutcomeRow = Timed<OutcomeRow>;
+
 /** The column of an outcome. */
 export interface OutcomeColumn extends ColumnSpec<OutcomeRow> {
   readonly statistic: Statistic;
@@ -36,7 +40,9 @@ export interface OutcomeColumn extends ColumnSpec<OutcomeRow> {
  * For each outcome, an optional predicate that must hold for the outcome's column to be shown. Without a predicate, the
  * column is shown whenever the rows have values for it.
  */
-export type ColumnRules = Partial<Record<OutcomeName, (rows: readonly OutcomeRow[]) => boolean>>;
+export type ColumnRules<Row = OutcomeRow> = Partial<
+  Record<OutcomeName, (rows: readonly Row[]) => boolean>
+>;
 
 /** Checks whether rows have a traffic rate. A single item has none, unless the nodes keep sending for another reason. */
 export function hasRates(rows: readonly Pick<OutcomeRow, 'timedKind' | 'settings'>[]): boolean {
@@ -71,10 +77,10 @@ function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined
 }
 
 /** Returns the columns of those outcomes that are worth showing for these rows, ordered by subject. */
-export function outcomeColumns(
+export function outcomeColumns<Row extends OutcomeRow>(
   outcomes: readonly RunOutcome[],
-  rows: readonly OutcomeRow[],
-  rules: ColumnRules,
+  rows: readonly Row[],
+  rules: ColumnRules<Row>,
 ): OutcomeColumn[] {
   const isInformative = (row: OutcomeRow, outcome: RunOutcome) => {
     const { name, summary, priority } = outcome;

@@ -26,7 +26,7 @@ import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import { findSurvivorGap } from './caveats.ts';
-import { differsFromFalseDeaths, type OutcomeRow } from './columns.ts';
+import { differsFromFalseDeaths, type OutcomeRow, type TimedOutcomeRow } from './columns.ts';
 import { LONG_EXCLUSION_MS } from './findings/failures.ts';
 import { chooseAlarmUnit } from './findings/standings.ts';
 import { describeCatchUp } from './holdings.ts';
@@ -39,8 +39,8 @@ function meanText(row: OutcomeRow, name: OutcomeName): string | null {
 }
 
 /** Returns the conclusions about one row of a membership protocol: the main one, then what went wrong, then the rest. */
-export function describeMembership(row: OutcomeRow): DraftNote<string>[] {
-  const isFull = row.timedKind!.views === 'full';
+export function describeMembership(row: TimedOutcomeRow): DraftNote<string>[] {
+  const isFull = row.timedKind.views === 'full';
   const isBelowOne = (name: OutcomeName) => (knownMean(row, name).value ?? 1) < 1;
   const isAboveZero = (name: OutcomeName) => Boolean(knownMean(row, name).value);
   const conclude = (id: string, name: OutcomeName, text: string | null, isFailure: boolean) =>
@@ -230,11 +230,11 @@ function deliveryText(row: OutcomeRow): string | null {
 }
 
 /** Says what the traffic of a membership protocol consists of, which no table shows. */
-export function describeTrafficKinds(row: OutcomeRow): string | false {
-  if (!row.timedKind!.views) return false;
+export function describeTrafficKinds(row: TimedOutcomeRow): string | false {
+  if (!row.timedKind.views) return false;
   const bytesForKind = (kind: string) => row.estimates[`bytes_per_s_${kind}`]?.value ?? 0;
-  const labels = new Map(Object.entries(row.timedKind!.description?.kindLabels ?? {}));
-  const kinds = [...Map.groupBy(row.timedKind!.kinds, (kind) => labels.get(kind) ?? kind)]
+  const labels = new Map(Object.entries(row.timedKind.description?.kindLabels ?? {}));
+  const kinds = [...Map.groupBy(row.timedKind.kinds, (kind) => labels.get(kind) ?? kind)]
     .map(([purpose, group]) => ({
       purpose,
       bytes: group.reduce((sum, kind) => sum + bytesForKind(kind), 0),
@@ -242,7 +242,7 @@ export function describeTrafficKinds(row: OutcomeRow): string | false {
     .filter(({ bytes }) => bytes > 0)
     .sort((a, b) => b.bytes - a.bytes)
     .map(({ purpose, bytes }) => `${purpose} ${formatValue(bytes, OUTCOME.bytes_per_s)}`);
-  const span = row.timedKind!.isWithoutItems ? '' : ', over the whole run';
+  const span = row.timedKind.isWithoutItems ? '' : ', over the whole run';
   return kinds.length > 1 && `Traffic by kind${span}: ${kinds.join(', ')}.`;
 }
 
@@ -250,14 +250,14 @@ export function describeTrafficKinds(row: OutcomeRow): string | false {
  * Some presets model a real product. For each such preset, returns a sentence that lists the parameters of these rows
  * under the names used in that product's config file.
  */
-export function configSentences(rows: readonly OutcomeRow[]): string[] {
-  const withConfig = rows.filter(({ timedKind }) => timedKind?.description?.config);
+export function configSentences(rows: readonly TimedOutcomeRow[]): string[] {
+  const withConfig = rows.filter(({ timedKind }) => timedKind.description?.config);
   const groups = Map.groupBy(withConfig, ({ timedKind }) =>
-    JSON.stringify(timedKind!.description!.config),
+    JSON.stringify(timedKind.description!.config),
   );
   const hasSeveralPresets = new Set(rows.flatMap(({ settings }) => settings.preset ?? [])).size > 1;
   return [...groups.values()].map((group) => {
-    const { product, block, keys, defaults } = group[0].timedKind!.description!.config!;
+    const { product, block, keys, defaults } = group[0].timedKind.description!.config!;
     const named: string[] = [];
     const others: string[] = [];
     for (const [name, key] of Object.entries(keys)) {
@@ -280,8 +280,8 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
 }
 
 /** States how many runs ended with an incorrect view at some node. Considers only protocols with full views. */
-export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
-  const full = rows.filter(({ timedKind }) => timedKind?.views === 'full');
+export function wrongViewsText(rows: readonly TimedOutcomeRow[]): string[] {
+  const full = rows.filter(({ timedKind }) => timedKind.views === 'full');
   const unconverged = full.filter((row) => row.converged < row.runs);
   if (unconverged.length === 0) return [];
   const count = unconverged.reduce((sum, row) => sum + row.runs - row.converged, 0);

@@ -10,9 +10,9 @@ import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
 import { estimateIn } from '../summarize.ts';
-import type { OutcomeRow } from './columns.ts';
+import type { TimedOutcomeRow } from './columns.ts';
 
-type Rows = readonly OutcomeRow[];
+type Rows = readonly TimedOutcomeRow[];
 
 /** Notes for tables of runs in which deliveries are missing. */
 export const PARTIAL_MEANS_NOTE = 'Means of delivery times leave out the missing deliveries.';
@@ -22,8 +22,8 @@ export const NOT_REACHED_NOTE = `${NOT_REACHED}: the value falls on a delivery t
 const PER_DUE_ITEM = ['delivered', 'bytes_per_item', 'messages_per_item', 'duplicates'];
 
 /** Checks whether newer updates superseded some of a row's items. */
-export function hasSuperseded({ timedKind, estimates }: OutcomeRow): boolean {
-  return Boolean(timedKind!.hasUpdates && estimates.superseded?.value);
+export function hasSuperseded({ timedKind, estimates }: TimedOutcomeRow): boolean {
+  return Boolean(timedKind.hasUpdates && estimates.superseded?.value);
 }
 
 /** Returns the notes for rows that show these statistics. */
@@ -86,7 +86,7 @@ function unitNotes(rows: Rows, statistics: readonly Statistic[]): Note[] {
 
 function loadSpan(rows: Rows): string | false {
   const workloads = rows
-    .filter(({ timedKind }) => timedKind!.isBroadcast && !timedKind!.isWithoutItems)
+    .filter(({ timedKind }) => timedKind.isBroadcast && !timedKind.isWithoutItems)
     .map(readWorkload);
   const spans = new Set(
     workloads.map(

@@ -54,6 +54,7 @@ import {
   outcomeColumn,
   outcomeColumns,
   rowsWithGaps,
+  type TimedOutcomeRow,
 } from './columns.ts';
 import { describeCatchUp, describeForgetting, findForgottenShare } from './holdings.ts';
 import {
@@ -73,21 +74,21 @@ import {
 } from './reading-aids.ts';
 import type { Wording } from './wording.ts';
 
-type Rows = readonly OutcomeRow[];
+type Rows = readonly TimedOutcomeRow[];
 
-const isCompleteIfPublished = (row: OutcomeRow) =>
+const isCompleteIfPublished = (row: TimedOutcomeRow) =>
   deliveredShare(row) === 1 || (row.unpublished?.delivered === 1 && !hasSuperseded(row));
-const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind!.views === 'full';
+const hasFullViews = ({ timedKind }: TimedOutcomeRow) => timedKind.views === 'full';
 /**
  * Checks whether delivery times can vary between the nodes of a run. With the aggregate `mean`, all nodes get the result
  * at once.
  */
-const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
+const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind.isMean);
 
 const hasCatchUps = (rows: Rows) =>
   rows.some((row) => knownMean(row, 'catch_up_ms').value !== null);
 
-const RULES: ColumnRules = {
+const RULES: ColumnRules<TimedOutcomeRow> = {
   held_at_end: (rows) => rows.some((row) => findForgottenShare(row) > MISS_TOLERANCE),
   catch_up_ms: hasCatchUps,
   caught_up: hasCatchUps,
@@ -108,12 +109,12 @@ const RULES: ColumnRules = {
   messages_per_item: (rows) => !rows.every(hasFullViews),
   // This rate covers the whole run, so it is a part of the load only without items.
   cross_region_bytes_per_s: (rows) =>
-    rows.every((row) => hasFullViews(row) && row.timedKind!.isWithoutItems),
+    rows.every((row) => hasFullViews(row) && row.timedKind.isWithoutItems),
   backlog_bytes: (rows) => rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound),
 };
 
 /** The columns and sentences that answers use for timed runs. */
-export const TIMED_WORDING: Wording = {
+export const TIMED_WORDING: Wording<TimedOutcomeRow> = {
   columns: (rows) =>
     outcomeColumns([...TIMED_OUTCOME_LIST, ...listProtocolOutcomes(rows)], rows, RULES).flatMap(
       (column) => {
@@ -127,7 +128,7 @@ export const TIMED_WORDING: Wording = {
   describeRow(row, place, name, isAlone) {
     const inTime = inTimeText(row);
     const deadline = (text: string) => about('delivered_in_time', findings('delivery', text));
-    if (!row.timedKind!.views) {
+    if (!row.timedKind.views) {
       return [
         ...(inTime
           ? deadline(`On ${place}, with ${name}, ${inTime}.`)
@@ -171,7 +172,7 @@ export const TIMED_WORDING: Wording = {
     const hasBytes = statistics.some(
       ({ dimension }) => dimension === 'bytes' || dimension === 'byte rate',
     );
-    const isMixed = new Set(rows.map(({ timedKind }) => timedKind!.isBroadcast)).size > 1;
+    const isMixed = new Set(rows.map(({ timedKind }) => timedKind.isBroadcast)).size > 1;
     return [
       ...warnings('caveat', ...fairnessSentences(rows)),
       ...warnings(
@@ -201,13 +202,13 @@ export const TIMED_WORDING: Wording = {
       ),
       ...warnings(
         'edges',
-        rows.some(({ timedKind, conditions }) => timedKind!.views && !conditions.isNetwork) &&
+        rows.some(({ timedKind, conditions }) => timedKind.views && !conditions.isNetwork) &&
           'A membership protocol ignores the edges of the graph.',
       ),
       ...warnings(
         'holdings',
         outcomes.includes('held_at_end') &&
-          rows.some(({ timedKind }) => timedKind!.hasUpdates) &&
+          rows.some(({ timedKind }) => timedKind.hasUpdates) &&
           'An update that supersedes others is the state of its source, so no node holds it once the source has lost that state.',
       ),
       ...readingAids(rows, statistics),
@@ -226,8 +227,8 @@ export const TIMED_WORDING: Wording = {
       columns
         .filter(({ statistic, priority }) => statistic.subject === subject && priority === 1)
         .flatMap((column) => rowsWithGaps(rows, column));
-    const isIdle = (row: OutcomeRow) =>
-      hasFullViews(row) && row.timedKind!.isWithoutItems && !hasAnyFault(row);
+    const isIdle = (row: TimedOutcomeRow) =>
+      hasFullViews(row) && row.timedKind.isWithoutItems && !hasAnyFault(row);
     return [
       ...warnings(
         'partial',

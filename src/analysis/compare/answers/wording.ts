@@ -8,10 +8,14 @@ import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 /** A row of a ranking, with the conditions of its table. */
 export type RankedRow = ComparedRow & OutcomeRow;
 
-/** The columns and sentences of one kind of simulation. Each conclusion is one sentence. */
-export interface Wording {
+/**
+ * The columns and sentences of one kind of simulation. Each conclusion is one sentence.
+ *
+ * @typeParam Row the rows of this kind. `wordingOf` finds the wording to which a row may be passed.
+ */
+export interface Wording<Row extends OutcomeRow = OutcomeRow> {
   /** Returns the outcome columns for a table of these rows. */
-  columns(rows: readonly OutcomeRow[]): OutcomeColumn[];
+  columns(rows: readonly Row[]): OutcomeColumn[];
   /** The additional columns that appear after the speed-up column in a ranking. */
   readonly rankingColumns: readonly ColumnSpec<ComparedRow>[];
   /** The columns that show what a row's algorithm requires. They also appear in rankings over several graphs. */
@@ -21,29 +25,23 @@ export interface Wording {
    *
    * @param isAlone whether this is the only row in the answer, so that sentences need not name it
    */
-  describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): DraftNote[];
+  describeRow(row: Row, place: string, name: string, isAlone: boolean): DraftNote[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
-  caveats(rows: readonly OutcomeRow[]): DraftNote[];
+  caveats(rows: readonly Row[]): DraftNote[];
   /** Returns what matters more than the answer to the question, and so comes before it. It repeats no objection. */
-  leads?(
-    rows: readonly OutcomeRow[],
-    objected: readonly Pick<Disputed, 'objection'>[],
-  ): DraftNote[];
+  leads?(rows: readonly Row[], objected: readonly Pick<Disputed, 'objection'>[]): DraftNote[];
   /** Returns the caveats without which the first conclusion would mislead. They follow it at once, and repeat no objection. */
-  restrictions?(
-    rows: readonly OutcomeRow[],
-    objected: readonly Pick<Disputed, 'objection'>[],
-  ): Note[];
+  restrictions?(rows: readonly Row[], objected: readonly Pick<Disputed, 'objection'>[]): Note[];
   /**
    * Returns the notes needed by any table that shows these statistics for these rows.
    *
    * @param deciding the statistics that the headline rests on (default: all). Caveats about others are only explanations.
    */
   notes(
-    rows: readonly OutcomeRow[],
+    rows: readonly Row[],
     statistics: readonly Statistic[],
     deciding?: readonly Statistic[],
   ): DraftNote[];
   /** Returns the notes that are specific to a table with these outcome columns. */
-  tableNotes(rows: readonly OutcomeRow[], columns: readonly OutcomeColumn[]): DraftNote[];
+  tableNotes(rows: readonly Row[], columns: readonly OutcomeColumn[]): DraftNote[];
 }

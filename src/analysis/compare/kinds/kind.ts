@@ -12,8 +12,10 @@ import type { MainOutcomes } from './main-outcomes.ts';
 /**
  * A kind of simulation: round-based or timed. Membership runs and live runs count as timed. Only runs of the same kind
  * are compared.
+ *
+ * @typeParam KindSample the samples of this kind. `kindOf` finds the kind to which a sample may be passed.
  */
-export interface Kind {
+export interface Kind<KindSample extends Sample = Sample> {
   readonly name: 'rounds' | 'time';
   /** What texts call the runs of this kind, such as "timed runs". */
   readonly label: string;
@@ -25,22 +27,22 @@ export interface Kind {
   readonly baselineVariables: readonly Kind['rowSubject'][];
 
   /** Returns the outcomes to include in summaries of these samples, provided that their runs have them. */
-  summarized(samples: readonly Sample[]): readonly RunOutcome[];
+  summarized(samples: readonly KindSample[]): readonly RunOutcome[];
   /** The outcome that tables are ranked by, unless `findMain` selects another. */
   readonly rankedBy: RunOutcome;
   /**
    * Selects the outcomes to rank by and to show, based on the samples' protocols and faults. Returns undefined if the
    * defaults of this kind apply.
    */
-  findMain(samples: readonly Sample[]): MainOutcomes | undefined;
+  findMain(samples: readonly KindSample[]): MainOutcomes | undefined;
   /** Returns the name of the outcome that measures the speed of these samples. */
-  speedOf(samples: readonly Sample[]): string;
+  speedOf(samples: readonly KindSample[]): string;
   /** Returns the names of the typical speed and traffic outcomes. Also works for plans, which have no runs yet. */
   typicalOutcomes(kinds: Kinds): [speed: string, traffic: string];
   /** Returns the p-value for the hypothesis of equal means, or null if no test is possible. */
   testDifference(means: TwoMeans): number | null;
   /** Returns the results to report for every candidate of a choice, even if no requirement mentions them. */
-  describeCandidate(samples: readonly Sample[]): CandidateFacts;
+  describeCandidate(samples: readonly KindSample[]): CandidateFacts;
   readonly csv: {
     /** The shares that are listed beside each value of a trend. */
     readonly trendShares: readonly 'delivered'[];
@@ -55,11 +57,11 @@ export interface Kind {
 
   /** Returns the settings and parameters of each sample. `requestedNames` are the variables that the user named. */
   readLevels(
-    samples: readonly Sample[],
+    samples: readonly KindSample[],
     requestedNames: readonly string[],
   ): { readonly settings: Record<string, Level>[]; readonly parameters: readonly Levels[] };
   /** Returns a sample's mode, which determines the settings that apply to it. */
-  modeOf(sample: Sample): Mode;
+  modeOf(sample: KindSample): Mode;
   /** Returns the label and the unit of a variable, or null if the defaults derived from its name apply. */
   describeVariable(name: string): Partial<Variable> | null;
   /** Returns the variables whose levels are determined by other variables. */
@@ -67,14 +69,14 @@ export interface Kind {
     varying: readonly Variable[],
     levels: readonly Levels[],
     requestedNames: readonly string[],
-    samples: readonly Sample[],
+    samples: readonly KindSample[],
   ): Variable[];
   /** Returns the variables that distinguish the tables of a ranking, as opposed to the rows within a table. */
   tableVariables(design: Design): Variable[];
   /** Returns the default values that depend on a sample's protocol, graph or other settings. */
-  defaultsOf(sample: Sample): Levels;
+  defaultsOf(sample: KindSample): Levels;
   /** Returns the variables that a full caption lists even if they have their default values. */
-  statedVariables(samples: readonly Sample[]): readonly string[];
+  statedVariables(samples: readonly KindSample[]): readonly string[];
   /** Returns sentences that say what happens in a run and when it ends. */
   describeRuns(design: Design): string[];
 }

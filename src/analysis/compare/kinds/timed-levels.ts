@@ -9,6 +9,7 @@ import { textsOfColumn } from '../../../model/setting-texts.ts';
 import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS, hasFormerWindows } from '../../../simulation/plan/rules.ts';
+import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { isDetermined } from '../distinguish/determined.ts';
 import {
@@ -32,8 +33,8 @@ export const readLevels: Kind['readLevels'] = (samples, requestedNames) => ({
 });
 
 /** Implements Kind.defaultsOf. For a protocol without a description, only the general defaults are known. */
-export function resolveTimedDefaults({ timedKind, settings, conditions }: Sample): Levels {
-  const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind!;
+export function resolveTimedDefaults({ timedKind, settings, conditions }: Timed<Sample>): Levels {
+  const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind;
   const { items, item_interval_ms: interval, period_ms: period, peers } = settings;
   const all = {
     ...readTimedParameters(defaults?.parameters ?? {}),
@@ -212,7 +213,7 @@ export function findFollowing(
   varying: readonly Variable[],
   cells: readonly Levels[],
   requestedNames: readonly string[],
-  samples: readonly Sample[],
+  samples: readonly Timed<Sample>[],
 ): Variable[] {
   const settings = new Set(samples.flatMap((sample) => Object.keys(sample.settings)));
   const isParameter = ({ name, role }: Variable) =>
@@ -245,7 +246,7 @@ export function findFollowing(
   }
   for (const variable of named(/^(warm_up|stream_timeout)_ms$/)) follow(variable, ofProtocol);
   // Without items, their size is no part of the work, so each protocol may keep its own.
-  if (samples.every(({ timedKind }) => timedKind!.isWithoutItems))
+  if (samples.every(({ timedKind }) => timedKind.isWithoutItems))
     for (const variable of named(/^item_bytes$/)) follow(variable, ofProtocol);
   for (const variable of named(/^redraw$/)) follow(variable, named(/^start$/));
   // A small network has fewer peers.

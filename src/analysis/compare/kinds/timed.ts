@@ -1,7 +1,9 @@
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../../simulation/record/outcomes.ts';
+import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
 import { differenceProbability } from '../contrast.ts';
 import { deliveredIn, detectedIn, estimate } from '../estimate.ts';
+import type { Sample } from '../samples.ts';
 import { defaultStatistic, listProtocolOutcomes } from '../statistic.ts';
 import { findUncountedAlarms } from '../support/alarms.ts';
 import { checkEach } from '../support/claim.ts';
@@ -22,7 +24,7 @@ import {
 import { describeWorkloads } from './workloads.ts';
 
 /** Timed simulations: exchanges, broadcasts and membership, simulated or live. */
-export const TIMED: Kind = {
+export const TIMED: Kind<Timed<Sample>> = {
   name: 'time',
   label: 'timed runs',
   rowNoun: 'combination',
@@ -34,13 +36,13 @@ export const TIMED: Kind = {
   ],
   rankedBy: OUTCOME.mean_ms,
   findMain: (samples) =>
-    samples.some(({ timedKind }) => timedKind!.views) ? mainOutcomes(samples) : undefined,
+    samples.some(({ timedKind }) => timedKind.views) ? mainOutcomes(samples) : undefined,
   speedOf: (samples) => mainOutcomes(samples).ranked,
   typicalOutcomes,
   // With a constant latency, all runs often have the same value, so the test must handle zero variance.
   testDifference: differenceProbability,
   describeCandidate(samples) {
-    const { isWithoutItems, isBroadcast, views } = samples[0].timedKind!;
+    const { isWithoutItems, isBroadcast, views } = samples[0].timedKind;
     const toSurvivors = hasOutcome(samples[0], 'delivered_to_survivors')
       ? estimate(samples, defaultStatistic(OUTCOME.delivered_to_survivors)).value
       : null;
@@ -71,7 +73,7 @@ export const TIMED: Kind = {
   ],
   completeShare,
   readLevels,
-  modeOf: ({ timedKind }) => (timedKind!.isBroadcast ? 'broadcasts' : 'exchanges'),
+  modeOf: ({ timedKind }) => (timedKind.isBroadcast ? 'broadcasts' : 'exchanges'),
   describeVariable,
   findFollowing,
   tableVariables,
@@ -80,7 +82,7 @@ export const TIMED: Kind = {
     'protocol',
     'stream_timeout_ms',
     ...(samples.some(
-      ({ timedKind }) => !timedKind!.isWithoutItems && timedKind!.description?.payloads !== false,
+      ({ timedKind }) => !timedKind.isWithoutItems && timedKind.description?.payloads !== false,
     )
       ? ['item_bytes']
       : []),

@@ -1,5 +1,6 @@
 import { hasEndingFault, hasRecoveries } from '../../../simulation/evidence/faults.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
 import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
 import { isMeaningful } from '../../compare/protocol-descriptions.ts';
 import { detectedShare } from '../charts/membership.ts';
@@ -12,12 +13,12 @@ export type ModeledRow = Omit<DescribedSample, 'conditions'> &
  * Describes the outcomes of the membership protocols in the given rows. Returns paragraphs, each as a list of
  * sentences.
  */
-export function describeMembershipModel(all: readonly ModeledRow[]): (string | false)[][] {
-  const rows = all.filter(({ timedKind }) => timedKind!.views !== undefined);
+export function describeMembershipModel(all: readonly Timed<ModeledRow>[]): (string | false)[][] {
+  const rows = all.filter(({ timedKind }) => timedKind.views !== undefined);
   if (rows.length === 0) return [];
-  const hasViews = (views: string) => rows.some(({ timedKind }) => timedKind!.views === views);
+  const hasViews = (views: string) => rows.some(({ timedKind }) => timedKind.views === views);
   const has = (outcome: string) =>
-    rows.some((row) => row.timedKind!.views === 'full' && isMeaningful(row, outcome));
+    rows.some((row) => row.timedKind.views === 'full' && isMeaningful(row, outcome));
   const hasCrashes = rows.some((row) => detectedShare(row) !== null);
   return [
     [
@@ -25,7 +26,7 @@ export function describeMembershipModel(all: readonly ModeledRow[]): (string | f
       'The simulator compares what nodes believe with what is true. A node is up unless it has crashed and not restarted, or has not joined yet. A slow, paused or cut-off node therefore counts as up.',
       hasCrashes &&
         `Detection times are measured from a crash until ${has('first_suspect_ms') ? 'one node suspects the crashed node, until ' : ''}one node declares the crashed node dead, and until all nodes that are up have removed it from their views. A crash counts as detected only at this last stage. Each time is a mean over the crashes that reached that stage.`,
-      rows.some(({ timedKind }) => timedKind!.hasLeaves) &&
+      rows.some(({ timedKind }) => timedKind.hasLeaves) &&
         'A leave is not a crash. It is known once all nodes that are up have removed the node from their views, and it is taken for a failure if one of them declares the node dead before it is back.',
       has('false_suspicions') && 'A false suspicion is a failed probe of a node that is up.',
       hasViews('full') &&

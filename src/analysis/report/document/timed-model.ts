@@ -14,6 +14,7 @@ import {
 } from '../../../simulation/evidence/faults.ts';
 import { CORRECTIONS, ignoresMtu } from '../../../simulation/plan/rules.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
 import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
 import { methodSentences } from '../../compare/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
@@ -44,13 +45,13 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
  * Returns a paragraph for each protocol that has a description. A sentence that applies to several protocols, as
  * happens with combined protocols (a+b), appears only in the first of their paragraphs.
  */
-function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
+function describeProtocols(rows: readonly Timed<ModeledRow>[]): (string | false)[][] {
   const seen = new Set<string | false>();
   const isNew = (sentence: string | false) => !seen.has(sentence) && Boolean(seen.add(sentence));
   return Array.from(
     Map.groupBy(rows, ({ behavior }) => behavior.protocol),
     ([name, protocolRows]) => {
-      const title = citeProtocol(protocolRows[0].timedKind!.description);
+      const title = citeProtocol(protocolRows[0].timedKind.description);
       return [
         title !== undefined && `The protocol ${name} is ${title}.`,
         name.includes('+') &&
@@ -103,14 +104,19 @@ function isFragmented({ settings: { protocol, preset, rules }, faultSpec }: Mode
   return !ignoresMtu({ spec }, Number(rules));
 }
 
+/** Checks whether rows are timed. All rows of a comparison are of the same kind. */
+function areTimed(rows: readonly ModeledRow[]): rows is readonly Timed<ModeledRow>[] {
+  return rows[0].timedKind !== undefined;
+}
+
 /**
  * Describes the network model and the outcomes of timed runs. Returns paragraphs, each as a list of sentences. Mentions
  * only the features that the runs used.
  */
 export function describeTimedModel(rows: readonly ModeledRow[]): (string | false)[][] {
-  if (!rows[0].timedKind) return [];
+  if (!areTimed(rows)) return [];
   const [broadcasts, exchanges] = [true, false].map((isBroadcast) =>
-    rows.filter(({ timedKind }) => timedKind!.isBroadcast === isBroadcast),
+    rows.filter(({ timedKind }) => timedKind.isBroadcast === isBroadcast),
   );
   const has = (name: RegExp, some = rows) =>
     some.some(({ settings }) =>
@@ -120,11 +126,11 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
   const reliable = broadcasts.filter((row) => !retransmitted.includes(row));
   const windowed = broadcasts.filter(({ settings }) => hasWindow(settings.streams));
   const limited = rows.filter(({ settings }) => 'upload_mbit' in settings || 'upload' in settings);
-  const hasItems = rows.some(({ timedKind }) => !timedKind!.isWithoutItems);
-  const onGraphs = rows.filter(({ timedKind }) => timedKind!.views === undefined);
+  const hasItems = rows.some(({ timedKind }) => !timedKind.isWithoutItems);
+  const onGraphs = rows.filter(({ timedKind }) => timedKind.views === undefined);
   return [
     [
-      rows.some(({ timedKind }) => timedKind!.isLive)
+      rows.some(({ timedKind }) => timedKind.isLive)
         ? 'Live runs are measured, not simulated. All other runs, including the predictions of live runs, are simulated by the event engine, which has a virtual clock in microseconds. This paragraph describes the network model of that engine, which the senders in live runs also emulate.'
         : 'Runs are discrete-event simulations with a virtual clock in microseconds.',
       'Each message is delayed by the one-way latency between its sender and its receiver.',
@@ -164,7 +170,7 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
         'During the warm-up, nothing is published, nothing fails and nothing is counted.',
       has(
         /^loss$/,
-        rows.filter(({ timedKind }) => timedKind!.views === 'full'),
+        rows.filter(({ timedKind }) => timedKind.views === 'full'),
       ) &&
         'For protocols with full views, message loss also applies during the warm-up, so that these protocols have reached a steady state when counting starts.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
