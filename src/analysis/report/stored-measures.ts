@@ -42,17 +42,19 @@ export async function findFolders(
  * if the graph no longer exists.
  */
 export async function measureStored(
-  { storage, simulation: { folder, manifest } }: FoundSimulation,
+  { storage, simulation }: FoundSimulation,
   conditions: Sample['conditions'],
   names: readonly MeasureName[],
   notice: (text: Message) => void,
 ): Promise<GraphMeasures['findings'] | null> {
-  const index = manifest!.graphs.findIndex(
-    (_, at) => readConditions(manifest!, at).sha256 === conditions.sha256,
+  const { folder } = simulation;
+  const manifest = simulation.manifest!;
+  const index = manifest.graphs.findIndex(
+    (_, at) => readConditions(manifest, at).sha256 === conditions.sha256,
   );
   try {
-    const graph = withAllEdges(await loadManifestGraph(storage, folder, manifest!, index));
-    const options = { seed: manifest!.seed, jobs: 1 };
+    const graph = withAllEdges(await loadManifestGraph(storage, folder, manifest, index));
+    const options = { seed: manifest.seed, jobs: 1 };
     const { findings, remarks } = await measureGraph(graph, options, names);
     for (const remark of remarks) notice(`${conditions.graph}: ${remark}`);
     return findings;

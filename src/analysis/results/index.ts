@@ -16,7 +16,9 @@ export { drawSample } from './sample.ts';
 export {
   findSimulations,
   finishedRuns,
+  hasManifest,
   type SimulationFilter,
+  type SimulationWithManifest,
   type StoredSimulation,
 } from './simulations.ts';
 export type { StoredRun } from './stored-run.ts';

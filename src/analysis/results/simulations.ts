@@ -46,6 +46,16 @@ export interface StoredSimulation {
   readonly hasRunsCsv: boolean;
 }
 
+/** A stored simulation that has a manifest. */
+export interface SimulationWithManifest extends StoredSimulation {
+  readonly manifest: Manifest;
+}
+
+/** Checks whether a stored simulation has a manifest. */
+export function hasManifest(simulation: StoredSimulation): simulation is SimulationWithManifest {
+  return simulation.manifest !== null;
+}
+
 /** A filter for simulations. A null field matches all simulations. */
 export interface SimulationFilter {
   /** The only folder to search. */

@@ -18,7 +18,7 @@ import type { Knowledge } from '../../../../model/strategies/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { describeFaults } from './fault-texts.ts';
-import { checkGraphExists, type FindSimulation } from './find.ts';
+import { checkGraphExists, checkIsRoundBased, type FindSimulation } from './find.ts';
 import { fieldsMessage, summaryMessage, wellFormed } from './messages.ts';
 import { collectAll, type LoadRows } from './rows.ts';
 import { invalid, missing, tooLarge } from './rpc-errors.ts';
@@ -77,7 +77,8 @@ export function createCandidateLoader(
   ): Promise<LoadedCandidate> {
     const { folder, graph } = candidate;
     const execution = candidate.execution || 1;
-    const simulation = await find(folder, kind);
+    const simulation = await find(folder);
+    if (kind === 'rounds') checkIsRoundBased(simulation);
     checkGraphExists(simulation, graph);
     const runs: PartialRunRow[] = [];
     for await (const row of loadRows(simulation, graph)) {

@@ -1,18 +1,18 @@
 import { findSimulations, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { nameProblem } from '../../../../graph/formats/index.ts';
-import { timedKindOf } from '../../../../simulation/manifests/index.ts';
+import { type Manifest, timedKindOf } from '../../../../simulation/manifests/index.ts';
+import type { TimedKind } from '../../../../simulation/record/timed-outcomes.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { failedPrecondition, invalid, missing } from './rpc-errors.ts';
 
-/**
- * Finds a stored simulation by its folder name. Throws ConnectError if the name is invalid, if the simulation does not
- * exist, or if it is not of the given kind: round-based or timed.
- */
-export type FindSimulation = (
-  folder: string,
-  kind?: 'rounds' | 'time',
-) => Promise<StoredSimulation>;
+/** Finds a stored simulation by its folder name. Throws ConnectError if the name is invalid or unknown. */
+export type FindSimulation = (folder: string) => Promise<StoredSimulation>;
+
+/** A stored simulation that is timed. */
+export interface TimedSimulation extends StoredSimulation {
+  readonly manifest: Manifest & { readonly timedKind: TimedKind };
+}
 
 /**
  * How long a simulation stays cached, in milliseconds. This is long enough for all requests of one page load to share a
@@ -34,17 +34,26 @@ export function createFindSimulation(storage: Storage, ended: () => number): Fin
     weigh: () => 1,
     age: CACHE_TTL_MS,
   });
-  return async (folder, kind) => {
+  return async (folder) => {
     checkFolderName(folder);
-    const simulation = await found.get(`${ended()} ${folder}`, () => find(storage, folder));
-    const isTimed = timedKindOf(simulation.manifest) !== undefined;
-    if (kind === undefined || isTimed === (kind === 'time')) return simulation;
-    throw failedPrecondition(
-      isTimed
-        ? `${folder} is a timed simulation, but this request needs a round-based simulation: open it from the overview page`
-        : `${folder} is a round-based simulation, but this request needs a timed simulation: open it from the overview page`,
-    );
+    return found.get(`${ended()} ${folder}`, () => find(storage, folder));
   };
+}
+
+/** Throws ConnectError if a simulation is round-based. */
+export function checkIsTimed(simulation: StoredSimulation): asserts simulation is TimedSimulation {
+  if (timedKindOf(simulation.manifest) !== undefined) return;
+  throw failedPrecondition(
+    `${simulation.folder} is a round-based simulation, but this request needs a timed simulation: open it from the overview page`,
+  );
+}
+
+/** Throws ConnectError if a simulation is timed. */
+export function checkIsRoundBased({ folder, manifest }: StoredSimulation): void {
+  if (timedKindOf(manifest) === undefined) return;
+  throw failedPrecondition(
+    `${folder} is a timed simulation, but this request needs a round-based simulation: open it from the overview page`,
+  );
 }
 
 async function find(storage: Storage, folder: string): Promise<StoredSimulation> {

@@ -1,5 +1,10 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { parseRounds, type StoredSimulation } from '../../../../analysis/results/index.ts';
+import {
+  hasManifest,
+  parseRounds,
+  type SimulationWithManifest,
+  type StoredSimulation,
+} from '../../../../analysis/results/index.ts';
 import { inputError } from '../../../../base/errors/index.ts';
 import type { RunPlace as AskedPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { readRow } from '../../../../simulation/index.ts';
@@ -11,7 +16,7 @@ import {
   type Storage,
 } from '../../../../simulation/storage/index.ts';
 import { createReplay, type OpenedRun, type OpenRun, openReplay } from '../../replay/index.ts';
-import { checkGraphExists, type FindSimulation } from './find.ts';
+import { checkGraphExists, checkIsRoundBased, type FindSimulation } from './find.ts';
 import type { PrepareRuns } from './prepared-runs.ts';
 import { failedPrecondition, missing, tooLarge } from './rpc-errors.ts';
 import { type LoadGraph, listNodeNames, type StoredGraph } from './stored-graphs.ts';
@@ -27,11 +32,11 @@ export function createOpenRun(
   prepareRuns: PrepareRuns,
 ): OpenRun {
   async function openWithManifest(
-    simulation: StoredSimulation,
+    simulation: SimulationWithManifest,
     requested: AskedPlace,
   ): Promise<OpenedRun> {
     const place = toRunPlace(simulation, requested);
-    const row = await readRow(storage, place, runsPerBlockOf(simulation.manifest!));
+    const row = await readRow(storage, place, runsPerBlockOf(simulation.manifest));
     if (row === null && !simulation.hasRunsCsv) {
       throw failedPrecondition(`${describeRunPlace(requested)} is not finished yet`);
     }
@@ -75,12 +80,13 @@ export function createOpenRun(
   }
 
   return async (requested) => {
-    const simulation = await find(requested.folder, 'rounds');
+    const simulation = await find(requested.folder);
+    checkIsRoundBased(simulation);
     checkGraphExists(simulation, requested.graph);
     checkRunExists(simulation, requested);
-    return simulation.manifest === null
-      ? openLegacy(simulation, requested)
-      : openWithManifest(simulation, requested);
+    return hasManifest(simulation)
+      ? openWithManifest(simulation, requested)
+      : openLegacy(simulation, requested);
   };
 }
 
@@ -123,14 +129,14 @@ export function describeRunPlace({ folder, graph, execution, run }: AskedPlace):
   return `run ${run} of execution ${execution} on ${graph} in ${folder}`;
 }
 
-/** Returns where a run is stored. The simulation must have a manifest. */
+/** Returns where a run is stored. */
 export function toRunPlace(
-  { folder, name, manifest }: StoredSimulation,
+  { folder, name, manifest }: SimulationWithManifest,
   requested: AskedPlace,
 ): RunPlace {
   const { graph, execution, run } = requested;
-  const executions = manifest!.executions.length;
-  const { repetitions } = manifest!.spec;
+  const executions = manifest.executions.length;
+  const { repetitions } = manifest.spec;
   return { simulation: name, folder, graph, execution, executions, run, repetitions };
 }
 

@@ -8,6 +8,7 @@ import {
   findBetweennessSample,
   findMissingCode,
   listCustomCode,
+  type Manifest,
   planFromManifest,
 } from '../../../../simulation/manifests/index.ts';
 import { toFlag } from '../../../../simulation/requests/to-flags.ts';
@@ -37,18 +38,19 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
   const known = createCache<Prepared>({ most: MAX_CACHED, weigh: cacheWeight });
 
   async function prepare(
-    { folder, manifest }: StoredSimulation,
+    folder: string,
+    manifest: Manifest,
     { source }: StoredGraph,
     execution: number,
   ): Promise<RunSetup> {
     const place = manifestKey(folder);
-    const plan = await planFromManifest(manifest!, place, [source], strategies);
-    const measurer = analyzer.measurer(findBetweennessSample(manifest!));
+    const plan = await planFromManifest(manifest, place, [source], strategies);
+    const measurer = analyzer.measurer(findBetweennessSample(manifest));
     const options = { measurer, notice: () => {} };
     // The cache does not count the memory of the setup's origin.
     const { host, run } = await createInterruptibleSetup(
       plan,
-      manifest!,
+      manifest,
       0,
       execution - 1,
       options,
@@ -58,17 +60,18 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
   }
 
   return (simulation, graph, execution) => {
-    const { folder, manifest } = simulation;
-    const key = JSON.stringify([folder, manifest!.id, graph.sha256, execution]);
+    const { folder, algorithm } = simulation;
+    const manifest = simulation.manifest!;
+    const key = JSON.stringify([folder, manifest.id, graph.sha256, execution]);
     return known.get(key, async () => {
-      const missing = codeProblem(simulation, strategies);
+      const missing = codeProblem(manifest, algorithm, strategies);
       if (missing !== null) return { problem: missing };
       try {
-        return await prepare(simulation, graph, execution);
+        return await prepare(folder, manifest, graph, execution);
       } catch (error) {
         if (!(error instanceof GossipError) || error.code !== 'input') throw error;
         // Do not reveal this server's file paths to callers.
-        const files = listCustomCode(manifest!).map(({ kind, name }) =>
+        const files = listCustomCode(manifest).map(({ kind, name }) =>
           (kind === 'strategy' ? strategies : strategies.protocols).fileOf(name),
         );
         const hide = (text: string, file: string) => text.replaceAll(file, basename(file));
@@ -82,13 +85,10 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
  * Returns an error message if this server lacks the strategy or protocol of a simulation, and null otherwise. It does
  * not try to locate the missing source files.
  */
-function codeProblem(
-  { manifest, algorithm }: StoredSimulation,
-  strategies: Strategies,
-): string | null {
-  if (manifest!.protocol?.isExecutable)
-    return `${manifest!.spec.protocol} is an executable, which this server never loads, so only the outcomes of its runs are available`;
-  const missing = findMissingCode(manifest!, strategies);
+function codeProblem(manifest: Manifest, algorithm: string, strategies: Strategies): string | null {
+  if (manifest.protocol?.isExecutable)
+    return `${manifest.spec.protocol} is an executable, which this server never loads, so only the outcomes of its runs are available`;
+  const missing = findMissingCode(manifest, strategies);
   if (missing !== null) {
     const { kind, name, option, sha256 } = missing;
     return `${name} is a custom ${kind} that this server does not have (load it with ${toFlag(option)}; its file must have the SHA-256 ${sha256})`;

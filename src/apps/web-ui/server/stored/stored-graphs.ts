@@ -1,5 +1,7 @@
 import {
+  hasManifest,
   rebuildGraph,
+  type SimulationWithManifest,
   type StoredSimulation,
   summarizedGraph,
 } from '../../../../analysis/results/index.ts';
@@ -56,12 +58,12 @@ export function createGraphLoader(
   }
 
   async function loadWithManifest(
-    simulation: StoredSimulation,
+    simulation: SimulationWithManifest,
     index: number,
   ): Promise<StoredGraph> {
     const { folder, manifest } = simulation;
-    const { name, sha256 } = manifest!.graphs[index];
-    const source = known.get(sha256) ?? (await rebuildGraph(storage, manifest!, folder, index));
+    const { name, sha256 } = manifest.graphs[index];
+    const source = known.get(sha256) ?? (await rebuildGraph(storage, manifest, folder, index));
     if (source !== null) return storedGraph(source, sha256);
     throw failedPrecondition(
       simulation.finished === 0
@@ -72,10 +74,11 @@ export function createGraphLoader(
 
   return async (simulation, name) => {
     checkGraphExists(simulation, name);
-    const { folder, manifest } = simulation;
-    if (manifest === null) {
+    const { folder } = simulation;
+    if (!hasManifest(simulation)) {
       return graphs.get(JSON.stringify([folder, name]), () => loadLegacy(simulation, name));
     }
+    const { manifest } = simulation;
     const index = manifest.graphs.findIndex((graph) => graph.name === name);
     const { nodes, edges, sha256 } = manifest.graphs[index];
     checkGraphSize(name, nodes, edges);

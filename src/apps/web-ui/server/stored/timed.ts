@@ -6,7 +6,7 @@ import pLimit from 'p-limit';
 import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, type Sample } from '../../../../analysis/compare/index.ts';
 import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
-import { matchesStored, type StoredSimulation } from '../../../../analysis/results/index.ts';
+import { matchesStored } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import type {
@@ -22,7 +22,7 @@ import {
   withMeasuredLatencies,
 } from '../../../../engine/live/trace.ts';
 import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
-import { rulesOf, timedKindOf } from '../../../../simulation/manifests/index.ts';
+import { rulesOf } from '../../../../simulation/manifests/index.ts';
 import { listPossibleConfigurations } from '../../../../simulation/plan/rules.ts';
 import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import type { FeedReader } from '../../../../simulation/record/live-feed.ts';
@@ -32,7 +32,12 @@ import type { Storage } from '../../../../simulation/storage/index.ts';
 import { traceKey } from '../../../../simulation/storage/layout.ts';
 import { createTraceRecorder, recordRun, type TraceRecorder } from '../../replay/time/record.ts';
 import { spellLabel } from '../../web/labels.ts';
-import { checkGraphExists, type FindSimulation } from './find.ts';
+import {
+  checkGraphExists,
+  checkIsTimed,
+  type FindSimulation,
+  type TimedSimulation,
+} from './find.ts';
 import { fieldsMessage, simulationMessage, uint32, wellFormed } from './messages.ts';
 import { checkRunExists, describeRunPlace, toRunPlace } from './open-run.ts';
 import type { PrepareRuns } from './prepared-runs.ts';
@@ -47,8 +52,9 @@ export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
   }: GetTimedSimulationRequest): Promise<
     MessageInitShape<typeof GetTimedSimulationResponseSchema>
   > => {
-    const simulation = await find(folder, 'time');
-    const manifest = simulation.manifest!;
+    const simulation = await find(folder);
+    checkIsTimed(simulation);
+    const { manifest } = simulation;
     const rows = await collectAll(loadRows(simulation, null));
     const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
     const summaries = manifest.graphs.flatMap(({ name: graph, nodes }) =>
@@ -69,7 +75,7 @@ export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
       simulation: simulationMessage(simulation),
       summaries,
       repetitions: uint32(manifest.spec.repetitions),
-      isLive: timedKindOf(manifest)!.isLive,
+      isLive: manifest.timedKind.isLive,
     };
   };
 }
@@ -125,13 +131,13 @@ export function getRecording(
   const inProgress = new WeakMap<Float64Array, Map<number, TraceRecorder>>();
 
   async function record(
-    simulation: StoredSimulation,
+    simulation: TimedSimulation,
     requested: RunPlace,
     { item, predicted }: GetRecordingRequest,
     signal: AbortSignal,
     soFar: TraceSoFar | null = null,
   ): Promise<Recording> {
-    const manifest = simulation.manifest!;
+    const { manifest } = simulation;
     const place = toRunPlace(simulation, requested);
     const rows = await collectAll(loadRows(simulation, requested.graph));
     const row = rows.find(
@@ -200,10 +206,11 @@ export function getRecording(
     if (place === undefined)
       throw invalid('place: this field is required. Specify a folder and a graph');
     const requested = { ...place, execution: place.execution || 1, run: place.run || 1 };
-    const simulation = await find(requested.folder, 'time');
+    const simulation = await find(requested.folder);
+    checkIsTimed(simulation);
     checkGraphExists(simulation, requested.graph);
     checkRunExists(simulation, requested);
-    const { isLive } = timedKindOf(simulation.manifest)!;
+    const { isLive } = simulation.manifest.timedKind;
     if (predicted && !isLive)
       throw invalid('predicted: only live runs have a prediction. Leave this field out');
     const soFar = isLive && !predicted ? await feeds.read(requested) : null;
@@ -232,9 +239,9 @@ export function getRecording(
  * Returns the definitions of the outcomes of a simulation's runs. If `predicted` is true, returns the outcomes of the
  * predictions instead. A prediction is the simulated counterpart of a live run.
  */
-function outcomesIn({ manifest }: StoredSimulation, predicted = false): RunOutcome[] {
-  const timedKind = { ...timedKindOf(manifest)!, ...(predicted && { isLive: undefined }) };
-  return listRunOutcomes({ spec: manifest!.spec, timedKind });
+function outcomesIn({ manifest }: TimedSimulation, predicted = false): RunOutcome[] {
+  const timedKind = { ...manifest.timedKind, ...(predicted && { isLive: undefined }) };
+  return listRunOutcomes({ spec: manifest.spec, timedKind });
 }
 
 /**
