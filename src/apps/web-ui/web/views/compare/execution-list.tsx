@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks';
-import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { Compared, Contestant } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../place.ts';
 import { Scroll, VirtualRows } from '../../table.tsx';
 import { parseSelections, selectedParam, watchLink } from '../simulations/selection.ts';
@@ -18,15 +18,11 @@ export function ExecutionList({
   const change = changeWith(params);
 
   /** If the execution's whole simulation is selected, its other executions take that place. */
-  function remove({ contestant }: Compared) {
+  function remove(place: Contestant) {
     const places = executions.map((other) => other.contestant!);
-    const siblings = places
-      .filter(({ folder }) => folder === contestant!.folder)
-      .map(selectedParam);
-    const list = parseSelections(params).flatMap((key) =>
-      key === contestant!.folder ? siblings : key,
-    );
-    change({ with: list.filter((key) => key !== selectedParam(contestant!)) });
+    const siblings = places.filter(({ folder }) => folder === place.folder).map(selectedParam);
+    const list = parseSelections(params).flatMap((key) => (key === place.folder ? siblings : key));
+    change({ with: list.filter((key) => key !== selectedParam(place)) });
   }
 
   function row(execution: Compared, index: number) {
@@ -57,7 +53,7 @@ export function ExecutionList({
             >
               Make baseline
             </button>
-            <button type="button" aria-label={`Remove ${label}`} onClick={() => remove(execution)}>
+            <button type="button" aria-label={`Remove ${label}`} onClick={() => remove(place)}>
               Remove
             </button>
           </span>

@@ -42,7 +42,7 @@ const DENSE_MEAN_DEGREE = 8;
 /** Returns the arrangements that all scenes support, best first. */
 export function listArrangements(scenes: readonly Scene[]): ArrangementName[] {
   const all = (fits: (network: RecordedNetwork) => boolean) =>
-    scenes.every(({ recording }) => fits(recording.network!));
+    scenes.every(({ network }) => fits(network));
   const hasLinks = all(({ sources }) => sources.length > 0);
   const isSparse = all(
     ({ sources, names }) => 2 * sources.length < DENSE_MEAN_DEGREE * names.length,
@@ -67,7 +67,7 @@ export function listArrangements(scenes: readonly Scene[]): ArrangementName[] {
  * side use the same value, so that they have the same scale
  */
 export function arrange(name: ArrangementName, scene: Scene, latest: number): Arrangement {
-  const network = scene.recording.network!;
+  const { network } = scene;
   if (name === 'arrival') return byArrival(scene, latest);
   if (name === 'map') return onMap(network);
   if (name === 'regions') return inGroups(network.regionOf, network.regions);

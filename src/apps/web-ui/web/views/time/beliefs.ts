@@ -35,10 +35,12 @@ export interface Reputation {
 }
 
 /** Computes the history of beliefs about a node. The recording must include beliefs. */
-export function computeReputation({ recording, names }: Scene, subject: number): Reputation {
+export function computeReputation(
+  { recording, names, outages }: Scene,
+  subject: number,
+): Reputation {
   const { hasFullViews, joiners, changes } = recording.beliefs!;
   const { times, nodes, peers, values } = changes!;
-  const outages = recording.outages!;
   const isKnown = hasFullViews && !joiners.includes(subject);
   const first = new Uint8Array(names.length).fill(isKnown ? ALIVE : UNKNOWN);
   for (const node of joiners) first[node] = UNKNOWN;
@@ -108,11 +110,11 @@ const STATUS_MILESTONES: Readonly<Record<number, Milestone['what']>> = {
 
 /** Returns the milestones of a subject in chronological order. */
 export function findMilestones(
-  { recording }: Scene,
+  { recording, outages }: Scene,
   subject: number,
   { turns }: Reputation,
 ): Milestone[] {
-  const { times, nodes, values } = recording.outages!;
+  const { times, nodes, values } = outages;
   // A joiner's first status is that of a crashed node, although it has never run.
   const unjoined = recording.beliefs!.joiners.includes(subject) ? nodes.indexOf(subject) : -1;
   const outageMilestones = times.flatMap((time, at): Milestone[] =>

@@ -114,7 +114,7 @@ export function drawBelow(
   context.beginPath();
   for (const { x, y, radius } of at.guides) addDisc(context, x, y, radius);
   stroke(context, palette.line, 1);
-  const { sources, targets } = scene.recording.network!;
+  const { sources, targets } = scene.network;
   if (!hidden.has('graph')) {
     context.beginPath();
     for (let edge = 0; edge < sources.length; edge++)
@@ -298,7 +298,7 @@ const SIZES = [0.55, 0.8, 1, 0.9];
  */
 function drawMessages(context: Context, at: Projection, moment: Moment, palette: Palette): void {
   const { scene, time, flying, hidden } = moment;
-  const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.recording.messages!;
+  const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.messages;
   const isCrowded = flying > MAX_DETAILED_MESSAGES;
   const unit = Math.min(5, Math.max(2.4, 0.7 * at.radius));
   // Draw the messages in batches, grouped by fate and kind. This minimizes color changes, which are slow. It also draws

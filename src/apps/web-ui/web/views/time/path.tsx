@@ -60,7 +60,7 @@ export function Spread({ scene, onSelect }: ExplanationProps) {
  */
 export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
-  const { regions, regionOf } = recording.network!;
+  const { regions, regionOf } = scene.network;
   const path = pathTo(scene, node);
   if (path.length === 0) return <Miss diagram={recording.diagrams[node]} />;
   if (path.at(-1)!.isSource) return <p class="finding">This node is a source of the item.</p>;

@@ -57,10 +57,10 @@ export function Picture({
     [arrangement, size, section],
   );
   const { scene, time, hidden } = moment;
-  const { edges, outages } = scene.recording;
+  const { edges } = scene.recording;
   const changes = hidden.has('edges')
     ? 0
-    : countUpTo(edges!.times, time) + countUpTo(outages!.times, time);
+    : countUpTo(edges!.times, time) + countUpTo(scene.outages.times, time);
   const layer = (index: number) =>
     resetCanvas(box.current!.children[index] as HTMLCanvasElement, size);
   useLayoutEffect(

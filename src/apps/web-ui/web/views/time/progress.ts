@@ -132,8 +132,8 @@ function createBeliefProgress(scene: Scene, subject: number): Progress {
 
 const POINTS = 400;
 
-function createTrafficProgress({ recording }: Scene): Progress {
-  const { left } = recording.messages!;
+function createTrafficProgress({ recording, messages }: Scene): Progress {
+  const { left } = messages;
   const step = recording.length / POINTS;
   const sent = Array.from(
     { length: POINTS },

@@ -10,6 +10,7 @@ import { timeText } from './words.ts';
 export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
   const { hasFullViews, changes } = recording.beliefs!;
+  const { times, nodes, peers, values } = changes!;
   const milestones = findMilestones(scene, node, computeReputation(scene, node));
   const noticed = milestones.find(
     ({ what, since }) => what === 'dropped by all' && since !== undefined,
@@ -17,10 +18,10 @@ export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: numb
   const verbs = hasFullViews
     ? ['considers # alive', 'suspects #', 'considers # dead', 'forgets #', 'learns that # has left']
     : ['adds #', 'suspects #', '', 'drops #'];
-  const viewChanges = changes!.times.flatMap((time, at): Entry[] => {
-    if (changes!.nodes[at] !== node || time <= 0) return [];
-    const peer = changes!.peers[at];
-    const verb = verbs[changes!.values[at]].replace('#', () => `node ${names[peer]}`);
+  const viewChanges = times.flatMap((time, at): Entry[] => {
+    if (nodes[at] !== node || time <= 0) return [];
+    const peer = peers[at];
+    const verb = verbs[values[at]].replace('#', () => `node ${names[peer]}`);
     return [[time, peer === node ? 'restarts with an empty view' : verb]];
   });
   return (

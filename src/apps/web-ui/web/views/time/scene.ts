@@ -5,6 +5,8 @@
 import type {
   RecordedChanges,
   RecordedHop,
+  RecordedMessages,
+  RecordedNetwork,
   Recording,
 } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { firstAbove } from '../../../../../graph/search.ts';
@@ -12,6 +14,10 @@ import { firstAbove } from '../../../../../graph/search.ts';
 /** A recording with its lookup structures. */
 export interface Scene {
   readonly recording: Recording;
+  /** The parts that every recording has, although protobuf declares them as optional. */
+  readonly network: RecordedNetwork;
+  readonly messages: RecordedMessages;
+  readonly outages: RecordedChanges;
   readonly names: readonly string[];
   /** For each node, the hop that delivered its first copy of the item. */
   readonly hopOf: readonly (RecordedHop | undefined)[];
@@ -39,9 +45,11 @@ export function countUpTo(times: ArrayLike<number>, time: number): number {
 
 /** Indexes a recording. */
 export function createScene(recording: Recording): Scene {
-  const { names } = recording.network!;
-  const { left, arrived } = recording.messages!;
+  const network = recording.network!;
+  const messages = recording.messages!;
   const outages = recording.outages!;
+  const { names } = network;
+  const { left, arrived } = messages;
   const hopOf = Array<RecordedHop | undefined>(names.length);
   for (const hop of recording.hops) hopOf[hop.node] = hop;
   /** For each message, the earliest time at which that message and all earlier messages have arrived. */
@@ -51,6 +59,9 @@ export function createScene(recording: Recording): Scene {
   const states = new Uint8Array(names.length);
   return {
     recording,
+    network,
+    messages,
+    outages,
     names,
     hopOf,
     flying,

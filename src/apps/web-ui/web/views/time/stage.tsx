@@ -37,11 +37,11 @@ const MAX_SHOWN_EDGES = 5000;
 /** Shows a recording at one moment: its progress, the picture, and a legend with toggles. */
 export function Stage(props: StageProps) {
   const { scene, progress, selected, arrangement: name, latest, children, ...view } = props;
-  const { length, network, edgesName } = scene.recording;
+  const { length, edgesName } = scene.recording;
   const time = Math.min(props.time, length);
   const [hidden, setHidden] = useState<Hidden>(
     new Set([
-      ...(edgesName !== '' || network!.sources.length > MAX_SHOWN_LINKS
+      ...(edgesName !== '' || scene.network.sources.length > MAX_SHOWN_LINKS
         ? (['graph'] as const)
         : []),
       ...(scene.edges.nodes.length > MAX_SHOWN_EDGES ? (['edges'] as const) : []),
@@ -109,10 +109,11 @@ interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
 
 /** The legend for the symbols that appear in a recording, with checkboxes to hide them. */
 function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
-  const { messages, network, edgesName, hops, outages } = scene.recording;
-  const kinds = new Set(messages!.kinds);
-  const fates = new Set(messages!.fates);
-  const statuses = new Set(outages!.values);
+  const { messages, network, outages } = scene;
+  const { edgesName, hops } = scene.recording;
+  const kinds = new Set(messages.kinds);
+  const fates = new Set(messages.fates);
+  const statuses = new Set(outages.values);
   const toggle = (
     name: Parameters<Hidden['has']>[0],
     text: string,
@@ -153,7 +154,7 @@ function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
       </p>
       <p>
         <b>Messages</b>
-        {messages!.kindNames.map(
+        {messages.kindNames.map(
           (name, kind) =>
             kinds.has(kind) && toggle(`kind ${name}`, kindText(name), '', kindColor(kind)),
         )}
@@ -166,7 +167,7 @@ function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
         {hops.some(({ before }) => before !== undefined) &&
           toggle('tree', 'tree of first copies', 'line tree')}
         {edgesName !== '' && toggle('edges', edgesName, 'line')}
-        {network!.sources.length > 0 && toggle('graph', 'all links', 'line faint')}
+        {network.sources.length > 0 && toggle('graph', 'all links', 'line faint')}
       </p>
     </div>
   );
