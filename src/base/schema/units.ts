@@ -66,6 +66,11 @@ export function microseconds(duration: number | string): number {
   return parseAmount(String(duration), 'duration')!;
 }
 
+/** Converts a size that is known to be valid, such as one from a validated spec, to bytes. */
+export function sizeInBytes(size: string): number {
+  return parseAmount(size, 'size')!;
+}
+
 /** Formats a time in microseconds as a duration, rounded to whole microseconds. */
 export function durationText(time: number): string {
   return amountText(Math.round(time), 'duration');

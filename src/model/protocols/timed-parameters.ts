@@ -8,7 +8,7 @@ import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { amountProblem } from '../../base/schema/amount.ts';
 import { toRecord } from '../../base/schema/record.ts';
-import { durationText, parseAmount } from '../../base/schema/units.ts';
+import { durationText, microseconds } from '../../base/schema/units.ts';
 import { quoted } from '../../base/text/index.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import type { TimedParameter, TimedProtocol, TimedValues } from './timed-protocol.ts';
@@ -75,7 +75,7 @@ function readValue(parameter: TimedParameter, written: Written): number | boolea
   }
   const { minimum, maximum } = resolveBounds(parameter);
   const range = { least: Math.round(minimum * 1000), most: Math.round(maximum * 1000) };
-  return amountProblem(text, 'duration', range) ?? parseAmount(text, 'duration')! / 1000;
+  return amountProblem(text, 'duration', range) ?? microseconds(text) / 1000;
 }
 
 /** Parses an execution's parameters into the values that the protocol receives. */

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
 import { createListSchema, createMapSchema } from '../../base/schema/index.ts';
-import { parseAmount } from '../../base/schema/units.ts';
+import { sizeInBytes } from '../../base/schema/units.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import {
@@ -308,7 +308,7 @@ export function describeOutdated(manifest: Manifest): string | null {
   const lacksWindow =
     timedKindOf(manifest)?.isBroadcast &&
     streams === undefined &&
-    parseAmount(itemSize, 'size')! > SEGMENT_BYTES;
+    sizeInBytes(itemSize) > SEGMENT_BYTES;
   const reasons = [
     problems.length > 0 && `with rules ${rulesOf(manifest)}: ${problems.join(', and ')}`,
     lacksWindow &&

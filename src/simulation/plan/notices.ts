@@ -1,5 +1,5 @@
 import { type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
-import { microseconds, parseAmount } from '../../base/schema/units.ts';
+import { microseconds, sizeInBytes } from '../../base/schema/units.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
@@ -252,7 +252,7 @@ function ineffectiveFields({
 function oversizedItems({ spec, protocol: { protocol } }: Planned): Message[] {
   const { library, itemBytes = Infinity } =
     (isTimedProtocol(protocol) && protocol.libraryLimits) || {};
-  if (!spec.items || parseAmount(spec.itemSize!, 'size')! <= itemBytes) return [];
+  if (!spec.items || sizeInBytes(spec.itemSize!) <= itemBytes) return [];
   return [
     msg`items of ${spec.itemSize!} are simulated, but ${library!} would not deliver them, because with framing they exceed its default message size limit: raise that limit in your deployment, or use ${setting({ itemSize: `${itemBytes}B` })} or less`,
   ];

@@ -1,5 +1,5 @@
 /** The times that the faults of a spec name, from which planning derives the length of a run. */
-import { amountText, parseAmount } from '../../../base/schema/units.ts';
+import { amountText, microseconds } from '../../../base/schema/units.ts';
 import { changeFaults, type ListedFault, listFaults } from '../../../model/faults/fault-list.ts';
 import type { FaultSpec } from '../../../model/faults/fault-spec.ts';
 import { countAffected, timeRollout } from '../../../model/faults/rollout.ts';
@@ -11,7 +11,7 @@ export type Time = number | string;
 
 /** Converts a time to a number: rounds stay as they are, and a duration becomes microseconds. */
 export function parseTime(time: Time): number {
-  return typeof time === 'number' ? time : parseAmount(time, 'duration')!;
+  return typeof time === 'number' ? time : microseconds(time);
 }
 
 /** A time of a fault. */

@@ -5,7 +5,13 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
-import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
+import {
+  amountText,
+  durationText,
+  microseconds,
+  parseAmount,
+  sizeInBytes,
+} from '../../../base/schema/units.ts';
 import { checkFault, hasNewAddress, listFaults } from '../../../model/faults/fault-list.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
@@ -108,7 +114,7 @@ export function withTime(
     ...(spec.mtu === 'none' && { mtu: undefined }),
     ...modeSettings,
   };
-  if (spec.live && parseAmount(timed.itemSize!, 'size')! > MAX_LIVE_ITEM_BYTES) {
+  if (spec.live && sizeInBytes(timed.itemSize!) > MAX_LIVE_ITEM_BYTES) {
     const maxItemSize = amountText(MAX_LIVE_ITEM_BYTES, 'size');
     throw specError(
       'itemSize',
@@ -288,7 +294,7 @@ export function createTimeSettings(
       jitter: time(spec.jitter),
       upload: uploads ?? (spec.upload === undefined ? null : parseAmount(spec.upload, 'rate')),
       ...(spec.uplink && { uplink: spec.uplink }),
-      ...(mtu !== 'none' && { mtu: parseAmount(mtu, 'size')! }),
+      ...(mtu !== 'none' && { mtu: sizeInBytes(mtu) }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
       ...(hasFormerWindows(spec.streams, rules) && { hasFormerWindows: true }),
@@ -306,7 +312,7 @@ export function createTimeSettings(
           interval: time(spec.itemInterval),
         }
       : { kind: 'exchanges', period: time(spec.period), isComplete },
-    itemBytes: parseAmount(spec.itemSize!, 'size')!,
+    itemBytes: sizeInBytes(spec.itemSize!),
     warmUp: time(spec.warmUp),
     duration: time(spec.duration),
     ...(spec.deadline && { deadline: time(spec.deadline) }),

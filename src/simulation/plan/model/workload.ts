@@ -11,7 +11,7 @@ import {
   msg,
   setting,
 } from '../../../base/errors/index.ts';
-import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
+import { amountText, durationText, microseconds, sizeInBytes } from '../../../base/schema/units.ts';
 import { hasNewAddress, listFaults } from '../../../model/faults/fault-list.ts';
 import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
@@ -184,7 +184,7 @@ export function resolveWorkload(
   }
   const { warmUp = 0 } = protocol as TimedProtocol;
   const { mostItemBytes } = mergeVariants(loaded, spec);
-  if (parseAmount(itemSize, 'size')! > mostItemBytes) {
+  if (sizeInBytes(itemSize) > mostItemBytes) {
     const maxItemSize = amountText(Math.floor(mostItemBytes), 'size');
     const [larger] =
       Object.entries((protocol as MembershipProtocol).whenEnabled ?? {}).find(
