@@ -49,6 +49,16 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly timedProtocol?: TimedProtocol;
 }
 
+/** The configuration of a timed simulation. */
+export interface TimedConfiguration extends HostConfiguration {
+  readonly time: TimeSettings;
+}
+
+/** Checks whether a configuration is that of a timed simulation. */
+export function isTimed(configuration: HostConfiguration): configuration is TimedConfiguration {
+  return configuration.time !== undefined;
+}
+
 /** A stopping rule that replaces the default, which ends a run as soon as all running nodes agree. */
 export type Until =
   /** Stop when the nodes (running nodes only, or all nodes) have agreed for `rounds` consecutive rounds. */

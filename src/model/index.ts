@@ -9,7 +9,12 @@
  * settings.ts is the table of all user settings. configuration.ts defines what a host needs to run a simulation, and
  * setup.ts is its serializable form, for threads, other processes and exported pages.
  */
-export type { HostConfiguration, Until } from './configuration.ts';
+export {
+  type HostConfiguration,
+  isTimed,
+  type TimedConfiguration,
+  type Until,
+} from './configuration.ts';
 export {
   createFaults,
   type DeliveryResult,

@@ -11,7 +11,7 @@ import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../engine/index.ts';
 import { createJudge, type LiveMeasurements } from '../../engine/live/judge.ts';
 import type { Lateness, TraceSoFar } from '../../engine/live/trace.ts';
-import type { HostConfiguration } from '../../model/index.ts';
+import type { TimedConfiguration } from '../../model/index.ts';
 import { decodeErrorMessage } from '../host/client/caller.ts';
 import type { HostClient } from '../host/client/index.ts';
 import type { ProcessWatcher } from './liveness.ts';
@@ -59,12 +59,12 @@ const REHEARSAL_MS = 1000;
  * Creates a `LiveRun` for hosts that are already configured. `epoch` is the number that identifies their configuration.
  */
 export function createLiveRun(
-  configuration: HostConfiguration,
+  configuration: TimedConfiguration,
   hosts: readonly Host[],
   epoch: bigint,
   { watch, findTakeover }: ProcessWatcher,
 ): LiveRun {
-  const { warmUp, duration } = configuration.time!;
+  const { warmUp, duration } = configuration.time;
   let isRehearsed = false;
 
   async function execute(

@@ -1,4 +1,5 @@
 import { histogramQuantile } from '../../base/statistics/index.ts';
+import { isTimed } from '../../model/index.ts';
 import {
   concurrentRunsFor,
   MAX_CONCURRENT_RUNS,
@@ -113,7 +114,7 @@ export function createProcessExecutor(
       else {
         deployment.setup = setup;
         const { hosts } = deployment;
-        const runs: Promise<readonly Run[]> = setup.host.time
+        const runs: Promise<readonly Run[]> = isTimed(setup.host)
           ? Promise.all([hosts.configureLive(setup.host)])
           : hosts.configure(setup.host, concurrentRunsFor(nodeCount, settings));
         deployment.free = await runs.then(

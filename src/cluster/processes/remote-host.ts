@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { create, type MessageInitShape, toBinary } from '@bufbuild/protobuf';
 import { ConfigureRequestSchema } from '../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../engine/index.ts';
-import type { HostConfiguration } from '../../model/index.ts';
+import type { HostConfiguration, TimedConfiguration } from '../../model/index.ts';
 import { createBackground } from '../../simulation/run/background.ts';
 import { configureRequest } from '../host/converters/setup-message.ts';
 import { createLiveRun, type LiveRun } from './live-run.ts';
@@ -26,7 +26,7 @@ export interface HostsInProcesses {
    */
   configure(wanted: HostConfiguration, runsAtOnce?: number): Promise<readonly RemoteRun[]>;
   /** Like `configure`, but for live runs, which execute one at a time. */
-  configureLive(wanted: HostConfiguration): Promise<LiveRun>;
+  configureLive(wanted: TimedConfiguration): Promise<LiveRun>;
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { GossipError } from '../../base/errors/index.ts';
 import { complete } from '../../graph/generators/families/complete.ts';
-import type { HostConfiguration } from '../../model/index.ts';
+import type { TimedConfiguration } from '../../model/index.ts';
 import { isProgram } from '../../model/protocols/program-context.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import type { Broadcast } from '../../model/time/settings.ts';
@@ -20,11 +20,11 @@ const EVENTS_PER_SLICE = 1000;
  * Returns a function that tells whether the nodes of a run keep their items when they lose their state. Unless the
  * protocol declares that, its first call simulates further runs.
  */
-export function createMemoryProbe(host: HostConfiguration, repetition: number): () => boolean {
+export function createMemoryProbe(host: TimedConfiguration, repetition: number): () => boolean {
   const declared = host.timedProtocol?.keepsItems;
   let keepsItems = typeof declared === 'boolean' ? declared : undefined;
   // The program below a broadcast protocol may be an executable, which cannot be simulated.
-  if (host.time!.isLive && isProgram(host.timedProtocol)) keepsItems ??= true;
+  if (host.time.isLive && isProgram(host.timedProtocol)) keepsItems ??= true;
   // In the run itself, the answers may not matter: with two nodes, there is nobody to forward an item to.
   return () =>
     (keepsItems ??= [withFourNodes(host), host].some((variant) =>
@@ -33,7 +33,7 @@ export function createMemoryProbe(host: HostConfiguration, repetition: number): 
 }
 
 /** Checks whether a protocol sends or delivers differently if the engine denies that its nodes have any item. */
-function reliesOnEngineMemory(host: HostConfiguration, repetition: number): boolean {
+function reliesOnEngineMemory(host: TimedConfiguration, repetition: number): boolean {
   const honest = watchActions(host, repetition, false);
   const denied = watchActions(host, repetition, true);
   try {
@@ -46,8 +46,8 @@ function reliesOnEngineMemory(host: HostConfiguration, repetition: number): bool
 }
 
 /** Creates a run whose `next` advances it by a slice, and returns what its nodes did. */
-function watchActions(configuration: HostConfiguration, repetition: number, deniesItems: boolean) {
-  const time = configuration.time!;
+function watchActions(configuration: TimedConfiguration, repetition: number, deniesItems: boolean) {
+  const { time } = configuration;
   const actions: string[] = [];
   const instrument: Instrument = (run, program) => [
     run,
@@ -81,16 +81,16 @@ function watchActions(configuration: HostConfiguration, repetition: number, deni
   };
 }
 
-function withFourNodes({ faults: _, time, ...host }: HostConfiguration): HostConfiguration {
+function withFourNodes({ faults: _, time, ...host }: TimedConfiguration): TimedConfiguration {
   return {
     ...host,
     graph: complete(4),
     weights: null,
     start: { kind: 'source', source: { node: 0 } },
     time: {
-      ...time!,
-      network: { ...time!.network, latency: { kind: 'constant', delay: 50_000 }, upload: null },
-      workload: { ...(time!.workload as Broadcast), items: 2, interval: 1e6 },
+      ...time,
+      network: { ...time.network, latency: { kind: 'constant', delay: 50_000 }, upload: null },
+      workload: { ...(time.workload as Broadcast), items: 2, interval: 1e6 },
       duration: 10e6,
     },
   };

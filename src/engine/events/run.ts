@@ -45,7 +45,7 @@ export function createTimedRun(
 ): TimedRun {
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
-  const keepsItems = createMemoryProbe(configuration, repetition);
+  const keepsItems = createMemoryProbe({ ...configuration, time }, repetition);
   const run = {
     configuration,
     time,

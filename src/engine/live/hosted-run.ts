@@ -6,7 +6,7 @@
  * The sender emulates the network: it delays each message by the modeled travel time minus the latency that the real
  * network adds. Times are microseconds since the nodes started.
  */
-import type { HostConfiguration } from '../../model/index.ts';
+import type { TimedConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import { createDelay } from '../../model/time/latency.ts';
 import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
@@ -91,11 +91,11 @@ const TICK = 10_000;
  * @throws GossipError `input` if the run's faults exceed a limit
  */
 export function createHostedRun(
-  configuration: HostConfiguration,
+  configuration: TimedConfiguration,
   repetition: number,
   { nodes: { first, end }, clock, transmit }: HostLinks,
 ): HostedRun {
-  const time = configuration.time!;
+  const { time } = configuration;
   const { warmUp, workload } = time;
   const last = warmUp + time.duration - 1;
   const real = createDelay(configuration, time.network.measured!, repetition);

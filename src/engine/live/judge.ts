@@ -160,7 +160,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
   const last = time.warmUp + time.duration - 1;
   const faults = createTimedFaults(configuration, time, repetition);
   const hosting = { holds: () => false, carry() {}, onTimer() {} };
-  const keepsItems = createMemoryProbe(configuration, repetition);
+  const keepsItems = createMemoryProbe({ ...configuration, time }, repetition);
   const run = { configuration, time, repetition, faults, keepsItems, hosting };
   const { driver, deliveries, views, agreement, end } =
     time.workload.kind === 'broadcast'

@@ -4,7 +4,7 @@
  * whole microseconds, and the time of a fact is measured from when the nodes started.
  */
 import { inputError, msg, setting } from '../../base/errors/index.ts';
-import type { HostConfiguration } from '../../model/index.ts';
+import type { HostConfiguration, TimedConfiguration } from '../../model/index.ts';
 import { resolveVariant } from '../../model/protocols/timed-protocol.ts';
 import { MAX_LATENESS } from '../events/measurements.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
@@ -162,7 +162,7 @@ export function tracedCounters({ time, timedProtocol }: HostConfiguration): read
 export function withMeasuredLatencies(
   configuration: HostConfiguration,
   hosts: TraceSoFar['hosts'],
-): HostConfiguration {
+): TimedConfiguration {
   const { isLive: _, ...time } = configuration.time!;
   const regionOf = new Uint32Array(configuration.graph.nodeCount);
   for (const [index, { first, end }] of hosts.entries()) regionOf.fill(index, first, end);

@@ -88,11 +88,11 @@ export async function checkRun(
     graph: { nodeCount },
   } = host;
   const fates = findFates(host, repetition);
-  const { workload } = host.time!;
+  const { workload, duration, hasFinalReads } = host.time!;
   const supersedes =
     workload.kind === 'broadcast' && resolveVariant(protocol!, workload.parameters).supersedes;
   const items = createItemCheck(fates, supersedes, nameOf);
-  const faults = { end: host.time!.duration / 1000, stops: assignStops(scenario, fates) };
+  const faults = { end: duration / 1000, stops: assignStops(scenario, fates) };
   const reads: LastRead[] = [];
   let run: TimedRun;
   let measured: TimedMeasurements;
@@ -124,7 +124,7 @@ export async function checkRun(
   const ended = { ...faults, ending: toEnding(measured) };
   const unanswered = checkReads(reads, fates, nameOf);
   const lacksReply =
-    host.time!.hasFinalReads && reads.some(({ unansweredSince }) => unansweredSince !== undefined);
+    hasFinalReads && reads.some(({ unansweredSince }) => unansweredSince !== undefined);
   if (lacksReply)
     return { violations: unanswered, observed: { ...ended, deliveries: 0, lacksReply }, warnings };
   // What is wrong inside a fault may be right once the fault is over.

@@ -17,8 +17,9 @@ export interface NodeFates {
 
 /** Draws the faults of a repetition (counted from 1), without simulating it. */
 export function findFates(host: HostConfiguration, repetition: number): NodeFates {
-  const { warmUp, duration } = host.time!;
-  const faults = createTimedFaults(host, host.time!, repetition);
+  const time = host.time!;
+  const { warmUp, duration } = time;
+  const faults = createTimedFaults(host, time, repetition);
   const resetAt = new Float64Array(host.graph.nodeCount).fill(-Infinity);
   const ms = (time: number) => (time - warmUp) / 1000;
   faults.forEachChange((node, time, forgets) => {
@@ -31,5 +32,5 @@ export function findFates(host: HostConfiguration, repetition: number): NodeFate
     const count = nodes.filter((node) => faults.goneAt[node] >= from).length;
     if (count > 0) stops[outage]?.push({ from: ms(from), until: ms(until), count });
   }
-  return { survivors: listRecipients(faults, host.time!), resetAt, lastChange, stops };
+  return { survivors: listRecipients(faults, time), resetAt, lastChange, stops };
 }

@@ -5,7 +5,7 @@ import { nearest } from '../../base/text/index.ts';
 import type { Membership } from '../../engine/events/measurements.ts';
 import { createTimedRun } from '../../engine/events/run.ts';
 import { type Graph, graphFromEdges } from '../../graph/index.ts';
-import type { HostConfiguration } from '../../model/configuration.ts';
+import type { TimedConfiguration } from '../../model/configuration.ts';
 import type { FaultSettings, Outage } from '../../model/faults/settings.ts';
 import { isPolled } from '../../model/protocols/polled-protocol.ts';
 import { isProgram } from '../../model/protocols/program-context.ts';
@@ -245,12 +245,17 @@ function listSettingsToCheck(protocol: TimedProtocol, file: string): [string, Se
   });
 }
 
+/** The configuration of one case, which always has the protocol under test. */
+interface CaseConfiguration extends TimedConfiguration {
+  readonly timedProtocol: TimedProtocol;
+}
+
 function createConfiguration(
   protocol: TimedProtocol,
   file: string,
   { parameters, afterFaults }: Settings,
   { graph, faults }: Case,
-): HostConfiguration {
+): CaseConfiguration {
   const busy = Math.max(
     BUSY_SECONDS,
     faults === MEMBERSHIP_FAULTS ? 2 + Math.ceil(afterFaults / 1000) : 0,
@@ -289,14 +294,14 @@ function createConfiguration(
 
 /** Runs one case. Returns whether the run finished without throwing. */
 function runCase(
-  configuration: HostConfiguration,
+  configuration: CaseConfiguration,
   { report: onProblem, onProgress }: Pick<Observer, 'report' | 'onProgress'>,
   used: Set<string>,
   fixes: Fixes,
 ): boolean {
-  const protocol = configuration.timedProtocol!;
+  const protocol = configuration.timedProtocol;
   const { faults, graph, time } = configuration;
-  const end = time!.duration / SECOND;
+  const end = time.duration / SECOND;
   const broken = new Set<TimedRule>();
   const report: Observer['report'] = (rule, message) => {
     broken.add(rule);
@@ -350,8 +355,8 @@ function runCase(
 }
 
 /** Suppresses timers from `start` on, in milliseconds, and notices whether messages still arrive in the last second. */
-function createQuietPhase({ time }: HostConfiguration) {
-  const end = (time!.warmUp + time!.duration) / 1000;
+function createQuietPhase({ time }: CaseConfiguration) {
+  const end = (time.warmUp + time.duration) / 1000;
   const start = end - QUIET_SECONDS * 1000;
   let isEchoing = false;
   const admits: Observer['admits'] = (handler, now) => {
@@ -365,10 +370,10 @@ function createQuietPhase({ time }: HostConfiguration) {
  * Repeats a case with clocks that stop when the timers do. A node that keeps its own deadlines, as a program does,
  * catches up on them whenever a message wakes it, so suppressing its timers is not enough to silence it.
  */
-function echoesWithoutClocks(configuration: HostConfiguration, onProgress?: () => void): boolean {
+function echoesWithoutClocks(configuration: CaseConfiguration, onProgress?: () => void): boolean {
   const { start, admits, isEchoing } = createQuietPhase(configuration);
   const observer = { report() {}, used() {}, admits, onProgress, clocksStopAt: start };
-  const { watched } = watchProtocol(configuration.timedProtocol!, observer);
+  const { watched } = watchProtocol(configuration.timedProtocol, observer);
   const run = createTimedRun({ ...configuration, timedProtocol: withFlooding(watched) }, 1);
   try {
     withMonitoredGlobals(observer.report, () => run.advance(Infinity));

@@ -8,6 +8,7 @@ import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../../engine/index.ts';
 import { createHostedRun, type HostedCounts } from '../../../engine/live/hosted-run.ts';
 import { isLate, type Lateness, WIDTH, withMeasuredLatencies } from '../../../engine/live/trace.ts';
+import type { TimedConfiguration } from '../../../model/index.ts';
 import { MAX_LIVE_HOSTS } from '../../../model/time/settings.ts';
 import type { TcpTransport } from '../../transport/tcp.ts';
 import { garbage, type MessageHandler, type TransportError } from '../../transport/transport.ts';
@@ -77,17 +78,17 @@ export function listHostProcesses({
  */
 export function createClockedRun(
   tcp: TcpTransport,
-  configuration: Configured,
+  configuration: Configured & TimedConfiguration,
   preparation: proto.LivePreparation,
   onStop: () => void,
 ): ClockedRun {
   const { id, repetition, latencies } = preparation;
   const { graph, ranges } = configuration;
-  const { warmUp, duration } = configuration.time!;
+  const { warmUp, duration } = configuration.time;
   const processes = listHostProcesses(configuration);
   const nodes = findOwnProcess(processes, ranges);
   const measured = applyLatencies(configuration, processes, latencies);
-  const { regionOf } = measured.time!.network.measured!;
+  const { regionOf } = measured.time.network.measured!;
   let begin = Infinity;
   let endedAt = Infinity;
   let failure: unknown;

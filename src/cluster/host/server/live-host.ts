@@ -6,6 +6,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { HostedCounts } from '../../../engine/live/hosted-run.ts';
+import { isTimed, type TimedConfiguration } from '../../../model/index.ts';
 import type { TcpTransport } from '../../transport/tcp.ts';
 import {
   type ExchangeRequest,
@@ -91,9 +92,9 @@ export function createLiveHost(
     for (const watcher of watchers) watcher();
   }
 
-  function configuredFor(epoch: bigint): Configured {
+  function configuredFor(epoch: bigint): Configured & TimedConfiguration {
     const current = configured();
-    if (current?.time && current.epoch === epoch) return current;
+    if (current && isTimed(current) && current.epoch === epoch) return current;
     throw inputError(`this host is not configured for live runs in epoch ${epoch}`);
   }
 
