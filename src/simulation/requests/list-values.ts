@@ -14,10 +14,10 @@ import { isList, UNCOMPILED } from '../../base/schema/index.ts';
 import { isObject, isRecord } from '../../base/schema/record.ts';
 import { nearest, quoted } from '../../base/text/index.ts';
 import { AMOUNTS, isControl } from '../../model/faults/amounts.ts';
+import { findNumberSchema } from '../../model/faults/fault-fields.ts';
 import {
   EXAMPLE_ENTRY,
   faultSpec,
-  findNumberSchema,
   MAX_SCHEDULE_LENGTH,
   ONE_FAULT_PER_ENTRY,
   scheduleEntry,

@@ -8,7 +8,8 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
-import { findNumberSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
+import { findNumberSchema } from '../../../../model/faults/fault-fields.ts';
+import { TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
 import { isEpidemic } from '../../../../model/protocols/epidemics.ts';
 import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
