@@ -7,6 +7,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import * as z from 'zod';
 import { LIBRARY_SETTINGS } from '../src/apps/library/check-options.ts';
 import { splitCamelCase } from '../src/base/text/index.ts';
+import { partsOf, textsOfPart } from '../src/model/setting-parts.ts';
+import type { FormTexts } from '../src/model/setting-texts.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
 import {
   formatSettingHelp,
@@ -41,6 +43,15 @@ function typeOf(schema: Schema, indent: string): string {
   return `{\n${fields.join('')}${indent}}`;
 }
 
+/** Returns the lines of form-texts.gen.ts for a setting or a part, and for all parts within it. */
+function listFormTexts(path: string, schema: z.ZodType, { label, hint }: FormTexts = {}): string[] {
+  const inner = Object.entries(partsOf(schema)).flatMap(([name, part]) =>
+    listFormTexts(`${path}.${name}`, part, textsOfPart(part)),
+  );
+  if (label === undefined && hint === undefined) return inner;
+  return [`  '${path}': ${JSON.stringify({ label, hint })},\n`, ...inner];
+}
+
 // options.ts declares these two, because their types are wider than those of a spec.
 const generated = LIBRARY_SETTINGS.filter((name) => name !== 'algorithm' && name !== 'parameters');
 const fields = generated.map((name): [string, Schema] => {
@@ -56,18 +67,25 @@ const parameterFields = settingsWhere(({ role }) => role === 'parameter')
   .filter(([name]) => name !== 'algorithm' && name !== 'parameters')
   .map(([name]) => `  '${name}',\n`);
 const texts = settingsWhere(() => true).flatMap(([name, setting]) => {
-  const { term, label, hint, topic, isInTitles, absentText } = setting;
-  const declared = { term, label, hint, topic, isInTitles, absentText };
+  const { term, topic, isInTitles, absentText } = setting;
+  const declared = { term, topic, isInTitles, absentText };
   if (Object.values(declared).every((value) => value === undefined)) return [];
   const column =
     toNumericColumn(name, setting, '0')?.[0] ?? setting.column ?? splitCamelCase(name, '_');
   return `  ${JSON.stringify({ name, column, ...declared })},\n`;
 });
+const formTexts = settingsWhere(() => true).flatMap(([name, setting]) =>
+  listFormTexts(name, setting.schema, setting),
+);
 const network = namesWhere(({ topic }) => topic === 'network').map((name) => `  '${name}',\n`);
 const FILES = {
   'model/setting-texts.gen.ts': `/** How the settings are presented: see setting-texts.ts. */
 export const SETTING_TEXTS = [
 ${texts.join('')}] as const;
+`,
+  'model/form-texts.gen.ts': `/** The labels and hints of settings and their parts, by path: see setting-texts.ts. */
+export const FORM_TEXTS = {
+${formTexts.join('')}};
 `,
   'apps/library/settings.gen.ts': `/** The options of \`simulate\` that are settings of a Simulation. */
 export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fromEntries(fields) }, '')}

@@ -2,14 +2,18 @@
 
 import { SETTING_TEXTS } from './setting-texts.gen.ts';
 
+/** The texts of a setting, or of one of its parts, in the form. They are generated apart, to keep the first chunk small. */
+export interface FormTexts {
+  /** Its label. Default: its term or the words of its path, capitalized. */
+  readonly label?: string;
+  /** Its hint, if `help` is written for authors of YAML files. */
+  readonly hint?: string;
+}
+
 /** The part of a setting's declaration that says how to present it. */
-export interface SettingTexts {
+export interface SettingTexts extends FormTexts {
   /** Its name in titles and figures, such as "MTU". Default: the words of its name. */
   readonly term?: string;
-  /** Its label in the form. Default: the term, capitalized. */
-  readonly label?: string;
-  /** Its hint in the form, if `help` is written for authors of YAML files. */
-  readonly hint?: string;
   /** The help topic and the section of the form of a timed setting. `gossip fuzz` accepts all of the network. */
   readonly topic?: 'network' | 'workload';
   /** Whether a title mentions any value but the default, even if all simulations have that value. */
@@ -19,7 +23,7 @@ export interface SettingTexts {
 }
 
 /** The texts of a setting, with the names under which they are looked up. */
-export interface NamedTexts extends SettingTexts {
+export interface NamedTexts extends Omit<SettingTexts, keyof FormTexts> {
   readonly name: string;
   readonly column: string;
 }

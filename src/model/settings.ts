@@ -18,6 +18,7 @@ import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.t
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
+import { describePart } from './setting-parts.ts';
 import type { SettingTexts } from './setting-texts.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import {
@@ -165,34 +166,29 @@ const source = z.preprocess((value) => {
 }, node);
 
 const interest = z.strictObject({
-  after: z
-    .enum(['feedback', 'blind'])
-    .default('feedback')
-    .describe(
-      'which exchanges count toward losing interest: "feedback" counts only exchanges in which the other node already knew the rumor, and "blind" counts all exchanges',
-    ),
-  by: z
-    .enum(['counter', 'coin'])
-    .default('counter')
-    .describe(
-      'with "counter", a node loses interest after k counted exchanges; with "coin", it loses interest with probability 1 / k after each counted exchange',
-    ),
-  k: z
-    .int()
-    .min(1)
-    .max(1_000_000)
-    .default(1)
-    .describe(
-      'number of counted exchanges after which a node loses interest; with the rule "coin", this is the average number',
-    ),
+  after: describePart(z.enum(['feedback', 'blind']).default('feedback'), {
+    help: 'which exchanges count toward losing interest: "feedback" counts only exchanges in which the other node already knew the rumor, and "blind" counts all exchanges',
+    label: 'Exchanges that count',
+  }),
+  by: describePart(z.enum(['counter', 'coin']).default('counter'), {
+    help: 'with "counter", a node loses interest after k counted exchanges; with "coin", it loses interest with probability 1 / k after each counted exchange',
+    label: 'How a node gives up',
+  }),
+  k: describePart(z.int().min(1).max(1_000_000).default(1), {
+    help: 'number of counted exchanges after which a node loses interest; with the rule "coin", this is the average number',
+    label: 'Exchanges until a node gives up (k)',
+    hint: 'By default, nodes never stop spreading the rumor. Setting any field in this group turns on loss of interest, and k then defaults to 1.',
+  }),
 });
 
 const clock = z.strictObject({
-  rate: z
-    .union([z.literal(1), text], 'it must be 1, "degree", or the name of a node attribute')
-    .describe(
-      'each node\'s mean number of turns per round: 1, "degree", or the name of a numeric node attribute in the graph\'s file',
-    ),
+  rate: describePart(
+    z.union([z.literal(1), text], 'it must be 1, "degree", or the name of a node attribute'),
+    {
+      help: 'each node\'s mean number of turns per round: 1, "degree", or the name of a numeric node attribute in the graph\'s file',
+      label: 'Turns per round',
+    },
+  ),
 });
 
 const ROUNDS = ['rounds'] as const;

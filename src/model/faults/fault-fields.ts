@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { amountIn, amountProblem } from '../../base/schema/amount.ts';
 import { orOne } from '../../base/schema/index.ts';
 import { amountText, parseAmount } from '../../base/schema/units.ts';
+import { describePart } from '../setting-parts.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
 import { DEFAULT_GRACE } from './settings.ts';
@@ -76,62 +77,72 @@ export function selectionText(word?: string) {
 }
 
 /**
- * The fields that select which nodes a fault affects. Exactly one must be set, unless the fault affects all nodes by
- * default. If `where` is set, planning later sets `count` too, to the number of matching nodes.
+ * Returns the fields that select which nodes a fault affects. Exactly one must be set, unless the fault affects all
+ * nodes by default. If `where` is set, planning later sets `count` too, to the number of matching nodes.
+ *
+ * @param verb what the nodes do, for labels such as "Share of nodes that crash"
  */
-export const selection = {
-  share: z
-    .number()
-    .gt(0)
-    .max(1)
-    .optional()
-    .describe(
-      'share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run',
-    ),
-  count: z
-    .int()
-    .min(1)
-    .optional()
-    .describe('number of nodes affected; the nodes are drawn at random for each run'),
-  nodes: orOne(z.array(name).min(1).max(MAX_LIST_LENGTH))
-    .optional()
-    .describe('the affected nodes, by id or name'),
-  where: selectionText()
-    .optional()
-    .describe(
-      'the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection',
-    ),
-};
+export function selection(verb: string) {
+  return {
+    share: describePart(z.number().gt(0).max(1).optional(), {
+      help: 'share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run',
+      label: `Share of nodes that ${verb}`,
+      hint: 'Use this instead of a number. For example, 0.1 means 10 %.',
+    }),
+    count: describePart(z.int().min(1).optional(), {
+      help: 'number of nodes affected; the nodes are drawn at random for each run',
+      label: `Number of nodes that ${verb}`,
+      hint: 'Each run selects a new random set of nodes.',
+    }),
+    nodes: orOne(z.array(name).min(1).max(MAX_LIST_LENGTH))
+      .optional()
+      .describe('the affected nodes, by id or name'),
+    where: describePart(selectionText().optional(), {
+      help: 'the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection',
+      label: `Nodes that ${verb}, by attribute`,
+      hint: 'Use this instead of a number. For example, class=home or region=east-us.',
+    }),
+  };
+}
 
-/** The distribution of a random length of time. */
-export const lengths = z.strictObject({
-  mean: length.describe('mean length, in rounds or as a duration'),
-  distribution: z
-    .enum(['exponential', 'weibull', 'pareto'])
-    .default('exponential')
-    .describe('distribution of the lengths'),
-  shape: z
-    .number()
-    .min(0.5)
-    .max(100)
-    .optional()
-    .describe(
-      'shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)',
+/** Returns the schema of the distribution of the random time for which a node is in a state, such as "up". */
+export function lengths(state: string) {
+  return z.strictObject({
+    mean: describePart(length, {
+      help: 'mean length, in rounds or as a duration',
+      label: `Mean time ${state}`,
+      hint: `How long a node is ${state} each time, on average.`,
+    }),
+    distribution: describePart(
+      z.enum(['exponential', 'weibull', 'pareto']).default('exponential'),
+      {
+        help: 'distribution of the lengths',
+        label: `Distribution of the time ${state}`,
+        hint: 'Determines how much the durations vary. The Pareto distribution produces a few very long durations.',
+      },
     ),
-});
+    shape: describePart(z.number().min(0.5).max(100).optional(), {
+      help: 'shape parameter of a Weibull distribution (at least 0.5) or of a Pareto distribution (at least 1.1)',
+      label: `Shape for the time ${state}`,
+    }),
+  });
+}
 
-/** The field that says whether nodes lose their state while they are down. */
-export const amnesia = z
-  .boolean()
-  .default(false)
-  .describe('nodes come back with their start value, instead of their last state');
+/** Returns the field that says whether nodes lose their state while they are down. */
+export function amnesia(label: string) {
+  return describePart(z.boolean().default(false), {
+    help: 'nodes come back with their start value, instead of their last state',
+    label,
+  });
+}
 
-/** The field for the grace period of nodes that leave. */
-export const grace = duration
-  .optional()
-  .describe(
-    `how long a node keeps running after it has begun to leave (default: ${DEFAULT_GRACE})`,
-  );
+/** Returns the field for the grace period of nodes that leave. */
+export function grace(label: string) {
+  return describePart(duration.optional(), {
+    help: `how long a node keeps running after it has begun to leave (default: ${DEFAULT_GRACE})`,
+    label,
+  });
+}
 
 const BATCH_PROBLEM = 'it must be a number of nodes, or a whole percentage from 1% to 100%';
 /** The schema of the size of a batch: a number of nodes, or a percentage. */
@@ -147,10 +158,10 @@ export const batch = z.union(
 );
 numberSchemas.set(batch, batch.options[0]);
 
-/** The field that says which address a node has when it starts again. */
-export const address = z
-  .enum(['same', 'new'])
-  .optional()
-  .describe(
-    'whether a node starts again with the same network address or with a new one, as a pod does (default: same)',
-  );
+/** Returns the field that says which address a node has when it starts again. */
+export function address(label: string) {
+  return describePart(z.enum(['same', 'new']).optional(), {
+    help: 'whether a node starts again with the same network address or with a new one, as a pod does (default: same)',
+    label,
+  });
+}

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { describePart, type PartTexts } from '../setting-parts.ts';
 import {
   address,
   amnesia,
@@ -19,169 +20,217 @@ import { DEFAULT_STAGGER } from './settings.ts';
 /** The maximum number of entries in `faults.schedule`. A rolling restart is one entry, however many nodes it has. */
 export const MAX_SCHEDULE_LENGTH = 2000;
 
+/** Returns the schema of a kind of fault. */
+function declareFault<Fields extends z.ZodRawShape>({
+  fields,
+  ...texts
+}: PartTexts & { readonly fields: Fields }) {
+  return describePart(z.strictObject(fields).optional(), texts);
+}
+
 /** The faults that affect some of the nodes. Each can stand alone, or be an entry of a schedule. */
 const nodeFaults = {
-  crash: z
-    .strictObject({
-      ...selection,
-      at: moment.optional().describe('the round or time at which the nodes go down'),
-      rate: z
-        .number()
-        .min(1e-6)
-        .lt(1)
-        .optional()
-        .describe(
-          'probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time',
-        ),
-      recover: length
-        .optional()
-        .describe('mean number of rounds, or mean time, until a node is up again (default: never)'),
-      amnesia,
-      until: duration
-        .optional()
-        .describe(
-          'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time',
-        ),
-    })
-    .optional()
-    .describe('nodes that stop'),
-  churn: z
-    .strictObject({
-      ...selection,
-      session: lengths.describe('how long a node is up each time'),
-      pause: lengths.describe('how long a node is down each time'),
-      amnesia,
-    })
-    .optional()
-    .describe('nodes that repeatedly leave and come back (default: all nodes are affected)'),
-  partition: z
-    .strictObject({
-      ...selection,
-      community: name
-        .optional()
-        .describe('the community that is cut off; requires the setting "communities: planted"'),
-      from: moment.describe('the round or time at which the links between the two sides fail'),
-      until: moment.describe('the round or time at which the links work again'),
-      oneWay: z
-        .boolean()
-        .default(false)
-        .describe('drop only messages from the selected nodes to the others'),
-      inbound: z
-        .boolean()
-        .optional()
-        .describe('timed only: drop only messages from the other nodes to the selected nodes'),
-      datagrams: z
-        .boolean()
-        .optional()
-        .describe('timed only: drop only datagrams, as if UDP were blocked'),
-      peers: selectionText('all')
-        .optional()
-        .describe(
-          'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)',
-        ),
-    })
-    .optional()
-    .describe('a split of the network into the selected nodes and the others'),
-  pause: z
-    .strictObject({
-      ...selection,
-      length: durationAbove0
-        .optional()
-        .describe(
-          'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur',
-        ),
-      every: durationAbove0
-        .optional()
-        .describe(
-          'the mean time between repeated pauses, which occur at random intervals; requires "length"',
-        ),
-      from: moment.optional().describe('the round or time at which the nodes go down'),
-      until: moment.optional().describe('the round or time at which the nodes are up again'),
-    })
-    .optional()
-    .describe('nodes that are down for a while and keep their state'),
-  restart: z
-    .strictObject({
-      ...selection,
-      from: duration.describe('the time at which the nodes crash'),
-      until: duration.describe('the time at which the nodes start again'),
-      address,
-    })
-    .optional()
-    .describe('timed only: nodes that crash and come back without their state'),
-  slow: z
-    .strictObject({
-      ...selection,
-      delay: duration.describe('how long each message waits at a slow node before it is handled'),
-      from: duration.optional().describe('the time at which the nodes become slow (default: 0s)'),
-      until: duration
-        .optional()
-        .describe('the time at which the nodes stop being slow (default: never)'),
-    })
-    .optional()
-    .describe(
-      'timed only: overloaded nodes, which handle messages late while their timers keep running',
-    ),
-  join: z
-    .strictObject({
-      ...selection,
-      at: duration.describe('the time at which the nodes start'),
-      over: duration
-        .optional()
-        .describe('the length of time over which the start times of the nodes are evenly spread'),
-      contact: name
-        .optional()
-        .describe(
-          'with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)',
-        ),
-    })
-    .optional()
-    .describe(
-      'timed only: nodes that are absent at first, and start later without knowing any peers',
-    ),
-  leave: z
-    .strictObject({
-      ...selection,
-      at: duration.describe('the time at which the nodes begin to leave'),
-      until: duration
-        .optional()
-        .describe('the time at which the nodes start again, without their state (default: never)'),
-      grace,
-      address,
-    })
-    .optional()
-    .describe(
-      'timed only: nodes that leave gracefully: they can tell their peers before they stop',
-    ),
-  rollingRestart: z
-    .strictObject({
-      ...selection,
-      at: duration.describe('the time at which the first batch stops, or begins to leave'),
-      batch: batch
-        .default(1)
-        .describe(
-          'number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1',
-        ),
-      down: durationAbove0.default('5s').describe('how long each node does not run'),
-      wait: duration
-        .default('30s')
-        .describe(
-          'the time from the start of one batch until the next batch stops, or begins to leave',
-        ),
+  crash: declareFault({
+    help: 'nodes that stop',
+    label: 'Crashes',
+    fields: {
+      ...selection('crash'),
+      at: describePart(moment.optional(), {
+        help: 'the round or time at which the nodes go down',
+        label: 'Time of the crash',
+        hint: 'The nodes are down from then on.',
+      }),
+      rate: describePart(z.number().min(1e-6).lt(1).optional(), {
+        help: 'probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time',
+        label: 'Chance of a crash',
+        hint: 'The chance per round, or per second in a timed simulation. Use this instead of "Time of the crash".',
+      }),
+      recover: describePart(length.optional(), {
+        help: 'mean number of rounds, or mean time, until a node is up again (default: never)',
+        label: 'Mean time until recovery',
+      }),
+      amnesia: amnesia('Lose state in a crash'),
+      until: describePart(duration.optional(), {
+        help: 'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time',
+        label: 'End of the crash',
+        hint: 'The nodes are up again from then on. Use this instead of "Mean time until recovery".',
+      }),
+    },
+  }),
+  churn: declareFault({
+    help: 'nodes that repeatedly leave and come back (default: all nodes are affected)',
+    label: 'Churn',
+    fields: {
+      ...selection('come and go'),
+      session: lengths('up').describe('how long a node is up each time'),
+      pause: lengths('down').describe('how long a node is down each time'),
+      amnesia: amnesia('Lose state while away'),
+    },
+  }),
+  partition: declareFault({
+    help: 'a split of the network into the selected nodes and the others',
+    label: 'Partition',
+    fields: {
+      ...selection('are cut off'),
+      community: describePart(name.optional(), {
+        help: 'the community that is cut off; requires the setting "communities: planted"',
+        label: 'Community that is cut off',
+      }),
+      from: describePart(moment, {
+        help: 'the round or time at which the links between the two sides fail',
+        label: 'Time of the split',
+      }),
+      until: describePart(moment, {
+        help: 'the round or time at which the links work again',
+        label: 'Time of the repair',
+      }),
+      oneWay: describePart(z.boolean().default(false), {
+        help: 'drop only messages from the selected nodes to the others',
+        label: 'Cut one way only',
+      }),
+      inbound: describePart(z.boolean().optional(), {
+        help: 'timed only: drop only messages from the other nodes to the selected nodes',
+        label: 'Cut only incoming messages',
+      }),
+      datagrams: describePart(z.boolean().optional(), {
+        help: 'timed only: drop only datagrams, as if UDP were blocked',
+        label: 'Cut only datagrams',
+      }),
+      peers: describePart(selectionText('all').optional(), {
+        help: 'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)',
+        label: 'Nodes on the other side',
+      }),
+    },
+  }),
+  pause: declareFault({
+    help: 'nodes that are down for a while and keep their state',
+    label: 'Pauses',
+    fields: {
+      ...selection('pause'),
+      length: describePart(durationAbove0.optional(), {
+        help: 'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur',
+        label: 'Length of repeated pauses',
+      }),
+      every: describePart(durationAbove0.optional(), {
+        help: 'the mean time between repeated pauses, which occur at random intervals; requires "length"',
+        label: 'Mean time between pauses',
+      }),
+      from: describePart(moment.optional(), {
+        help: 'the round or time at which the nodes go down',
+        label: 'Time at which nodes stop',
+      }),
+      until: describePart(moment.optional(), {
+        help: 'the round or time at which the nodes are up again',
+        label: 'Time at which nodes resume',
+      }),
+    },
+  }),
+  restart: declareFault({
+    help: 'timed only: nodes that crash and come back without their state',
+    label: 'Restarts',
+    fields: {
+      ...selection('restart'),
+      from: describePart(duration, {
+        help: 'the time at which the nodes crash',
+        label: 'Time at which nodes go down',
+      }),
+      until: describePart(duration, {
+        help: 'the time at which the nodes start again',
+        label: 'Time at which nodes start again',
+      }),
+      address: address('Address after a restart'),
+    },
+  }),
+  slow: declareFault({
+    help: 'timed only: overloaded nodes, which handle messages late while their timers keep running',
+    label: 'Slow nodes',
+    fields: {
+      ...selection('are slow'),
+      delay: describePart(duration, {
+        help: 'how long each message waits at a slow node before it is handled',
+        label: 'Delay at a slow node',
+      }),
+      from: describePart(duration.optional(), {
+        help: 'the time at which the nodes become slow (default: 0s)',
+        label: 'Time at which nodes slow down',
+      }),
+      until: describePart(duration.optional(), {
+        help: 'the time at which the nodes stop being slow (default: never)',
+        label: 'Time at which nodes recover',
+      }),
+    },
+  }),
+  join: declareFault({
+    help: 'timed only: nodes that are absent at first, and start later without knowing any peers',
+    label: 'Late joins',
+    fields: {
+      ...selection('join late'),
+      at: describePart(duration, {
+        help: 'the time at which the nodes start',
+        label: 'Time of the first join',
+      }),
+      over: describePart(duration.optional(), {
+        help: 'the length of time over which the start times of the nodes are evenly spread',
+        label: 'Period of the joins',
+      }),
+      contact: describePart(name.optional(), {
+        help: 'with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)',
+        label: 'Node to contact',
+      }),
+    },
+  }),
+  leave: declareFault({
+    help: 'timed only: nodes that leave gracefully: they can tell their peers before they stop',
+    label: 'Graceful leaves',
+    fields: {
+      ...selection('leave'),
+      at: describePart(duration, {
+        help: 'the time at which the nodes begin to leave',
+        label: 'Time at which nodes begin to leave',
+      }),
+      until: describePart(duration.optional(), {
+        help: 'the time at which the nodes start again, without their state (default: never)',
+        label: 'Time at which nodes return',
+      }),
+      grace: grace('Grace period of a leave'),
+      address: address('Address after a leave'),
+    },
+  }),
+  rollingRestart: declareFault({
+    help: 'timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)',
+    label: 'Rolling restart',
+    fields: {
+      ...selection('restart in turn'),
+      at: describePart(duration, {
+        help: 'the time at which the first batch stops, or begins to leave',
+        label: 'Start of the rolling restart',
+        hint: 'The time at which the first batch stops, or begins to leave. By default, all nodes restart.',
+      }),
+      batch: describePart(batch.default(1), {
+        help: 'number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1',
+        label: 'Nodes in a batch',
+      }),
+      down: describePart(durationAbove0.default('5s'), {
+        help: 'how long each node does not run',
+        label: 'Downtime of a batch',
+      }),
+      wait: describePart(duration.default('30s'), {
+        help: 'the time from the start of one batch until the next batch stops, or begins to leave',
+        label: 'Wait between batches',
+      }),
       // Planning adds the default, because a stored spec without this field has no delays.
-      stagger: duration
-        .optional()
-        .describe(
-          `the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: ${DEFAULT_STAGGER})`,
-        ),
-      leave: z.boolean().default(false).describe('nodes leave gracefully instead of crashing'),
-      grace,
-      address,
-    })
-    .optional()
-    .describe(
-      'timed only: nodes that restart batch by batch, and lose their state (default: all nodes are affected)',
-    ),
+      stagger: describePart(duration.optional(), {
+        help: `the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: ${DEFAULT_STAGGER})`,
+        label: 'Longest random delay of a batch',
+      }),
+      leave: describePart(z.boolean().default(false), {
+        help: 'nodes leave gracefully instead of crashing',
+        label: 'Leave before restarting',
+      }),
+      grace: grace('Grace period before restarting'),
+      address: address('Address after a rolling restart'),
+    },
+  }),
 };
 
 /** An entry of a schedule, and the problems that a schedule can have as a whole, for messages. */
@@ -214,20 +263,23 @@ export const scheduleEntry = z
 
 /** The schema of a Simulation's `faults` field. */
 export const faultSpec = z.strictObject({
-  loss: z
-    .number()
-    .min(0)
-    .lt(1, 'it must be a probability below 1, such as 0.05 for 5 %')
-    .optional()
-    .describe('probability that a message is lost; requests and replies are lost independently'),
+  loss: describePart(
+    z.number().min(0).lt(1, 'it must be a probability below 1, such as 0.05 for 5 %').optional(),
+    {
+      help: 'probability that a message is lost; requests and replies are lost independently',
+      label: 'Share of lost messages',
+      hint: 'For example, 0.05 or 5 %. Streams, which flood and gossipsub use, send lost packets again: that adds time, but is not counted as bytes.',
+    },
+  ),
   ...nodeFaults,
-  schedule: z
-    .array(scheduleEntry)
-    .max(MAX_SCHEDULE_LENGTH, TOO_MANY_ENTRIES)
-    .optional()
-    .describe(
-      'timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times',
-    ),
+  schedule: describePart(
+    z.array(scheduleEntry).max(MAX_SCHEDULE_LENGTH, TOO_MANY_ENTRIES).optional(),
+    {
+      help: 'timed only: further faults, which all happen in each run; each entry has one fault, and a kind of fault may occur several times',
+      label: 'Schedule of faults',
+      hint: 'A YAML list of faults that all happen in each run, one entry per line. To compare several values of a field, put them in brackets, as in count: [1, 3].',
+    },
+  ),
 });
 
 /** The paths of the faults and fault fields that only apply to timed simulations. */
@@ -251,27 +303,29 @@ export type FaultSpec = z.infer<typeof faultSpec>;
 /** A parsed entry of `faults.schedule`. */
 export type ScheduleEntry = z.infer<typeof scheduleEntry>;
 /** The fields that select nodes. */
-export type SelectionSpec = Pick<NonNullable<FaultSpec['crash']>, keyof typeof selection>;
+export type SelectionSpec = Pick<
+  NonNullable<FaultSpec['crash']>,
+  keyof ReturnType<typeof selection>
+>;
 /** The parsed distribution of a random length of time. */
-export type LengthsSpec = z.infer<typeof lengths>;
+export type LengthsSpec = z.infer<ReturnType<typeof lengths>>;
 
 /** The schema of a Simulation's `until` field. */
 export const untilSpec = z.strictObject({
-  among: z
-    .enum(['up', 'all'])
-    .optional()
-    .describe('which nodes must agree: "up" (running nodes only) or "all" (default: "up")'),
-  rounds: z
-    .int()
-    .min(1)
-    .max(1_000_000)
-    .optional()
-    .describe('number of consecutive rounds for which the nodes must agree (default: 1)'),
-  coverage: z
-    .number()
-    .gt(0)
-    .max(1)
-    .optional()
-    .describe('end when this share of all nodes holds the final value'),
-  fixed: round.optional().describe('end after this number of rounds'),
+  among: describePart(z.enum(['up', 'all']).optional(), {
+    help: 'which nodes must agree: "up" (running nodes only) or "all" (default: "up")',
+    label: 'Nodes that must agree',
+  }),
+  rounds: describePart(z.int().min(1).max(1_000_000).optional(), {
+    help: 'number of consecutive rounds for which the nodes must agree (default: 1)',
+    label: 'Rounds of agreement',
+  }),
+  coverage: describePart(z.number().gt(0).max(1).optional(), {
+    help: 'end when this share of all nodes holds the final value',
+    label: 'Share of nodes to reach',
+  }),
+  fixed: describePart(round.optional(), {
+    help: 'end after this number of rounds',
+    label: 'Fixed number of rounds',
+  }),
 });
