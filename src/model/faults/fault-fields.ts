@@ -4,8 +4,10 @@ import * as z from 'zod';
 import { amountIn, amountProblem } from '../../base/schema/amount.ts';
 import { orOne } from '../../base/schema/index.ts';
 import { amountText, parseAmount } from '../../base/schema/units.ts';
+import { formatCount } from '../../base/text/index.ts';
 import { describePart } from '../setting-parts.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
+import { formatShare, formatTime } from './fault-phrases.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
 import { DEFAULT_GRACE } from './settings.ts';
 
@@ -88,19 +90,23 @@ export function selection(verb: string) {
       help: 'share of nodes affected, above 0 and at most 1; the nodes are drawn at random for each run',
       label: `Share of nodes that ${verb}`,
       hint: 'Use this instead of a number. For example, 0.1 means 10 %.',
+      phrase: (share) => `of ${formatShare(share)}`,
     }),
     count: describePart(z.int().min(1).optional(), {
       help: 'number of nodes affected; the nodes are drawn at random for each run',
       label: `Number of nodes that ${verb}`,
       hint: 'Each run selects a new random set of nodes.',
+      phrase: (count) => `of ${formatCount(count, 'node')}`,
     }),
-    nodes: orOne(z.array(name).min(1).max(MAX_LIST_LENGTH))
-      .optional()
-      .describe('the affected nodes, by id or name'),
+    nodes: describePart(orOne(z.array(name).min(1).max(MAX_LIST_LENGTH)).optional(), {
+      help: 'the affected nodes, by id or name',
+      phrase: (nodes) => `of node${nodes.length === 1 ? '' : 's'} ${nodes.join(' ')}`,
+    }),
     where: describePart(selectionText().optional(), {
       help: 'the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection',
       label: `Nodes that ${verb}, by attribute`,
       hint: 'Use this instead of a number. For example, class=home or region=east-us.',
+      phrase: (where) => `with ${where}`,
     }),
   };
 }
@@ -133,6 +139,7 @@ export function amnesia(label: string) {
   return describePart(z.boolean().default(false), {
     help: 'nodes come back with their start value, instead of their last state',
     label,
+    phrase: () => 'with amnesia',
   });
 }
 
@@ -141,6 +148,7 @@ export function grace(label: string) {
   return describePart(duration.optional(), {
     help: `how long a node keeps running after it has begun to leave (default: ${DEFAULT_GRACE})`,
     label,
+    phrase: (time) => `(grace ${formatTime(time)})`,
   });
 }
 
@@ -163,5 +171,6 @@ export function address(label: string) {
   return describePart(z.enum(['same', 'new']).optional(), {
     help: 'whether a node starts again with the same network address or with a new one, as a pod does (default: same)',
     label,
+    phrase: (which) => `(${which} address)`,
   });
 }

@@ -15,6 +15,7 @@ import {
   selection,
   selectionText,
 } from './fault-fields.ts';
+import { formatLengths, formatShare, formatTime, momentPhrase } from './fault-phrases.ts';
 import { DEFAULT_STAGGER } from './settings.ts';
 
 /** The maximum number of entries in `faults.schedule`. A rolling restart is one entry, however many nodes it has. */
@@ -24,7 +25,7 @@ export const MAX_SCHEDULE_LENGTH = 2000;
 function declareFault<Fields extends z.ZodRawShape>({
   fields,
   ...texts
-}: PartTexts & { readonly fields: Fields }) {
+}: Omit<PartTexts, 'phrase'> & { readonly fields: Fields }) {
   return describePart(z.strictObject(fields).optional(), texts);
 }
 
@@ -39,21 +40,25 @@ const nodeFaults = {
         help: 'the round or time at which the nodes go down',
         label: 'Time of the crash',
         hint: 'The nodes are down from then on.',
+        phrase: momentPhrase('at'),
       }),
       rate: describePart(z.number().min(1e-6).lt(1).optional(), {
         help: 'probability that a node crashes, per round (per second in a timed simulation); an alternative to "at", which sets a fixed crash time',
         label: 'Chance of a crash',
         hint: 'The chance per round, or per second in a timed simulation. Use this instead of "Time of the crash".',
+        phrase: (rate) => `at a rate of ${formatShare(rate)}`,
       }),
       recover: describePart(length.optional(), {
         help: 'mean number of rounds, or mean time, until a node is up again (default: never)',
         label: 'Mean time until recovery',
+        phrase: (time) => `for ${formatTime(time)}`,
       }),
       amnesia: amnesia('Lose state in a crash'),
       until: describePart(duration.optional(), {
         help: 'timed only: the time at which the nodes are up again; an alternative to "recover", which draws that time',
         label: 'End of the crash',
         hint: 'The nodes are up again from then on. Use this instead of "Mean time until recovery".',
+        phrase: momentPhrase('until'),
       }),
     },
   }),
@@ -62,8 +67,14 @@ const nodeFaults = {
     label: 'Churn',
     fields: {
       ...selection('come and go'),
-      session: lengths('up').describe('how long a node is up each time'),
-      pause: lengths('down').describe('how long a node is down each time'),
+      session: describePart(lengths('up'), {
+        help: 'how long a node is up each time',
+        phrase: (session) => `(up ${formatLengths(session)},`,
+      }),
+      pause: describePart(lengths('down'), {
+        help: 'how long a node is down each time',
+        phrase: (pause) => `down ${formatLengths(pause)})`,
+      }),
       amnesia: amnesia('Lose state while away'),
     },
   }),
@@ -75,30 +86,37 @@ const nodeFaults = {
       community: describePart(name.optional(), {
         help: 'the community that is cut off; requires the setting "communities: planted"',
         label: 'Community that is cut off',
+        phrase: (community) => `of community ${community}`,
       }),
       from: describePart(moment, {
         help: 'the round or time at which the links between the two sides fail',
         label: 'Time of the split',
+        phrase: momentPhrase('from'),
       }),
       until: describePart(moment, {
         help: 'the round or time at which the links work again',
         label: 'Time of the repair',
+        phrase: momentPhrase('until'),
       }),
       oneWay: describePart(z.boolean().default(false), {
         help: 'drop only messages from the selected nodes to the others',
         label: 'Cut one way only',
+        phrase: () => 'one way',
       }),
       inbound: describePart(z.boolean().optional(), {
         help: 'timed only: drop only messages from the other nodes to the selected nodes',
         label: 'Cut only incoming messages',
+        phrase: () => 'only inbound',
       }),
       datagrams: describePart(z.boolean().optional(), {
         help: 'timed only: drop only datagrams, as if UDP were blocked',
         label: 'Cut only datagrams',
+        phrase: () => 'only datagrams',
       }),
       peers: describePart(selectionText('all').optional(), {
         help: 'timed only: the nodes on the other side of the partition, such as region=west-europe; the value "all" also cuts the selected nodes off from each other (default: all other nodes)',
         label: 'Nodes on the other side',
+        phrase: (peers) => `toward ${peers}`,
       }),
     },
   }),
@@ -110,18 +128,22 @@ const nodeFaults = {
       length: describePart(durationAbove0.optional(), {
         help: 'timed only: the length of each repeated pause; set "from" and "until" to limit the period in which pauses occur',
         label: 'Length of repeated pauses',
+        phrase: (time) => `for ${formatTime(time)}`,
       }),
       every: describePart(durationAbove0.optional(), {
         help: 'the mean time between repeated pauses, which occur at random intervals; requires "length"',
         label: 'Mean time between pauses',
+        phrase: (time) => `every ${formatTime(time)}`,
       }),
       from: describePart(moment.optional(), {
         help: 'the round or time at which the nodes go down',
         label: 'Time at which nodes stop',
+        phrase: momentPhrase('from'),
       }),
       until: describePart(moment.optional(), {
         help: 'the round or time at which the nodes are up again',
         label: 'Time at which nodes resume',
+        phrase: momentPhrase('until'),
       }),
     },
   }),
@@ -133,10 +155,12 @@ const nodeFaults = {
       from: describePart(duration, {
         help: 'the time at which the nodes crash',
         label: 'Time at which nodes go down',
+        phrase: momentPhrase('from'),
       }),
       until: describePart(duration, {
         help: 'the time at which the nodes start again',
         label: 'Time at which nodes start again',
+        phrase: momentPhrase('until'),
       }),
       address: address('Address after a restart'),
     },
@@ -149,14 +173,17 @@ const nodeFaults = {
       delay: describePart(duration, {
         help: 'how long each message waits at a slow node before it is handled',
         label: 'Delay at a slow node',
+        phrase: (time) => `for ${formatTime(time)}`,
       }),
       from: describePart(duration.optional(), {
         help: 'the time at which the nodes become slow (default: 0s)',
         label: 'Time at which nodes slow down',
+        phrase: momentPhrase('from'),
       }),
       until: describePart(duration.optional(), {
         help: 'the time at which the nodes stop being slow (default: never)',
         label: 'Time at which nodes recover',
+        phrase: momentPhrase('until'),
       }),
     },
   }),
@@ -168,10 +195,12 @@ const nodeFaults = {
       at: describePart(duration, {
         help: 'the time at which the nodes start',
         label: 'Time of the first join',
+        phrase: momentPhrase('at'),
       }),
       over: describePart(duration.optional(), {
         help: 'the length of time over which the start times of the nodes are evenly spread',
         label: 'Period of the joins',
+        phrase: (time) => `over ${formatTime(time)}`,
       }),
       contact: describePart(name.optional(), {
         help: 'with a membership protocol: the id or name of the node that new nodes contact in order to join (default: a random running node)',
@@ -187,10 +216,12 @@ const nodeFaults = {
       at: describePart(duration, {
         help: 'the time at which the nodes begin to leave',
         label: 'Time at which nodes begin to leave',
+        phrase: momentPhrase('at'),
       }),
       until: describePart(duration.optional(), {
         help: 'the time at which the nodes start again, without their state (default: never)',
         label: 'Time at which nodes return',
+        phrase: momentPhrase('until'),
       }),
       grace: grace('Grace period of a leave'),
       address: address('Address after a leave'),
@@ -205,27 +236,33 @@ const nodeFaults = {
         help: 'the time at which the first batch stops, or begins to leave',
         label: 'Start of the rolling restart',
         hint: 'The time at which the first batch stops, or begins to leave. By default, all nodes restart.',
+        phrase: momentPhrase('at'),
       }),
       batch: describePart(batch.default(1), {
         help: 'number of nodes that restart together, or a percentage of the affected nodes, such as 25%, which is rounded down, but to at least 1',
         label: 'Nodes in a batch',
+        phrase: (size) => `in batches of ${String(size).replace('%', ' %')},`,
       }),
       down: describePart(durationAbove0.default('5s'), {
         help: 'how long each node does not run',
         label: 'Downtime of a batch',
+        phrase: (time) => `down ${formatTime(time)},`,
       }),
       wait: describePart(duration.default('30s'), {
         help: 'the time from the start of one batch until the next batch stops, or begins to leave',
         label: 'Wait between batches',
+        phrase: (time) => `${formatTime(time)} apart`,
       }),
       // Planning adds the default, because a stored spec without this field has no delays.
       stagger: describePart(duration.optional(), {
         help: `the longest random delay that is added to the start and to each wait; 0s gives an exact timetable (default: ${DEFAULT_STAGGER})`,
         label: 'Longest random delay of a batch',
+        phrase: (time) => `(stagger ${formatTime(time)})`,
       }),
       leave: describePart(z.boolean().default(false), {
         help: 'nodes leave gracefully instead of crashing',
         label: 'Leave before restarting',
+        phrase: () => 'with leaves',
       }),
       grace: grace('Grace period before restarting'),
       address: address('Address after a rolling restart'),
@@ -243,13 +280,21 @@ export const scheduleEntry = z
   .strictObject({
     loss: z
       .strictObject({
-        probability: z
-          .number()
-          .gt(0)
-          .max(1, 'it must be a probability of at most 1, such as 0.05 for 5 %')
-          .describe('probability that a message is lost'),
-        from: duration.describe('the time at which the burst begins'),
-        until: duration.optional().describe('the time at which the burst ends (default: never)'),
+        probability: describePart(
+          z.number().gt(0).max(1, 'it must be a probability of at most 1, such as 0.05 for 5 %'),
+          {
+            help: 'probability that a message is lost',
+            phrase: (probability) => `${formatShare(probability)} loss`,
+          },
+        ),
+        from: describePart(duration, {
+          help: 'the time at which the burst begins',
+          phrase: momentPhrase('from'),
+        }),
+        until: describePart(duration.optional(), {
+          help: 'the time at which the burst ends (default: never)',
+          phrase: momentPhrase('until'),
+        }),
       })
       .optional()
       .describe('a burst of message loss'),
@@ -269,6 +314,7 @@ export const faultSpec = z.strictObject({
       help: 'probability that a message is lost; requests and replies are lost independently',
       label: 'Share of lost messages',
       hint: 'For example, 0.05 or 5 %. Streams, which flood and gossipsub use, send lost packets again: that adds time, but is not counted as bytes.',
+      phrase: (probability) => `${formatShare(probability)} loss`,
     },
   ),
   ...nodeFaults,
