@@ -67,11 +67,11 @@ const parameterFields = settingsWhere(({ role }) => role === 'parameter')
   .filter(([name]) => name !== 'algorithm' && name !== 'parameters')
   .map(([name]) => `  '${name}',\n`);
 const texts = settingsWhere(() => true).flatMap(([name, setting]) => {
-  const { term, topic, isInTitles, absentText } = setting;
-  const declared = { term, topic, isInTitles, absentText };
+  const { term, topic, placeInTitles, phrase, valuePhrases, absentText } = setting;
+  const declared = { term, topic, placeInTitles, phrase, valuePhrases, absentText };
   if (Object.values(declared).every((value) => value === undefined)) return [];
-  const column =
-    toNumericColumn(name, setting, '0')?.[0] ?? setting.column ?? splitCamelCase(name, '_');
+  const plainColumn = setting.role === 'parameter' ? name : splitCamelCase(name, '_');
+  const column = toNumericColumn(name, setting, '0')?.[0] ?? setting.column ?? plainColumn;
   return `  ${JSON.stringify({ name, column, ...declared })},\n`;
 });
 const formTexts = settingsWhere(() => true).flatMap(([name, setting]) =>

@@ -16,8 +16,20 @@ export interface SettingTexts extends FormTexts {
   readonly term?: string;
   /** The help topic and the section of the form of a timed setting. `gossip fuzz` accepts all of the network. */
   readonly topic?: 'network' | 'workload';
-  /** Whether a title mentions any value but the default, even if all simulations have that value. */
-  readonly isInTitles?: true;
+  /**
+   * When and where a title mentions the setting. Default: at its end, and only if simulations differ in the setting.
+   * - `notable`: at any value but the default, even if all simulations have that value, and in the order of the table
+   * - a number: the same, but before the notable settings, and in ascending order
+   * - `minor`: only if two titles would otherwise be the same
+   */
+  readonly placeInTitles?: 'notable' | number | 'minor';
+  /**
+   * What a title says about a value. `{}` stands for the value, and a noun in braces for a count of that noun: "at most
+   * {round}" gives "at most 5 rounds". Default: the term, the value and its unit.
+   */
+  readonly phrase?: string;
+  /** The phrases of single values, which replace `phrase`. */
+  readonly valuePhrases?: Readonly<Record<string, string>>;
   /** What a title says if a simulation lacks the setting and others have it, such as "no MTU". */
   readonly absentText?: string;
 }
@@ -25,15 +37,23 @@ export interface SettingTexts extends FormTexts {
 /** The texts of a setting, with the names under which they are looked up. */
 export interface NamedTexts extends Omit<SettingTexts, keyof FormTexts> {
   readonly name: string;
+  /** Its result column. A parameter of strategies has its name here, as in the fields of a simulation. */
   readonly column: string;
 }
 
 const ALL: readonly NamedTexts[] = SETTING_TEXTS;
 
-/** The columns of the settings that declare `isInTitles`. */
-export const TITLE_COLUMNS: readonly string[] = ALL.filter(({ isInTitles }) => isInTitles).map(
-  ({ column }) => column,
-);
+/** The columns of the settings whose place in titles is a number, in that order. */
+export const LEADING_COLUMNS: readonly string[] = ALL.filter(
+  ({ placeInTitles }) => typeof placeInTitles === 'number',
+)
+  .sort((first, second) => Number(first.placeInTitles) - Number(second.placeInTitles))
+  .map(({ column }) => column);
+
+/** Returns the columns of the settings that have this place in titles. */
+export function listColumnsAt(place: 'notable' | 'minor'): string[] {
+  return ALL.filter(({ placeInTitles }) => placeInTitles === place).map(({ column }) => column);
+}
 
 /** Returns the texts of the setting with this name, such as `itemSize`. */
 export function textsOfSetting(name: string): NamedTexts | undefined {

@@ -282,6 +282,7 @@ export const SETTINGS = {
     assumed: 1.5,
     role: 'parameter',
     isInId: false,
+    phrase: 'factor {}',
   },
   priorPartnerFactor: {
     schema: orOne(list(z.number().min(0).max(1))),
@@ -290,6 +291,7 @@ export const SETTINGS = {
     role: 'parameter',
     isInId: false,
     label: 'Memory factor',
+    phrase: 'memory factor {}',
   },
   weightingParamA: {
     schema: orOne(list(z.number().min(0).max(1))),
@@ -298,6 +300,7 @@ export const SETTINGS = {
     role: 'parameter',
     isInId: false,
     label: 'Community share',
+    phrase: 'community share {}',
   },
   favor: {
     schema: z.enum(['inside', 'outside']),
@@ -307,6 +310,7 @@ export const SETTINGS = {
     isInId: false,
     flag: 'side',
     label: 'Favored neighbors',
+    phrase: 'favors {}',
   },
   parameters: {
     schema: createMapSchema(1000, parameterValues, 100).default({}),
@@ -320,12 +324,16 @@ export const SETTINGS = {
     role: 'condition',
     modes: TURNS,
     label: 'What nodes agree on',
+    placeInTitles: 8,
+    phrase: '{}',
+    valuePhrases: { mean: 'averaging' },
   },
   protocol: {
     schema: text,
     help: 'the protocol that defines what nodes send each other; run "gossip protocols" for a list',
     default: 'push-pull',
     role: 'compared',
+    placeInTitles: 1,
   },
   fanOut: {
     schema: z.int().min(1).max(MAX_FAN_OUT),
@@ -336,6 +344,8 @@ export const SETTINGS = {
     isNodeSetting: true,
     flag: 'k',
     label: 'Fan-out',
+    placeInTitles: 6,
+    phrase: 'fan-out {}',
   },
   interest: {
     schema: interest,
@@ -348,6 +358,7 @@ export const SETTINGS = {
       rule === undefined ? 'never lost' : `${rule.after} ${rule.by} ${rule.k}`,
     label: 'Loss of interest in a rumor',
     absentText: 'interest never lost',
+    placeInTitles: 7,
   },
   beta: {
     schema: z.number().min(0).max(1),
@@ -357,6 +368,7 @@ export const SETTINGS = {
     isNodeSetting: true,
     flag: 'p',
     hint: 'The probability that an active node passes the rumor to a given neighbor in a round, from 0 to 1.',
+    placeInTitles: 3,
   },
   gamma: {
     schema: z.number().min(0).max(1),
@@ -367,6 +379,7 @@ export const SETTINGS = {
     isNodeSetting: true,
     flag: 'p',
     hint: 'In SIR, the probability that an active node stops at the end of a round, from 0 to 1.',
+    placeInTitles: 4,
   },
   tolerance: {
     schema: z.number().gt(0).lt(1).default(0.001),
@@ -374,12 +387,15 @@ export const SETTINGS = {
     role: 'condition',
     modes: TURNS,
     hint: 'The nodes count as agreeing once the range of their values (maximum minus minimum) has shrunk to this fraction of the initial range.',
+    placeInTitles: 'minor',
   },
   schedule: {
     schema: z.enum(SCHEDULES).default('ascending'),
     help: 'the order in which nodes start their exchanges in a round; the protocols sir, si and cascade are always synchronous',
     role: 'condition',
     modes: TURNS,
+    placeInTitles: 9,
+    phrase: '{} schedule',
   },
   orderNodes: {
     schema: z.enum(NODE_ORDERS),
@@ -409,6 +425,13 @@ export const SETTINGS = {
     role: 'condition',
     label: 'Start values',
     hint: "Nodes can start with the values stored in the graph, their node numbers, random values, or a rumor that only a source node knows. The default is the graph's values, or random values if the graph has none.",
+    phrase: 'start {}',
+    valuePhrases: {
+      source: 'a rumor',
+      values: 'values from the graph',
+      numbers: 'node ids as values',
+      random: 'random values',
+    },
   },
   source: {
     schema: source,
@@ -418,6 +441,8 @@ export const SETTINGS = {
     flag: 'nodes',
     label: 'Informed node',
     hint: 'The nodes that know the rumor at the start. Enter node names, such as "ann,bob". You can also enter "random" for a random choice, or "max-degree" for the node with the most neighbors.',
+    phrase: 'source {}',
+    valuePhrases: { random: 'random source' },
   },
   sources: {
     schema: z.int().min(1),
@@ -427,6 +452,8 @@ export const SETTINGS = {
     modes: TURNS,
     label: 'Number of informed nodes',
     hint: 'The nodes are chosen at random, unless you name them.',
+    placeInTitles: 11,
+    phrase: '{source}',
   },
   clock: {
     schema: clock,
@@ -437,6 +464,7 @@ export const SETTINGS = {
     column: 'clock_rate',
     text: ({ rate }: z.output<typeof clock>) => String(rate),
     label: 'Turns per round',
+    placeInTitles: 10,
   },
   faults: {
     schema: faultSpec,
@@ -444,6 +472,7 @@ export const SETTINGS = {
     defaultText: 'none',
     role: 'condition',
     absentText: 'no faults',
+    placeInTitles: 5,
   },
   until: {
     schema: untilSpec,
@@ -452,6 +481,7 @@ export const SETTINGS = {
     role: 'condition',
     modes: ROUNDS,
     label: 'End of a run',
+    placeInTitles: 12,
   },
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
@@ -462,6 +492,8 @@ export const SETTINGS = {
     modes: TURNS,
     flag: 'when',
     label: 'Draw start values for each',
+    placeInTitles: 'minor',
+    phrase: 'start drawn for each {}',
   },
   communities: {
     schema: z.enum(['louvain', 'planted'], 'it must be "louvain" or "planted"'),
@@ -484,6 +516,8 @@ export const SETTINGS = {
     role: 'setup',
     modes: ROUNDS,
     label: 'Round limit',
+    placeInTitles: 'minor',
+    phrase: 'at most {round}',
   },
   measureDecimals: {
     schema: z.int().min(1).max(15),
@@ -491,6 +525,7 @@ export const SETTINGS = {
     defaultText: '4 for graphs with up to 1,000 nodes; no rounding for larger graphs',
     role: 'tuning',
     label: 'Decimals of measures',
+    placeInTitles: 'minor',
   },
   nodes: {
     schema: z.int().min(2).max(10_000_000),
@@ -507,7 +542,7 @@ export const SETTINGS = {
     flag: 'file',
     text: (table?: string) => (table === undefined ? 'none' : tableName(table)),
     hint: 'An optional table with a row for each node or group of nodes, and columns such as region, upload, class and count.',
-    isInTitles: true,
+    placeInTitles: 'notable',
   },
   peers: {
     schema: z.int().min(1).max(10_000),
@@ -516,6 +551,7 @@ export const SETTINGS = {
     defaultText: '20, or fewer in a small network',
     role: 'tuning',
     modes: BROADCASTS,
+    phrase: '{peer}',
   },
   latency: {
     ...time,
@@ -577,7 +613,7 @@ export const SETTINGS = {
     default: '0ms',
     role: 'condition',
     topic: 'network',
-    isInTitles: true,
+    placeInTitles: 'notable',
   },
   upload: {
     schema: amountIn('rate', { least: 1, most: MAX_UPLOAD }, 'unlimited', 'nodes'),
@@ -588,7 +624,7 @@ export const SETTINGS = {
     dimension: 'rate',
     label: 'Upload bandwidth',
     topic: 'network',
-    isInTitles: true,
+    placeInTitles: 'notable',
     absentText: 'unlimited upload',
   },
   uplink: {
@@ -599,7 +635,7 @@ export const SETTINGS = {
     modes: TIME,
     flag: 'kind',
     topic: 'network',
-    isInTitles: true,
+    placeInTitles: 'notable',
   },
   mtu: {
     schema: amountIn('size', MTU_RANGE, 'none'),
@@ -611,7 +647,7 @@ export const SETTINGS = {
     dimension: 'size',
     term: 'MTU',
     topic: 'network',
-    isInTitles: true,
+    placeInTitles: 'notable',
     absentText: 'no MTU',
   },
   streams: {
@@ -635,6 +671,7 @@ export const SETTINGS = {
     role: 'tuning',
     modes: BROADCASTS,
     topic: 'network',
+    placeInTitles: 'minor',
   },
   items: {
     schema: z.int().min(0).max(MAX_ITEMS),
@@ -645,6 +682,7 @@ export const SETTINGS = {
     role: 'setup',
     modes: BROADCASTS,
     topic: 'workload',
+    phrase: '{item}',
   },
   itemSize: {
     schema: amountIn('size', { least: 1, most: 2 ** 30 }),
@@ -656,6 +694,7 @@ export const SETTINGS = {
     dimension: 'size',
     column: 'item_bytes',
     topic: 'workload',
+    phrase: 'items of {} bytes',
   },
   itemInterval: {
     ...time,
@@ -672,6 +711,7 @@ export const SETTINGS = {
     role: 'setup',
     label: 'Warm-up',
     topic: 'workload',
+    placeInTitles: 'minor',
   },
   duration: {
     ...positiveTime,
@@ -682,6 +722,7 @@ export const SETTINGS = {
     // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
     topic: 'workload',
+    placeInTitles: 'minor',
   },
   deadline: {
     ...positiveTime,
@@ -689,7 +730,7 @@ export const SETTINGS = {
     role: 'condition',
     hint: 'Adds the share of the deliveries that happen within this time after an item is published.',
     topic: 'workload',
-    isInTitles: true,
+    placeInTitles: 'notable',
   },
   readInterval: {
     ...time,
@@ -715,6 +756,7 @@ export const SETTINGS = {
     help: 'a named set of parameter values for a broadcast or membership protocol; run "gossip protocols" for a list',
     role: 'compared',
     modes: BROADCASTS,
+    placeInTitles: 2,
   },
   live: {
     schema: z.boolean(),
@@ -726,8 +768,9 @@ export const SETTINGS = {
       'the results of live runs already include the results that a simulation predicts, for comparison',
     isInStudy: false,
     isInLibrary: false,
-    isInTitles: true,
+    placeInTitles: 'notable',
     absentText: 'simulated',
+    phrase: 'live',
   },
   measurement: {
     schema: z
@@ -742,6 +785,7 @@ export const SETTINGS = {
     singleValueReason: 'each command is one measurement',
     isInStudy: false,
     isInLibrary: false,
+    placeInTitles: 'minor',
   },
   simulationProperties: {
     schema: createMapSchema(1000, text, 1000).default({}),

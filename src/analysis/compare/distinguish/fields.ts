@@ -5,7 +5,7 @@
  */
 
 import { PARAMETER_FIELDS, SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
-import { TITLE_COLUMNS } from '../../../model/setting-texts.ts';
+import { LEADING_COLUMNS, listColumnsAt } from '../../../model/setting-texts.ts';
 import { isDetermined } from './determined.ts';
 
 /** A simulation with the texts of its fields, keyed by column name. See `formatFields`. */
@@ -22,33 +22,26 @@ export const NONE = '-';
  */
 const NOTABLE_SETTINGS = new Map(
   [
-    'protocol',
-    'preset',
-    'beta',
-    'gamma',
-    'faults',
-    'fan_out',
-    'interest',
-    'aggregate',
-    'schedule',
-    'clock_rate',
-    'sources',
-    'until',
+    ...LEADING_COLUMNS,
     // The text column of `upload: nodes`.
     'upload',
-    ...TITLE_COLUMNS,
+    ...listColumnsAt('notable'),
   ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
 );
 
-/**
- * Matches the names of minor fields, most of which are derived from other fields. A title mentions a minor field only
- * if the title would otherwise be identical to that of another simulation.
- */
-export const MINOR_FIELDS =
-  /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
+/** The minor fields that have a fixed name. `betweenness_sample` is not a setting, so it has no declaration. */
+const MINOR_FIELDS = new Set([...listColumnsAt('minor'), 'betweenness_sample']);
 
 /** The settings whose names look like those of a protocol's parameters, besides the notable ones. */
 const OTHER_SETTINGS = [...PARAMETER_FIELDS, 'start', 'redraw', 'latency', 'items', 'peers'];
+
+/**
+ * Checks whether a field is minor. Most minor fields are derived from other fields. A title mentions one only if the
+ * title would otherwise be identical to that of another simulation.
+ */
+export function isMinorField(name: string): boolean {
+  return MINOR_FIELDS.has(name) || name.startsWith('graph ');
+}
 
 /** Returns the text of a field. A notable setting that is absent has its default. */
 export function valueIn(simulation: WithFields, name: string): string {
@@ -108,7 +101,7 @@ export function selectTitleFields(
   context: TitleContext,
 ): string[][] {
   const names = [...new Set([...NOTABLE_SETTINGS.keys(), ...listFields(all)])].filter(
-    (name) => !MINOR_FIELDS.test(name),
+    (name) => !isMinorField(name),
   );
   const has = (simulation: WithFields, name: string) =>
     NOTABLE_SETTINGS.has(name) || valueIn(simulation, name) !== NONE;

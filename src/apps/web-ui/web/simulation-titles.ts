@@ -4,8 +4,8 @@
  */
 
 import {
+  isMinorField,
   listFields,
-  MINOR_FIELDS,
   NONE,
   selectTitleFields,
   type TitleContext,
@@ -75,7 +75,7 @@ export function createTitles(all: readonly Titled[], context: TitleContext = 'al
   const seeds = seedTexts(all.map(({ seed }) => seed));
   const tieBreakers: ((simulation: Titled) => string)[] = [
     ...listFields(all)
-      .filter((name) => MINOR_FIELDS.test(name))
+      .filter(isMinorField)
       .map((name) => (simulation: Titled) => fieldTexts(name, valueIn(simulation, name)).join()),
     ({ seed }) => seeds.get(seed)!,
     ({ name }) => name ?? '',
@@ -170,38 +170,15 @@ function seedTexts(
   }
 }
 
-const STARTS = new Map([
-  ['source', 'a rumor'],
-  ['values', 'values from the graph'],
-  ['numbers', 'node ids as values'],
-  ['random', 'random values'],
-]);
-
-/** Formatters for the fields whose raw names and values are not self-explanatory. */
+/** Formatters for the fields whose values must be rewritten, which a declared `phrase` cannot do. */
 const FIELD_FORMATTERS = new Map<string, (value: string) => string>(
   Object.entries({
     protocol: nameText,
     preset: (value) => `${nameText(value)} preset`,
-    fan_out: (value) => `fan-out ${value}`,
     interest: (value) => `interest lost by ${value.replace(/^(\w+) (\w+) /, '$1 $2, k = ')}`,
-    aggregate: (value) => (value === 'mean' ? 'averaging' : value),
-    schedule: (value) => `${value} schedule`,
-    start: (value) => STARTS.get(value) ?? `start ${value}`,
-    source: (value) => (value === 'random' ? 'random source' : `source ${value}`),
-    sources: (value) => formatCount(Number(value), 'source'),
     until: (value) =>
       value.replace(/^fixed (\d+)$/, 'for $1 rounds').replace(/^(?!for )/, 'until '),
-    redraw: (value) => `start drawn for each ${value}`,
-    favor: (value) => `favors ${value}`,
-    priorPartnerFactor: (value) => `memory factor ${value}`,
-    weightingParamA: (value) => `community share ${value}`,
-    factor: (value) => `factor ${value}`,
     latency: (value) => `latency ${spaced(value.replace('..', ' to ').replace(':', ' '))}`,
-    item_bytes: (value) => `items of ${count(Number(value))} bytes`,
-    items: (value) => formatCount(Number(value), 'item'),
-    peers: (value) => formatCount(Number(value), 'peer'),
-    max_rounds: (value) => `at most ${formatCount(Number(value), 'round')}`,
-    live: () => 'live',
   } satisfies Record<string, (value: string) => string>),
 );
 
@@ -216,16 +193,23 @@ const UNITS = new Map([
  * `Simulation.faults`.
  */
 export function fieldTexts(name: string, value: string): string[] {
-  if (value === NONE) {
-    const text = textsOfColumn(name)?.absentText;
-    return text === undefined ? [] : [text];
-  }
+  const { absentText, phrase, valuePhrases = {} } = textsOfColumn(name) ?? {};
+  if (value === NONE) return absentText === undefined ? [] : [absentText];
+  if (Object.hasOwn(valuePhrases, value)) return [valuePhrases[value]];
   if (FIELD_FORMATTERS.has(name)) return [FIELD_FORMATTERS.get(name)!(value)];
   if (name.startsWith('graph ')) return [`${name} ${value}`];
   const unit = UNITS.get(name.split('_').at(-1)!);
   const amount = unit === 'bytes' && /^\d+$/.test(value) ? count(Number(value)) : value;
+  if (phrase !== undefined) return [fillPhrase(phrase, amount)];
   if (unit !== undefined && name.includes('_')) return [`${fieldName(name)} ${amount} ${unit}`];
   return [`${fieldName(name)} = ${spaced(shortened(value))}`];
+}
+
+/** Puts a value into the braces of a setting's `phrase`. */
+function fillPhrase(phrase: string, value: string): string {
+  return phrase.replace(/\{(\w*)\}/, (_, noun) =>
+    noun === '' ? value : formatCount(Number(value), noun),
+  );
 }
 
 /** Returns the name of a field in words, without its unit: "probe interval", "fan-out". */

@@ -1,6 +1,6 @@
 import {
+  isMinorField,
   listFields,
-  MINOR_FIELDS,
   timedProtocolOf,
 } from '../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
@@ -131,7 +131,7 @@ export function findFacets(simulations: readonly Faceted[]): Facet[] {
   const names = listFields(simulations);
   const tables = nameTables(simulations.map(({ tableFiles }) => tableFiles));
   return [...new Set(['kind', 'protocol', 'strategy', 'graph', 'faults', 'preset', ...names])]
-    .filter((name) => !MINOR_FIELDS.test(name) && !STRATEGY_FIELDS.includes(name))
+    .filter((name) => !isMinorField(name) && !STRATEGY_FIELDS.includes(name))
     .map((name) => ({ name, values: listFacetValues(simulations, name) }))
     .filter(({ values }) => values.length > 1 && values.length <= MAX_VALUES)
     .slice(0, MAX_FACETS)

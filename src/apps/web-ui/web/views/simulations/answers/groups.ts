@@ -1,7 +1,7 @@
 import {
   differingFields,
   isFollowing,
-  MINOR_FIELDS,
+  isMinorField,
 } from '../../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
@@ -156,7 +156,7 @@ export function groupTitle(
   const names = differingFields(members).filter(
     (name) =>
       !STRATEGY_FIELDS.includes(name) &&
-      (!first.isTimed || (isShared(name) && !MINOR_FIELDS.test(name))),
+      (!first.isTimed || (isShared(name) && !isMinorField(name))),
   );
   const fields = names.filter((name) => !isFollowing(members, name));
   const varied = [...(algorithms.size > 1 ? ['strategy'] : []), ...fields].map(fieldName);
