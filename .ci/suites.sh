@@ -4,7 +4,7 @@
 # It is first, so that it finds nothing that other suites install.
 suite unit 'plain all' 6 '' "the README's test command: the unit tests on Node, with the stored results of released commits"
 suite_unit() {
-  alone tests 'npm cit' npm cit
+  alone tests 'npm ci && npm test' bash -c 'npm ci && npm test'
 }
 
 suite lint 'plain all' 1 go 'lint and format of all code, types of the source, generated code, links, workflows'

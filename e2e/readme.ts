@@ -13,7 +13,7 @@ import { temporaryFolder } from '../testing/temporary-folder.ts';
 
 const BLOCKS = /(```sh\n([\s\S]*?)```)(?:(\n+```text\n)([\s\S]*?)```)?/g;
 /** The steps that are done before the first page runs. */
-const INSTALLS = /^npm (ci|cit|link)( && |$)/gm;
+const INSTALLS = /^npm (ci && npm test|ci|link)( && |$)/gm;
 /** A block that fails must not leave the servers running that it started in the background. */
 const STOP_SERVERS = `trap '[ $? = 0 ] || jobs -p | xargs -r kill' EXIT`;
 /** The parts of the checkout that commands need and never change. */
