@@ -13,6 +13,8 @@ process.env.GOSSIP_CACHE = '';
 /** For tests: the karate club graph in examples/. */
 export const KARATE = fileURLToPath(new URL('../../../examples/karate.yaml', import.meta.url));
 
+type Variables = Readonly<Record<string, string>>;
+
 /** The exit code and output of a command. */
 export interface Said {
   readonly code: number;
@@ -20,31 +22,27 @@ export interface Said {
   readonly stderr: string;
 }
 
-/** For tests: runs a command line in this process, as if its output went to a file. */
+/**
+ * For tests: runs a command line in this process, as if its output went to a file. A worker thread takes a second to
+ * start, so the runs stay in this thread unless `--jobs` asks for several.
+ */
 export function gossip(...args: string[]): Promise<Said> {
-  return run(args, false);
+  return run(args, {}, false);
 }
 
 /** For tests: does the same with these environment variables. */
-export async function gossipWith(
-  variables: Readonly<Record<string, string>>,
-  ...args: string[]
-): Promise<Said> {
-  const before = { ...process.env };
-  Object.assign(process.env, variables);
-  try {
-    return await gossip(...args);
-  } finally {
-    for (const name of Object.keys(variables)) {
-      if (before[name] === undefined) delete process.env[name];
-      else process.env[name] = before[name];
-    }
-  }
+export function gossipWith(variables: Variables, ...args: string[]): Promise<Said> {
+  return run(args, variables, false);
+}
+
+/** For tests: does the same with the worker threads that a user gets. */
+export function gossipWithThreads(...args: string[]): Promise<Said> {
+  return run(args, { GOSSIP_THREADS: 'on' }, false);
 }
 
 /** For tests: does the same, as if standard output were a terminal. */
 export function gossipAtTerminal(...args: string[]): Promise<Said> {
-  return run(args, true);
+  return run(args, {}, true);
 }
 
 /** For tests: lets bash expand a printed `gossip` command, and runs its arguments in this process. */
@@ -59,7 +57,22 @@ export function wordsOf(line: string): string[] {
   return line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
 }
 
-async function run(args: readonly string[], atTerminal: boolean): Promise<Said> {
+async function run(args: string[], given: Variables, atTerminal: boolean): Promise<Said> {
+  const hasJobs = /--jobs[ =](?!1\b)/.test(args.join(' '));
+  const variables = { GOSSIP_THREADS: hasJobs ? 'on' : 'off', ...given };
+  const before = Object.keys(variables).map((name) => ({ name, value: process.env[name] }));
+  Object.assign(process.env, variables);
+  try {
+    return await captureOutput(args, atTerminal);
+  } finally {
+    for (const { name, value } of before) {
+      if (value === undefined) delete process.env[name];
+      else process.env[name] = value;
+    }
+  }
+}
+
+async function captureOutput(args: readonly string[], atTerminal: boolean): Promise<Said> {
   const { log, error } = console;
   const write = { stdout: process.stdout.write, stderr: process.stderr.write };
   const { columns, isTTY: stdoutIsTTY } = process.stdout;

@@ -13,6 +13,14 @@ const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, Message>> = {
 type Uncaught = { readonly uncaught: Message | null; readonly error?: unknown };
 
 /**
+ * Whether runs may get worker threads. With GOSSIP_THREADS=off, they stay in the main thread, where a debugger sees them.
+ * That also saves the time in which each thread loads the program, but a run that blocks then blocks the process.
+ */
+export function mayUseThreads(): boolean {
+  return process.env.GOSSIP_THREADS !== 'off';
+}
+
+/**
  * Starts one of the program's modules in a worker thread.
  *
  * @param module the module's path, in the form that `resolveProgramModule` expects

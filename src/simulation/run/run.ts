@@ -7,6 +7,7 @@ import {
   withPlace,
 } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
+import { mayUseThreads } from '../../base/runtime/threads.ts';
 import { withStoredCutOffRule } from '../earlier-versions/index.ts';
 import { guessEvents, workOfTimedRun } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
@@ -82,17 +83,17 @@ export async function runSimulations(
   options.processes?.refuse(plans);
   const { partOf = partOfAllRuns } = options;
   const runCount = plans.reduce((sum, plan) => sum + sizeOfPart(partOf(plan)), 0);
-  const wanted = options.processes === null ? Math.min(options.jobs, runCount) : 1;
+  const hasThreads = options.processes === null && mayUseThreads();
+  const wanted = hasThreads ? Math.min(options.jobs, runCount) : 1;
   const threads = threadsThatFit(plans, wanted);
   if (threads < wanted) options.notice(fewerThreadsText(threads, wanted));
   const isHeapTight =
     options.processes === null && runCount > 0 && warnOfTightHeap(plans, options.notice);
   // Use worker threads if the heap may run out. A worker thread then fails with an error message, whereas the main
   // thread would abort the whole process. A worker thread can also be stopped in an endless loop.
-  const needsStop =
-    options.processes === null && runCount > 0 && !options.watch && plans.some(mayBlock);
+  const needsStop = runCount > 0 && !options.watch && plans.some(mayBlock);
   const isWorthSharing = threads > 1 && totalWork(plans, partOf) > MIN_WORK_FOR_THREADS;
-  const useThreads = isHeapTight || needsStop || isWorthSharing;
+  const useThreads = hasThreads && (isHeapTight || needsStop || isWorthSharing);
   const executorCount = isHeapTight || isWorthSharing ? threads : 1;
   const finished: {
     plan: SimulationPlan;
@@ -369,7 +370,7 @@ export async function simulateRows(
   const workPerRepetition = plans
     .flatMap((plan) => plan.graphs.map((graph) => workOfRun(plan, graph) * plan.executions.length))
     .reduce((sum, more) => sum + more, 0);
-  const threads = threadsThatFit(plans, Math.min(options.jobs, count));
+  const threads = threadsThatFit(plans, mayUseThreads() ? Math.min(options.jobs, count) : 1);
   const useThreads = threads > 1 && workPerRepetition * count > MIN_WORK_FOR_THREADS;
   const executors = useThreads
     ? Array.from({ length: threads }, createThreadExecutor)

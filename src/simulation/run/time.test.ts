@@ -4,7 +4,13 @@ import { fileURLToPath } from 'node:url';
 import { parquetReadObjects } from 'hyparquet';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, inFolder, timeless } from '../../apps/cli/command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  gossipWithThreads,
+  inFolder,
+  timeless,
+} from '../../apps/cli/command.fixture.ts';
 
 const PROTOCOLS = fileURLToPath(
   new URL('../../../testing/data/results/inputs/protocols', import.meta.url),
@@ -166,7 +172,7 @@ const THROWS = `export default {
 for (const jobs of ['1', '2']) {
   test(`with --jobs ${jobs}, the error of a handler arrives whole, and finished runs stay`, () =>
     inFolder({ 'code/throws.js': THROWS }, async (folder) => {
-      const { code, stderr } = await gossip(
+      const { code, stderr } = await gossipWithThreads(
         'run',
         '--nodes',
         '1000',

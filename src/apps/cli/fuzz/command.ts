@@ -1,5 +1,10 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { FUZZ_DEFAULTS, findViolation } from '../../../analysis/explain/finding.ts';
+import {
+  createFuzzWorker,
+  FUZZ_DEFAULTS,
+  findViolation,
+} from '../../../analysis/explain/finding.ts';
+import { mayUseThreads } from '../../../base/runtime/threads.ts';
 import { parseAmount } from '../../../base/schema/units.ts';
 import { FAULT_KINDS, type FuzzedFault } from '../../../simulation/fuzz/case.ts';
 import { FUZZ_SETTINGS, type FuzzResult } from '../../../simulation/fuzz/public.ts';
@@ -161,11 +166,14 @@ async function fuzz(flags: FuzzFlags): Promise<number> {
       seed,
       runs,
       budget,
-      jobs,
+      jobs: mayUseThreads() ? jobs : 1,
       signal,
       spell: spellFlag,
       // Even one job gets a thread, so that a stuck node cannot keep this one from handling a signal.
-      startWorker: (stopped) => startFuzzThread({ request, code }, stopped),
+      startWorker: (stopped) =>
+        mayUseThreads()
+          ? startFuzzThread({ request, code }, stopped)
+          : createFuzzWorker(target, stopped),
       onRun: progress.step,
       onFound(found) {
         progress.stop();

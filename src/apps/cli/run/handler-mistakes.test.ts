@@ -6,7 +6,14 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { simulate } from '../../library/index.ts';
-import { filesBelow, gossip, inFolder, startGossip } from '../command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  gossipWith,
+  gossipWithThreads,
+  inFolder,
+  startGossip,
+} from '../command.fixture.ts';
 
 const FORWARD = 'for (const peer of node.neighbors()) node.send(peer, item, 200);';
 const protocol = (handlers) =>
@@ -36,12 +43,30 @@ for (const [mistake, handlers, expected] of [
 ]) {
   test(`${mistake} is an error, and no run is stored`, () =>
     inFolder({ 'mine.ts': protocol(handlers) }, async (folder) => {
-      const { code, stderr } = await gossip(...flagsFor(folder));
+      const { code, stderr } = await gossipWithThreads(...flagsFor(folder));
       assert.is(code, 2, stderr);
       assert.match(stderr, expected);
       assert.not.match(Object.keys(filesBelow(folder)).join(), 'runs');
     }));
 }
+
+test('with GOSSIP_THREADS=off, custom code runs in the main thread', () => {
+  const handler = "receive() { throw new Error('in thread ' + threadId); }";
+  const file = `import { threadId } from 'node:worker_threads';\n${protocol(handler)}`;
+  return inFolder({ 'mine.ts': file }, async (folder) => {
+    const search = [
+      'fuzz',
+      '--protocol=mine',
+      `--protocols=${folder}`,
+      `--diagram=${folder}/a.svg`,
+    ];
+    for (const args of [flagsFor(folder), search]) {
+      const { stdout, stderr } = await gossipWith({ GOSSIP_THREADS: 'off' }, ...args);
+      assert.match(stdout + stderr, 'in thread 0');
+    }
+    assert.match((await gossipWithThreads(...flagsFor(folder))).stderr, /in thread [1-9]/);
+  });
+});
 
 for (const jobs of ['1', '2']) {
   const declare = jobs === '1' ? test : slow(test);
