@@ -1,4 +1,5 @@
 import { inputError } from '../errors/index.ts';
+import { createMemo } from '../runtime/memo.ts';
 import { normalQuantile } from './normal.ts';
 
 /**
@@ -11,6 +12,9 @@ import { normalQuantile } from './normal.ts';
  * `cornishFisher`). In that range, the expansion is accurate to almost full precision, and is faster than bisection.
  */
 const NEARLY_NORMAL = 1e5;
+
+/** All cells of a table usually need the same quantile. */
+const quantiles = createMemo<number>(1000);
 
 /**
  * Returns the quantile of Student's t distribution, with a relative error of 1e-8. Returns -Infinity for a probability
@@ -27,12 +31,18 @@ export function studentQuantile(probability: number, degreesOfFreedom: number): 
   if (!Number.isFinite(normal) || normal === 0) return normal;
   if (degreesOfFreedom > NEARLY_NORMAL) return cornishFisher(normal, degreesOfFreedom);
   const tail = Math.min(probability, 1 - probability);
+  const t = quantiles(`${tail} ${degreesOfFreedom}`, () => invertTail(tail, degreesOfFreedom));
+  return Math.sign(normal) * t;
+}
+
+/** Returns the t > 0 with P(T > t) = `tail`. */
+function invertTail(tail: number, degreesOfFreedom: number): number {
   let low = 0;
   let high = 1;
   while (upperTail(high, degreesOfFreedom) > tail) {
     low = high;
     high *= 2;
-    if (high === Number.POSITIVE_INFINITY) return Math.sign(normal) * high;
+    if (high === Number.POSITIVE_INFINITY) return high;
   }
   while (high - low > 1e-14 * high) {
     const middle = (low + high) / 2;
@@ -40,7 +50,7 @@ export function studentQuantile(probability: number, degreesOfFreedom: number): 
     if (upperTail(middle, degreesOfFreedom) > tail) low = middle;
     else high = middle;
   }
-  return (Math.sign(normal) * (low + high)) / 2;
+  return (low + high) / 2;
 }
 
 /**

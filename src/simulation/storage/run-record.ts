@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
+import { createMemo } from '../../base/runtime/memo.ts';
 import type { RunOutcome } from '../record/outcomes.ts';
 import { RUN_COLUMNS, type RunRow, rowSchema } from './runs-csv.ts';
 
@@ -66,10 +67,16 @@ export const ROUNDS_FORM: RowForm = {
   record: roundsRow.extend(roundCurves),
 };
 
+/** Compiling a schema takes longer than reading a simulation's rows, and many simulations have the same outcomes. */
+const timedSchemas = createMemo<Omit<RowForm, 'first'>>(100);
+
 /** Returns the row format of a timed simulation with these leading columns and outcomes. */
 export function timedForm(first: readonly string[], outcomes: readonly RunOutcome[]): RowForm {
-  const row = rowSchema(outcomes);
-  return { first, row, record: row.extend(timedCurves) };
+  const schemas = timedSchemas(JSON.stringify(outcomes), () => {
+    const row = rowSchema(outcomes);
+    return { row, record: row.extend(timedCurves) };
+  });
+  return { first, ...schemas };
 }
 
 /** Identifies a run of a simulation. */

@@ -18,12 +18,14 @@ const MAX_LISTED_LEVELS = 8;
 /** The settings that have nested fields. */
 const NESTED = [...FAULT_COLUMNS, 'interest', 'until'];
 
+/** The defaults that do not depend on the protocol. */
+const GENERAL_DEFAULTS = defaultValues();
+
 /** Returns the variables that differ from their default in at least one sample. */
 function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Variable[] {
-  const general = defaultValues();
   const kind = kindOf(placed[0].sample);
   const given = placed.map(({ sample, allLevels }) => {
-    const defaults = { ...general, ...kind.defaultsOf(sample) };
+    const defaults = { ...GENERAL_DEFAULTS, ...kind.defaultsOf(sample) };
     // The boolean options of a fault are false by default.
     return ({ name, role }: Variable) =>
       Object.hasOwn(allLevels, name) &&

@@ -96,8 +96,9 @@ export function withTime(
     );
   }
   for (const [field, declared] of settingsWhere((candidate) => !appliesIn(candidate, mode))) {
+    if (spec[field] === undefined) continue;
     const defaultValue = declared.default ?? declared.schema.safeParse(undefined).data;
-    if (JSON.stringify(spec[field] ?? defaultValue) === JSON.stringify(defaultValue)) continue;
+    if (JSON.stringify(spec[field]) === JSON.stringify(defaultValue)) continue;
     throw specError(field, describeInapplicableSetting(field, declared, mode, name));
   }
   checkFaultUnits(spec, mode);
