@@ -4,15 +4,23 @@ import { PROBE } from './costs.ts';
 /** How long the probe is repeated, in milliseconds. Its first repetitions include compilation, and others are interrupted. */
 const DURATION_MS = 200;
 
-/** Returns how many times as long work takes on this machine, right now, as costs.ts says. */
+let slowdown: number | undefined;
+
+/** Returns how many times as long work takes on this machine as costs.ts says. A process measures this once. */
 export function measureSlowdown(): number {
+  slowdown ??= timeProbe() / PROBE;
+  return slowdown;
+}
+
+/** Returns the shortest time of the probe, in seconds. */
+function timeProbe(): number {
   let fastest = Infinity;
   for (const end = performance.now() + DURATION_MS; performance.now() < end; ) {
     const begin = performance.now();
     probe();
     fastest = Math.min(fastest, performance.now() - begin);
   }
-  return fastest / 1000 / PROBE;
+  return fastest / 1000;
 }
 
 /** A fixed mix of arithmetic, allocation, hashing and text. It uses no engine, so that tuning one does not change it. */
