@@ -29,8 +29,10 @@ async function succeed(...args: string[]): Promise<string> {
   return stderr;
 }
 
-function runFew(folder: string, code = 'code'): Promise<string> {
-  const flags = '--protocol few --nodes 20 --items 2 --repetitions 2 --seed 1 --jobs 2'.split(' ');
+function runFew(folder: string, code = 'code', jobs = 1): Promise<string> {
+  const flags = `--protocol few --nodes 20 --items 2 --repetitions 2 --seed 1 --jobs ${jobs}`.split(
+    ' ',
+  );
   return succeed(
     'run',
     ...flags,
@@ -43,7 +45,8 @@ function runFew(folder: string, code = 'code'): Promise<string> {
 
 test('the id follows the content of imports, but not their location', () =>
   inFolder(FILES, async (folder) => {
-    await runFew(folder);
+    // With several jobs, a worker thread loads the imports too.
+    await runFew(folder, 'code', 2);
     renameSync(join(folder, 'code'), join(folder, 'moved'));
     assert.match(await runFew(folder, 'moved'), 'skipped 2 of 2');
     writeFileSync(join(folder, 'moved/protocols/k.json'), '8');
