@@ -209,8 +209,9 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
 
 for (const [args, sentences] of CASES) {
   const name = args.map((arg) => (arg === KARATE ? 'karate' : arg)).join(' ');
+  const files = Object.fromEntries(Object.entries(FILES).filter(([file]) => args.includes(file)));
   test(`prints exactly the sentences that apply to ${name}`, () =>
-    inFolder(FILES, async (folder) => {
+    inFolder(files, async (folder) => {
       const paths = args.map((arg) => (Object.hasOwn(FILES, arg) ? join(folder, arg) : arg));
       const repetitions = args.some((arg) => /repetitions|yaml/.test(arg))
         ? []
@@ -223,6 +224,7 @@ for (const [args, sentences] of CASES) {
           ...paths,
           ...repetitions,
           ...seed,
+          '--history=none',
           '--results',
           join(folder, 'results'),
           ...flags,
