@@ -21,7 +21,7 @@ import { listRuns, listSimulations } from './lists.ts';
 import { createOpenRun } from './open-run.ts';
 import { createPrepareRuns, type Prepared } from './prepared-runs.ts';
 import { createMeasureCandidate, getAnswer, getTrend } from './report/get-answer.ts';
-import { getReport } from './report/get-report.ts';
+import { createReportWorker, getReport } from './report/get-report.ts';
 import { createRowLoader } from './rows.ts';
 import { createGraphLoader } from './stored-graphs.ts';
 import { getRecording, getTimedSimulation } from './timed.ts';
@@ -96,7 +96,15 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       compareSimulations: compareSimulations(candidateLoader),
       getAnswer: getAnswer(candidateLoader, measure),
       getTrend: getTrend(candidateLoader, measure),
-      getReport: getReport(storage, candidateLoader, measure, loadGraph, prepareRuns, signal),
+      getReport: getReport(
+        storage,
+        candidateLoader,
+        measure,
+        loadGraph,
+        prepareRuns,
+        createReportWorker(signal),
+        signal,
+      ),
       getGraph: getGraph(find, loadGraph, analyzer),
       getMeasure: getMeasure(find, loadGraph, analyzer),
       measureGraph: measureGraph(find, loadGraph, analyzer),

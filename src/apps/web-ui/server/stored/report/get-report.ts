@@ -49,13 +49,22 @@ const MAX_RUNS_READ = 50_000;
 const MAX_CURVE_VALUES = 4_000_000;
 const LARGE_REPORT_HINT = 'run gossip compare --report to write a report of this size';
 
-/** Implements SimulationService.getReport. `signal` stops the worker threads. */
+/** Writes a report from what `getReport` has read. */
+type WriteReport = (work: ReportWork) => Promise<ReportWorkResult>;
+
+/** Creates a function that writes each report in a new thread, so that the server stays responsive. `signal` stops it. */
+export function createReportWorker(signal: AbortSignal): WriteReport {
+  return (work) => workInThread('src/apps/web-ui/server/stored/report/report.worker', work, signal);
+}
+
+/** Implements SimulationService.getReport. `signal` stops the replays. */
 export function getReport(
   storage: Storage,
   candidateLoader: CandidateLoader,
   measure: MeasureCandidate,
   loadGraph: LoadGraph,
   prepareRuns: PrepareRuns,
+  writeReport: WriteReport,
   signal: AbortSignal,
 ) {
   const enqueue = pLimit(1);
@@ -93,8 +102,7 @@ export function getReport(
       }),
       command: formatReproduceCommand(request, comparison, loaded.length),
     };
-    const worker = 'src/apps/web-ui/server/stored/report/report.worker';
-    return workInThread<ReportWorkResult>(worker, work, signal);
+    return writeReport(work);
   }
 
   return async (
