@@ -7,15 +7,14 @@ import {
   SimulationService,
   type WatchHostsResponse,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { VERSION } from '../../../base/runtime/index.ts';
 import { configureRequest } from '../../../cluster/host/converters/setup-message.ts';
 import { KARATE, settings, withHosts } from '../../../cluster/host/server/host.fixture.ts';
 import { liveDriverOf } from '../../../cluster/host/server/live.fixture.ts';
+import { type ServedHost, serveHost } from '../../../cluster/host/server/serve-host.ts';
 import { sendRaw, withNode } from '../../../cluster/node-service/served-node.fixture.ts';
-import {
-  type Processes,
-  type StartedProcesses,
-  startProcesses,
-} from '../../../cluster/processes/processes.ts';
+import { openHosts } from '../../../cluster/processes/addresses.ts';
+import type { Processes } from '../../../cluster/processes/processes.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
 import { createHost } from '../../../engine/index.ts';
@@ -131,12 +130,22 @@ async function inMemory(of: HostConfiguration, repetition: number, rounds: numbe
 
 const NAMES = Array.from({ length: KARATE.nodeCount }, (_, node) => `m${node + 1}`);
 
-/** Two hosts, shared by all tests since starting them is slow. Each simulation has its own epoch. */
-let processes: StartedProcesses;
+const TOKEN = 'secret';
+
+/** Two hosts, shared by all tests. Each simulation has its own epoch. */
+let served: ServedHost[];
+let processes: Processes;
 test.before(async () => {
-  processes = await startProcesses(2);
+  const ports = { host: '127.0.0.1', port: 0, peerPort: 0 };
+  const options = { ...ports, token: TOKEN, version: VERSION.gossip, allowOrigins: [], log() {} };
+  served = await Promise.all([serveHost(options), serveHost(options)]);
+  const addresses = served.map(({ port }) => `127.0.0.1:${port}`);
+  processes = await openHosts(addresses, { token: TOKEN });
 });
-test.after(() => processes.kill());
+test.after(async () => {
+  await processes.kill();
+  await Promise.all(served.map((host) => host.stop(1000)));
+});
 
 // Must be the first test, since the hosts are still waiting for a runner.
 timedTest('hosts: sends the graph, then the same rounds as in memory', async () => {
@@ -145,7 +154,7 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
   );
   const watching = watcher(
     proxies.map(({ address }) => address),
-    processes.token,
+    TOKEN,
   );
   try {
     const of = settings({ memory: 'complex', aggregate: 'minimum' });
@@ -204,7 +213,7 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
 timedTest('hosts: follows the next run and simulation, and reconnects to a lost host', async () => {
   const [{ client }, other] = processes.remotes;
   const proxy = await countingProxy(other.client.address);
-  const watching = watcher([client.address, proxy.address], processes.token);
+  const watching = watcher([client.address, proxy.address], TOKEN);
   try {
     const of = settings({ aggregate: 'mean', tolerance: 0.01 });
     const simulated = await inMemory(of, 1, 3);
@@ -252,7 +261,7 @@ timedTest('hosts: notices a new host at the same address with the same epoch', a
   // Simulates a restarted host.
   const each = processes.remotes.map((remote) => ({ ...processes, remotes: [remote] }));
   const proxy = await countingProxy(processes.remotes[0].client.address);
-  const watching = watcher([proxy.address], processes.token);
+  const watching = watcher([proxy.address], TOKEN);
   try {
     const path = (nodes: number) =>
       settings({
@@ -298,7 +307,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
   await said([client.address], 'another', /requires a token: set GOSSIP_HOSTS_TOKEN/);
   await said(
     [client.address],
-    processes.token,
+    TOKEN,
     /^none of these hosts has node 17 of the graph's 34 nodes \(numbered from 0\): list all hosts/,
   );
   const none = watcher([], '');

@@ -10,6 +10,7 @@ import { graphFromEdges } from '../../../../../graph/index.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
 import { gossip } from '../../../../cli/command.fixture.ts';
 import { inResults, karate, reader, refused, runInto } from '../reading.fixture.ts';
+import { reportOf } from './report.fixture.ts';
 
 /** The web UI names a control where the command names a flag. */
 const withLabels = (texts) =>
@@ -92,7 +93,7 @@ test('an answer about timed runs is that of gossip compare, and so is its report
   inResults(async (storage) => {
     const flags =
       '--nodes 20 --protocol flood,gossipsub --loss 0,0.05 --items 2 --repetitions 6 --seed 1';
-    await gossip('run', ...flags.split(' '), '--results', storage.describe());
+    await gossip('run', ...flags.split(' '), '--format=csv', '--results', storage.describe());
     const client = reader(storage);
     const contestants = (await client.listSimulations({})).timed.map(({ folder }) => ({ folder }));
     for (const [request, args] of [
@@ -114,7 +115,7 @@ test('an answer about timed runs is that of gossip compare, and so is its report
       const pooled = new Map(outcomes.map(({ name, isPooled }) => [name, isPooled]));
       assert.equal([pooled.get('delivery_p99_ms'), pooled.get('p99_ms')], [true, false]);
     }
-    const { html } = await client.getReport({
+    const { html } = await reportOf(storage, {
       answerTo: { contestants, require: ['p99_ms<=900'], detailsUpTo: 4 },
     });
     assert.match(

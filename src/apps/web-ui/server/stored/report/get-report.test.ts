@@ -7,6 +7,7 @@ import {
   publishedObjects,
 } from '../../../../../analysis/results/storage.fixture.ts';
 import { inResults, karate, reader, refused, runInto } from '../reading.fixture.ts';
+import { reportOf } from './report.fixture.ts';
 
 test('a report contains the answer, charts, and a link to the comparison', () =>
   inResults(async (storage) => {
@@ -38,29 +39,36 @@ test('the delivery curves of a report pool the runs', () =>
   inResults(async (storage) => {
     const spec = { protocol: 'flood', items: 2, randomInitialization: undefined };
     const { folder } = (await runInto(storage, 'default', { spec })).plan;
-    const { figures } = await reader(storage).getReport({
-      answerTo: { contestants: [{ folder }] },
-    });
+    const { figures } = await reportOf(storage, { answerTo: { contestants: [{ folder }] } });
     assert.match(figures[0].caption, 'Lines: the deliveries of all runs together.');
   }));
 
 test('a report shows membership over time', () =>
   inResults(async (storage) => {
     const faults = { crash: { count: 1, at: '1s' } };
-    const spec = { protocol: 'swim', duration: '20s', faults, randomInitialization: undefined };
+    const spec = {
+      protocol: 'swim',
+      duration: '20s',
+      faults,
+      repetitions: 2,
+      randomInitialization: undefined,
+    };
     const { folder } = (await runInto(storage, 'default', { spec })).plan;
-    const { html } = await reader(storage).getReport({ answerTo: { contestants: [{ folder }] } });
+    const { html } = await reportOf(storage, { answerTo: { contestants: [{ folder }] } });
     assert.match(html, 'The picture leaves out 33 nodes without events.');
   }));
 
 test('reports of the published system have no curves', async () => {
   const folder = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
-  const client = reader(memoryStorage(publishedObjects(folder)).storage);
+  const { storage } = memoryStorage(publishedObjects(folder));
   const contestants = [{ folder, graph: 'holme-n10' }];
-  const { html } = await client.getReport({ contestants });
+  const { html } = await reportOf(storage, { contestants });
   assert.match(html, 'holme-n10');
   assert.not.match(html, 'How the value spreads');
-  await refused(client.getReport({ contestants: [{ folder, graph: 'x' }] }), Code.NotFound);
+  await refused(
+    reader(storage).getReport({ contestants: [{ folder, graph: 'x' }] }),
+    Code.NotFound,
+  );
 });
 
 test.run();

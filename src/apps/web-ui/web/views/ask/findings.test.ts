@@ -15,6 +15,14 @@ async function ask(question: Question, query: string, repetitions = 5) {
   return { trial, options, ...(await runTrial(trial, repetitions)) };
 }
 
+let meshes: ReturnType<typeof ask> | undefined;
+
+/** Simulates two mesh sizes once for all tests. */
+function askAboutMeshes() {
+  meshes ??= ask(broadcast, 'nodes=15&mesh=8,4');
+  return meshes;
+}
+
 test('protocols get the headline of compare, under the names on the page', async () => {
   const { options, headline, cells } = await ask(broadcast, 'nodes=12');
   const answer = await compare({ ...options, protocol: ['flood', 'gossipsub', 'plumtree'] });
@@ -38,7 +46,7 @@ test('a crash gets the conclusions of compare', async () => {
 });
 
 test('two values get the estimates of compare in one sentence, and then its conclusions', async () => {
-  const { options, headline, details } = await ask(broadcast, 'nodes=15&mesh=8,4');
+  const { options, headline, details } = await askAboutMeshes();
   const [{ columns, rows }] = (await compare({ ...options, parameters: { d: [8, 4] } })).tables;
   const [times, bytes] = ['mean_ms', 'bytes_per_item'].map((name) =>
     rows.map((cells) => cells[columns.findIndex(({ id }) => id === name)].lines[0]),
@@ -74,7 +82,7 @@ test('runs that ended with a backlog are not compared', async () => {
 });
 
 test('a time that leaves out missing deliveries gets no sentence of its own', async () => {
-  const { trial, samples } = await ask(broadcast, 'nodes=15&mesh=8,4');
+  const { trial, samples } = await askAboutMeshes();
   const runs = samples[0].runs.map((run) => ({ ...run, delivered: 0.6, converged: false }));
   const { headline, cells } = analyzeTrial({
     trial,

@@ -31,8 +31,16 @@ const LOSSY = {
   faults: { loss: 0.2 },
 };
 
+let lossy: ReturnType<typeof simulated> | undefined;
+
+/** Simulates the first item of `LOSSY` once for all tests. */
+function simulatedWithLoss() {
+  lossy ??= simulated(LOSSY);
+  return lossy;
+}
+
 test('finds the messages that are on their way at any time', async () => {
-  const { scene } = await simulated(LOSSY);
+  const { scene } = await simulatedWithLoss();
   const { left, arrived } = scene.recording.messages;
   const times = fc.oneof(
     fc.double({ min: 0, max: scene.recording.length, noNaN: true }),
@@ -80,7 +88,7 @@ test('says 100 % only when the last node has the item, and puts that node outerm
 });
 
 test('puts each node inside the circle of its region', async () => {
-  const { scene } = await simulated(LOSSY);
+  const { scene } = await simulatedWithLoss();
   const { x, y, guides } = arrange(listArrangements([scene])[0], scene, 1);
   const around = (node) =>
     guides.flatMap((guide, at) =>
