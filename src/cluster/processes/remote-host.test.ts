@@ -155,7 +155,8 @@ test('parallel runs with faults have the same traces as without, also when one i
     () => ENOUGH,
     async (processes) => {
       const remote = createRemoteHosts(processes, 7);
-      const what = configuration({ schedule: 'shuffled', memory: 'plain' });
+      const graph = randomRegular(30, 4, sequence(deriveKey([1])));
+      const what = configuration({ graph, schedule: 'shuffled', memory: 'plain' });
       const runs = await remote.configure(what, 4);
       assert.is(runs.length, 4);
       let next = 1;

@@ -29,7 +29,7 @@ const LONG = {
  * names that cause, and that the runs fail only without retries.
  */
 async function assertTakeover(
-  { runsAtOnce = 1, retries = 0 },
+  { runsAtOnce = 1, retries = 0, nodesPerHost = 5 },
   lose: (first: Executor, takeOver: () => Promise<void>) => Promise<Promise<unknown>[]>,
 ): Promise<void> {
   const settings = { host: '127.0.0.1', port: 0, peerPort: 0, allowOrigins: [], log() {} };
@@ -39,7 +39,7 @@ async function assertTakeover(
   const addresses = hosts.map(({ port }) => `127.0.0.1:${port}`);
   const notices: string[] = [];
   const first = createProcessExecutor({
-    nodesPerHost: 5,
+    nodesPerHost,
     processes: 2,
     runsAtOnce,
     retries,
@@ -86,11 +86,12 @@ test('a runner that loses a host between two simulations says so', () =>
   assertTakeover({ runsAtOnce: 2 }, async (first, takeOver) => {
     await first.execute(SHORT, 1);
     await takeOver();
-    return [1, 2, 3].map((repetition) => first.execute(LONG, repetition));
+    const next = { host: { ...SHORT.host, graph: ring(20) }, run: RUN };
+    return [1, 2, 3].map((repetition) => first.execute(next, repetition));
   }));
 
 test('concurrent runs that lose a host say so', () =>
-  assertTakeover({ runsAtOnce: 3 }, async (first, takeOver) =>
+  assertTakeover({ runsAtOnce: 3, nodesPerHost: 100 }, async (first, takeOver) =>
     [1, 2, 3, 4].map((repetition) => first.execute(LONG, repetition, () => void takeOver())),
   ));
 

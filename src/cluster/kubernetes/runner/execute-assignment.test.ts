@@ -30,7 +30,8 @@ test('the expected files contain all objects of a simulation', () => {
   }
 });
 
-for (const workers of [1, 3, 30]) {
+// With more workers than runs, one has nothing to do.
+for (const workers of [1, 3, RUNS + 1]) {
   test(`${workers} workers, one after the other, write the files of gossip run`, () =>
     inFolder({}, async (folder) => {
       const simulated = [];
