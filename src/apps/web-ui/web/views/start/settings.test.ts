@@ -6,7 +6,9 @@ import * as assert from 'uvu/assert';
 import { parseAllDocuments } from 'yaml';
 import { memoryStorage } from '../../../../../analysis/results/storage.fixture.ts';
 import { gossip, inFolder, KARATE } from '../../../../cli/command.fixture.ts';
-import { file, openJobs } from '../../../server/jobs/jobs.fixture.ts';
+import { accepted, checkedFiles } from '../../../server/jobs/admission.ts';
+import { file } from '../../../server/jobs/jobs.fixture.ts';
+import { prepare } from '../../../server/jobs/prepare.ts';
 import { reader } from '../../../server/stored/reading.fixture.ts';
 import { findApplicable, parseOffer } from './applicable.ts';
 import { formatRunCommand } from './command.ts';
@@ -17,8 +19,6 @@ import { appendExample, EXAMPLE_ENTRIES } from './schedule.ts';
 import { createFormSettings } from './settings.ts';
 
 const offer = parseOffer(await reader(memoryStorage().storage).listStrategies({}));
-const started = openJobs();
-test.after(() => started.end());
 
 const formOf = (query: string) => parseForm(new URLSearchParams(query));
 const made = (form) => createFormSettings(form, findApplicable(form, offer));
@@ -37,14 +37,19 @@ const TABLES = {
 async function check(form) {
   const { settings, yaml, problems } = made(form);
   assert.equal(problems, []);
-  const { jobs } = await started.client.startSimulations({
+  const prepared = await prepare({
     settings: JSON.stringify(settings),
-    files: yaml ? [file(FORM_FILE, yaml)] : [],
+    files: checkedFiles(yaml ? [file(FORM_FILE, yaml)] : []),
     examples: form.graph.kind === 'example' ? [form.graph.name] : [],
-    tables: Object.entries(TABLES).map(([name, text]) => file(name, text)),
-    onlyCheck: true,
+    tables: checkedFiles(Object.entries(TABLES).map(([name, text]) => file(name, text))),
+    graphs: [],
+    strategies: [],
+    protocols: [],
+    jobs: 1,
   });
-  return jobs.map(({ folder }) => folder).sort();
+  return accepted(prepared)
+    .simulations.map(({ folder }) => folder)
+    .sort();
 }
 
 for (const query of [
@@ -83,6 +88,8 @@ for (const query of [
         'run',
         ...files,
         ...args,
+        // Only the folders matter, and this format needs no comparison.
+        '--format=csv',
         '--results',
         join(folder, 'results'),
       );
