@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
-import { gossip, inFolder, startGossip } from '../command.fixture.ts';
+import { gossip, gossipWithThreads, inFolder, startGossip } from '../command.fixture.ts';
 
 const PROTOCOLS = [
   '--protocols',
@@ -58,10 +58,10 @@ test('a check names the node and the item of each known bug, and passes the corr
 
 slow(test)('any number of threads finds the same case, whose command fails in the same way', () =>
   inFolder({}, async (folder) => {
-    const flags =
-      '--protocol trusts-sender --faults partition,crash,loss --seed 1 --format json --jobs';
-    const one = await inside(folder, 'fuzz', `${flags} 1`, ...PROTOCOLS);
-    const three = await inside(folder, 'fuzz', `${flags} 3`, ...PROTOCOLS);
+    const flags = '--protocol trusts-sender --faults partition,crash,loss --seed 1 --format json';
+    const search = ['fuzz', ...flags.split(' '), ...PROTOCOLS, '--diagram', join(folder, 'v.svg')];
+    const one = await gossipWithThreads(...search, '--jobs', '1');
+    const three = await gossipWithThreads(...search, '--jobs', '3');
     assert.equal([one.code, three.code, three.stdout], [1, 1, one.stdout]);
     const { args, violations, explanation } = JSON.parse(one.stdout);
     const again = await inside(folder, 'run', '--format json', ...args);
