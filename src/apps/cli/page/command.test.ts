@@ -23,7 +23,7 @@ import { openStorage } from '../../../simulation/storage/index.ts';
 import { reader } from '../../web-ui/server/stored/reading.fixture.ts';
 import { exportedHandlers } from '../../web-ui/web/offline/handlers.ts';
 import { runsCsv } from '../../web-ui/web/views/simulations/runs-csv.ts';
-import { asStored, gossip, graphYaml, inFolder, KARATE } from '../command.fixture.ts';
+import { asStored, gossip, inFolder, KARATE } from '../command.fixture.ts';
 import { gatherExportData, openSource } from './gather.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('../../../../examples/protocols', import.meta.url));
@@ -334,14 +334,11 @@ test('describes each of very many executions once, without comparing them', () =
 
 test('reports what cannot be exported, and writes no file', () =>
   inFolder({}, async (folder) => {
-    const ring = Array.from(
-      { length: 20_001 },
-      (_, i) => `${i} ${(i + 1) % 20_001} ${(i + 20_000) % 20_001}`,
-    );
-    await inFolder({ 'large.yaml': graphYaml('large', ring) }, (graphs) =>
+    const ring = Array.from({ length: 20_001 }, (_, i) => `${i} ${(i + 1) % 20_001}\n`);
+    await inFolder({ 'large.txt': ring.join('') }, (graphs) =>
       run(
         folder,
-        join(graphs, 'large.yaml'),
+        join(graphs, 'large.txt'),
         '--algorithm',
         'default',
         '--seed',

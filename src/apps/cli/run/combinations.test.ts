@@ -22,7 +22,7 @@ async function simulated(folder: string, ...args: string[]) {
 }
 
 const run = (folder: string, flags: string) =>
-  simulated(folder, 'run', KARATE, '--repetitions', '2', ...flags.split(' '));
+  simulated(folder, 'run', KARATE, '--repetitions', '2', '--history=none', ...flags.split(' '));
 
 function study(folder: string, fields: string) {
   const file = join(folder, 'karate.yaml');
@@ -144,6 +144,7 @@ test('all combinations share a drawn seed, have rows that differ, and resume', (
       KARATE,
       '--repetitions',
       '2',
+      '--history=none',
       ...flags.split(' '),
       '--resume',
       '--results',

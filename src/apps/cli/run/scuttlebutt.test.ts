@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder } from '../command.fixture.ts';
 
-const call = (line) =>
-  inFolder({}, (folder) => gossip(...line.split(' '), '--seed', '1', '--results', folder));
+const callIn = (folder, line) => gossip(...line.split(' '), '--seed', '1', '--results', folder);
+const call = (line) => inFolder({}, (folder) => callIn(folder, line));
 const BOTH =
   '--protocol swim,scuttlebutt --nodes 12 --latency 1ms --crash 1@5s --warm-up 20s --repetitions 8';
 
@@ -16,15 +16,17 @@ for (const [name, flags, more] of [
     /^Nodes send 19 to 20 times/,
   ],
 ]) {
-  test(`a headline has the detection time and the traffic if ${name}`, async () => {
-    for (const command of ['run', 'compare']) {
-      const headline = (await call(`${command} ${BOTH} ${flags}`)).stdout.split('\n').slice(0, 2);
-      assert.match(headline.join(), /time until (all know of a crash|dead for all)/);
-      const cost =
-        /odes send [\d.]+( to [\d.]+)? times as many bytes with scuttlebutt.* as with swim/;
-      assert.match(headline.find((sentence) => cost.test(sentence)) ?? '', more, headline.join());
-    }
-  });
+  test(`a headline has the detection time and the traffic if ${name}`, () =>
+    inFolder({}, async (folder) => {
+      for (const command of ['run', 'compare']) {
+        const { stdout } = await callIn(folder, `${command} ${BOTH} ${flags}`);
+        const headline = stdout.split('\n').slice(0, 2);
+        assert.match(headline.join(), /time until (all know of a crash|dead for all)/);
+        const cost =
+          /odes send [\d.]+( to [\d.]+)? times as many bytes with scuttlebutt.* as with swim/;
+        assert.match(headline.find((sentence) => cost.test(sentence)) ?? '', more, headline.join());
+      }
+    }));
 }
 
 test('in a sweep of sizes, it has the range of the traffic', async () => {

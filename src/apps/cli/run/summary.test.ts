@@ -12,6 +12,7 @@ async function said(results: string, ...args: string[]): Promise<string> {
     results,
     '--seed',
     '9',
+    '--history=none',
     ...args,
   );
   assert.is(code, 0, stderr);
