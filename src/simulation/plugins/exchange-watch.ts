@@ -32,6 +32,26 @@ const READ_ONLY_ARRAYS = {
   isNews: ['message', 'kept', 'keptForNeighbor'],
 } as const;
 
+/** The key under which a guarded node has its value, and the function that takes a new one. */
+const CELL = Symbol('value');
+
+interface Cell {
+  value: number;
+  onChange(value: number): void;
+}
+
+/** The property `value` of all guarded nodes. With accessors of its own, each node would take far longer to create. */
+const GUARDED_VALUE = {
+  enumerable: true,
+  get(this: { [CELL]: Cell }) {
+    return this[CELL].value;
+  },
+  set(this: { [CELL]: Cell }, next: number) {
+    this[CELL].value = +next;
+    this[CELL].onChange(+next);
+  },
+};
+
 /**
  * Wraps a protocol for one run, and reports the rules that the protocol breaks. The wrapper declares that both nodes
  * send a message, so that the engine calls the wrapper for both sides of every exchange.
@@ -46,6 +66,13 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   /** Each message that a node has sent (null if it was silent), and its effect on the receiver. */
   const sentMessages: { message: Float64Array | null; isNews?: boolean; change?: number }[] = [];
   const arrays: Float64Array[] = [];
+  /** What the read-only arrays held before the current call. */
+  const copies = {
+    kept: new Float64Array(numbers.node),
+    keptForNeighbor: new Float64Array(numbers.neighbor),
+    said: new Float64Array(numbers.message),
+    message: new Float64Array(numbers.message),
+  };
   /**
    * If `watch.isReversed` is set, the `say` and `isNews` calls of a round are queued here. They are made in reverse
    * order at the round's first `hear`.
@@ -67,32 +94,33 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
     message = blankMessage,
     said = blankMessage,
   ) {
-    let { value } = node;
+    const cell: Cell = {
+      value: node.value,
+      onChange(value) {
+        if (method === 'hear') node.value = value;
+        else report('input unchanged', `${method}() changes node.value; only hear() may change it`);
+      },
+    };
     const kept = arrayAt(node.kept, numbers.node);
     const keptForNeighbor = arrayAt(node.keptForNeighbor, numbers.neighbor);
     const parts = { kept, keptForNeighbor, said, message };
-    const guarded: Participant = Object.freeze({
+    const fields = {
       aggregate: node.aggregate,
       kept,
       keptForNeighbor,
       said,
       isInitiator: method === 'begin' || node.isInitiator,
       exchanges: method === 'hear' ? node.exchanges : 0,
-      get value() {
-        return value;
-      },
-      set value(next) {
-        value = +next;
-        if (method === 'hear') node.value = value;
-        else report('input unchanged', `${method}() changes node.value; only hear() may change it`);
-      },
-    });
+      [CELL]: cell,
+    };
+    const guarded = Object.defineProperty(fields, 'value', GUARDED_VALUE) as typeof fields &
+      Participant;
+    Object.freeze(guarded);
     return (): unknown => {
-      const before = READ_ONLY_ARRAYS[method].map((part) => parts[part].slice());
+      const readOnly = READ_ONLY_ARRAYS[method];
+      for (const part of readOnly) copies[part].set(parts[part]);
       const result = protocol[method]?.(guarded, message);
-      const changed = READ_ONLY_ARRAYS[method].find(
-        (part, index) => !isSame(before[index], parts[part]),
-      );
+      const changed = readOnly.find((part) => !isSame(copies[part], parts[part]));
       if (changed)
         report(
           'input unchanged',
@@ -126,7 +154,8 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
     begin: (node) => void prepareCall('begin', node)(),
     say(node, index) {
       const speaks = speakers === 'both' || (speakers === 'initiator') === node.isInitiator;
-      const message = speaks && !watch.isSilent() ? blankMessage.slice().fill(filler) : null;
+      const message =
+        speaks && !watch.isSilent() ? new Float64Array(numbers.message).fill(filler) : null;
       index[0] = sentMessages.push({ message }) - 1;
       if (message === null) return;
       const say = prepareCall('say', node, message);
@@ -162,5 +191,6 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
 
 /** Checks whether two arrays hold the same numbers. */
 export function isSame(a: Float64Array, b: Float64Array): boolean {
-  return a.every((value, index) => Object.is(value, b[index]));
+  for (let index = 0; index < a.length; index++) if (!Object.is(a[index], b[index])) return false;
+  return true;
 }

@@ -207,8 +207,19 @@ export function watchProtocol(
   };
 }
 
-const clone = <Value>(value: Value): Value =>
-  typeof value === 'object' ? structuredClone(value) : value;
+const isScalar = (value: unknown) =>
+  typeof value === 'number' || typeof value === 'string' || value === undefined || value === null;
+
+function clone<Value>(value: Value): Value {
+  if (!isObject(value)) return value;
+  // Most arguments and answers are lists of numbers, for which `structuredClone` is many times slower.
+  if (Array.isArray(value) && value.every(isScalar)) return value.slice() as Value;
+  return structuredClone(value);
+}
+
+/** Checks whether `value` would be recorded as `recorded`. A clone differs from its original only in rare cases. */
+const isCloneOf = (recorded: unknown, value: unknown) =>
+  isDeepStrictEqual(recorded, value) || isDeepStrictEqual(recorded, clone(value));
 
 /** Calls a handler with a fresh `node` object that forwards all method calls to `ask`. */
 function callHandler(
@@ -218,21 +229,17 @@ function callHandler(
   report: Observer['report'],
   ask: (method: string, given: unknown[]) => unknown,
 ): void {
-  const methods = METHODS.map((name) => [name, (...args: unknown[]) => ask(name, args)]);
-  const nodeApi = {
-    ...facts,
-    ...Object.fromEntries(methods),
-    state: handler === 'start' ? undefined : kept.state,
-    // Sample indices instead of the entries themselves, because the result is recorded and entries may not be
-    // cloneable.
-    sample(entries: Iterable<unknown>, count: number) {
-      const all = [...entries];
-      return (ask('sample', [[...all.keys()], count]) as number[]).map((index) => all[index]);
-    },
-    setTimer(delay: number, timer: unknown) {
-      kept.timers.set(++kept.timersSet, timer);
-      ask('setTimer', [delay, kept.timersSet]);
-    },
+  const nodeApi: Record<string | symbol, unknown> = { ...facts };
+  for (const name of METHODS) nodeApi[name] = (...args: unknown[]) => ask(name, args);
+  nodeApi.state = handler === 'start' ? undefined : kept.state;
+  // Sample indices instead of the entries themselves, because the result is recorded and entries may not be cloneable.
+  nodeApi.sample = (entries: Iterable<unknown>, count: number) => {
+    const all = [...entries];
+    return (ask('sample', [[...all.keys()], count]) as number[]).map((index) => all[index]);
+  };
+  nodeApi.setTimer = (delay: number, timer: unknown) => {
+    kept.timers.set(++kept.timersSet, timer);
+    ask('setTimer', [delay, kept.timersSet]);
   };
   let isOver = false;
   const node = new Proxy(nodeApi, {
@@ -291,7 +298,7 @@ function behavesAsRecorded(protocol: TimedProtocol, call: Call, kept: NodeRecord
   const open = [...call.requests];
   function answer(method: string, given: unknown[]): unknown {
     const next = open.shift();
-    if (next?.method === method && isDeepStrictEqual(next.given, clone(given))) return next.answer;
+    if (next?.method === method && isCloneOf(next.given, given)) return next.answer;
     throw new Error('another request');
   }
   try {
