@@ -12,6 +12,7 @@ import flood from '../../model/protocols/builtin/flood.ts';
 import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
 import plumtree from '../../model/protocols/builtin/plumtree.ts';
 import { hasWindow, STREAMS } from '../../model/time/settings.ts';
+import { cloneData } from '../testing/clone-data.ts';
 import { naiveBroadcast } from '../testing/naive-events.ts';
 import { naiveExchanges } from '../testing/naive-turns.ts';
 import { runsOf } from '../theory.fixture.ts';
@@ -198,7 +199,7 @@ function compare(create, changes): void {
     for (const [name, handler] of Object.entries(protocol)) {
       if (typeof handler !== 'function') continue;
       protocol[name] = (node, ...given) => {
-        calls.push([name, node.id, node.now, ...structuredClone(given)]);
+        calls.push([name, node.id, node.now, ...cloneData(given)]);
         return handler(node, ...given);
       };
     }

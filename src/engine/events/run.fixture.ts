@@ -4,6 +4,7 @@ import { PLAIN } from '../../model/node/settings.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 import type { TimedProtocol, TimedValues } from '../../model/protocols/timed-protocol.ts';
 import type { Exchanges, NetworkSettings } from '../../model/time/settings.ts';
+import { cloneData } from '../testing/clone-data.ts';
 import type { TimedMeasurements, TracedMessage } from './measurements.ts';
 import { createTimedRun } from './run.ts';
 
@@ -101,6 +102,8 @@ export function runTraced(
   repetition = 1,
 ): TimedMeasurements & { readonly trace: TracedMessage[] } {
   const trace: TracedMessage[] = [];
-  const run = createTimedRun(configuration, repetition, (one) => trace.push(structuredClone(one)));
+  const run = createTimedRun(configuration, repetition, (one) =>
+    trace.push({ ...one, message: cloneData(one.message) }),
+  );
   return { ...run.advance(Infinity)!, trace };
 }

@@ -11,6 +11,7 @@ import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners } from '../../model/partners/partners.ts';
 import { createDraws } from '../../model/time/network.ts';
 import { curveTime } from '../events/measurements.ts';
+import { cloneData } from './clone-data.ts';
 import { naiveFaults, naiveNetwork } from './naive-network.ts';
 import { naiveSender } from './naive-sender.ts';
 
@@ -64,7 +65,7 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     const { from, to, message } = sent;
     const fate = typeof reached === 'number' ? faults.taken(to, reached) : reached;
     const arrives = typeof fate === 'number' && !faults.isCrashed(to, fate) ? fate : null;
-    trace.push({ ...sent, left: clock.now, arrives, message: structuredClone(message) });
+    trace.push({ ...sent, left: clock.now, arrives, message: cloneData(message) });
     if (arrives !== null) at(arrives, () => call(nodes[to], 'receive', from, message));
     if (fate !== 'timed out') return;
     callAt(clock.now + network.streamTimeout, nodes[from], 'unreachable', to);
@@ -76,7 +77,7 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       (transport: string, isUrgent = false) =>
       (to: number, message, bytes: number) => {
         const kind = message?.kind ?? protocol.kinds?.[0] ?? 'item';
-        const copy = structuredClone(message);
+        const copy = cloneData(message);
         const sent = { sent: clock.now, from: id, to, transport, kind, bytes, message: copy };
         if (!clock.isOver) node.sender.send({ ...sent, isUrgent });
       };
