@@ -32,21 +32,22 @@ function run(
 ) {
   let reads = 0;
   const store = (node, item) => {
-    if (node.state.has(item)) return;
-    node.state.add(item);
+    if (node.state.items.has(item)) return;
+    node.state.items.add(item);
+    node.state.unread.push(item);
     for (const peer of node.neighbors()) node.sendDatagram(peer, { item }, 10);
   };
   const protocol = {
     summary: 'polled',
-    start: () => new Set(),
+    start: () => ({ items: new Set(), unread: [] }),
     publish: store,
     receive: (node, _, { item }) => (hold ? node.setTimer(hold, item) : store(node, item)),
     timeout: store,
     readItems(node) {
       reads++;
-      for (const item of node.state) if (!node.has(item)) node.deliver(item, null);
+      for (const item of node.state.unread.splice(0)) if (!node.has(item)) node.deliver(item, null);
     },
-    listItems: (state) => [...state],
+    listItems: (state) => [...state.items],
     findItems: (payload) => (isOpaque || payload.item === undefined ? [] : [payload.item]),
   };
   const { time, ...configuration } = broadcastOf(protocol, { ...NETWORK, ...changes });

@@ -26,30 +26,40 @@ async function check(configuration: HostConfiguration): Promise<void> {
   }
 }
 
+/** Executes the first rounds of a run on a host, and returns what lanes must find in each. */
+async function runRounds(host, count: number) {
+  const rounds = [];
+  for (let round = 1; round <= count; round++) {
+    const { exchanges, useful, holding } = await host.runRound(round);
+    const values = (await host.values()).slice();
+    const busiest = (await host.participations()).reduce((a, b) => Math.max(a, b), 0);
+    rounds.push({ counts: [exchanges, useful, holding], values, busiest });
+  }
+  return rounds;
+}
+
 async function checkLanes(lanes: Lanes, configuration: HostConfiguration): Promise<void> {
-  const hosts = Array.from({ length: lanes.count }, createHost);
-  await Promise.all(hosts.map((host) => host.configure(configuration)));
+  const host = createHost();
+  await host.configure(configuration);
+  const roundsByLane = [];
   let next = 1;
   for (let time = 0; time < ROUNDS + 3; time++) {
     // Lanes begin at different times: in the upper half, all four of a vector of draws together.
     const roundOf = (lane: number) =>
       (time + 1 - ((2 * lane < lanes.count ? lane : lane >> 2) % 3)) % (ROUNDS + 1);
-    const running = [...hosts.keys()].filter((lane) => roundOf(lane) > 0);
+    const running = [...Array(lanes.count).keys()].filter((lane) => roundOf(lane) > 0);
     for (const lane of running.filter((one) => roundOf(one) === 1)) {
-      const { holding } = await hosts[lane].reset(next);
+      const { holding } = await host.reset(next);
       assert.is(lanes.begin(lane, next++), holding);
+      roundsByLane[lane] = await runRounds(host, Math.min(ROUNDS, ROUNDS + 3 - time));
     }
     const rounds = lanes.runRound();
     const busiest = lanes.busiest(running);
     for (const [index, lane] of running.entries()) {
-      const host = hosts[lane];
-      const { exchanges, useful, holding } = await host.runRound(roundOf(lane));
-      assert.equal(
-        [lanes.exchanges, rounds.useful[lane], rounds.holding[lane]],
-        [exchanges, useful, holding],
-      );
-      assert.equal(lanes.valuesOf(lane), await host.values());
-      assert.is(busiest[index], Math.max(0, ...(await host.participations())));
+      const expected = roundsByLane[lane].shift();
+      assert.equal([lanes.exchanges, rounds.useful[lane], rounds.holding[lane]], expected.counts);
+      assert.equal(lanes.valuesOf(lane), expected.values);
+      assert.is(busiest[index], expected.busiest);
       if (roundOf(lane) === ROUNDS || time === ROUNDS + 2) lanes.end(lane);
     }
   }
