@@ -8,8 +8,9 @@ import {
   inFolder,
   timeless,
 } from '../../../apps/cli/command.fixture.ts';
+import { deriveKey, sequence } from '../../../base/random/index.ts';
 import { chooseLoop } from '../../../engine/index.ts';
-import { generate, ring } from '../../../graph/generators/index.ts';
+import { generate, randomRegular } from '../../../graph/generators/index.ts';
 import { shareGraph } from '../../../graph/graph.ts';
 import { BASE } from '../../../model/configuration.fixture.ts';
 import type { RecordedRun } from '../../record/history.ts';
@@ -101,7 +102,7 @@ test('a worker thread executes the same runs in lanes, with every kind of start 
   for (const kind of ['random', 'numbers'] as const) {
     const setup: RecordingSetup = {
       host: {
-        graph: shareGraph(ring(300)),
+        graph: shareGraph(randomRegular(300, 4, sequence(deriveKey([1])))),
         graphWords: [1, 2],
         seed: 5,
         weights: null,

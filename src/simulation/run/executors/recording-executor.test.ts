@@ -8,7 +8,7 @@ import { graphFromEdges } from '../../../graph/index.ts';
 import { TIMED_PROTOCOLS } from '../../../model/protocols/timed-protocols.ts';
 import type { HistoryKind } from '../../manifests/create-manifest.ts';
 import { createExecutor } from './executor.ts';
-import { type RecordingSetup, recordRounds } from './recording-executor.ts';
+import { type RecordingExecutor, type RecordingSetup, recordRounds } from './recording-executor.ts';
 import { createThreadExecutor } from './thread-executor.ts';
 
 function setup(history: HistoryKind, maxRounds = 1000): RecordingSetup {
@@ -30,9 +30,15 @@ function setup(history: HistoryKind, maxRounds = 1000): RecordingSetup {
   };
 }
 
+// A thread takes long to start, so the tests share this one.
+let there: RecordingExecutor;
+test.before(() => {
+  there = createThreadExecutor();
+});
+test.after(() => there.close());
+
 test('a worker thread executes the same runs as this thread, with every kind of history', async () => {
   const here = recordRounds(createExecutor());
-  const there = createThreadExecutor();
   for (const kind of ['rounds', 'changes', 'none'] as const) {
     const what = setup(kind);
     for (const repetition of [1, 2]) {
@@ -43,7 +49,7 @@ test('a worker thread executes the same runs as this thread, with every kind of 
       assert.equal(await there.execute(what, repetition), expected);
     }
   }
-  await Promise.all([here.close(), there.close()]);
+  await here.close();
 });
 
 test('keeps the values of runs up to the requested length, and only on request', async () => {
@@ -125,14 +131,12 @@ test('closing an executor ends an endless run', async () => {
 });
 
 test('rejects with the error of a worker thread', async () => {
-  const executor = createThreadExecutor();
   const broken = { host: { ...setup('none').host, graph: {} }, run: setup('none').run };
-  const error = await executor.execute(broken as unknown as RecordingSetup, 1).then(
+  const error = await there.execute(broken as unknown as RecordingSetup, 1).then(
     () => null,
     (reason: Error) => reason,
   );
   assert.instance(error, TypeError);
-  await executor.close();
 });
 
 test('the error of a worker thread keeps its settings as data', async () => {
@@ -141,19 +145,15 @@ test('the error of a worker thread keeps its settings as data', async () => {
   const outages = [outage([1], 0, 1e-6, { up: microsecond })];
   const host = clusterOf(TIMED_PROTOCOLS.swim, 2, { faults: { outages } });
   Object.assign(host.time!.workload.protocol, { name: 'swim' });
-  const executor = createThreadExecutor();
-  const error = await executor.execute({ ...setup('none'), host }, 1).catch((reason) => reason);
-  await executor.close();
+  const error = await there.execute({ ...setup('none'), host }, 1).catch((reason) => reason);
   assert.match(error.message, /use a shorter "duration"$/);
   assert.match(spellError(error, spellResource).message, /use a shorter spec\.duration$/);
 });
 
 test('a thread refuses a setting that its schema does not know', async () => {
-  const executor = createThreadExecutor();
   const unknown = { ...setup('none'), host: { ...setup('none').host, skip: 0.5 } };
-  const error = await executor.execute(unknown, 1).catch((reason: Error) => reason);
+  const error = await there.execute(unknown, 1).catch((reason: Error) => reason);
   assert.match(error.message, 'Unrecognized key: "skip"');
-  await executor.close();
 });
 
 test.run();
