@@ -9,8 +9,8 @@ type Axis = (typeof AXES)[number];
 type Name = Record<Axis, number>;
 
 function draw(name: Name): number {
-  const seed = seedWords(name.seed + name.seedHigh * 2 ** 32);
-  const run = deriveKey([Purpose.choice, ...seed, name.graph, name.repetition]);
+  const [low, high] = seedWords(name.seed + name.seedHigh * 2 ** 32);
+  const run = deriveKey([Purpose.choice, low, high, name.graph, name.repetition]);
   const { k0, k1 } = deriveKey([name.round], run);
   return word(k0, k1, name.node, name.attempt);
 }
@@ -27,7 +27,8 @@ function* origins(axis: Axis, count: number): Generator<Name> {
       node: 17 * i,
       attempt: i % 5,
     };
-    yield { ...name, [axis]: 0 };
+    name[axis] = 0;
+    yield name;
   }
 }
 
@@ -38,7 +39,10 @@ const STEPS = 4096;
 function walks(axis: Axis): Uint32Array[] {
   return Array.from(origins(axis, WALKS), (name) => {
     const walk = new Uint32Array(STEPS);
-    for (name[axis] = 0; name[axis] < STEPS; name[axis]++) walk[name[axis]] = draw(name);
+    for (let step = 0; step < STEPS; step++) {
+      name[axis] = step;
+      walk[step] = draw(name);
+    }
     return walk;
   });
 }
@@ -141,10 +145,12 @@ for (const axis of AXES) {
     const samples = 4096;
     const turned = new Uint32Array(bits * 32);
     for (const origin of origins(axis, samples)) {
-      origin[axis] = origin.seed * 31; // not 0 alone
+      const value = origin.seed * 31; // not 0 alone
+      origin[axis] = value;
       const before = draw(origin);
       for (let bit = 0; bit < bits; bit++) {
-        const difference = draw({ ...origin, [axis]: (origin[axis] ^ (1 << bit)) >>> 0 }) ^ before;
+        origin[axis] = (value ^ (1 << bit)) >>> 0;
+        const difference = draw(origin) ^ before;
         for (let out = 0; out < 32; out++) turned[bit * 32 + out] += (difference >>> out) & 1;
       }
     }
