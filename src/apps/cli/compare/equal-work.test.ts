@@ -8,6 +8,7 @@ import * as assert from 'uvu/assert';
 import { compare } from '../../library/index.ts';
 import { FORMER_SWEEPS, UNEQUAL_SWEEPS } from '../across-commands/corrected.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
+import { compareRows } from './rows.fixture.ts';
 
 const SWEEPS = fileURLToPath(new URL('../../../../testing/data/results/sweeps', import.meta.url));
 
@@ -259,27 +260,28 @@ const PAYLOAD_FREE = `export default {
   receive(node, from, item) { node.deliver(item, from); },
 };`;
 
-test('a protocol without payloads competes only where the payload does not matter', async () => {
-  const ask = async (flags) => {
-    const command = `compare --nodes 5 --protocols ./own --protocol bare,flood --items 2 --repetitions 12 --format json ${flags}`;
-    return JSON.parse((await simulate(command, { 'own/bare.js': PAYLOAD_FREE })).stdout);
-  };
-  const findBare = ({ choice }) => choice.cases[0].candidates.find(({ name }) => name === 'bare');
-  const large = findBare(await ask('--item-size 100kB --require mean_ms<=300ms'));
-  assert.equal(
-    [large.verdict, large.isChosen, large.objection.reason],
-    ['undecided', false, 'no-payload'],
-  );
-  const small = await ask('--require mean_ms<=300ms');
-  const { verdict, isChosen, objection } = findBare(small);
-  assert.equal([verdict, isChosen, objection.reason], ['meets', false, 'no-payload']);
-  assert.ok(small.graphs[0].rows.every(({ ranks }) => ranks !== null));
-  const { rows } = (await ask('--upload 1Mbit')).graphs[0];
-  assert.equal(
-    rows.map(({ objection }) => objection?.reason),
-    [undefined, 'no-payload'],
-  );
-});
+test('a protocol without payloads competes only where the payload does not matter', () =>
+  inFolder({ 'bare.js': PAYLOAD_FREE }, async (folder) => {
+    const ask = async (flags) => {
+      const line = `--nodes 5 --protocol bare,flood --items 2 --repetitions 12 --format json ${flags}`;
+      return JSON.parse((await compareRows(line, '--protocols', folder)).text);
+    };
+    const findBare = ({ choice }) => choice.cases[0].candidates.find(({ name }) => name === 'bare');
+    const large = findBare(await ask('--item-size 100kB --require mean_ms<=300ms'));
+    assert.equal(
+      [large.verdict, large.isChosen, large.objection.reason],
+      ['undecided', false, 'no-payload'],
+    );
+    const small = await ask('--require mean_ms<=300ms');
+    const { verdict, isChosen, objection } = findBare(small);
+    assert.equal([verdict, isChosen, objection.reason], ['meets', false, 'no-payload']);
+    assert.ok(small.graphs[0].rows.every(({ ranks }) => ranks !== null));
+    const { rows } = (await ask('--upload 1Mbit')).graphs[0];
+    assert.equal(
+      rows.map(({ objection }) => objection?.reason),
+      [undefined, 'no-payload'],
+    );
+  }));
 
 test('the list of results names latency tables by their files', () =>
   inFolder(

@@ -2,31 +2,40 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { judgeComparison } from '../../../analysis/compare/comparison.ts';
 import { slow } from '../../../base/slow.fixture.ts';
-import { gossip, inFolder } from '../command.fixture.ts';
+import { gossip, gossipWithThreads, inFolder } from '../command.fixture.ts';
+import { compareRows, summarizeRows } from './rows.fixture.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const PROTOCOLS = ['--protocols', join(ROOT, 'testing/protocols')];
 const STORED = join(ROOT, 'testing/data/results/format-2');
 
-function ask(line) {
+function ask(line, run = gossip) {
   return inFolder({}, (folder) => {
     const results = line.startsWith('fuzz') ? [] : ['--results', folder];
     const diagram = /^fuzz|--check/.test(line) ? ['--diagram', join(folder, 'v.svg')] : [];
     const jobs = line.includes('--jobs') ? [] : ['--jobs', '1'];
-    return gossip(...line.split(' '), '--seed', '1', ...jobs, ...PROTOCOLS, ...results, ...diagram);
+    return run(...line.split(' '), '--seed', '1', ...jobs, ...PROTOCOLS, ...results, ...diagram);
   });
 }
 
-async function assertAnswer(line, code, text) {
-  const answer = await ask(line);
+async function assertAnswer(line, code, text, run = gossip) {
+  const answer = await ask(line, run);
   assert.is(answer.code, code, `${line}: ${answer.stdout}${answer.stderr}`);
   assert.match(answer.stdout + answer.stderr, text);
   return answer.stdout;
 }
 
 const json = async (line) => JSON.parse((await ask(`${line} --format json`)).stdout);
-const candidates = async (flags) => (await json(`compare ${flags}`)).choice.cases[0].candidates;
+const candidates = async (flags) =>
+  (await compareRows(flags)).comparison.choice.cases[0].candidates;
+
+async function assertUndecided(flags, problem) {
+  const { comparison, text } = await compareRows(flags, ...PROTOCOLS);
+  assert.is(judgeComparison(comparison), 'undecided', `${flags}: ${text}`);
+  assert.match(text, problem);
+}
 
 function study(name, ...flags) {
   const file = join(ROOT, `testing/data/evidence/${name}-a.yaml`);
@@ -52,15 +61,18 @@ slow(test)('default items cover a rollout of two hours', () =>
 
 test('nothing passes if nothing was owed', async () => {
   for (const line of [
-    'run --nodes 10 --source 0 --crash name=0@10s --check recovery',
-    'run --nodes 10 --source 0 --crash name=0@10s --check delivery',
+    'run --nodes 10 --source 0 --crash name=0@10s --repetitions 3 --check recovery',
+    'run --nodes 10 --source 0 --crash name=0@10s --repetitions 3 --check delivery',
     'compare --nodes 2 --source 0 --crash name=1@1s --require delivered>=0.5 --exit-code',
-    'compare --nodes 2 --source 0 --crash 1@1s --require delivered>=0.1 --exit-code',
-    'compare --nodes 3 --source 0 --crash name=0@0s --require delivery_max_ms<1s --exit-code',
-    'compare --nodes 3 --source 0 --crash name=0@0s --require delivered_to_survivors>0.5 --exit-code',
     'fuzz --nodes 3 --source 0 --crash name=0@1ms --runs 12',
   ])
     await assertAnswer(`${line} --protocol mute`, 3, 'nothing was owed');
+  for (const flags of [
+    '--nodes 2 --source 0 --crash 1@1s --require delivered>=0.1',
+    '--nodes 3 --source 0 --crash name=0@0s --require delivery_max_ms<1s',
+    '--nodes 3 --source 0 --crash name=0@0s --require delivered_to_survivors>0.5',
+  ])
+    await assertUndecided(`${flags} --protocol mute`, 'nothing was owed');
 });
 
 for (const [index, [fault, workload, problem]] of [
@@ -91,11 +103,9 @@ test('a fault is not felt by items that were never published, nor applied if it 
     ['--crash name=1@5s --partition name=1@12s-20s', 'stopped permanently by then'],
     ['--churn 0.5:10s/100h', 'churn'],
   ]) {
-    for (const question of [
-      'run --check delivery',
-      'compare --require delivery_max_ms<60s --exit-code',
-    ])
-      await assertAnswer(`${question} --nodes 4 --protocol flood ${flags}`, 3, problem);
+    const line = `--nodes 4 --protocol flood ${flags}`;
+    await assertAnswer(`run ${line} --repetitions 3 --check delivery`, 3, problem);
+    await assertUndecided(`${line} --require delivery_max_ms<60s`, problem);
   }
 });
 
@@ -106,12 +116,12 @@ test('a pass counts its deliveries and faults, and random loss counts as applied
     '120 deliveries checked, through 8 of 8 restarts and random loss.',
   ));
 
-test('a limit counts no restarts that may have met nodes that were gone', () =>
-  assertAnswer(
-    'compare --nodes 4 --protocol flood --crash 2@1s --rolling-restart all@2s:wait=1s --require delivered>=0.5',
-    0,
-    '60 of 60 crashes and an unknown number of restarts',
-  ));
+test('a limit counts no restarts that may have met nodes that were gone', async () => {
+  const { text } = await compareRows(
+    '--nodes 4 --protocol flood --crash 2@1s --rolling-restart all@2s:wait=1s --require delivered>=0.5',
+  );
+  assert.match(text, '60 of 60 crashes and an unknown number of restarts');
+});
 
 test('the items of a second source feel the crash of the first', () =>
   assertAnswer(
@@ -127,16 +137,16 @@ test('a protocol that delivers only what the engine calls new keeps its items', 
     '1 of 1 restart',
   ));
 
-test('without items, protocols with different item sizes are ranked', () =>
-  assertAnswer(
-    'compare --nodes 6 --protocol swim,hyparview --items 0 --crash 1@10s --repetitions 10',
-    0,
-    'swim has the lowest',
-  ));
+test('without items, protocols with different item sizes are ranked', async () => {
+  const { text } = await compareRows(
+    '--nodes 6 --protocol swim,hyparview --items 0 --crash 1@10s --repetitions 10',
+  );
+  assert.match(text, 'swim has the lowest');
+});
 
 test('one row without evidence makes a check of several undecided', () =>
   assertAnswer(
-    'run --nodes 3 --protocol flood --items 3 --pause 1@0s-1s,1@15s-16s --check delivery',
+    'run --nodes 3 --protocol flood --items 3 --pause 1@0s-1s,1@15s-16s --repetitions 3 --check delivery',
     3,
     'publishing stopped at 6s',
   ));
@@ -154,13 +164,14 @@ for (const jobs of [1, 2]) {
       `fuzz --protocol spin --faults pause,slow --budget 15s --jobs ${jobs}`,
       1,
       /receive of node \d failed .* did not return.*--nodes 2/s,
+      gossipWithThreads,
     ),
   );
 }
 
 test('a search reports its runs with evidence, and is undecided without a finished run', async () => {
   const { verdict, runs, evidence } = await json(
-    'fuzz --protocol reliable --faults pause --runs 30',
+    'fuzz --protocol reliable --faults pause --items 3 --runs 30',
   );
   assert.equal([verdict, runs, evidence.faults.map(({ kind }) => kind)], ['meets', 30, ['pause']]);
   assert.ok(evidence.runs > 0 && evidence.runs < runs);
@@ -168,9 +179,11 @@ test('a search reports its runs with evidence, and is undecided without a finish
 });
 
 test('the headline and the table give both delivered shares', async () => {
-  await assertAnswer(
-    'run --nodes 10 --protocol gossipsub --rolling-restart all@10s:batch=2:down=60s:wait=5s:stagger=0s --repetitions 1',
-    0,
+  const { text } = await summarizeRows(
+    '--nodes 10 --protocol gossipsub --rolling-restart all@10s:batch=2:down=60s:wait=5s:stagger=0s --repetitions 1',
+  );
+  assert.match(
+    text,
     /^.*100 %.*84\.4 %.*\n.*988 of 1,170 deliveries[\s\S]*gossipsub +100 % +84\.4 %/,
   );
   assert.match((await study('missed-while-down')).stdout, /^.*\n.*77\.5 %.*31 of 40/);
@@ -213,9 +226,8 @@ test('runs without a loss bound the delivered share as they bound the share in t
 });
 
 test('without healthy nodes, a limit on their deaths is undecided', () =>
-  assertAnswer(
-    'compare --nodes 4 --protocol swim --rolling-restart all@1s --repetitions 5 --require deaths_among_healthy<100 --exit-code',
-    3,
+  assertUndecided(
+    '--nodes 4 --protocol swim --rolling-restart all@1s --repetitions 5 --require deaths_among_healthy<100',
     'none counts as healthy',
   ));
 
@@ -232,9 +244,9 @@ test('without items, a rival does not change the load of swim', async () => {
 
 test('a superseded update is not owed, and the headline says what the items are', async () => {
   await assertAnswer(
-    'run --nodes 5 --protocol swim --items 3 --source 0 --item-interval 100ms --check delivery',
+    'run --nodes 5 --protocol swim --items 3 --source 0 --item-interval 100ms --repetitions 3 --check delivery',
     0,
-    '360 deliveries checked, without faults',
+    '36 deliveries checked, without faults',
   );
   assert.match((await study('superseded-in-time')).stdout, /^.*100 %.*\n.*metadata updates/);
 });

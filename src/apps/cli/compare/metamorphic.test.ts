@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { runsOf } from '../../../engine/theory.fixture.ts';
-import { gossip, inFolder } from '../command.fixture.ts';
+import { compareRows, summarizeRows } from './rows.fixture.ts';
 
 const numRuns = runsOf(10, 300);
 const BROADCASTS = ['flood', 'gossipsub', 'plumtree', 'hyparview'];
@@ -15,13 +15,9 @@ const network = fc
   .tuple(fc.integer({ min: 8, max: 14 }), fc.nat(1000))
   .map(([nodes, seed]) => `--nodes ${nodes} --seed ${seed}`);
 
-function answer(command) {
-  return inFolder({}, async (folder) => {
-    const args = `${command} --jobs 1 --format json`.split(/ +/);
-    const { code, stdout, stderr } = await gossip(...args, '--results', folder);
-    assert.is(code, 0, `${command}\n${stderr}`);
-    return { ...JSON.parse(stdout), stderr };
-  });
+async function answer(ask, flags) {
+  const { text, notices } = await ask(`${flags} --format json`);
+  return { ...JSON.parse(text), notices };
 }
 
 const check = (...parts) =>
@@ -39,13 +35,13 @@ test('a row is the same alone and in any list, with the shared settings that the
       anyOf('', '', '--duration 2min', '--upload 1Mbit'),
     ),
     async (protocols, flags) => {
-      const command = `run ${flags} --repetitions 1 --protocol`;
-      const { rows, stderr } = await answer(`${command} ${protocols}`);
+      const command = `${flags} --repetitions 1 --protocol`;
+      const { rows, notices } = await answer(summarizeRows, `${command} ${protocols}`);
       assert.is(rows.length, protocols.length);
       for (const { protocol, outcomes, settings } of rows) {
         const shared =
-          new RegExp(` ${protocol}\\b[^;\\n]*? runs? with ([^;\\n]*)`).exec(stderr)?.[1] ?? '';
-        const [alone] = (await answer(`${command} ${protocol} ${shared}`)).rows;
+          new RegExp(` ${protocol}\\b[^;\\n]*? runs? with ([^;\\n]*)`).exec(notices)?.[1] ?? '';
+        const [alone] = (await answer(summarizeRows, `${command} ${protocol} ${shared}`)).rows;
         assert.equal([settings, outcomes], [alone.settings, alone.outcomes]);
       }
     },
@@ -77,8 +73,8 @@ test('a limit on delivery time that is met is still met when the run gets time t
     async (flags, duration, outcome, share) => {
       fc.pre(!/swim.*--item-size/.test(flags));
       const ask = async (more, limit) => {
-        const command = `compare ${flags} ${more} --repetitions 6 --require ${outcome}:median<=${limit}${share}`;
-        return (await answer(command)).choice.cases[0].candidates[0].checks[0];
+        const command = `${flags} ${more} --repetitions 6 --require ${outcome}:median<=${limit}${share}`;
+        return (await answer(compareRows, command)).choice.cases[0].candidates[0].checks[0];
       };
       const limit = Math.ceil(1.5 * ((await ask(duration, 1)).value ?? 1));
       if ((await ask(duration, limit)).verdict !== 'meets') return;
@@ -104,8 +100,9 @@ test('a fault that no run met yields no claim about it', () =>
     async (nodes, protocols, fault, from) => {
       const unit = /latency|items/.test(protocols) ? 's' : '';
       const when = `${from}${unit}${fault === 'crash' ? '' : `-${from + 20}${unit}`}`;
-      const command = `compare ${nodes} ${protocols} --${fault} 0,3@${when} --repetitions 6`;
+      const command = `${nodes} ${protocols} --${fault} 0,3@${when} --repetitions 6`;
       const { choice, trend, graphs, slowdowns } = await answer(
+        compareRows,
         `${command} --require converged>=0.3 --by ${fault}`,
       );
       const verdicts = choice.cases.map(({ candidates }) =>

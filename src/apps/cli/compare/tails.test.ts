@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
+import { compareRows, summarizeRows } from './rows.fixture.ts';
 
 const simulation = (spec) =>
   JSON.stringify({ apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name: 'a' }, spec });
@@ -20,14 +21,12 @@ const FILES = {
 };
 
 /** Runs a command, and passes its output and a function that compares its stored results to `use`. */
-function ask(command, use = (output, _compare) => output) {
+function withResults(command, use) {
   return inFolder(FILES, async (folder) => {
     const results = join(folder, 'results');
-    const paths = {
-      KARATE,
-      ...Object.fromEntries(Object.keys(FILES).map((name) => [name, join(folder, name)])),
-    };
-    const args = `${command} --seed 1 --jobs 1`.split(' ').map((word) => paths[word] ?? word);
+    const args = `${command} --seed 1 --jobs 1`
+      .split(' ')
+      .map((word) => (word in FILES ? join(folder, word) : word));
     const { code, stdout, stderr } = await gossip(...args, '--results', results);
     assert.is(code, 0, stderr);
     return use(stdout, async (flags) => {
@@ -36,13 +35,15 @@ function ask(command, use = (output, _compare) => output) {
     });
   });
 }
+const compared = async (flags, ...paths) => (await compareRows(flags, ...paths)).text;
+const summary = async (flags) => (await summarizeRows(flags)).text;
 const headline = (output) => output.split('\n\n')[0];
 const candidate = (json) => JSON.parse(json).choice.cases[0].candidates[0];
 const outcomes = async (flags) =>
-  JSON.parse(await ask(`run ${flags} --format json`)).rows[0].outcomes;
+  JSON.parse(await summary(`${flags} --format json`)).rows[0].outcomes;
 
 test('a limit on max_ms is not met if a run has a later delivery', () =>
-  ask('compare worst-delay.yaml --require max_ms<10s', async (output, compare) => {
+  withResults('compare worst-delay.yaml --require max_ms<10s', async (output, compare) => {
     assert.match(
       output,
       /^No verdict: max_ms is 655 ms, .* delivery_max_ms is 48.2 s, and 11 of 20 runs exceeded/,
@@ -62,17 +63,20 @@ test('a limit on max_ms is not met if a run has a later delivery', () =>
   }));
 
 test('a limit on p99_ms is not met if a tenth of the items are slow', () =>
-  ask(
-    'compare --node-table up.csv --upload nodes --protocol flood --item-size 128KiB --latency 10ms --repetitions 3 --require p99_ms<=1s',
-    (output) =>
-      assert.match(output, /^No verdict: p99_ms is \d+ ms, .* delivery_p99_ms is 2\.\d+ s/),
-  ));
+  inFolder(FILES, async (folder) => {
+    const output = await compared(
+      '--upload nodes --protocol flood --item-size 128KiB --latency 10ms --repetitions 3 --require p99_ms<=1s',
+      '--node-table',
+      join(folder, 'up.csv'),
+    );
+    assert.match(output, /^No verdict: p99_ms is \d+ ms, .* delivery_p99_ms is 2\.\d+ s/);
+  }));
 
 test('a few items that are all fast do not show that 99 % are', async () => {
   const verdictOf = async (flags) =>
     candidate(
-      await ask(
-        `compare --nodes 10 --protocol flood --require delivery_p99_ms<=50ms --format json ${flags}`,
+      await compared(
+        `--nodes 10 --protocol flood --require delivery_p99_ms<=50ms --format json ${flags}`,
       ),
     );
   const few = await verdictOf('--items 1 --repetitions 30');
@@ -87,15 +91,15 @@ test('the load leaves out the idle tail, and a single item or a burst has none',
     [load_bytes_per_s, bytes_per_s].map(({ mean }) => Math.round(mean / 1000)),
     [383, 37],
   );
-  assert.not.match(await ask(`run ${flood} 1`), /load|B\/s/);
+  assert.not.match(await summary(`${flood} 1`), /load|B\/s/);
   assert.match(
-    await ask(`compare ${flood} 3 --require bytes_per_s<=200kB`),
+    await compared(`${flood} 3 --require bytes_per_s<=200kB`),
     /^No verdict: .* the load misses/,
   );
 });
 
 test('a quantile on a missing delivery is not reached, and fails only a limit that the runs outlasted', () =>
-  ask(
+  withResults(
     'compare --nodes 20 --protocol flood --partition 0.2@0s-1h --items 3 --duration 20s --repetitions 10',
     async (output, compare) => {
       assert.match(output, /^flood .* 50\.0 ms.* not reached +not reached /m);
@@ -122,10 +126,10 @@ test('a deadline is shown, ranked and required, also for stored runs', async () 
   const flags = '--nodes 30 --protocol flood,plumtree --latency 111ms --repetitions 10';
   // 20 of the 29 other nodes are peers of the source, and the others are two hops away.
   assert.match(
-    await ask(`run ${flags} --deadline 221ms`),
+    await summary(`${flags} --deadline 221ms`),
     /^The share delivered in time is 69 % with flood/,
   );
-  await ask(`compare ${flags} --deadline 222ms`, async (output, compare) => {
+  await withResults(`compare ${flags} --deadline 222ms`, async (output, compare) => {
     assert.match(
       output,
       /^The share delivered in time is 100 % with flood and 50\.9 % with plumtree/,
@@ -141,28 +145,28 @@ test('a deadline is shown, ranked and required, also for stored runs', async () 
 
 test('the default duration lets the last item use its whole deadline', async () => {
   const { rows } = JSON.parse(
-    await ask(
-      'run --nodes 5 --protocol flood --items 1 --deadline 1min --repetitions 1 --format json',
+    await summary(
+      '--nodes 5 --protocol flood --items 1 --deadline 1min --repetitions 1 --format json',
     ),
   );
   assert.is(rows[0].settings.max_duration_ms, 63_000);
 });
 
 test('rounds that end with a wrong mean or a lost rumor are not ranked, and the headline gives reached', async () => {
-  const mean = 'compare KARATE --aggregate mean --loss 0.3 --protocol';
-  const unequal = await ask(`${mean} push-sum,flow-updating`);
+  const mean = '--aggregate mean --loss 0.3 --protocol';
+  const unequal = await compared(`${mean} push-sum,flow-updating`, KARATE);
   assert.match(
     unequal,
     /^No conclusion for default \(push-sum\): only 9.6 % .* right mean \(reached\)/,
   );
   assert.not.match(unequal, /fastest|^ *rank/m);
-  const crashes = await ask('compare KARATE --start source --crash 0,0.9@1 --explain');
+  const crashes = await compared('--start source --crash 0,0.9@1 --explain', KARATE);
   assert.match(headline(crashes), /^The mean share of nodes reached falls from 100 % .* to 3 %/);
   assert.match(crashes, /no ratio: only 3 % .* \(reached\)/);
   assert.not.match(crashes, 'the ratio is');
   // Crashed nodes need not get the rumor.
   assert.match(
-    await ask('compare --nodes 100 --start source --sources 10 --crash 0,0.1@2 --explain'),
+    await compared('--nodes 100 --start source --sources 10 --crash 0,0.1@2 --explain'),
     'the ratio is',
   );
 });
@@ -172,13 +176,13 @@ test('the beliefs of an unplugged node are no deaths among healthy nodes', async
     '--nodes 10 --protocol swim --latency 2ms --partition name=0@0s-400s --duration 400s --repetitions 5';
   const { healthy_deaths, deaths_among_healthy } = await outcomes(flags);
   assert.equal([healthy_deaths.events, deaths_among_healthy.events], [45, 0]);
-  assert.match(headline(await ask(`run ${flags}`)), 'but never among healthy nodes');
+  assert.match(headline(await summary(`${flags}`)), 'but never among healthy nodes');
 });
 
 test('a rollout of all nodes reports its false deaths, and nothing about healthy nodes', async () => {
   const roll = (nodes) =>
-    ask(
-      `run --nodes 12 --protocol swim --latency 1ms --rolling-restart ${nodes}@10s:batch=2:down=6s:stagger=0s --repetitions 5 --explain`,
+    summary(
+      `--nodes 12 --protocol swim --latency 1ms --rolling-restart ${nodes}@10s:batch=2:down=6s:stagger=0s --repetitions 5 --explain`,
     );
   const names = Array.from({ length: 12 }, (_, node) => node).join('+');
   for (const selection of ['all', '12', `name=${names}`]) {
@@ -191,8 +195,8 @@ test('a rollout of all nodes reports its false deaths, and nothing about healthy
 
 test('a limit that is met inside its interval comes with the reason', async () => {
   const limit = (runs) =>
-    ask(
-      `compare --nodes 6 --protocol flood --deadline 1s --require delivered_in_time>=99% --repetitions ${runs}`,
+    compared(
+      `--nodes 6 --protocol flood --deadline 1s --require delivered_in_time>=99% --repetitions ${runs}`,
     );
   assert.match(await limit(21), /meets.*\(98\.\d+ to 100\).*one-sided tests/s);
   assert.not.match(await limit(30), 'one-sided tests');
@@ -201,7 +205,7 @@ test('a limit that is met inside its interval comes with the reason', async () =
 test('the headline says how many items a crashed publisher never published', async () => {
   const flags =
     '--nodes 50 --protocol plumtree+hyparview --source 0 --crash 0.5@10s --duration 70s';
-  const output = await ask(`run ${flags} --explain`);
+  const output = await summary(`${flags} --explain`);
   assert.match(
     headline(output),
     'The publisher was down in 18 of 30 runs, so 288 of 600 items were never published.',
@@ -210,39 +214,41 @@ test('the headline says how many items a crashed publisher never published', asy
 });
 
 test('a share in time is shown beside the delivered share of the same, published, items', async () => {
-  const output = await ask(
-    'compare --nodes 40 --protocol flood,plumtree --deadline 200ms --crash 0.3@10s --source 0 --repetitions 10',
+  const output = await compared(
+    '--nodes 40 --protocol flood,plumtree --deadline 200ms --crash 0.3@10s --source 0 --repetitions 10',
   );
   assert.match(output, 'were never published');
   assert.match(output, /^flood +100 % \([\d.]+ to 100\) /m);
 });
 
 test('answers say what a heading alone leaves open', async () => {
-  const cases = {
-    'run --nodes 10 --protocol flood --repetitions 5 --explain': [
-      'The load covers the time of 20 items, 3s apart.',
-      'An interval needs at least 26 runs for p99.',
-    ],
-    'run --nodes 10 --protocol flood --items 3 --item-interval 20ms --repetitions 2': [
-      'much of the traffic came after publishing had ended',
-    ],
-    'run --nodes 10 --protocol flood --source 2 --restart name=2@9s-30s --repetitions 2': [
-      'per node and item that was due.',
-      'also count the items that were never published.',
-    ],
-    'run --nodes 25 --protocol swim --items 10 --item-interval 200ms --source 3 --repetitions 2': [
-      'a superseded update counts as delivered when the newer one arrives.',
-    ],
-    'compare --nodes 30 --protocol flood,plumtree --require load_bytes_per_s<=1kB/s --repetitions 10':
-      ['with the lowest mean time to delivery of those shown to qualify.'],
-    'compare KARATE --protocol push,push-pull --start source --crash 0.6@2 --explain': [
-      'the busiest node is in exchanges per round.',
-    ],
-  };
-  for (const [command, sentences] of Object.entries(cases)) {
-    const output = await ask(command);
-    for (const sentence of sentences) assert.match(output, sentence);
-  }
+  const flood = '--nodes 10 --protocol flood';
+  const explained = await summary(`${flood} --repetitions 5 --explain`);
+  assert.match(explained, 'The load covers the time of 20 items, 3s apart.');
+  assert.match(explained, 'An interval needs at least 26 runs for p99.');
+  assert.match(
+    await summary(`${flood} --items 3 --item-interval 20ms --repetitions 2`),
+    'much of the traffic came after publishing had ended',
+  );
+  const restart = await summary(`${flood} --source 2 --restart name=2@9s-30s --repetitions 2`);
+  assert.match(restart, 'per node and item that was due.');
+  assert.match(restart, 'also count the items that were never published.');
+  assert.match(
+    await summary(
+      '--nodes 25 --protocol swim --items 10 --item-interval 200ms --source 3 --repetitions 2',
+    ),
+    'a superseded update counts as delivered when the newer one arrives.',
+  );
+  assert.match(
+    await compared(
+      '--nodes 30 --protocol flood,plumtree --require load_bytes_per_s<=1kB/s --repetitions 10',
+    ),
+    'with the lowest mean time to delivery of those shown to qualify.',
+  );
+  assert.match(
+    await compared('--protocol push,push-pull --start source --crash 0.6@2 --explain', KARATE),
+    'the busiest node is in exchanges per round.',
+  );
 });
 
 test.run();

@@ -4,6 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readSvg } from '../../../analysis/report/figures.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
+import { summarizeRows } from './rows.fixture.ts';
 
 const SMALL = ['--nodes', '30', '--seed', '1', '--jobs', '1', '--repetitions', '5'];
 
@@ -60,20 +61,15 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     assert.is(graphs[0].rows.find(({ name }) => name === 'push-pull').contrast.pairs, 5);
   }));
 
-test('the duplicates of the first item are shown apart', () =>
-  inFolder({}, async (results) => {
-    const flags = ['--protocol', 'plumtree', '--items', '4', '--results', results];
-    assert.match(
-      await printed('run', ...SMALL, ...flags),
-      /^duplicates .* later \(first item 18\.\d+\)$/m,
-    );
-  }));
+test('the duplicates of the first item are shown apart', async () => {
+  const { text } = await summarizeRows('--nodes 30 --repetitions 5 --protocol plumtree --items 4');
+  assert.match(text, /^duplicates .* later \(first item 18\.\d+\)$/m);
+});
 
-test('a caption speaks of one peer in the singular', () =>
-  inFolder({}, async (results) => {
-    const run = ['run', '--nodes', '2', '--protocol', 'flood', '--jobs', '1', '--results', results];
-    assert.match(await printed(...run, '--explain'), 'each node has 1 peer, and');
-  }));
+test('a caption speaks of one peer in the singular', async () => {
+  const { text } = await summarizeRows('--nodes 2 --protocol flood --explain');
+  assert.match(text, 'each node has 1 peer, and');
+});
 
 test('a duration is a numeric axis, defaults that follow are no variables, and protocols have outcomes of their own', () =>
   inFolder({}, async (results) => {

@@ -3,23 +3,27 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder } from '../command.fixture.ts';
+import { compareRows, summarizeRows } from './rows.fixture.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../examples/protocols', import.meta.url));
 
-function ask(command, ...more) {
-  const args = [...`${command} --seed 1 --jobs 1`.split(' '), ...more];
+function ask(command) {
+  const args = `${command} --seed 1 --jobs 1`.split(' ');
   return inFolder({}, (folder) => gossip(...args, '--results', folder));
 }
 
-async function output(command, ...more) {
-  const { code, stdout, stderr } = await ask(command, ...more);
+async function output(command) {
+  const { code, stdout, stderr } = await ask(command);
   assert.is(code, 0, stderr);
   return stdout;
 }
-const json = async (command, ...more) =>
-  JSON.parse(await output(`${command} --format json`, ...more));
+
+const compared = async (flags) => (await compareRows(flags)).text;
+const summary = async (flags, ...more) => (await summarizeRows(flags, ...more)).text;
+const rowsOf = async (flags, ...more) =>
+  JSON.parse(await summary(`${flags} --format json`, ...more)).rows;
 const candidates = async (flags) =>
-  (await json(`compare --repetitions 10 ${flags}`)).choice.cases[0].candidates;
+  JSON.parse(await compared(`--repetitions 10 ${flags} --format json`)).choice.cases[0].candidates;
 const fixOf = ({ objection }) => objection.fix.match(/--[a-z-]+ \d\w*/g).join(' ');
 
 async function assertRefused(question, message) {
@@ -80,14 +84,14 @@ test('a fault between two items, or too rare for the runs, gets no verdict', asy
 });
 
 test('items that follow from a fault do not split its trend', async () => {
-  const { trend } = await json(
-    'compare --nodes 10 --protocol flood --crash 0,2@2min --repetitions 5',
-  );
+  const { trend } = (
+    await compareRows('--nodes 10 --protocol flood --crash 0,2@2min --repetitions 5')
+  ).comparison;
   assert.equal([trend.by.name, trend.ofLines, trend.degradations.length], ['crash_count', [], 1]);
 });
 
 test('a membership protocol in the list gives no row an idle tail', async () => {
-  const { rows } = await json('run --nodes 50 --protocol flood,hyparview --repetitions 1');
+  const rows = await rowsOf('--nodes 50 --protocol flood,hyparview --repetitions 1');
   assert.equal(
     rows.map(({ settings }) => settings.max_duration_ms),
     [70_000, 70_000],
@@ -111,7 +115,7 @@ test('runs that ended before a fault have no ratio, in time and in rounds', asyn
     'push-pull,flood --partition 0,0.5@10s-40s',
     'push,push-pull --partition 0,0.5@30-40',
   ]) {
-    const text = await output(`compare --nodes 20 --repetitions 5 --protocol ${flags}`);
+    const text = await compared(`--nodes 20 --repetitions 5 --protocol ${flags}`);
     assert.match(
       text,
       /^No conclusion for .*push-pull.* before the partition.* in --partition to (0s-30s|1-11)/,
@@ -123,7 +127,7 @@ test('runs that ended before a fault have no ratio, in time and in rounds', asyn
 test('nodes that agree on having no rumor have not converged', async () => {
   const flags =
     '--nodes 50 --protocol push-pull --latency 50ms --start source --source 0 --crash 0.5@0s';
-  const { choice } = await json(`compare ${flags} --require converged>=0.85`);
+  const { choice } = (await compareRows(`${flags} --require converged>=0.85`)).comparison;
   const [{ verdict, checks }] = choice.cases[0].candidates;
   assert.equal([verdict, checks[0].value], ['fails', 0.4]);
   assert.is((await output(`run ${flags} --format csv`)).match(/,1,true,/g).length, 12);
@@ -141,7 +145,7 @@ test('values that a backlog cuts short can fail an upper limit, but neither meet
   assert.is((await candidates(`${flags} --require p99_ms<=5s`))[0].verdict, 'fails');
   assert.not.ok((await candidates(`${flags} --minimize bytes_per_item`))[0].isChosen);
   assert.match(
-    await output(`run ${flags} --repetitions 2`),
+    await summary(`${flags} --repetitions 2`),
     /^Warning: .* backlog of .*\n.* delivers at least .*\n\nprotocol +flood\n.*\ndelivered +≥(.*\n)+backlog /,
   );
   assert.match(
@@ -159,30 +163,30 @@ test('a run that ends soon after a crash does not fail a limit on its detection'
   ));
 
 test('a membership protocol without publish keeps its default of no items', async () => {
-  const flags = 'run --nodes 20 --crash 1@10s --repetitions 3 --protocol';
+  const flags = '--nodes 20 --crash 1@10s --repetitions 3 --protocol';
   assert.match(
-    await output(`${flags} heartbeat --explain`, '--protocols', EXAMPLES),
+    await summary(`${flags} heartbeat --explain`, '--protocols', EXAMPLES),
     / load\n.*\nheartbeat .* 18\.7 B\/s$/m,
   );
   assert.match(
-    await output(`${flags} flood+heartbeat --explain`, '--protocols', EXAMPLES),
+    await summary(`${flags} flood+heartbeat --explain`, '--protocols', EXAMPLES),
     'has 20 items',
   );
 });
 
 test('superseded updates are told from lost ones', async () => {
-  const command =
-    'run --nodes 30 --protocol swim --latency 1ms --source 0 --items 20 --item-interval 100ms --repetitions 2';
+  const flags =
+    '--nodes 30 --protocol swim --latency 1ms --source 0 --items 20 --item-interval 100ms --repetitions 2';
   assert.match(
-    await output(command),
+    await summary(flags),
     /a newer one that superseded it; the newest update .* reached all nodes/,
   );
-  const { delivered, superseded } = (await json(command)).rows[0].outcomes;
+  const { delivered, superseded } = (await rowsOf(flags))[0].outcomes;
   assert.equal(
     [delivered.mean < 0.6, (delivered.mean + superseded.mean).toFixed(9)],
     [true, '1.000000000'],
   );
-  const { outcomes } = (await json(`${command} --partition 15@0s-1h --duration 1min`)).rows[0];
+  const [{ outcomes }] = await rowsOf(`${flags} --partition 15@0s-1h --duration 1min`);
   assert.is(outcomes.newest_delivered.mean.toFixed(6), (14 / 29).toFixed(6));
 });
 
@@ -235,7 +239,7 @@ test('a limit that is met says on what in the workload that depends', async () =
     ],
     ['hyparview --crash 1@10s --require all_dead_ms<=60s', '(--items 0)'],
   ]) {
-    const text = await output(`compare --nodes 10 --repetitions 10 --protocol ${flags}`);
+    const text = await compared(`--nodes 10 --repetitions 10 --protocol ${flags}`);
     assert.match(text.split('\n\n')[0], proviso);
   }
 });
@@ -310,9 +314,8 @@ const HALVES = `export default {
 
 test('relays may forward chunks of an item that they lack, and hops are then empty', () =>
   inFolder({ 'halves.js': HALVES }, async (folder) => {
-    const command = 'run --nodes 12 --protocol halves --latency 10ms..100ms --repetitions 2';
-    const { delivered, hops, max_hops } = (await json(command, '--protocols', folder)).rows[0]
-      .outcomes;
+    const flags = '--nodes 12 --protocol halves --latency 10ms..100ms --repetitions 2';
+    const { delivered, hops, max_hops } = (await rowsOf(flags, '--protocols', folder))[0].outcomes;
     assert.equal([delivered.mean, hops.mean, max_hops.mean], [1, null, null]);
   }));
 
