@@ -40,6 +40,8 @@ function logging(protocol, runs) {
           : node[name],
       set: (_, name, value) => Reflect.set(node, name, value),
     });
+  // A protocol with layers builds them once for each object that it gets as `node`.
+  const watched = new WeakMap();
   const wrapped = { ...protocol };
   for (const name of [
     'start',
@@ -55,7 +57,8 @@ function logging(protocol, runs) {
       if (isOver) runs.push([]);
       isOver = false;
       if (name === 'publish') log(node, name, ...args);
-      return protocol[name](watch(node), ...args);
+      if (!watched.has(node)) watched.set(node, watch(node));
+      return protocol[name](watched.get(node), ...args);
     };
   }
   wrapped.end = (node) => {
@@ -75,9 +78,10 @@ function measureItems(events, { nodes, items, interval, duration, fault }, super
   const survivors = [...Array(nodes).keys()].filter((node) => !isDown(node, duration));
   const calls = (...names) => events.filter(({ call }) => names.includes(call));
   const sources = new Map(calls('publish').map(({ node, args }) => [args[0], node]));
+  const arrivals = Map.groupBy(calls('deliver', 'merge'), ({ node }) => node);
   const copies = (node, item) =>
-    calls('deliver', 'merge')
-      .filter((event) => event.node === node && event.args[0] === item)
+    (arrivals.get(node) ?? [])
+      .filter(({ args }) => args[0] === item)
       .filter(
         ({ call }, index) => call === 'deliver' || (index === 0 && node !== sources.get(item)),
       );
@@ -129,6 +133,10 @@ function measureHoldings(events, { nodes, duration, fault }, { keepsItems, membe
   const sourceOf = (item) => published.find(({ args }) => args[0] === item)?.node;
   const supersedes = membership?.supersedes;
   const hasLapsed = ({ node, at }) => supersedes && node === fault.node && at < fault.until;
+  const gains = Map.groupBy(
+    events.filter(({ call }) => /^(publish|deliver|merge)$/.test(call)),
+    ({ node }) => node,
+  );
   const heldSince = (node, publication) => {
     const source = publication.node;
     const item = publication.args[0];
@@ -136,10 +144,7 @@ function measureHoldings(events, { nodes, duration, fault }, { keepsItems, membe
       node === fault.node && !keepsItems && !hasLapsed(publication) ? fault.until : -Infinity;
     const covers = (copy) =>
       copy === item || (supersedes && copy > item && sourceOf(copy) === source);
-    const gains = events.filter(
-      (event) => event.node === node && /^(publish|deliver|merge)$/.test(event.call),
-    );
-    return gains.find(({ at, args }) => at >= since && covers(args[0]))?.at ?? Infinity;
+    return gains.get(node)?.find(({ at, args }) => at >= since && covers(args[0]))?.at ?? Infinity;
   };
   const all = [...Array(nodes).keys()];
   const isHeld = (node, item) => heldSince(node, item) < Infinity;
