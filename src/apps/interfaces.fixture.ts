@@ -31,11 +31,12 @@ export interface Reported {
 /** The sorted ids of the simulations, or the problems. Null if the interface has no syntax for the request. */
 export type Result = { ids: string[] } | { problems: Reported[] } | null;
 
+const command = runOptions(new Command().argument('[paths...]'))
+  .exitOverride()
+  .configureOutput({ writeErr() {} });
+
 /** Plans a command line of `gossip run`, without the program's name. */
 export function planArguments(args: readonly string[]): Promise<Result> {
-  const command = runOptions(new Command().argument('[paths...]'))
-    .exitOverride()
-    .configureOutput({ writeErr() {} });
   try {
     command.parse(args, { from: 'user' });
   } catch (error) {
