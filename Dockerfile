@@ -9,7 +9,8 @@ COPY package.json package-lock.json ./
 COPY scripts/own-node scripts/own-node
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
-RUN node build.ts && mv dist /gossip && install -d -o node -g node /gossip/compiled
+ARG REVISION=unknown
+RUN GOSSIP_COMMIT=$REVISION node build.ts && mv dist /gossip && install -d -o node -g node /gossip/compiled
 
 # The platform that the image is for.
 FROM --platform=$TARGETPLATFORM $BASE AS system

@@ -7,7 +7,8 @@
  * Files that the program opens by path (src/base/runtime/program-files.ts) have the same paths in dist/ as in the
  * checkout.
  */
-import { globSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, globSync } from 'node:fs';
 import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { join, relative, resolve, sep } from 'node:path';
@@ -16,6 +17,7 @@ import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildWebUi } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scripts/library.ts';
+import { copyManual } from './scripts/manual.ts';
 import { BUILTIN_FOLDER, findBuiltinNames } from './src/simulation/plugins/builtin-folder.ts';
 
 const DIST = 'dist';
@@ -37,9 +39,6 @@ const ASSETS = [
   'src/analysis/report/document/page.css',
   'src/analysis/report/document/page.js',
   'src/apps/web-ui/web/dist',
-  'examples/karate.yaml',
-  'examples/gnutella.yaml',
-  'examples/holme-kim.yaml',
 ];
 const RESVG_FILES = [`node_modules/${RESVG}/index_bg.wasm`, `node_modules/${RESVG}/package.json`];
 
@@ -143,7 +142,8 @@ for (const configFile of WEB_UI_CONFIGS) modules.push(...(await bundleWebUi(conf
 for (const path of external ? ASSETS : [...ASSETS, ...RESVG_FILES]) {
   await cp(path, join(DIST, path), { recursive: true });
 }
-await cp('docs/reference/library.md', join(DIST, 'README.md'));
+copyManual(DIST, ASSETS);
+await writeFile(join(DIST, 'COMMIT'), `${findCommit()}\n`);
 await writeFile(join(DIST, 'package.json'), `${JSON.stringify(createManifest(), null, 2)}\n`);
 await writeFile(join(DIST, 'LICENSES'), await collectLicenses(modules));
 
@@ -193,6 +193,15 @@ async function bundleWebUi(configFile: string): Promise<string[]> {
         : file.originalFileNames.map((name) => resolve('src/apps/web-ui/web', name)),
     )
     .map((path) => relative('.', path).replaceAll(sep, '/'));
+}
+
+/** Returns the commit that is built, with "-dirty" if files differ from it. The Dockerfile passes it as GOSSIP_COMMIT. */
+function findCommit(): string {
+  if (process.env.GOSSIP_COMMIT) return process.env.GOSSIP_COMMIT;
+  // Without a repository here, git would describe that of a surrounding project.
+  if (!existsSync('.git')) return 'unknown';
+  const args = ['describe', '--always', '--dirty', '--abbrev=40', '--exclude=*'];
+  return spawnSync('git', args, { encoding: 'utf8' }).stdout?.trim() || 'unknown';
 }
 
 /** Returns the package.json of dist/. It has no scripts, so npm does not build the package again. */

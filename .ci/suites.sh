@@ -20,6 +20,7 @@ suite_lint() {
   tests "GitHub's jobs can provide what their suites need" node scripts/workflow.test.ts
   tests 'deno.lock follows package-lock.json' node scripts/deno-lock.test.ts
   tests 'the tests that npm run check selects' node scripts/nearest-tests.test.ts
+  tests 'links in the shipped manual' node scripts/manual.test.ts
   tests 'the test runner' node testing/run.test.ts
   tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }

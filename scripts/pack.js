@@ -1,5 +1,5 @@
 // The lifecycle scripts that pack this folder, for `npm pack` and for an install from git. A checkout's package.json
-// exports TypeScript, which Node does not run in node_modules. So `prepack` builds dist/ and points package.json at it,
+// exports TypeScript, which Node does not run in node_modules. So `prepack` builds dist/ and points package.json and the README at it,
 // and `postpack` undoes that. Plain JavaScript, because it runs on any Node.
 import { spawnSync } from 'node:child_process';
 import {
@@ -17,15 +17,15 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
-/** Package managers never pack a file with this extension. */
-const BACKUP = 'package.json.orig';
+/** The files that `prepack` rewrites. Package managers do not pack their backups, such as .README.md.orig. */
+const REWRITTEN = ['package.json', 'README.md'];
 // Unlike pnpm and Yarn, npm skips `prepack` for a git URL. It runs only `prepare`, as it does after `npm ci` in a checkout,
 // and only the path tells the two apart: the variables that npm sets for a clone also reach the scripts of other folders.
 const isNpmClone = /[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root);
 const [, , event] = process.argv;
 
 process.chdir(root);
-if (event === 'postpack') renameSync(BACKUP, 'package.json');
+if (event === 'postpack') for (const file of REWRITTEN) renameSync(`.${file}.orig`, file);
 else if (event === 'prepack' || isNpmClone) prepack();
 
 function prepack() {
@@ -48,9 +48,11 @@ function prepack() {
   );
   // Without `prepare`, npm does not build a second time.
   const scripts = { postpack: 'node scripts/pack.js postpack' };
-  copyFileSync('package.json', BACKUP);
+  for (const file of REWRITTEN) copyFileSync(file, `.${file}.orig`);
   const manifest = { ...built, files: ['bin', 'dist', 'proto'], scripts };
   writeFileSync('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
+  const readme = readFileSync('dist/README.md', 'utf8');
+  writeFileSync('README.md', readme.replace(/(\]\(|<img src=")(?!#|\w+:)/g, '$1dist/'));
 }
 
 /**

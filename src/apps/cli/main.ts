@@ -37,15 +37,20 @@ const GROUPS = {
 
 /** Runs one command line, without the program's name, and returns the exit code. */
 export async function main(args: readonly string[]): Promise<number> {
-  if (args[0] === 'help' && isTopic(args[1])) {
-    const createRunCommand = await COMMANDS.run();
-    console.log(
-      formatTopic(
-        createRunCommand(() => {}),
-        args[1],
-      ),
-    );
-    return 0;
-  }
-  return runProgram(COMMANDS, args, GROUPS);
+  const [first, word] = args;
+  const isHelp = first === 'help' && word !== undefined && !Object.hasOwn(COMMANDS, word);
+  const help = isHelp ? await formatHelp(word) : null;
+  if (help === null) return runProgram(COMMANDS, args, GROUPS);
+  console.log(help);
+  return 0;
+}
+
+/** Returns the help for a word that is not a command, or null if there is none. */
+async function formatHelp(word: string): Promise<string | null> {
+  const { formatAbout, formatPages } = await import('./help/manual.ts');
+  if (word === 'about') return formatAbout();
+  if (!isTopic(word)) return formatPages(word);
+  const createRunCommand = await COMMANDS.run();
+  const runCommand = createRunCommand(() => {});
+  return formatTopic(runCommand, word);
 }

@@ -1,6 +1,6 @@
 export { withDefaultSignals } from './default-signals.ts';
 export { createDiskCache } from './disk-cache.ts';
-export { resolveProgramFile, resolveProgramModule } from './program-files.ts';
+export { locateProgramFile, resolveProgramFile, resolveProgramModule } from './program-files.ts';
 export { retry } from './retry.ts';
 export { startThread } from './threads.ts';
 export { VERSION } from './version.ts';

@@ -1,4 +1,5 @@
-import { extname } from 'node:path';
+import { extname, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 /**
  * Returns the URL of a file that ships with the program and is read rather than imported. Such files have the same
@@ -18,4 +19,16 @@ export function resolveProgramFile(path: string): URL {
  */
 export function resolveProgramModule(path: string): URL {
   return resolveProgramFile(path + extname(import.meta.url));
+}
+
+/**
+ * Returns the path at which a user finds a file that ships with the program, such as a page of the manual. It is relative
+ * if the file is below the current folder.
+ *
+ * @param path relative to the root of the checkout
+ */
+export function locateProgramFile(path: string): string {
+  const absolute = fileURLToPath(resolveProgramFile(path));
+  const fromHere = relative('.', absolute);
+  return fromHere === '' || fromHere.startsWith('..') ? absolute : fromHere;
 }

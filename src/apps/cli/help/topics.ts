@@ -1,5 +1,6 @@
 /** The help topics, which group the simulation flags. `gossip help TOPIC` prints the flags of one topic. */
 import type { Command } from 'commander';
+import { locateProgramFile } from '../../../base/runtime/program-files.ts';
 import { createHelp, formatList } from './documented-command.ts';
 
 /**
@@ -26,21 +27,39 @@ export const TOPICS = {
 /** The name of a topic. */
 export type Topic = keyof typeof TOPICS;
 
+/** The page of the manual that explains each topic. */
+const PAGES: Readonly<Record<Topic, string>> = {
+  graphs: 'docs/guides/graphs.md',
+  files: 'docs/reference/input-files.md',
+  algorithms: 'docs/guides/strategies.md',
+  messages: 'docs/reference/protocols.md',
+  values: 'docs/concepts/rounds.md',
+  faults: 'docs/concepts/faults.md',
+  network: 'docs/guides/networks.md',
+  workload: 'docs/concepts/time.md',
+  runs: 'docs/concepts/rounds.md',
+  code: 'docs/reference/plugin-api.md',
+  output: 'docs/reference/results.md',
+  deployment: 'docs/operate/hosts.md',
+  kubernetes: 'docs/operate/kubernetes/use.md',
+};
+
 /** A section of help text that lists the names of the topics. */
 export const TOPICS_SECTION = `Topics, for gossip help TOPIC:\n  ${Object.keys(TOPICS)
   .join(', ')
-  .replace(/(.{1,76},) /, '$1\n  ')}`;
+  .replace(/(.{1,76},) /, '$1\n  ')}, about, or any word, such as swim`;
 
 /** Checks whether a word is the name of a topic. */
 export function isTopic(word: string): word is Topic {
   return Object.hasOwn(TOPICS, word);
 }
 
-/** Formats the flags of a command that belong to a topic. */
+/** Formats the flags of a command that belong to a topic, and names its page. */
 export function formatTopic(command: Command, topic: Topic): string {
   const help = createHelp(command);
   const flags = command.options
     .filter((option) => option.helpGroupHeading === TOPICS[topic])
     .map((option) => [option.flags, help.optionDescription(option)] as const);
-  return formatList(help, TOPICS[topic], flags);
+  const list = formatList(help, TOPICS[topic], flags).trimEnd();
+  return `${list}\n\nIn the manual:\n  ${locateProgramFile(PAGES[topic])}`;
 }

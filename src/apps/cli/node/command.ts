@@ -70,7 +70,7 @@ export function nodeCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('node')
     .summary('start a node service')
     .description(
-      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph (see docs/guides/node-service.md).\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
+      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph (see gossip help node-service).\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
     )
     .option(
       '--variables <file>',

@@ -8,6 +8,7 @@ import {
   render,
   spellError,
 } from '../../../base/errors/index.ts';
+import { locateProgramFile } from '../../../base/runtime/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
@@ -65,7 +66,7 @@ export async function planFromFlags(
   parse([]);
   if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
     throw inputError(
-      'no graphs were given: pass files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
+      `no graphs were given: pass files or folders, such as ${locateProgramFile('examples/karate.yaml')}, or a number of nodes, such as --nodes 200`,
     );
   }
   const strategies = openCustomCode(flags);
@@ -119,7 +120,7 @@ function withSimulation(
   if (simulations.length > 0) return resources;
   if (paths.length > 0 && graphs.length === 0) {
     throw inputError(
-      `there is no graph in ${paths.join(', ').slice(0, 200)}: pass a graph file, such as examples/karate.yaml`,
+      `there is no graph in ${paths.join(', ').slice(0, 200)}: pass a graph file, such as ${locateProgramFile('examples/karate.yaml')}`,
     );
   }
   const name = paths.length > 0 ? nameFromPath(paths[0]) : nameWithoutGraph(request.lists);

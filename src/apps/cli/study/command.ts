@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { GossipError, inputError, spellError } from '../../../base/errors/index.ts';
+import { locateProgramFile } from '../../../base/runtime/index.ts';
 import { splitCamelCase } from '../../../base/text/index.ts';
 import { isStudyManifest } from '../../../simulation/studies/manifest.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from '../compare/output-files.ts';
@@ -73,7 +74,9 @@ export function studyCommand(done: (code: number) => void): Command {
   return whereOptions(command).action(
     async (file: string | undefined, flags: StudyFlags & DryRun) => {
       if (file === undefined) {
-        throw inputError('no study file: pass a file such as examples/studies/karate.yaml');
+        throw inputError(
+          `no study file: pass a file such as ${locateProgramFile('examples/studies/karate.yaml')}`,
+        );
       }
       checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
       if (flags.dryRun) checkDryRunFlags(flags);

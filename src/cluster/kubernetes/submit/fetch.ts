@@ -12,6 +12,7 @@ import {
   msg,
   withPlace,
 } from '../../../base/errors/index.ts';
+import { locateProgramFile } from '../../../base/runtime/index.ts';
 import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import {
@@ -173,7 +174,7 @@ export async function resolvePodTemplate(
   const source = operator ?? runner;
   if (source === undefined) {
     throw inputError(
-      `cannot download the results, because the gossip image for the download pod is unknown: there is no Job of the Simulation in the namespace ${namespace}, and no operator Deployment is visible to you. To read the results directly from the storage, run "gossip results export" (docs/operate/kubernetes/use.md)`,
+      `cannot download the results, because the gossip image for the download pod is unknown: there is no Job of the Simulation in the namespace ${namespace}, and no operator Deployment is visible to you. To read the results directly from the storage, run "gossip results export" (${locateProgramFile('docs/operate/kubernetes/use.md')})`,
     );
   }
   const { storageSecret } = runner ?? source;

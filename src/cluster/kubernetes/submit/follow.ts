@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline';
 import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
+import { locateProgramFile } from '../../../base/runtime/index.ts';
 import { countRuns } from '../../../simulation/index.ts';
 import { podNoun } from '../../../simulation/requests/deployment.ts';
 import { type Cluster, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
@@ -139,7 +140,7 @@ function noOperatorError(name: string, cluster: Cluster, namespace: string): Err
 }
 
 function remedy(namespace: string): string {
-  return `check that an operator is installed and watches the namespace ${namespace} (see "Several namespaces" in docs/operate/kubernetes/install.md)`;
+  return `check that an operator is installed and watches the namespace ${namespace} (see "Several namespaces" in ${locateProgramFile('docs/operate/kubernetes/install.md')})`;
 }
 
 /** Number of progress lines to print while the hosts become ready. */

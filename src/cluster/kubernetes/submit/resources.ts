@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
+import { locateProgramFile } from '../../../base/runtime/index.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import {
   fieldError,
@@ -56,7 +57,7 @@ function reproducesGraph(source: GraphSource, resource: GraphResource): boolean 
 
 function tooLargeError({ name, file, graph }: GraphSource): Error {
   return inputError(
-    `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload the graph file to the results storage instead. Then apply a Graph whose spec.source refers to the uploaded file ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}"), and apply a Simulation that selects this Graph (docs/operate/kubernetes/use.md)`,
+    `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload the graph file to the results storage instead. Then apply a Graph whose spec.source refers to the uploaded file ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}"), and apply a Simulation that selects this Graph (${locateProgramFile('docs/operate/kubernetes/use.md')})`,
   );
 }
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { locateProgramFile } from '../../../base/runtime/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { withNodes } from '../../../simulation/networks/nodes-graph.ts';
 import type { PlannedSimulation, SimulationPlan } from '../../../simulation/plan/index.ts';
@@ -160,7 +161,7 @@ async function listSimulations({ cluster, namespace, signal }: SubmitOptions) {
   } catch (error) {
     if (!(error instanceof KubernetesError) || error.status !== 404) throw error;
     throw inputError(
-      `${cluster.server} does not support Simulations: install gossip in the cluster first (kubectl apply -k deploy/try; see docs/operate/kubernetes/install.md)`,
+      `${cluster.server} does not support Simulations: install gossip in the cluster first (kubectl apply -k ${locateProgramFile('deploy/try')}; see ${locateProgramFile('docs/operate/kubernetes/install.md')})`,
       { cause: error },
     );
   }
