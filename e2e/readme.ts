@@ -1,5 +1,6 @@
 // node e2e/readme.ts [FILE…]: runs every `sh` block of Markdown files, by default of the README and the manual. If a `text`
 // block follows, compares it with the output. With --update, writes the output into the files instead.
+// If <!--quoted--> follows, each number of the next paragraph must be in the commands or their output.
 // Pages run side by side, each in its own folder, so no two pages may use the same port.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,7 +12,9 @@ import pMap from 'p-map';
 import { linkCommand } from '../testing/linked-command.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 
-const BLOCKS = /(```sh\n([\s\S]*?)```)(?:(\n+```text\n)([\s\S]*?)```)?/g;
+const BLOCKS =
+  /(```sh\n([\s\S]*?)```)(?:(\n+```text\n)([\s\S]*?)```|\n<!--quoted-->\n\n([\s\S]*?\n)(?=\n|$))?/g;
+const NUMBER = /\d+(\.\d+)?/g;
 /** The steps that are done before the first page runs. */
 const INSTALLS = /^npm (ci && npm test|ci|link)( && |$)/gm;
 /** A block that fails must not leave the servers running that it started in the background. */
@@ -37,8 +40,10 @@ async function checkPage(file: string): Promise<void> {
 
   const page = readFileSync(file, 'utf8');
   const outputs: string[] = [];
-  for (const [, , commands, , expected] of page.matchAll(BLOCKS)) {
-    outputs.push(await run(folder, file, commands, expected));
+  for (const [, , commands, , expected, quoting] of page.matchAll(BLOCKS)) {
+    const output = await run(folder, file, commands, expected);
+    if (quoting !== undefined) checkQuoted(file, commands, output, quoting);
+    outputs.push(output);
   }
   if (!update) return;
   const updated = page.replace(BLOCKS, (block, shown: string, _, fence?: string) => {
@@ -70,6 +75,18 @@ async function run(
     fail(file, commands, `it printed\n${stdout}but the file has\n${expected}`);
   }
   return stdout;
+}
+
+function checkQuoted(file: string, commands: string, output: string, paragraph: string): void {
+  const prose = paragraph.replace(/`[^`]*`|\]\([^)]*\)/g, '');
+  const printed = new Set((commands + output).match(NUMBER));
+  const wrong = (prose.match(NUMBER) ?? []).filter((number) => !printed.has(number));
+  if (wrong.length > 0)
+    fail(
+      file,
+      commands,
+      `the next paragraph quotes ${wrong.join(', ')}, but it printed\n${output}`,
+    );
 }
 
 function fail(file: string, commands: string, what: string): void {
