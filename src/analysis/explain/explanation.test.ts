@@ -43,6 +43,14 @@ test('lists faults, events and messages in order, and says when the nodes fell s
   ]);
 });
 
+test('does not call the exact time of a delivery estimated', async () => {
+  const skipping = direct((peer) => peer === 2);
+  assert.match(
+    await explainRun(skipping, { nodes: 3 }),
+    /^ 0\.050s {2}node 1 [^(\n]*item 0[^(\n]*$/m,
+  );
+});
+
 test('says nothing of silence if a handler fails', async () => {
   const start = (node) => void node.setTimer(5000, 0);
   assert.match(await explainRun({ ...direct(), start, timeout: fail }), /the run fails$/);

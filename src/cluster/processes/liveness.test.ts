@@ -1,3 +1,4 @@
+import { status } from '@grpc/grpc-js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
@@ -23,5 +24,18 @@ needs(test, 'POSIX')(
     }
   },
 );
+
+test('waits for the exit of a host whose stream was reset', async () => {
+  const cause = { code: status.INTERNAL, details: 'Received RST_STREAM with code 2' };
+  const fates = [null, null];
+  const remote = {
+    name: 'the host',
+    client: { describe: () => Promise.reject(new Error('reset', { cause })) },
+    fate: () => (fates.length > 0 ? fates.pop() : 'has exited'),
+  };
+  const { watch } = watchProcesses([remote], 600_000, () => 0);
+  const failed = watch('in round 1', Promise.reject(new Error('a peer failed')));
+  assert.is(await failed.catch(({ message }) => message), 'in round 1: the host has exited');
+});
 
 test.run();
