@@ -30,4 +30,9 @@ test('finds tests for a folder without any, and for workers', () => {
     assert.ok(selectTests([file.replaceAll('\\', '/')], importers).length > 0, file);
 });
 
+test('prefers the tests that name a command to the others that could run it', () => {
+  const tests = selectTests(['src/apps/cli/inspect/command.ts'], readImporters(), 5);
+  assert.ok(tests.includes('src/apps/cli/runner/on-nodes.test.ts'), tests.join());
+});
+
 test.run();

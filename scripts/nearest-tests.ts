@@ -1,6 +1,6 @@
 /** Selects the tests that are most likely to notice a change of a file, for `npm run check`. */
 import { globSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
+import { basename, dirname, posix } from 'node:path';
 
 /** The number of test files to select, which take about half a minute. */
 const BUDGET = 40;
@@ -10,9 +10,15 @@ const MIN_TESTS_PER_FILE = 3;
 /** For each file, the files that import it. Paths are relative to the checkout. */
 export type Importers = ReadonlyMap<string, readonly string[]>;
 
-/** Reads the imports of the code in the current folder, including dynamic ones and the paths of workers. */
+/**
+ * Reads the imports of the code in the current folder, including dynamic ones and the paths of workers. All tests of the
+ * command line import all commands through one fixture, so a test also counts as an importer of the commands that it names.
+ */
 export function readImporters(): Importers {
   const importers = new Map<string, string[]>();
+  const commands = globSync('src/apps/cli/*/command.ts').map((path) => basename(dirname(path)));
+  const add = (imported: string, file: string) =>
+    importers.set(imported, [...(importers.get(imported) ?? []), file]);
   for (const path of globSync('{src,testing,e2e}/**/*.{ts,tsx}')) {
     const file = path.replaceAll('\\', '/');
     // Types leave nothing behind that a test could run.
@@ -20,9 +26,11 @@ export function readImporters(): Importers {
     for (const [, relative, worker] of code.matchAll(
       /'(?:(\.[^'\n]*\.tsx?)|(src\/[^'\n]*\.worker))'/g,
     )) {
-      const imported = worker ? `${worker}.ts` : posix.join(posix.dirname(file), relative);
-      importers.set(imported, [...(importers.get(imported) ?? []), file]);
+      add(worker ? `${worker}.ts` : posix.join(posix.dirname(file), relative), file);
     }
+    if (!code.includes('command.fixture.ts')) continue;
+    const named = commands.filter((name) => RegExp(`['\`]${name}[' ]`).test(code));
+    for (const name of named) add(`src/apps/cli/${name}/command.ts`, file);
   }
   return importers;
 }
