@@ -277,6 +277,8 @@ test('an exported page executes further runs and pages through many, but starts 
       pageToken: first.nextPageToken,
     });
     assert.equal([runs.map(({ run }) => run), nextPageToken], [[2], '']);
+    for (const other of [{ graph: 'x' }, { execution: 2 }])
+      assert.equal((await offline.listRuns({ folder: folders[0], ...other })).runs, []);
     for (const [call, says] of [
       [offline.startSimulations({}), 'an exported page cannot start simulations'],
       [offline.getSimulation({ folder: '../x' }), 'this file has no simulation ../x'],
