@@ -1,6 +1,6 @@
 // The lifecycle scripts that pack this folder, for `npm pack` and for an install from git. A checkout's package.json
-// exports TypeScript, which Node does not run in node_modules. So `prepack` builds dist/ and points package.json and the README at it,
-// and `postpack` undoes that. Plain JavaScript, because it runs on any Node.
+// exports TypeScript, which Node does not run in node_modules. So `prepack` builds dist/ and points package.json and the
+// README at it, and `postpack` undoes that. Plain JavaScript, because it runs on any Node.
 import { spawnSync } from 'node:child_process';
 import {
   copyFileSync,
