@@ -63,7 +63,8 @@ async function run(args: string[], given: Variables, atTerminal: boolean): Promi
   const before = Object.keys(variables).map((name) => ({ name, value: process.env[name] }));
   Object.assign(process.env, variables);
   try {
-    return await captureOutput(args, atTerminal);
+    const { result, ...output } = await captureOutput(() => main(args), atTerminal);
+    return { code: result, ...output };
   } finally {
     for (const { name, value } of before) {
       if (value === undefined) delete process.env[name];
@@ -72,7 +73,11 @@ async function run(args: string[], given: Variables, atTerminal: boolean): Promi
   }
 }
 
-async function captureOutput(args: readonly string[], atTerminal: boolean): Promise<Said> {
+/** For tests: returns the result of `work` and what it prints, by default as if that went to a file. */
+export async function captureOutput<Result>(
+  work: () => Result | Promise<Result>,
+  atTerminal = false,
+): Promise<{ result: Result; stdout: string; stderr: string }> {
   const { log, error } = console;
   const write = { stdout: process.stdout.write, stderr: process.stderr.write };
   const { columns, isTTY: stdoutIsTTY } = process.stdout;
@@ -87,12 +92,12 @@ async function captureOutput(args: readonly string[], atTerminal: boolean): Prom
   Object.assign(process.stderr, { isTTY: false });
   process.stderr.write = keep('stderr', '');
   try {
-    const code = await main(args);
+    const result = await work();
     const stdout = said.stdout.join('');
     const stderr = said.stderr.join('');
     if (/\[object Object]|"parts": ?\[/.test(stdout + stderr))
       throw new Error(`a message was printed without being rendered: ${stdout}${stderr}`);
-    return { code, stdout, stderr };
+    return { result, stdout, stderr };
   } finally {
     Object.assign(console, { log, error });
     process.stdout.write = write.stdout;

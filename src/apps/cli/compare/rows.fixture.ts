@@ -8,6 +8,7 @@ import { memoryStorage } from '../../../analysis/results/storage.fixture.ts';
 import { type CompletedSimulation, createMeasurer } from '../../../simulation/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { simulateRows } from '../../../simulation/run/run.ts';
+import { captureOutput } from '../command.fixture.ts';
 import { type RunFlags, runOptions } from '../flags/run-flags.ts';
 import { answerSettings, printAnswer } from '../run/answer.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
@@ -36,8 +37,10 @@ export async function compareRows(line: string, ...paths: string[]) {
   const { baseline } = answerSettings(plans, flags);
   const samples = simulations.flatMap(buildCompletedSamples);
   const comparison = await answerQuestion(samples, { ...flags, baseline }, []);
-  const text = await renderForPipe(() =>
-    formatComparison(comparison, flags.format, spellFlag, undefined, flags.explain),
+  const { stdout: text } = await captureOutput(async () =>
+    process.stdout.write(
+      await formatComparison(comparison, flags.format, spellFlag, undefined, flags.explain),
+    ),
   );
   return { comparison, text };
 }
@@ -47,7 +50,7 @@ export async function summarizeRows(line: string, ...paths: string[]) {
   const { flags, plans, simulations, notices } = await findRows(line, paths);
   const settings = answerSettings(plans, flags);
   const print = () => printAnswer(simulations, settings, memoryStorage().storage);
-  const text = await renderForPipe(() => capture('log', print));
+  const { stdout: text } = await captureOutput(print);
   return { text, notices };
 }
 
@@ -68,7 +71,7 @@ async function findRows(line: string, paths: readonly string[]) {
 async function simulate(paths: readonly string[], flags: RunFlags) {
   const measurer = createMeasurer({ jobs: 1, exact: false, sample: null, notice });
   const simulations: CompletedSimulation[] = [];
-  const notices = await capture('error', async () => {
+  const { stderr: notices } = await captureOutput(async () => {
     for (const { plan } of await planFromFlags(paths, flags)) {
       plan.warnings.forEach(notice);
       const repetitions = { first: 1, end: plan.spec.repetitions + 1 };
@@ -76,33 +79,4 @@ async function simulate(paths: readonly string[], flags: RunFlags) {
     }
   });
   return { simulations, notices };
-}
-
-/** Returns the text of an answer, which must not depend on the terminal of the test run. */
-async function renderForPipe(render: () => string | Promise<string>): Promise<string> {
-  const { columns, isTTY } = process.stdout;
-  Object.assign(process.stdout, { columns: undefined, isTTY: false });
-  try {
-    const text = await render();
-    if (/\[object Object]|"parts": ?\[/.test(text))
-      throw new Error(`a message was printed without being rendered: ${text}`);
-    return text;
-  } finally {
-    Object.assign(process.stdout, { columns, isTTY });
-  }
-}
-
-/** Returns what `work` prints with a method of the console. */
-async function capture(method: 'log' | 'error', work: () => Promise<unknown>): Promise<string> {
-  const print = console[method];
-  let text = '';
-  console[method] = (line) => {
-    text += `${line}\n`;
-  };
-  try {
-    await work();
-    return text;
-  } finally {
-    console[method] = print;
-  }
 }
