@@ -22,7 +22,7 @@ export async function firstAnswer(stage: Stage): Promise<string[]> {
       await page.locator('.jobs-to-be li').nth(3).waitFor();
       const wrong = await auditPage(tab, 'own-graph');
       await page.getByRole('button', { name: 'Start', exact: true }).click();
-      const answer = page.getByRole('region', { name: 'Strategies on mine' });
+      const answer = page.getByRole('region', { name: 'Algorithms on mine' });
       await answer.getByRole('row', { name: /baseline/ }).waitFor();
       await answer.getByRole('link', { name: /round 0/ }).waitFor();
       wrong.push(...(await auditPage(tab, 'overview')));

@@ -32,14 +32,14 @@ export function Suggestions({ list }: { list: readonly string[] }) {
     return (
       <div class="nothing">
         <p class="answer-text">Nothing to compare yet.</p>
-        <p>Run two protocols, strategies or settings on the same graph with the same seed.</p>
+        <p>Run two protocols, algorithms or settings on the same graph with the same seed.</p>
         {state !== 'none' && (
           <p>
             <a
               class="button main"
               href={placeLink('start', { algorithm: ['default', 'default_complex_memory'] })}
             >
-              Compare two strategies
+              Compare two algorithms
             </a>
           </p>
         )}

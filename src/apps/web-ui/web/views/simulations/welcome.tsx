@@ -110,7 +110,7 @@ function ExampleCard({ example, isLocked }: { example: Example; isLocked: boolea
             disabled={isStarting}
             onClick={() => startExample(simulations)}
           >
-            Compare {simulations.length} strategies
+            Compare {simulations.length} algorithms
           </button>
         )}
         {simulations.slice(0, 1).map((file) => (

@@ -17,7 +17,7 @@ import { createGroupLink, type SimulationGroup } from './groups.ts';
 
 /** Enough for a ranking of all built-in algorithms and a few custom ones. */
 const MAX_CHART_ROWS = 40;
-const TITLES = { strategies: 'Strategies', faults: 'Faults', settings: 'Settings' };
+const TITLES = { strategies: 'Algorithms', faults: 'Faults', settings: 'Settings' };
 
 interface CardProps {
   readonly group: SimulationGroup;

@@ -99,18 +99,18 @@ function titlesOf(all: readonly Grouped[]): string[] {
 test('tells groups apart by faults, protocol and fan-out', () => {
   const all = sweep([{}, { protocol: 'push', faults: 'loss 0.1' }, { fan_out: '2' }]);
   assert.equal(titlesOf(all), [
-    'karate · 6 simulations by strategy, protocol, faults, fan-out',
-    'karate · 2 strategies · fan-out 2',
-    'karate · 2 strategies · push · 10 % loss',
-    'karate · 2 strategies',
+    'karate · 6 simulations by algorithm, protocol, faults, fan-out',
+    'karate · 2 algorithms · fan-out 2',
+    'karate · 2 algorithms · push · 10 % loss',
+    'karate · 2 algorithms',
   ]);
 });
 
 test('groups that differ only in long seeds show their first digits', () => {
   const seeded = (seed: bigint) => sweep([{}]).map((one) => ({ ...one, seed }));
   assert.equal(titlesOf([...seeded(4821937465019283n), ...seeded(7n)]), [
-    'karate · 2 strategies · seed 4821…',
-    'karate · 2 strategies · seed 7',
+    'karate · 2 algorithms · seed 4821…',
+    'karate · 2 algorithms · seed 7',
   ]);
 });
 
@@ -133,7 +133,7 @@ test('a sweep has all its simulations, and stands for its parts', () => {
 
 test('other conditions form a sweep only if one command has played them', () => {
   const schedules = [{ schedule: 'ascending' }, { schedule: 'random' }];
-  assert.is(titlesOf(sweep(schedules, '1'))[0], 'karate · 4 simulations by strategy, schedule');
+  assert.is(titlesOf(sweep(schedules, '1'))[0], 'karate · 4 simulations by algorithm, schedule');
   assert.equal(
     groupSimulations(sweep(schedules)).map(({ differ }) => differ),
     ['strategies', 'strategies'],

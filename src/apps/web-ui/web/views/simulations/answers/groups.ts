@@ -143,7 +143,7 @@ function latest(members: readonly Grouped[]): string {
   return members.reduce((last, { timestamp }) => (timestamp > last ? timestamp : last), '');
 }
 
-/** Returns the title of a comparison: "karate · 3 strategies · a rumor · seed 7". */
+/** Returns the title of a comparison: "karate · 3 algorithms · a rumor · seed 7". */
 export function groupTitle(
   { differ, graphs, members }: SimulationGroup<Grouped>,
   conditions = '',
@@ -159,14 +159,14 @@ export function groupTitle(
       (!first.isTimed || (isShared(name) && !isMinorField(name))),
   );
   const fields = names.filter((name) => !isFollowing(members, name));
-  const varied = [...(algorithms.size > 1 ? ['strategy'] : []), ...fields].map(fieldName);
+  const varied = [...(algorithms.size > 1 ? ['algorithm'] : []), ...fields].map(fieldName);
   const strategy =
     first.algorithm === 'default' ? 'the default strategy' : nameText(first.algorithm);
   const name = leadingProtocolOf(first) ? formatSubject(first) : strategy;
   const subjects = new Set(members.map(formatSubject));
   const subject = subjects.size > 1 ? '' : ` of ${name}`;
   const what = {
-    strategies: `${members.length} strategies`,
+    strategies: `${members.length} algorithms`,
     faults: `${name} under faults`,
     settings: `${members.length} simulations${subject} by ${varied.join(', ') || 'settings'}`,
   }[differ];
