@@ -22,6 +22,7 @@ test('a word leads to its best page first', async () => {
     ['node-service', 'guides/node-service'],
     ['p99_ms', 'reference/outcomes'],
     ['faults', 'concepts/faults'],
+    ['deployment', 'guides/node-service'],
   ])
     assert.is((await pagesOf(word))[0], `docs/${page}.md`, word);
 });

@@ -27,21 +27,21 @@ export const TOPICS = {
 /** The name of a topic. */
 export type Topic = keyof typeof TOPICS;
 
-/** The page of the manual that explains each topic. */
-const PAGES: Readonly<Record<Topic, string>> = {
-  graphs: 'docs/guides/graphs.md',
-  files: 'docs/reference/input-files.md',
-  algorithms: 'docs/guides/strategies.md',
-  messages: 'docs/reference/protocols.md',
-  values: 'docs/concepts/rounds.md',
-  faults: 'docs/concepts/faults.md',
-  network: 'docs/guides/networks.md',
-  workload: 'docs/concepts/time.md',
-  runs: 'docs/concepts/rounds.md',
-  code: 'docs/reference/plugin-api.md',
-  output: 'docs/reference/results.md',
-  deployment: 'docs/operate/hosts.md',
-  kubernetes: 'docs/operate/kubernetes/use.md',
+/** The pages of the manual that explain each topic. */
+const PAGES: Readonly<Record<Topic, readonly string[]>> = {
+  graphs: ['docs/guides/graphs.md'],
+  files: ['docs/reference/input-files.md'],
+  algorithms: ['docs/guides/strategies.md'],
+  messages: ['docs/reference/protocols.md'],
+  values: ['docs/concepts/rounds.md'],
+  faults: ['docs/concepts/faults.md'],
+  network: ['docs/guides/networks.md'],
+  workload: ['docs/concepts/time.md'],
+  runs: ['docs/concepts/rounds.md'],
+  code: ['docs/reference/plugin-api.md'],
+  output: ['docs/reference/results.md'],
+  deployment: ['docs/guides/node-service.md', 'docs/operate/hosts.md'],
+  kubernetes: ['docs/operate/kubernetes/use.md'],
 };
 
 /** A section of help text that lists the names of the topics. */
@@ -54,12 +54,13 @@ export function isTopic(word: string): word is Topic {
   return Object.hasOwn(TOPICS, word);
 }
 
-/** Formats the flags of a command that belong to a topic, and names its page. */
+/** Formats the flags of a command that belong to a topic, and names its pages. */
 export function formatTopic(command: Command, topic: Topic): string {
   const help = createHelp(command);
   const flags = command.options
     .filter((option) => option.helpGroupHeading === TOPICS[topic])
     .map((option) => [option.flags, help.optionDescription(option)] as const);
   const list = formatList(help, TOPICS[topic], flags).trimEnd();
-  return `${list}\n\nIn the manual:\n  ${locateProgramFile(PAGES[topic])}`;
+  const pages = PAGES[topic].map((page) => locateProgramFile(page));
+  return `${list}\n\nIn the manual:\n  ${pages.join('\n  ')}`;
 }
