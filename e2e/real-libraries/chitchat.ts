@@ -102,7 +102,7 @@ itself, which the model leaves out, so the check allows this miss.
 ### Method
 
 The unmodified crate ran under tokio's paused clock, with wire format V0 and names of 9 bytes. Its transport was in memory, delivered
-after exactly one latency, and lost datagrams independently. In \`fragments\`, it lost each IP fragment independently instead. Nodes started
+after exactly one latency, and lost datagrams independently. In \`fragments\`, it lost each IP fragment independently instead. The first nodes started
 within the first interval and joined through the seeds. Slow nodes and churn were not measured.
 
 [\`e2e/real-libraries\`](../../e2e/real-libraries) has each case's numbers and flags. Gossip runs those flags with the seed 1, as often as the

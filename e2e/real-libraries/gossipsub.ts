@@ -136,7 +136,7 @@ The library delivered every item to every surviving node. ${least === 1 ? 'So do
 ### Method
 
 The unmodified library ran under virtual time on a random graph of 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
-no signatures, no scoring. Meshes formed for 90 s. Then random surviving nodes published 20 items of 200 bytes, 3 s apart, and the run
+no signatures, no scoring. Meshes formed for 90 s. Then random surviving nodes published 20 items of 200 B or 2 KiB, 3 s apart, and the run
 ended 10 s after the last interval.
 
 Gossip simulates each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
@@ -155,7 +155,7 @@ each difference is due to chance.
 | 30 % silent | \`--crash 0.3@0s\`: these nodes neither send nor receive after the warm-up |
 
 The ideal transport, \`pipe\`, delivers each frame after exactly one latency, and never gives up on a silent
-peer. So its cases use \`--streams reliable\`, and \`--stream-timeout 1h\`, which is longer than the run. With the default of 30 s,
+peer. So its cases use \`--streams reliable\`, and with silent nodes \`--stream-timeout 1h\`, which is longer than the run. With the default of 30 s,
 nodes would replace their silent peers.
 
 ### Over QUIC, 10 to 150 ms by edge

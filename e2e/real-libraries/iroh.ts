@@ -61,7 +61,7 @@ With crashes, Gossip counts fewer bytes, because a congestion window holds back 
 every write. [\`iroh.csv\`](real-libraries/iroh.csv) lists one case in ${LISTED}, with \`--preset iroh\`.
 
 In the measurement, a message took one latency and was never lost. A write to a crashed node failed after 10 s, and a node learned of a
-closed connection after one latency. That last choice matters: if closes are never reported, the mean view of 200 nodes has 4.42 peers
+closed connection after one latency. That last choice matters: if closes are never reported, the mean view of 200 nodes at 50 ms has 4.42 peers
 instead of 4.61.
 `;
   return { text, misses, csv: casesCsv('iroh', listed) };
