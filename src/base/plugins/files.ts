@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
-import { join, parse, resolve } from 'node:path';
+import { extname, join, parse, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
 import { inputError } from '../errors/index.ts';
@@ -195,6 +195,15 @@ function getIssueMessage(issue: z.core.$ZodIssue): string {
 }
 
 /**
+ * Node's formats for ES modules, by the extensions whose format otherwise depends on the nearest package.json. Custom
+ * code must also load in a project of the type "commonjs", which is what `npm init` creates.
+ */
+const ES_FORMATS: Readonly<Record<string, string>> = {
+  '.js': 'module',
+  '.ts': 'module-typescript',
+};
+
+/**
  * Imports custom code from the bytes that were read earlier, even if the files have changed since. Each version of the
  * code, including its imports, gets its own module instances. A long-lived process therefore never runs a cached older
  * version.
@@ -206,7 +215,7 @@ function getIssueMessage(issue: z.core.$ZodIssue): string {
  * @param version the fingerprint of the code, or any other word that is to have its own module instances
  */
 export async function importCode(
-  { entry, imports, needsProvided }: Sources,
+  { entry, imports, needsProvided, esModules }: Sources,
   version: string,
 ): Promise<Readonly<Record<string, unknown>>> {
   const query = `?sha256=${version}`;
@@ -228,8 +237,10 @@ export async function importCode(
       isDeno && !needsProvided
         ? undefined
         : (url, context, next) => {
-            const loaded = next(url, context);
-            return code.has(url) && !isDeno ? { ...loaded, source: code.get(url) } : loaded;
+            if (isDeno || !code.has(url)) return next(url, context);
+            const path = url.slice(0, -query.length);
+            const format = (esModules.has(path) && ES_FORMATS[extname(path)]) || context.format;
+            return { ...next(url, { ...context, format }), source: code.get(url) };
           },
   });
   try {

@@ -21,6 +21,8 @@ export interface Sources {
   readonly imports: ReadonlyMap<string, Source>;
   /** Whether any of the files imports `PROVIDED_MODULE`. */
   readonly needsProvided: boolean;
+  /** The URLs of the files that use `export` at run time, and so can only be ES modules. */
+  readonly esModules: ReadonlySet<string>;
 }
 
 /**
@@ -45,10 +47,13 @@ export async function readSources(file: string): Promise<Sources> {
   });
   const entryPath = posix.basename(entry.url);
   const sources = new Map([[entryPath, entry]]);
+  const esModules = new Set<string>();
   let needsProvided = false;
   // Iterating over a Map also visits the entries that are added during the loop.
   for (const [importerPath, importer] of sources) {
-    for (const specifier of await findSpecifiers(importer)) {
+    const { specifiers, hasExports } = await scan(importer);
+    if (hasExports) esModules.add(importer.url);
+    for (const specifier of specifiers) {
       needsProvided ||= specifier === PROVIDED_MODULE;
       if (!LOCAL_SPECIFIER.test(specifier) || specifier.includes('/node_modules/')) continue;
       const url = URL.parse(specifier, importer.url);
@@ -73,7 +78,7 @@ export async function readSources(file: string): Promise<Sources> {
     }
   }
   sources.delete(entryPath);
-  return { entry, imports: sources, needsProvided };
+  return { entry, imports: sources, needsProvided, esModules };
 }
 
 async function readSource(file: string | URL): Promise<Source> {
@@ -85,22 +90,28 @@ async function readSource(file: string | URL): Promise<Source> {
   return { url: pathToFileURL(path).href, bytes, sha256 };
 }
 
-/** Returns the literal specifiers that a module imports or re-exports at run time. */
-async function findSpecifiers({ url, bytes }: Source): Promise<string[]> {
-  if (!SCRIPT.test(url)) return [];
+/** Returns the literal specifiers that a module imports or re-exports at run time, and whether it exports a value. */
+async function scan({
+  url,
+  bytes,
+}: Source): Promise<{ specifiers: string[]; hasExports: boolean }> {
+  if (!SCRIPT.test(url)) return { specifiers: [], hasExports: false };
   const { init, parse } = await import('es-module-lexer');
   await init();
   const text = new TextDecoder().decode(bytes);
   try {
-    return parse(text)[0].flatMap((found) => {
+    const [imports, exports] = parse(text);
+    const specifiers = imports.flatMap((found) => {
       const isSkipped =
         found.type === 'dynamic' ? found.probablyTypeOnly || found.glob : found.typeOnly;
       return isSkipped ? [] : (found.specifier ?? []);
     });
+    return { specifiers, hasExports: exports.some(({ typeOnly }) => !typeOnly) };
   } catch {
     // The lexer could not parse the file, but the runtime may still accept it, so find the imports with a regular
     // expression instead. False matches are acceptable: hashing an extra file is better than missing a change in an
     // imported file.
-    return text.match(/(?<=\b(?:from|import)[\s(]{0,99}['"`])[^'"`\n]+/g) ?? [];
+    const specifiers = text.match(/(?<=\b(?:from|import)[\s(]{0,99}['"`])[^'"`\n]+/g) ?? [];
+    return { specifiers, hasExports: false };
   }
 }

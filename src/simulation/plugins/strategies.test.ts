@@ -165,6 +165,24 @@ test('rejects a missing folder', async ({ directory }) => {
   assert.match(await refusal(() => openStrategies([missing])), /missing cannot be read/);
 });
 
+test('loads ES modules and CommonJS files below a package.json of the type commonjs', async ({
+  directory,
+}) => {
+  const commonJs = GOOD.replace('export default', 'module.exports =');
+  const files = {
+    'package.json': '{ "type": "commonjs" }',
+    'Shared.ts': "export const summary: string = 'all alike';",
+    'typed.ts': `import { summary } from './Shared.ts';\n${GOOD.replace(": 'all alike'", '')}`,
+    'plain.js': GOOD,
+    'common.js': commonJs,
+    'typed_common.ts': `export type Weight = number;\n${commonJs}`,
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  const strategies = openStrategies([directory]);
+  for (const name of ['typed', 'plain', 'common', 'typed_common'])
+    assert.is((await strategies.load(name)).strategy.summary, 'all alike', name);
+});
+
 const BROKEN: [source: string, message: RegExp][] = [
   ['export default {\n a: = 1 }', /cannot be loaded: .*Error/],
   ["import './nope.js'; export default 1", /cannot be loaded: .*nope\.js/s],
