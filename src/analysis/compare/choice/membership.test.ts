@@ -80,6 +80,15 @@ test('a setting that misses crashes is never the fastest, and meets no limit on 
   }
 });
 
+test('missed crashes get advice that leads to a conclusion', () => {
+  const samples = [members('misses', { of: () => ({ detected: 0.97 }) }), members('sure')];
+  assert.match(
+    saidOf(compare(samples, {})),
+    /No conclusion for misses: .* to fix this, compare by --outcome detected instead\./,
+  );
+  assert.not.match(saidOf(compare(samples, { outcome: 'detected' })), 'No conclusion');
+});
+
 test('a setting whose cost is unknown is not called cheaper', () => {
   const blind = (name, hours) =>
     members(name, { hours, of: () => ({ detected: 0, all_dead_ms: null }) });

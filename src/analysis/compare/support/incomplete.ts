@@ -34,12 +34,16 @@ export function findIncomplete(experiments: readonly Experiment[], claim: Claim)
   const name = isAboutCrashes ? 'detected' : 'delivered';
   const percentage = percentText(share);
   const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
-  const example = setting({ require: `${name}>=${share > 0.99 ? 0.99 : 0.95}` });
+  const example = setting({ require: `delivered>=${share > 0.99 ? 0.99 : 0.95}` });
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
+    const instead = msg`compare by ${setting({ outcome: name })} instead`;
     return {
       reason: 'incomplete',
       problem: `${percentage} were ${verb}, compared with ${percentText(standard.completeShare)} in other runs of the comparison`,
-      fix: msg`compare by ${setting({ outcome: name })} instead, or specify what share is enough, as in ${example}`,
+      // A missed crash counts as infinitely slow, so no limit on `detected` makes the times comparable.
+      fix: isAboutCrashes
+        ? instead
+        : msg`${instead}, or specify what share is enough, as in ${example}`,
     };
   }
   if (subject !== 'delivery time' || below === undefined || share >= 1 - MISS_TOLERANCE)
