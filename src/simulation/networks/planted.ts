@@ -48,7 +48,7 @@ export function parsePlantedCommunities(
   if (communities === undefined) {
     const other = source.attributes?.size
       ? `${listAttributes(source, false)}; gossip run --communities NAME reads another attribute`
-      : 'graph files can contain communities in YAML, GEXF, GraphML, GML and node-link JSON, but not in edge lists, adjacency lists, Pajek or MatrixMarket';
+      : 'graph files can contain communities in YAML, GEXF, GraphML, GML, DOT, Pajek and node-link JSON, but not in edge lists, adjacency lists or MatrixMarket';
     throw createError(
       msg`has no communities: add the node attribute "community" with ${setting('nodeTable')}, or detect communities with ${setting({ communities: 'louvain' })}; gossip run --communities FILE reads them from a file; ${other}`,
       'spec.communities',

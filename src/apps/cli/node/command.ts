@@ -116,7 +116,7 @@ function serverOptions(command: Command): Command {
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .option(...PROGRAMS_FLAG)
-    .option('--no-token', 'allow anyone who can reach this host to control it')
+    .option('--no-token', 'start without GOSSIP_TOKEN or TLS, so that anyone can control this host')
     .option(
       '--with-parent',
       'run as a child process: print the ports when ready, and exit when standard input closes',
