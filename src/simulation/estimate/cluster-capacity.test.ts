@@ -176,4 +176,19 @@ test('suggests a number of nodes per host that fits', () => {
   }
 });
 
+test('suggests a number of node services per pod that fits', () => {
+  const deployment = 'node-services';
+  for (const memory of ['1Gi', '2Gi', '4Gi', '8Gi']) {
+    const machines = [small('16', memory)];
+    const [problem] = checkClusterCapacity(machines, sizesOf(1000), { deployment }).problems;
+    const nodesPerHost = Number(/nodesPerHost: (\d+)"$/.exec(render(problem, spellResource))?.[1]);
+    assert.ok(nodesPerHost > 1, memory);
+    const { problems } = checkClusterCapacity(machines, sizesOf(1000), {
+      deployment,
+      nodesPerHost,
+    });
+    assert.equal(problems, [], memory);
+  }
+});
+
 test.run();

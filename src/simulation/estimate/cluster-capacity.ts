@@ -74,11 +74,7 @@ function suggestNodesPerHost(
 ): Message {
   const { nodes } = findLargestSizes(sizes.graphs);
   for (let nodesPerHost = Math.ceil(nodes / fitting); ; ) {
-    const { holders, runner } = clusterNeeds(sizes, {
-      ...deployment,
-      deployment: 'hosts',
-      nodesPerHost,
-    });
+    const { holders, runner } = clusterNeeds(sizes, { ...deployment, nodesPerHost });
     if (podsThatFit(machines, holders, runner) >= holders.count)
       return msg`set ${setting({ nodesPerHost })}`;
     if (nodesPerHost === nodes) return 'it cannot run there';
