@@ -1,6 +1,6 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import {
   collectErrors,
   GossipError,
@@ -11,6 +11,7 @@ import {
   msg,
   setting,
 } from '../../base/errors/index.ts';
+import { locateProgramFile } from '../../base/runtime/program-files.ts';
 import { quoted } from '../../base/text/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
 import { namesLatency } from '../../graph/formats/latency-names.ts';
@@ -252,7 +253,7 @@ function unreadable(path: string, error: unknown): unknown {
   const { code, message } = error as NodeJS.ErrnoException;
   const reason =
     code === 'ENOENT'
-      ? 'there is no such file or folder'
+      ? `there is no such file or folder${suggestExamples(path)}`
       : code === 'ENOTDIR'
         ? 'a part of this path is a file, not a folder'
         : code === 'EACCES'
@@ -261,6 +262,14 @@ function unreadable(path: string, error: unknown): unknown {
             ? 'this path has a loop of symbolic links'
             : message;
   return inputError(reason, { place: path, cause: error });
+}
+
+/** The manual's commands name files in `examples`, which a project that has installed the package lacks. */
+function suggestExamples(path: string): string {
+  const examples = locateProgramFile('examples');
+  const inside = relative('examples', path);
+  const isExample = !inside.startsWith('..') && existsSync(join(examples, inside));
+  return isExample ? `; to use Gossip's examples, copy ${examples} into this folder` : '';
 }
 
 /**
