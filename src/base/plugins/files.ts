@@ -158,7 +158,7 @@ export async function loadPluginFile<Code>(
   });
   if (!('default' in module)) {
     throw inputError(
-      `${file} has no default export: it must export a ${noun} using "export default { … }"`,
+      `${file} has no default export: it must export a ${noun} using "export default { … }"; if it is shared code, begin its name with a capital letter`,
     );
   }
   const result = shape.safeParse(module.default);
