@@ -191,7 +191,7 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
     rmSync(join(results, block));
     const { code, stdout, stderr } = await gossip('verify', results);
     assert.equal([code, stdout], [1, '15 of 15 equal\n']);
-    assert.match(stderr, '1 of 16 runs are listed in runs.csv');
+    assert.match(stderr, 'the stored records of 1 of its 16 runs are missing');
   }));
 
 test('runs a custom strategy only if its folder is named', () =>

@@ -162,7 +162,7 @@ async function* findRepeatableRuns(
         : 'rerun the original command with --resume to repeat these runs';
       failed.add(
         inputError(
-          `${folder}: ${finished - found} of ${finished} runs are listed in runs.csv, but their stored records are missing; ${advice}`,
+          `${folder}: the simulation is complete, but the stored records of ${finished - found} of its ${finished} runs are missing; ${advice}`,
         ),
       );
     }
