@@ -21,6 +21,7 @@ suite_lint() {
   tests 'deno.lock follows package-lock.json' node scripts/deno-lock.test.ts
   tests 'the tests that npm run check selects' node scripts/nearest-tests.test.ts
   tests 'links in the shipped manual' node scripts/manual.test.ts
+  tests "the cluster's checks cover every field of a Simulation" node e2e/kubernetes/resources/cases.test.ts
   tests 'the test runner' node testing/run.test.ts
   tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }

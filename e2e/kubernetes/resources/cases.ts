@@ -59,6 +59,8 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
     { after: 'blind', by: 'coin', k: 2 },
     { after: 'feedback', by: 'counter', k: 1 },
   ],
+  beta: [0.1, 0.2],
+  gamma: [0.5, 1],
   sources: [2, 3],
   clock: [{ rate: 'degree' }, { rate: 1 }],
   faults: [{ loss: 0.1 }, { loss: 0.2 }],

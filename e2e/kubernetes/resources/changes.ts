@@ -1,4 +1,3 @@
-import { simulationResource } from '../../../src/simulation/requests/index.ts';
 import { report } from '../../../testing/report.ts';
 import { type Answer, attempt, simulation } from './attempts.ts';
 import { VALUES } from './cases.ts';
@@ -8,10 +7,6 @@ const mutable = { suspend, ttlSecondsAfterFinished };
 
 /** Checks that all fields except for two are immutable: they cannot be changed, removed or added. */
 export function changes(): void {
-  const fields = Object.keys(simulationResource.shape.spec.shape);
-  const without = fields.filter((field) => !Object.hasOwn(VALUES, field));
-  report('every field has test values here', without);
-
   const firsts = Object.entries(VALUES).map(([field, [first]]) => [field, first]);
   const { parallelism, nodes, moduleSha256, keep, ...hosts } = Object.fromEntries(firsts);
   const { nodesPerHost, tls, ...memory } = { ...hosts, parallelism, deployment: 'memory' };
