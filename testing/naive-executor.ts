@@ -28,6 +28,7 @@ export function createNaiveExecutor(): Executor {
         values: async () => Float64Array.from(naive.nodes, ({ value }) => value),
         participations: async () => Uint32Array.from(naive.nodes, (node) => node.participations),
         timeOf: async (round, place) => order.timeOf(round, place),
+        faults: () => faults?.ofRound(last) ?? null,
         async damage() {
           const ofRound = faults?.ofRound(last);
           return { isDown: (node) => ofRound?.isDown(node) ?? false, sums: null };
