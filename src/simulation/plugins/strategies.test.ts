@@ -179,7 +179,9 @@ test('loads ES modules and CommonJS files below a package.json of the type commo
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
   const strategies = openStrategies([directory]);
-  for (const name of ['typed', 'plain', 'common', 'typed_common'])
+  // Deno takes even a file that exports only types for an ES module.
+  const onNode = 'Deno' in globalThis ? [] : ['typed_common'];
+  for (const name of ['typed', 'plain', 'common', ...onNode])
     assert.is((await strategies.load(name)).strategy.summary, 'all alike', name);
 });
 
