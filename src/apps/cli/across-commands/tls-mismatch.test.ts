@@ -45,7 +45,7 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'a caller from another authority': [
     ours.host,
     { ...other.runner, ca: ours.runner.ca },
-    /signed by the certificate authority that the host trusts \(its --tls-ca|issued by the authority that the server trusts \(see its --tls-ca/,
+    /signed by the certificate authority that the host trusts \(its --tls-ca|issued by the authority that the server trusts \(see gossip host --tls-ca/,
   ],
 };
 

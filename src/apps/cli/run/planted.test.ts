@@ -100,7 +100,7 @@ test('gives the same runs on a generated graph from every format with communitie
         assert.is(code, 2);
         assert.match(
           stderr,
-          /has no communities: .* --communities FILE .* edge lists, adjacency lists, /,
+          /has no communities: .* --communities FILE .* but not in edge lists/,
         );
         continue;
       }

@@ -154,7 +154,7 @@ function createCertificateRejection({ authorized }: TLSSocket, role: Role): Reje
       : 'gossip node --tls-cert, --tls-key and --tls-ca';
   const problem = authorized
     ? `the presented certificate was issued for another role; use ${role}.pem and ${role}-key.pem`
-    : 'the certificate must be present, currently valid, and issued by the authority that the server trusts (see its --tls-ca)';
+    : 'the certificate must be present, currently valid, and issued by the authority that the server trusts (see gossip host --tls-ca or gossip node --tls-ca)';
   return {
     code: 'permission_denied',
     message: `this server requires the certificate of a ${role} (see ${flags}): ${problem}`,

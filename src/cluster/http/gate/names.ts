@@ -100,7 +100,7 @@ export function createNameCheck(
     // Only simulation hosts have the flag --allow-origin. The other kind of server is the web UI's, which accepts calls
     // only from its own pages.
     const allowed = settings.allowOrigins
-      ? "the server's --allow-origin adds an origin"
+      ? 'gossip host --allow-origin or gossip node --allow-origin adds an origin'
       : 'the server accepts calls only from its own web UI';
     return `a page from ${quoted(origin)} is not allowed to call this server: ${allowed}`;
   };
