@@ -98,7 +98,10 @@ test('gives the same runs on a generated graph from every format with communitie
       const { code, stdout, stderr } = await gossip('run', file, ...BOTH, ...flags);
       if (/list$/.test(format)) {
         assert.is(code, 2);
-        assert.match(stderr, /has no communities: .* --communities FILE .* but not in edge lists/);
+        assert.match(
+          stderr,
+          /has no communities: .* --communities FILE .* DOT, Pajek .* not in edge lists, adjacency lists or MatrixMarket/,
+        );
         continue;
       }
       assert.is(code, 0, stderr);
