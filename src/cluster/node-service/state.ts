@@ -7,6 +7,11 @@ export function pickProbabilities(neighbors: readonly { readonly weight: number 
   return neighbors.map(({ weight }) => (sum > 0 ? weight / sum : 1 / neighbors.length));
 }
 
+/** Whether a node with these neighbors picks those with the highest weights, instead of drawing. */
+export function picksHighest(neighbors: readonly { readonly strategyWeight?: number }[]): boolean {
+  return neighbors[0]?.strategyWeight !== undefined;
+}
+
 /** Lists the values of the node in this run. The text begins with "…" if the state lacks the earliest ones. */
 export function describeHistory({ history, participations }: NodeState): string {
   return [...(history.length > participations ? [] : ['…']), ...history].join(', ');

@@ -6,7 +6,7 @@ import type {
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { ExplainedPick, LastExchange } from '../../../engine/index.ts';
 import type { Graph } from '../../../graph/index.ts';
-
+import type { PickWeights } from '../../../model/partners/partners.ts';
 import { FATE_CODES } from './enums.ts';
 
 /** A graph with the names of its nodes. If `names` is null, nodes are named by their indices. */
@@ -24,12 +24,13 @@ export function nameOf({ names }: NamedGraph, node: number): string {
 export function toNeighborMessages(
   named: NamedGraph,
   node: number,
-  weights: Float64Array,
+  weights: PickWeights,
 ): MessageInitShape<typeof NeighborSchema>[] {
   const { offsets, neighbors } = named.graph;
   return Array.from(weights, (weight, index) => {
     const neighbor = neighbors[offsets[node] + index];
-    return { node: neighbor, name: nameOf(named, neighbor), weight };
+    const strategyWeight = weights.ofStrategy?.[index];
+    return { node: neighbor, name: nameOf(named, neighbor), weight, strategyWeight };
   });
 }
 

@@ -115,7 +115,11 @@ function inspectNode({
     value: node.value(),
     participations: node.participations(),
     history: node.history(MAX_SHOWN_VALUES),
-    neighbors: neighbors.map((neighbor, slot) => ({ name: neighbor.name, weight: weights[slot] })),
+    neighbors: neighbors.map((neighbor, slot) => ({
+      name: neighbor.name,
+      weight: weights[slot],
+      strategyWeight: weights.ofStrategy?.[slot],
+    })),
     problem: controller.problem(),
     seed: seed === undefined ? undefined : BigInt(seed),
     runnerId: node.runnerId(),
@@ -123,5 +127,6 @@ function inspectNode({
     acceptsValue: true,
     turns: node.turns(),
     lastPartner: controller.lastPartner(),
+    numericId: settings.numbers?.[0],
   };
 }
