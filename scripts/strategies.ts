@@ -3,27 +3,13 @@
  * browsers. `npm run generate` and the builds run it. With --check, fails if the list is out of date.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { ESTABLISHED_STRATEGIES } from '../src/model/strategies/builtin-names.ts';
 import { findBuiltinNames } from '../src/simulation/plugins/builtin-folder.ts';
 
 const PATH = 'src/model/strategies/builtin-strategies.gen.ts';
 
-/** These keep their released order, which shows in JSON. Other strategies need no entry: they follow alphabetically. */
-const FIRST = [
-  'default',
-  'weighted_factor',
-  'community_probabilities',
-  'betweenness_weighted',
-  'eigenvector_weighted',
-  'hub_score_weighted',
-  'betweenness_community_probabilities',
-  'eigenvector_community_probabilities',
-  'hub_score_community_probabilities',
-  'community_based',
-  'community_label_propagation',
-  'edge_weighted',
-];
-
-const names = [...new Set([...FIRST, ...findBuiltinNames()])];
+// The released order shows in JSON. Other strategies follow alphabetically.
+const names = [...new Set([...ESTABLISHED_STRATEGIES, ...findBuiltinNames()])];
 // The suffix makes an identifier of a reserved word, such as `default`.
 const imports = names.map((name) => `import ${name}_strategy from './builtin/${name}.ts';`);
 const entries = names.map((name) => `  ${name}: ${name}_strategy,`);

@@ -5,6 +5,7 @@ import {
   describeStrategyParameter,
   listProtocols,
   listStrategies,
+  listWithoutMemory,
   type ProtocolRow,
 } from '../../src/apps/cli/plugins/catalog.ts';
 import { code, sentence, table, text } from './markdown.ts';
@@ -14,9 +15,7 @@ export async function protocolsPage(): Promise<string[]> {
   const protocols = await listProtocols([]);
   const algorithms = await listStrategies([]);
   const strategies = algorithms.filter(({ name }) => !name.endsWith('_memory'));
-  const withoutMemory = strategies
-    .filter(({ name }) => !algorithms.some((algorithm) => algorithm.name === `${name}_memory`))
-    .map(({ name }) => code(name));
+  const withoutMemory = listWithoutMemory(algorithms).map(code);
   return [
     '# Protocols and strategies',
     'This page lists the built-in protocols and strategies. `gossip protocols` and `gossip strategies` print them too, together with\nyour custom ones.',
@@ -50,7 +49,7 @@ export async function protocolsPage(): Promise<string[]> {
         text(Object.entries(parameters).map(describeStrategyParameter).join(', ')),
       ]),
     ),
-    `Every strategy except ${withoutMemory.join(', ')} has two variants with memory, which multiply the weights of previous partners by\n\`priorPartnerFactor\` (from 0 to 1, default 0.5). Add a suffix to the name, as in \`default_memory\`:`,
+    `Every strategy except ${withoutMemory.join(', ')} has two\nvariants with memory, which multiply the weights of previous partners by\n\`priorPartnerFactor\` (from 0 to 1, default 0.5). Add a suffix to the name, as in \`default_memory\`:`,
     table(
       ['suffix', 'what it does'],
       [

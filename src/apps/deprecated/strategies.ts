@@ -1,6 +1,10 @@
 /** `gossip/strategies`: the types for custom strategies, and the deprecated exports of earlier releases. */
 import { loadPluginFile } from '../../base/plugins/index.ts';
-import { type LoadedStrategy, STRATEGY } from '../../model/strategies/algorithms.ts';
+import {
+  isIncludedInAll,
+  type LoadedStrategy,
+  STRATEGY,
+} from '../../model/strategies/algorithms.ts';
 import * as current from '../../model/strategies/index.ts';
 import * as files from '../../simulation/plugins/index.ts';
 
@@ -57,13 +61,6 @@ export {
 } from '../../simulation/plugins/index.ts';
 
 /**
- * The names of the built-in strategies that were added after the first ten. This deprecated API does not list them,
- * because they may learn during a run. They would fail if an older program passed them a view object that it
- * constructed itself.
- */
-const NEWER_STRATEGIES: readonly string[] = Object.keys(files.STRATEGY_FILE.builtin).slice(10);
-
-/**
  * The expected SHA-256 of a file. A number is accepted but ignored, because `files.map(load)` passes the array index as
  * this argument.
  */
@@ -90,10 +87,10 @@ export interface Strategies {
 export function openStrategies(
   directories: readonly string[] = [],
 ): Strategies & Pick<current.Strategies, 'fileOf'> {
-  const { names, fileOf, load } = files.openStrategies(directories);
+  const { names, isCustom, fileOf, load } = files.openStrategies(directories);
   return {
-    names: () =>
-      names().filter((name) => !NEWER_STRATEGIES.includes(current.parseAlgorithmName(name).base)),
+    // Later built-in strategies may learn during a run, so they would fail on a view that an older program constructs.
+    names: () => names().filter((name) => isIncludedInAll(name, isCustom(name))),
     fileOf,
     load: (name, sha256) => load(name, toExpectedHash(sha256)),
   };

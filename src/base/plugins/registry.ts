@@ -22,6 +22,11 @@ export interface PluginKind<Code, Builtin = Code> {
    */
   readonly replaceable?: readonly string[];
   /**
+   * Whether a built-in plugin gives way to a custom one. The registry then has the names that it would have without the
+   * built-in plugin, and loads it only for a caller that expects built-in code, such as for stored results.
+   */
+  givesWay?(builtin: string, custom: string): boolean;
+  /**
    * Maps lowercase names that users may try by mistake to what they probably meant. Used only for
    * suggestions in error messages.
    */
@@ -112,14 +117,24 @@ export interface Registry<Loaded> {
  * @param fileOfBuiltin returns the `Plugin.file` of a built-in plugin. Defaults to the plugin's name
  */
 export function createRegistry<Code extends object>(
-  { noun, builtin, meant, unsupported }: PluginKind<Code, BuiltinCode<Code>>,
+  { noun, builtin, givesWay, meant, unsupported }: PluginKind<Code, BuiltinCode<Code>>,
   custom: ReadonlyMap<string, PluginSource<Code>> = new Map(),
   fileOfBuiltin = (name: string) => name,
 ): Registry<Plugin<Code>> {
-  const names = [...new Set([...Object.keys(builtin), ...custom.keys()])];
+  const customNames = [...custom.keys()];
+  const isHidden = (name: string) =>
+    Object.hasOwn(builtin, name) && customNames.some((other) => givesWay?.(name, other));
+  const listed = Object.keys(builtin).filter((name) => !isHidden(name));
+  const names = [...new Set([...listed, ...customNames])];
 
-  function fileOf(name: string): string {
-    if (names.includes(name)) return custom.get(name)?.file ?? fileOfBuiltin(name);
+  async function loadBuiltin(name: string): Promise<Plugin<Code>> {
+    const code = builtin[name];
+    const file = fileOfBuiltin(name);
+    return { code: typeof code === 'function' ? await code() : code, file, sha256: null };
+  }
+
+  function rejectUnknown(name: string): void {
+    if (names.includes(name)) return;
     const reason = unsupported?.get(name.toLowerCase());
     if (reason !== undefined) throw inputError(`the ${noun} ${name} is not supported: ${reason}`);
     const hint = meant?.get(name.toLowerCase());
@@ -131,9 +146,13 @@ export function createRegistry<Code extends object>(
   return {
     names: () => [...names],
     isCustom: (name) => custom.has(name),
-    fileOf,
+    fileOf(name) {
+      rejectUnknown(name);
+      return custom.get(name)?.file ?? fileOfBuiltin(name);
+    },
     async load(name, expected) {
-      const file = fileOf(name);
+      if (expected === null && isHidden(name)) return loadBuiltin(name);
+      rejectUnknown(name);
       const source = custom.get(name);
       if (source !== undefined) return source.load(expected);
       const sha256 = typeof expected === 'string' ? expected : expected?.sha256;
@@ -142,8 +161,7 @@ export function createRegistry<Code extends object>(
           `${name} is a built-in ${noun}, but a custom file with SHA-256 ${sha256} is expected`,
         );
       }
-      const code = builtin[name];
-      return { code: typeof code === 'function' ? await code() : code, file, sha256: null };
+      return loadBuiltin(name);
     },
   };
 }

@@ -3,6 +3,12 @@ import type { CodeHashes } from '../../base/plugins/hashes.ts';
 import { createRegistry, type PluginKind, type Registry } from '../../base/plugins/registry.ts';
 import type { MemoryKind } from '../index.ts';
 import { createProtocols, type Protocols } from '../protocols/protocols.ts';
+import {
+  ESTABLISHED_STRATEGIES,
+  ORIGINAL_STRATEGIES,
+  RESERVED_STRATEGIES,
+  WITHOUT_MEMORY,
+} from './builtin-names.ts';
 import { BUILTIN_STRATEGIES } from './builtin-strategies.gen.ts';
 import {
   findNearestAlgorithm,
@@ -17,16 +23,15 @@ import {
 import { strategyShape } from './shape.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
 
-const BUILTIN_NAMES = Object.keys(BUILTIN_STRATEGIES);
-/** The built-in strategies that the original Python implementation does not have. */
-const ADDED_NAMES = BUILTIN_NAMES.slice(BUILTIN_NAMES.indexOf('community_based') + 1);
-
 /** The plugin definition for strategies. */
 export const STRATEGY: PluginKind<Strategy> = {
   noun: 'strategy',
   builtin: BUILTIN_STRATEGIES,
-  // edge_weighted and every strategy after it, so that a new file never breaks a user's strategy of the same name.
-  replaceable: BUILTIN_NAMES.slice(BUILTIN_NAMES.indexOf('edge_weighted')),
+  // All but the reserved names, so that a new file never breaks a user's strategy of the same name.
+  replaceable: Object.keys(BUILTIN_STRATEGIES).filter(
+    (name) => !RESERVED_STRATEGIES.includes(name),
+  ),
+  givesWay: (builtin, custom) => !isEstablished(builtin) && foldName(builtin) === foldName(custom),
   shape: strategyShape,
   isName: isBaseName,
   nameRule:
@@ -36,9 +41,6 @@ export const STRATEGY: PluginKind<Strategy> = {
       ? "a strategy's name cannot end in _memory or _complex. The versions with memory are created automatically, so remove the suffix"
       : null,
 };
-
-/** The only built-in strategy that has no memory variants in the original Python implementation. */
-const WITHOUT_MEMORY = 'community_based';
 
 /** The parameter that memory adds to a strategy. */
 export const priorPartnerFactor: ParameterSchema = {
@@ -77,7 +79,9 @@ export function createStrategies(
   protocols: Protocols = createProtocols(),
 ): Strategies {
   const bases = registry.names();
-  const names = bases.flatMap((base) => listAlgorithmNames(base, base !== WITHOUT_MEMORY));
+  const names = bases.flatMap((base) =>
+    listAlgorithmNames(base, registry.isCustom(base) || !WITHOUT_MEMORY.has(base)),
+  );
 
   function parseKnown(name: string) {
     if (!names.includes(name) && /^[\w-]{1,80}$/.test(name))
@@ -92,7 +96,9 @@ export function createStrategies(
     isCustom: (name) => names.includes(name) && registry.isCustom(parseKnown(name).base),
     fileOf: (name) => registry.fileOf(parseKnown(name).base),
     async load(name, wanted) {
-      const { base, memory } = parseKnown(name);
+      // Built-in code is still there if it has given way to a custom strategy.
+      const isBuiltin = wanted === null && belongsTo(name, Object.keys(BUILTIN_STRATEGIES));
+      const { base, memory } = isBuiltin ? parseAlgorithmName(name) : parseKnown(name);
       const { code: strategy, ...origin } = await registry.load(base, wanted);
       const parameters =
         memory === 'none' ? strategy.parameters : { ...strategy.parameters, priorPartnerFactor };
@@ -103,7 +109,16 @@ export function createStrategies(
 
 /** Whether the keyword `all` includes an algorithm: those of the original Python implementation, and custom ones. */
 export function isIncludedInAll(name: string, isCustom: boolean): boolean {
-  return isCustom || !ADDED_NAMES.some((base) => listAlgorithmNames(base).includes(name));
+  return isCustom || belongsTo(name, ORIGINAL_STRATEGIES);
+}
+
+/** Whether a name is that of a built-in algorithm, and never stands for a custom one in another spelling. */
+export function isEstablished(name: string): boolean {
+  return belongsTo(name, ESTABLISHED_STRATEGIES);
+}
+
+function belongsTo(name: string, bases: readonly string[]): boolean {
+  return bases.some((base) => listAlgorithmNames(base, !WITHOUT_MEMORY.has(base)).includes(name));
 }
 
 /** Returns the error message for a spelling that several algorithms share, or null if `given` is not one. */
@@ -127,8 +142,12 @@ function describeUnknownAlgorithm(
   );
   if (suffix !== undefined)
     return `${quoted(name)} is not an algorithm, but a suffix that adds memory to a strategy: use a name such as default${suffix} or weighted_factor${suffix}`;
-  if (matchAlgorithmNames(name, listAlgorithmNames(WITHOUT_MEMORY).slice(1)).length > 0)
-    return `${name}: ${WITHOUT_MEMORY} has no version with memory; use ${WITHOUT_MEMORY}`;
+  const withoutMemory = bases.filter((base) => !names.includes(`${base}_memory`));
+  const meant = withoutMemory.find(
+    (base) => matchAlgorithmNames(name, listAlgorithmNames(base).slice(1)).length > 0,
+  );
+  if (meant !== undefined)
+    return `${name}: ${meant} has no version with memory (${WITHOUT_MEMORY.get(meant)}); use ${meant}`;
   const near = findNearestAlgorithm(name, names);
-  return `unknown algorithm ${quoted(name)}${near === null ? '.' : `; did you mean ${near}?`} Available: ${bases.join(', ')}; all except ${WITHOUT_MEMORY} also accept the suffix _memory or _complex_memory`;
+  return `unknown algorithm ${quoted(name)}${near === null ? '.' : `; did you mean ${near}?`} Available: ${bases.join(', ')}; all except ${withoutMemory.join(', ')} also accept the suffix _memory or _complex_memory`;
 }

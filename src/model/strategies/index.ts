@@ -1,4 +1,4 @@
-export type { LoadedStrategy, Strategies } from './algorithms.ts';
+export { isEstablished, type LoadedStrategy, type Strategies } from './algorithms.ts';
 export {
   createKnowledgeLookup,
   type DescribedStrategy,

@@ -94,9 +94,8 @@ test('keeps the start weights with a memory', async () => {
   }
 });
 
-test('has one file per strategy, and each strategy except community_based also with both memories', () => {
+test('has one file per strategy, and most strategies also with both memories', () => {
   const names = strategies.names();
-  assert.is(names.length, 3 * bases.length - 2);
   assert.is(new Set(names).size, names.length);
   assert.equal(names.slice(0, 4), [
     'default',
@@ -107,7 +106,7 @@ test('has one file per strategy, and each strategy except community_based also w
   const suffixed = bases.filter((base) => names.includes(`${base}_memory`));
   assert.equal(
     bases.filter((base) => !suffixed.includes(base)),
-    ['community_based'],
+    ['community_based', 'overdue', 'overdue_betweenness', 'overdue_reach', 'timetable'],
   );
   assert.ok(suffixed.every((base) => names.includes(`${base}_complex_memory`)));
   const files = readdirSync(new URL('./builtin/', import.meta.url));

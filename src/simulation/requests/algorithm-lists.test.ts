@@ -4,6 +4,7 @@ import { registryOfValues } from '../../base/plugins/registry.ts';
 import type { Settings } from '../../base/schema/record.ts';
 import { createStrategies, STRATEGY } from '../../model/strategies/algorithms.ts';
 import uniform from '../../model/strategies/builtin/default.ts';
+import { listAlgorithmNames } from '../../model/strategies/name.ts';
 import { planResources } from '../plan/plan-resources.ts';
 import { parseRequest } from './parse-request.ts';
 import { parseResources } from './resources.ts';
@@ -115,6 +116,43 @@ test('an exact custom name wins', async () => {
   assert.is(plans[0].spec.redraw, 'graph');
 });
 
+test('a custom strategy hides a newer built-in one in every spelling, and has memory', async () => {
+  const spellings = ['timetable', 'TimeTable', 'time-table', 'timetable_memory'];
+  for (const custom of ['timetable', 'time_table']) {
+    for (const algorithm of spellings) {
+      const { names, plans, problem } = await plan({ algorithm }, [custom]);
+      assert.equal(names, [algorithm.endsWith('memory') ? `${custom}_memory` : custom], problem);
+      assert.is(plans[0].algorithm.strategy, uniform);
+    }
+  }
+});
+
+test('all lists a custom strategy with a newer built-in name among the other custom ones', async () => {
+  const { names } = await plan({ algorithm: 'all' }, ['mine', 'overdue']);
+  assert.equal(
+    names.slice(28),
+    ['mine', 'overdue'].flatMap((base) => listAlgorithmNames(base)),
+  );
+});
+
+test('an established strategy stays beside a custom one in another spelling', async () => {
+  const algorithm = ['community_label_propagation', 'communitylabelpropagation'];
+  assert.equal((await plan({ algorithm }, [algorithm[1]])).names, algorithm);
+  const { problem } = await plan({ algorithm: 'EdgeWeighted' }, ['edgeweighted']);
+  assert.match(problem, 'write edge_weighted or edgeweighted');
+});
+
+test('results of a hidden built-in strategy get the built-in code, never the custom one', async () => {
+  for (const custom of ['timetable', 'time_table']) {
+    const { load } = createStrategies(
+      registryOfValues(STRATEGY, 'strategies', [[custom, uniform]]),
+    );
+    assert.is((await load('timetable', null)).strategy, STRATEGY.builtin.timetable);
+  }
+  const error = await createStrategies().load('timetable', 'a'.repeat(64)).catch(String);
+  assert.match(error, 'timetable is a built-in strategy, but a custom file');
+});
+
 const REFUSALS = {
   Baseline: '"Baseline" is ambiguous: write default or baseline',
   ComplexMemory:
@@ -123,6 +161,10 @@ const REFUSALS = {
   WeigthedFactor: 'did you mean weighted_factor?',
   CommunityProbability: 'did you mean community_probabilities?',
   CommunityBasedMemory: 'has no version with memory',
+  overdue_memory: 'overdue has no version with memory (it already avoids recent partners',
+  TimetableComplexMemory: 'slower); use timetable',
+  nonsense:
+    'all except community_based, overdue, overdue_betweenness, overdue_reach, timetable also',
 };
 for (const [algorithm, message] of Object.entries(REFUSALS)) {
   test(`explains ${algorithm}`, async () => {

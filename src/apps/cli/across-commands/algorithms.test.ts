@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { openStrategies as openDeprecated } from '../../deprecated/strategies.ts';
 import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
 
@@ -104,6 +105,32 @@ test('filters of stored results accept other spellings and all', () =>
     assert.is(code, 2);
     assert.match(stderr, /"WeightedFactor" is ambiguous: write \w+ or \w+/);
   }));
+
+for (const custom of ['timetable', 'time_table']) {
+  test(`results of a custom ${custom} and of the built-in timetable keep their own code`, () =>
+    inFolder({ ...FILES, [`own/${custom}.js`]: UNIFORM }, async (folder) => {
+      const [builtin, mine] = ['builtin', 'mine'].map((name) => join(folder, name));
+      const own = ['--strategies', join(folder, 'own')];
+      const run = ['run', join(folder, 'four.txt'), '--algorithm', 'timetable', ...BRIEFLY];
+      await gossip(...run, '--results', builtin);
+      await gossip(...run, '--results', mine, ...own);
+      assert.equal(await listStored(mine, 'timetable'), [custom]);
+      assert.equal(await listStored(mine, 'all'), [custom]);
+
+      for (const results of [builtin, mine])
+        assert.is((await gossip('verify', results, ...own)).stdout, '1 of 1 equal\n');
+      assert.match((await gossip('verify', mine)).stderr, '--strategies');
+      for (const flags of [[builtin, ...own], [mine]]) {
+        const { stderr } = await gossip(...run, '--resume', '--results', ...flags);
+        assert.match(stderr, /has no stored results of \S+ to resume/);
+      }
+
+      const listed = await gossip('strategies', ...own);
+      assert.match(listed.stdout, 'overdue_betweenness, overdue_reach,\nappend a suffix');
+      const names = openDeprecated([join(folder, 'own')]).names();
+      assert.equal(names.slice(28), [custom, `${custom}_memory`, `${custom}_complex_memory`]);
+    }));
+}
 
 test('another spelling of the baseline gives the same JSON', () =>
   inFolder(FILES, async (folder) => {

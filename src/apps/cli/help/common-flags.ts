@@ -28,7 +28,7 @@ export const COMPARISON_FLAGS = {
 export const SIMULATION_SECTIONS = [
   'To compare values, list them: --loss 0,0.1 or --fan-out 1..3.\nResults are stored in ./results, unless you set --results.',
   `Strategies ("gossip strategies" lists all):
-  default, default_memory, betweenness_weighted, community_based, …`,
+  default, default_memory, betweenness_weighted, overdue_reach, timetable, …`,
   `Protocols ("gossip protocols" describes them):
   exchange    push-pull, push, pull, push-sum, flow-updating
   broadcast   flood, gossipsub, plumtree

@@ -23,10 +23,11 @@ import {
 import { resolveProtocolDefaults } from '../../../simulation/plan/model/workload.ts';
 import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 
+/** An algorithm, as `gossip strategies --format json` prints it. */
+export type StrategyRow = Omit<DescribedStrategy, 'memory'>;
+
 /** Returns the built-in algorithms, and the algorithms that the custom strategies in these folders define. */
-export function listStrategies(
-  folders: readonly string[],
-): Promise<Omit<DescribedStrategy, 'memory'>[]> {
+export function listStrategies(folders: readonly string[]): Promise<StrategyRow[]> {
   const strategies = openStrategies(folders);
   return Promise.all(
     strategies.names().map(async (name) => {
@@ -34,6 +35,12 @@ export function listStrategies(
       return row;
     }),
   );
+}
+
+/** Returns the strategies among these algorithms that have no versions with memory. */
+export function listWithoutMemory(algorithms: readonly StrategyRow[]): string[] {
+  const names = algorithms.map(({ name }) => name);
+  return names.filter((name) => !name.endsWith('_memory') && !names.includes(`${name}_memory`));
 }
 
 /** Formats a parameter of a strategy with its bounds and its default: "factor > 0 (1.5)". */

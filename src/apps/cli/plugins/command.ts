@@ -24,7 +24,9 @@ import {
   describeStrategyParameter,
   listProtocols,
   listStrategies,
+  listWithoutMemory,
   type ProtocolRow,
+  type StrategyRow,
 } from './catalog.ts';
 
 /**
@@ -41,8 +43,8 @@ interface PluginCommand<Row> {
     readonly columns: Readonly<Record<string, number>>;
     /** Returns the cells of a row, or null if the row belongs to another table. */
     cellsOf(row: Row): string[] | null;
-    /** Text to print after the table. */
-    readonly note?: string;
+    /** Returns the text to print after the table. */
+    note?(rows: readonly Row[]): string;
   }[];
   /**
    * Checks a file with a custom strategy or protocol, and returns one line of output for each rule that the code
@@ -51,10 +53,15 @@ interface PluginCommand<Row> {
   check(file: string): Promise<{ readonly line: string; readonly isHarmless?: boolean }[]>;
 }
 
-const MEMORY_NOTE = `To add memory to any strategy except community_based, append a suffix to its name:
+/** Says which of the listed strategies have versions with memory. A custom strategy always has them. */
+function describeMemory(rows: readonly StrategyRow[]): string {
+  return `To add memory to any strategy except ${listWithoutMemory(rows).join(', ')},
+append a suffix to its name:
   _memory          previous partners get a lower weight
   _complex_memory  previous partners get a lower weight until the node's value changes
-Both have the parameter ${describeStrategyParameter(['priorPartnerFactor', priorPartnerFactor])}. To compare the algorithms, use --algorithm all.`;
+Both have the parameter ${describeStrategyParameter(['priorPartnerFactor', priorPartnerFactor])}.
+--algorithm all compares the 28 algorithms of the original Python implementation, and your custom ones.`;
+}
 
 /** Creates `gossip strategies` and `gossip strategies check FILE`. */
 export function strategiesCommand(done: (code: number) => void): Command {
@@ -83,7 +90,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
           const described = Object.entries(parameters).map(describeStrategyParameter);
           return [name, summary, knows, described.join('\n')];
         },
-        note: MEMORY_NOTE,
+        note: describeMemory,
       },
     ],
     check: async (file) =>
@@ -134,7 +141,8 @@ export function protocolsCommand(done: (code: number) => void): Command {
         },
         cellsOf: ({ name, summary, timed }) =>
           timed?.membership ? [name, [summary, ...timedLines(timed)].join('\n')] : null,
-        note: 'To run a broadcast protocol on top of a membership protocol, join their names with +, as in\n--protocol plumtree+hyparview. The combination accepts the parameters of both.',
+        note: () =>
+          'To run a broadcast protocol on top of a membership protocol, join their names with +, as in\n--protocol plumtree+hyparview. The combination accepts the parameters of both.',
       },
     ],
     check: async (file) =>
@@ -177,7 +185,7 @@ function createCommand<Row>(
       for (const { columns, cellsOf, note } of tables) {
         const body = rows.map(cellsOf).filter((cells) => cells !== null);
         console.log(boxedTable([Object.keys(columns), ...body], Object.values(columns)));
-        if (note !== undefined) console.log(note);
+        if (note !== undefined) console.log(note(rows));
       }
     });
   command

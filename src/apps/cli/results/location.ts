@@ -9,8 +9,8 @@ import {
 import { inputError } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import {
-  createStrategies,
   describeAmbiguity,
+  isEstablished,
   isIncludedInAll,
 } from '../../../model/strategies/algorithms.ts';
 import { isAllKeyword, resolveAlgorithmName } from '../../../model/strategies/index.ts';
@@ -45,14 +45,14 @@ export async function toSimulationFilter(
   { simulation, algorithm }: ChoiceFlags,
 ): Promise<SimulationFilter> {
   const filter = { folder, simulations: simulation ?? null, algorithms: algorithm ?? null };
-  const builtIn = createStrategies().names();
-  if (algorithm === undefined || algorithm.every((name) => builtIn.includes(name))) return filter;
+  if (algorithm === undefined || algorithm.every(isEstablished)) return filter;
   // What other names mean depends on the stored algorithms, which may be custom ones. The caller reports problems.
   const names = new Set<string>();
   const all = new Set<string>();
   for await (const stored of findSimulations(storage, { ...filter, algorithms: null }, () => {})) {
     names.add(stored.algorithm);
-    if (isIncludedInAll(stored.algorithm, Boolean(stored.manifest?.strategy)))
+    // Without a manifest, a name that the original does not have is taken for a custom one.
+    if (isIncludedInAll(stored.algorithm, stored.manifest?.strategy !== null))
       all.add(stored.algorithm);
   }
   const known = [...names];

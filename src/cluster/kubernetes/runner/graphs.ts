@@ -16,7 +16,11 @@ import {
 } from '../../../graph/formats/index.ts';
 import { readChunksFromBytes } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, spellSource, useAttributes } from '../../../graph/index.ts';
-import { resolveAlgorithmName, type Strategy } from '../../../model/strategies/index.ts';
+import {
+  isEstablished,
+  resolveAlgorithmName,
+  type Strategy,
+} from '../../../model/strategies/index.ts';
 import type { Assignment } from '../../../simulation/manifests/index.ts';
 import { prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
 import { latencyAttributes } from '../../../simulation/networks/latency/latency.ts';
@@ -47,9 +51,10 @@ export async function readAssignedGraphs(
   const algorithm = hasCustomStrategies
     ? spec.algorithm
     : resolveAlgorithmName(spec.algorithm, builtin.names());
-  const strategy: Partial<Strategy> = builtin.names().includes(algorithm)
-    ? (await builtin.load(algorithm)).strategy
-    : {};
+  const isBuiltin = hasCustomStrategies
+    ? isEstablished(algorithm)
+    : builtin.names().includes(algorithm);
+  const strategy: Partial<Strategy> = isBuiltin ? (await builtin.load(algorithm)).strategy : {};
   const used = {
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
     usedEdgeAttributes: strategy.edgeAttributes,

@@ -145,6 +145,13 @@ test('leaves a custom algorithm to the runner', async () => {
   assert.is(known.runs, 1);
 });
 
+test('leaves a newer built-in name to the runner, because a custom strategy may have it', async () => {
+  const spec = { algorithm: 'timetable', protocol: 'push', parameters: { own: 1 } };
+  const { runs, folder } = await accepted(spec, [graph('a')], [], { strategies: 'mine' });
+  assert.equal([runs, folder], [null, null]);
+  assert.is((await accepted({ algorithm: 'timetable' })).runs, 1);
+});
+
 test('accepts graphs that only the runner reads, in the order of names', async () => {
   const { graphs, folder, runs } = await accepted(
     {},

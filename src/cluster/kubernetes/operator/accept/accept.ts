@@ -13,7 +13,11 @@ import {
 import { EPIDEMICS } from '../../../../model/protocols/epidemics.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere, type SimulationSpec } from '../../../../model/settings.ts';
-import { resolveAlgorithmName, type Strategies } from '../../../../model/strategies/index.ts';
+import {
+  isEstablished,
+  resolveAlgorithmName,
+  type Strategies,
+} from '../../../../model/strategies/index.ts';
 import {
   computeSimulationSizes,
   estimateNeeds,
@@ -220,7 +224,7 @@ function findExceededLimits(
 const UNLISTED = { loop: 'fast', resourceBytes: 400, picturedRounds: 0, isDrawn: false } as const;
 
 /**
- * Whether the algorithm is built in. Throws GossipError `input` if the algorithm is not built in and the Simulation has
+ * Whether the algorithm is certainly built in. Throws GossipError `input` if it is not built in and the Simulation has
  * no custom strategies that could define it.
  */
 async function isKnownAlgorithm(
@@ -228,8 +232,8 @@ async function isKnownAlgorithm(
   { strategies: customStrategies }: DeploymentSpec,
   strategies: Strategies,
 ): Promise<boolean> {
-  if (strategies.names().includes(algorithm)) return true;
-  if (customStrategies !== undefined) return false;
+  // The operator does not read custom files, and one of them may take the place of a newer built-in strategy.
+  if (customStrategies !== undefined) return isEstablished(algorithm);
   try {
     await strategies.load(resolveAlgorithmName(algorithm, strategies.names()));
   } catch (error) {
