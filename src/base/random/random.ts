@@ -35,6 +35,8 @@ export const Purpose = {
   contact: 20,
   slow: 21,
   join: 22,
+  timetable: 23,
+  rank: 24,
 } as const;
 
 /** Scrambles the bits of a 32-bit integer. The function is a bijection, so different inputs give different outputs. */
