@@ -103,4 +103,51 @@ test('the baseline must apply to some graph', async () => {
   assert.match(problems[0], /edge_weighted.* applies to none of the graphs.*such as .*default/);
 });
 
+test('leaves out strategies that pick the highest weight unless both nodes speak, with one notice', async () => {
+  const { plans, warnings, problems } = await plan(['good', 'tree'], {
+    algorithm: ['default', 'overdue', 'timetable'],
+    protocol: ['push', 'pull', 'push-pull'],
+  });
+  assert.equal(problems, []);
+  assert.equal(
+    plans.map(({ protocol, algorithm }) => `${protocol.name} ${algorithm.name}`),
+    [
+      'push default',
+      'pull default',
+      'push-pull default',
+      'push-pull overdue',
+      'push-pull timetable',
+    ],
+  );
+  assert.is(warnings.length, 1);
+  assert.match(warnings[0], 'overdue and 1 similar algorithm are left out with push, pull (');
+});
+
+test('a single algorithm runs with the protocols that it applies to', async () => {
+  const settings = { algorithm: 'overdue', aggregate: 'mean' };
+  const protocol = ['push-sum', 'flow-updating'];
+  const { plans, warnings } = await plan(['good'], { ...settings, protocol });
+  assert.equal(
+    plans.map(({ spec }) => spec.protocol),
+    ['flow-updating'],
+  );
+  assert.match(warnings[0], 'overdue is left out with push-sum (');
+});
+
+test('a protocol that leaves nothing to run is one error, whose fixes work', async () => {
+  const settings = { algorithm: 'overdue', protocol: 'push' };
+  const { problems, warnings } = await plan(['good', 'tree'], settings);
+  assert.is(problems.length, 1);
+  assert.match(problems[0], /both nodes send.*push-pull.*default/);
+  assert.equal(warnings, []);
+  for (const fix of [{ protocol: 'push-pull' }, { algorithm: 'default' }])
+    assert.equal((await plan(['good'], { ...settings, ...fix })).problems, []);
+});
+
+test('the baseline must apply to some protocol', async () => {
+  const settings = { algorithm: ['default', 'overdue'], protocol: 'pull' };
+  const { problems } = await plan(['good'], settings, 'overdue');
+  assert.match(problems[0], /overdue.* applies to none of the protocols.*such as .*default/);
+});
+
 test.run();

@@ -1,4 +1,4 @@
-/** Finds the graphs that lack what an algorithm reads, so that a comparison can go on without these pairs. */
+/** Finds the graphs and protocols that an algorithm does not apply to, so that a comparison can go on without these pairs. */
 import {
   GossipError,
   inputError,
@@ -20,10 +20,12 @@ import type { Problem } from '../requests/expand.ts';
 import { formatGraphNames } from './notices.ts';
 import type { PlannedGraph, SimulationPlan } from './plan.ts';
 
-/** An algorithm that does not apply to a graph, with the error that it would cause there. */
+/** An algorithm that does not apply to a graph or to a protocol, with the error that it would cause there. */
 export interface Mismatch extends Problem {
   readonly algorithm: LoadedStrategy;
   readonly source: GraphSource;
+  /** Set if this protocol is the cause, rather than the graph. */
+  readonly protocol?: string;
 }
 
 /** Returns the error that an algorithm causes on one graph, or null if it applies. `plan` plans it on that graph alone. */
@@ -74,7 +76,7 @@ export function createMismatchFinder(eigenvector: (graph: Graph) => Scores): Mis
 
 /**
  * Decides which mismatches a command can skip, and returns one warning for them all. The others are problems: a graph
- * on which no other algorithm runs would silently vanish from the results, and a baseline must run somewhere.
+ * on which nothing else runs would silently vanish from the results, and a baseline must run somewhere.
  *
  * @param plans the simulations that run
  */
@@ -87,10 +89,15 @@ export function judgeMismatches(
     plans.flatMap(({ graphs, algorithm }) => graphs.map(({ source }) => ({ source, algorithm }))),
     ({ source }) => source.name,
   );
-  const problems: Problem[] = mismatches.filter(
-    ({ source, algorithm }) =>
-      !running.get(source.name)?.some((other) => other.algorithm.name !== algorithm.name),
-  );
+  const fatal = mismatches.filter(({ source, algorithm, protocol }) => {
+    const others = running.get(source.name) ?? [];
+    // The same algorithm with another protocol is something to run, too.
+    return !others.some(
+      (other) => protocol !== undefined || other.algorithm.name !== algorithm.name,
+    );
+  });
+  // A protocol causes the same error on every graph.
+  const problems = [...new Map(fatal.map((mismatch) => [mismatch.error, mismatch])).values()];
   if (problems.length > 0 || mismatches.length === 0) return { warnings: [], problems };
   const error = baseline === undefined ? null : findBaselineError(baseline, mismatches, plans);
   if (error !== null) return { warnings: [], problems: [{ error, simulation: null }] };
@@ -107,28 +114,37 @@ function findBaselineError(
   const isBaseline = ({ algorithm }: Mismatch | SimulationPlan) => algorithm.name === baseline;
   const mismatch = mismatches.find(isBaseline);
   if (mismatch === undefined || plans.some(isBaseline)) return null;
+  const causes = mismatch.protocol === undefined ? 'graphs' : 'protocols';
   return inputError(
-    msg`${setting({ baseline })} applies to none of the graphs, so nothing can be compared with it: choose another, such as ${setting({ baseline: plans[0].algorithm.name })} (${mismatch.error.text})`,
+    msg`${setting({ baseline })} applies to none of the ${causes}, so nothing can be compared with it: choose another, such as ${setting({ baseline: plans[0].algorithm.name })} (${mismatch.error.text})`,
     { field: 'spec.baseline' },
   );
 }
 
-/** Names the algorithms that lack the same thing on the same graphs together, with the first error as the reason. */
+/** Names the algorithms that are left out for the same cause together, with the first error as the reason. */
 function describeMismatches(mismatches: readonly Mismatch[]): Message {
-  const algorithms = Array.from(
-    Map.groupBy(mismatches, ({ algorithm }) => algorithm.name).values(),
-    (same) => ({
-      ...same[0],
-      graphs: formatGraphNames([...new Map(same.map((each) => [each.source.name, each])).values()]),
-    }),
+  const byAlgorithm = Map.groupBy(mismatches, ({ algorithm, protocol }) =>
+    JSON.stringify([algorithm.name, protocol === undefined]),
   );
-  const groups = Map.groupBy(algorithms, ({ algorithm, graphs }) =>
-    JSON.stringify([listNeeds(algorithm.strategy), graphs]),
+  const algorithms = Array.from(byAlgorithm.values(), (same) => ({
+    ...same[0],
+    where: describeWhere(same),
+  }));
+  const groups = Map.groupBy(algorithms, ({ algorithm, protocol, where }) =>
+    JSON.stringify([protocol === undefined && listNeeds(algorithm.strategy), where]),
   );
-  const clauses = Array.from(groups.values(), ([{ algorithm, graphs, error }, ...others]) => {
+  const clauses = Array.from(groups.values(), ([{ algorithm, where, error }, ...others]) => {
     const more =
       others.length === 0 ? 'is' : `and ${formatCount(others.length, 'similar algorithm')} are`;
-    return msg`${algorithm.name} ${more} left out on ${graphs} (${error.text})`;
+    return msg`${algorithm.name} ${more} left out ${where} (${error.text})`;
   });
   return joinMessages(clauses, '; ');
+}
+
+/** Returns "on karate" or "with push, pull", for mismatches that are all due to graphs or all due to protocols. */
+function describeWhere(mismatches: readonly Mismatch[]): string {
+  const protocols = new Set(mismatches.flatMap(({ protocol }) => protocol ?? []));
+  if (protocols.size > 0) return `with ${[...protocols].join(', ')}`;
+  const graphs = new Map(mismatches.map((mismatch) => [mismatch.source.name, mismatch]));
+  return `on ${formatGraphNames([...graphs.values()])}`;
 }

@@ -26,6 +26,7 @@ import type { SimulationSource } from '../requests/simulation.ts';
 import { drawSeed } from './draw-seed.ts';
 import { drawMeasurement } from './measurement.ts';
 import { createMismatchFinder, judgeMismatches, type Mismatch } from './mismatches.ts';
+import { findProtocolMismatch } from './model/behavior.ts';
 import { inferModeWith } from './model/time-settings.ts';
 import { manyItemsNotices } from './notices.ts';
 import { planOn, type SimulationPlan, withMeasurement } from './plan.ts';
@@ -93,7 +94,8 @@ export interface Planning {
  * Plans Simulations on the graphs that they select, once for each combination of the request's values. Every interface
  * uses this function. Graphs are sorted by name, because their order affects the simulation id. Simulations without a
  * seed share one random seed, so that their runs are paired, and live Simulations without a measurement token share one
- * new token. An algorithm is left out on a graph that it does not apply to, if another algorithm runs there.
+ * new token. An algorithm is left out on a graph or with a protocol that it does not apply to, if something else runs
+ * on that graph.
  *
  * @throws GossipError `input` if there are too many combinations
  */
@@ -131,6 +133,13 @@ export async function planResources(input: PlanInput): Promise<Planning> {
       const candidates = (generated ?? selectGraphs(sized, graphs, unread)).map((graph) =>
         complete(withNodeTable(graph, sized)),
       );
+      const reason = findProtocolMismatch(row);
+      if (reason !== null && candidates.length > 0) {
+        const error = inputError(reason, { place: given.place, field: 'spec.protocol' });
+        const mismatch = { error, simulation: given, algorithm, protocol: row.protocol.name };
+        mismatches.push(...candidates.map((source) => ({ ...mismatch, source })));
+        return;
+      }
       const whole = withRedrawDefault(sized, row, candidates);
       const selected: GraphSource[] = [];
       for (const source of candidates) {
