@@ -52,6 +52,7 @@ export const MORE_ROWS: readonly Row[] = [
   { name: 'mean', flags: '--aggregate mean', c: ['MEAN'] },
   { name: 'weights', flags: '--algorithm edge_weighted', hasLanes: true, isWeighted: true },
   { name: 'memory', flags: '--algorithm default_complex_memory' },
+  { name: 'overdue', flags: '--algorithm overdue_reach' },
   { name: 'memory-shuffled', flags: '--algorithm default_complex_memory --schedule shuffled' },
   { name: 'synchronous', flags: '--schedule synchronous', hasLanes: true },
   { name: 'synchronous-push', flags: '--schedule synchronous --protocol push' },

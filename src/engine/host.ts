@@ -6,6 +6,7 @@ import type { Engine } from './rounds/engine.ts';
 import { createEpidemic } from './rounds/epidemic.ts';
 import { createFast } from './rounds/fast.ts';
 import { createGeneral } from './rounds/general.ts';
+import { createLearning } from './rounds/learning.ts';
 import { chooseLoop, type Loop } from './rounds/loops.ts';
 
 /** Holds the nodes of a graph and executes their rounds. The nodes may be in this process or elsewhere. */
@@ -48,6 +49,7 @@ const ENGINES: Readonly<Record<Loop, (configuration: HostConfiguration) => Engin
   epidemic: createEpidemic,
   lanes: createFast,
   fast: createFast,
+  learning: createLearning,
   general: createGeneral,
 };
 

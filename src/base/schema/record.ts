@@ -1,4 +1,4 @@
-/** Guards for reading values of unknown shape, such as parsed JSON. Imports nothing, so any module can use it. */
+/** Reads and converts plain objects, such as parsed JSON. Imports nothing, so any module can use it. */
 
 /** An object whose properties have not been validated. */
 export type UnknownRecord = Readonly<Record<string, unknown>>;
@@ -21,4 +21,12 @@ export function isRecord(value: unknown): value is UnknownRecord {
 /** Returns the value if it is an object or an array, and otherwise an empty object. */
 export function toRecord(value: unknown): UnknownRecord {
   return isObject(value) ? value : EMPTY;
+}
+
+/** Returns an object with the same keys, and converted values. */
+export function mapValues<From, To>(
+  record: Readonly<Record<string, From>>,
+  convert: (value: From) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(record).map(([name, value]) => [name, convert(value)]));
 }

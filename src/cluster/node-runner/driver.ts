@@ -194,6 +194,7 @@ const KEPT_SETTINGS: Readonly<Record<string, (state: NodeState) => unknown>> = {
   'another SEED': ({ seed }) => seed,
   'another start value, which NODE_VALUE or SEED determines': ({ value }) => value,
   'other measures, strategy code, NODE_INDEX or GRAPH_HASH': ({ settingsHash }) => settingsHash,
+  'other NODE_NUMBERS': ({ learningHash }) => learningHash ?? '',
 };
 
 function rejectOtherSettings(before: NodeState, now: NodeState): void {

@@ -8,6 +8,7 @@ import { chooseLoop } from './loops.ts';
 
 const LOSS = { loss: 0.1, outages: [], partitions: [] };
 const CUSTOM = { ...PLAIN, protocol: { ...PUSH_PULL } };
+const LEARNS = { ...PLAIN, createLearner: () => null };
 const SPLIT = { nodes: { kind: 'random', count: 1 }, from: 1, until: 2, isOneWay: false };
 
 test('chooses the fastest loop that supports all settings', () => {
@@ -25,6 +26,14 @@ test('chooses the fastest loop that supports all settings', () => {
     ['fast', { behavior: PLAIN }],
     ['fast', { behavior: CUSTOM, faults: LOSS }],
     ['fast', { behavior: CUSTOM, aggregate: 'mean' }],
+    ['learning', { behavior: LEARNS }],
+    ['learning', { behavior: { ...PLAIN.origin, learning: {} } }],
+    ['learning', { behavior: LEARNS, aggregate: 'mean', schedule: 'shuffled' }],
+    ['learning', { behavior: LEARNS, faults: { ...LOSS, partitions: [SPLIT, SPLIT] } }],
+    ['general', { behavior: LEARNS, memory: 'plain' }],
+    ['general', { behavior: LEARNS, schedule: 'synchronous' }],
+    ['general', { behavior: LEARNS, faults: LOSS, aggregate: 'mean' }],
+    ['general', { behavior: { ...LEARNS, protocol: CUSTOM.protocol } }],
     ['general', { faults: { ...LOSS, partitions: [SPLIT, SPLIT] } }],
     ['general', { behavior: CUSTOM, faults: LOSS, aggregate: 'mean' }],
     ['general', { behavior: CUSTOM, memory: 'plain' }],
@@ -34,6 +43,7 @@ test('chooses the fastest loop that supports all settings', () => {
     assert.is(chooseLoop({ ...BASE, ...settings }, 1000), loop, JSON.stringify(settings));
   }
   assert.is(chooseLoop(BASE, 1), 'fast');
+  assert.is(chooseLoop({ ...BASE, behavior: PLAIN.origin }, 1, true), 'learning');
 });
 
 test('a new setting, value or fault gets the general loop', () => {

@@ -12,7 +12,7 @@ import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import type { Setup } from '../../model/setup.ts';
 
 /** The loops that keep all nodes in one process, fastest first. All produce the same results. */
-export type Loop = 'epidemic' | 'lanes' | 'fast' | 'general';
+export type Loop = 'epidemic' | 'lanes' | 'fast' | 'learning' | 'general';
 
 /**
  * Describes which values of a setting a loop supports. `ANY` allows every value, a list allows the listed values, and a
@@ -106,6 +106,20 @@ const CUSTOMS: readonly Supported[] = [
   { ...CUSTOM, faults: undefined },
 ];
 
+/** The settings that the `learning` loop supports, if the strategy learns. It tracks no `Balance` either. */
+const PUSH_PULL: Supported = {
+  ...CUSTOM,
+  behavior: {
+    protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && name === 'push-pull',
+    fanOut: ANY,
+    learning: ANY,
+  },
+};
+const LEARNING: readonly Supported[] = [
+  { ...PUSH_PULL, aggregate: EXTREMES, faults: ANY },
+  { ...PUSH_PULL, faults: undefined },
+];
+
 /**
  * The lanes loop is used only if the number of runs multiplied by the number of nodes reaches this threshold. For
  * smaller simulations, preparing the lanes takes more time than it saves.
@@ -117,18 +131,20 @@ const MIN_LANE_NODES = 500;
  * graph, callers fall back to the next loop.
  *
  * @param runs the number of runs that are simulated together
+ * @param learns whether the strategy learns from exchanges. Pass it for a setup that still lacks the strategy's data
  */
-export function chooseLoop(given: Setup | HostConfiguration, runs: number): Loop {
+export function chooseLoop(given: Setup | HostConfiguration, runs: number, learns = false): Loop {
   const { behavior } = given;
   const isLoaded = behavior !== undefined && 'origin' in behavior;
-  if (isLoaded && behavior.createLearner !== null) return 'general';
   const setup = isLoaded ? { ...given, behavior: behavior.origin } : given;
   const isSupportedBy = (loop: readonly Supported[]) =>
     loop.some((settings) => supports(settings, setup));
+  const isCustom = isLoaded && !isBuiltIn(behavior);
+  if (learns || (isLoaded ? behavior.createLearner : behavior?.learning))
+    return !isCustom && isSupportedBy(LEARNING) ? 'learning' : 'general';
   if (typeof behavior?.beta === 'number' && supports(EPIDEMIC, setup)) return 'epidemic';
   if (runs * setup.graph.nodeCount >= MIN_LANE_NODES && isSupportedBy(LANES)) return 'lanes';
-  const fast = isLoaded && !isBuiltIn(behavior) ? CUSTOMS : [BUILT_IN, ...CUSTOMS];
-  return isSupportedBy(fast) ? 'fast' : 'general';
+  return isSupportedBy(isCustom ? CUSTOMS : [BUILT_IN, ...CUSTOMS]) ? 'fast' : 'general';
 }
 
 /**

@@ -20,6 +20,7 @@ import {
   configurations,
   epidemics,
   isForShards,
+  learners,
   MEMORIES,
   randomWeights,
 } from '../configuration.fixture.ts';
@@ -148,6 +149,20 @@ test('all implementations run the same epidemics', async () => {
     }),
     { seed: 1, numRuns: CONFIGURATIONS },
   );
+});
+
+test('all implementations run the same with strategies that learn', async () => {
+  const covered = new Set();
+  await fc.assert(
+    fc.asyncProperty(learners, fc.integer({ min: 1, max: 6 }), (configuration, hosts) => {
+      const { behavior, graph, faults } = configuration;
+      const rule = behavior.createLearner(graph).ranks ? 'highest' : 'drawn';
+      covered.add(`${chooseLoop(configuration, 1)} ${rule} ${faults !== undefined}`);
+      return compare(configuration, { rounds: 6, repetitions: [1, 7], hosts });
+    }),
+    { seed: 1, numRuns: CONFIGURATIONS },
+  );
+  assert.is(covered.size, 8, 'two loops and two rules, with and without faults');
 });
 
 const LARGE: [string, Graph, { rounds: number; hosts: number }][] = [

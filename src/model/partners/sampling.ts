@@ -128,3 +128,24 @@ export function pickByRejection(
   }
   return pickByScan(weights, begin, degree, unit(k0, k1, counter, 2 * REJECTIONS));
 }
+
+/**
+ * Returns the position of the highest of weights[0..degree). Of equal weights, the one with the highest of
+ * ranks[begin..begin + degree) wins, and of equal ranks the first.
+ */
+export function pickHighest(
+  weights: Float64Array,
+  degree: number,
+  ranks: Int32Array,
+  begin: number,
+): number {
+  let best = 0;
+  for (let place = 1; place < degree; place++) {
+    // Branches would often be mispredicted here.
+    const isTied = +(weights[place] === weights[best]);
+    const wins =
+      +(weights[place] > weights[best]) | (isTied & +(ranks[begin + place] > ranks[begin + best]));
+    best ^= (best ^ place) & -wins;
+  }
+  return best;
+}

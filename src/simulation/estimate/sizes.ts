@@ -159,7 +159,8 @@ function describeEngineWork(
       loop: 'events',
       inTime: guessEvents(setup, computeViewSizes(plan), declaredCost(plan)),
     };
-  return { loop: chooseLoop(setup, plan.spec.repetitions) };
+  const learns = plan.algorithm.strategy.learning !== undefined;
+  return { loop: chooseLoop(setup, plan.spec.repetitions, learns) };
 }
 
 /** Returns the size of a graph's adjacency list and labels as JSON, in bytes. */

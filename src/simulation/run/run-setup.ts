@@ -17,7 +17,7 @@ export type DoWork = <T>(work: () => T) => T | Promise<T>;
  * Returns the setup for the runs of one execution on one graph (by their indices in the plan).
  *
  * @param share whether other threads will read the graph
- * @param doWork calls the code of the strategy
+ * @param doWork calls the code of the strategy, and derives its measures
  */
 export async function createRunSetup(
   plan: SimulationPlan,
@@ -34,7 +34,9 @@ export async function createRunSetup(
   const parameters = plan.executions[executionIndex];
   const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
   const data = { ...measures, attributes, edgeAttributes };
-  const learning = createLearningOrigin(source.graph, algorithm, parameters, data);
+  const learning = algorithm.strategy.learning
+    ? await doWork(() => createLearningOrigin(source.graph, algorithm, parameters, data))
+    : null;
   const { slots, fallbacks } =
     learning !== null
       ? EQUAL

@@ -12,15 +12,12 @@ import {
   findRunnerWarnings,
   readRunnerEnvironment,
 } from '../../../cluster/node-runner/environment.ts';
-import {
-  createNodeExecutor,
-  type NodeProvider,
-  rejectOlderNodes,
-} from '../../../cluster/node-runner/executor.ts';
+import { createNodeExecutor, type NodeProvider } from '../../../cluster/node-runner/executor.ts';
 import { describeNodeSimulation, orderByGraph } from '../../../cluster/node-runner/from-graph.ts';
 import { stopNodes } from '../../../cluster/node-runner/node-group.ts';
 import { locateExecution, runOnNodes } from '../../../cluster/node-runner/run.ts';
 import type { NodeSimulation, SimulationNode } from '../../../cluster/node-runner/simulation.ts';
+import { rejectOlderNodes } from '../../../cluster/node-runner/verify.ts';
 import { closeAll } from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';
 import { DEFAULT_PORT } from '../../../cluster/node-service/variables.ts';

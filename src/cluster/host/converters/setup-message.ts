@@ -5,7 +5,7 @@
 
 import { inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
-import { toRecord } from '../../../base/schema/record.ts';
+import { mapValues, toRecord } from '../../../base/schema/record.ts';
 import { splitCamelCase } from '../../../base/text/index.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import type {
@@ -224,13 +224,6 @@ function fromLearningMessage(learning: proto.Learning): LearningOrigin {
     }),
     numbers: toFloat64ArrayOrNull(learning.numbers),
   };
-}
-
-function mapValues<From, To>(
-  map: Readonly<Record<string, From>>,
-  convert: (value: From) => To,
-): Record<string, To> {
-  return Object.fromEntries(Object.entries(map).map(([name, value]) => [name, convert(value)]));
 }
 
 function toFaultsMessage({ loss, outages, partitions }: FaultSettings) {

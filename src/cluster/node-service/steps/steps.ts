@@ -103,6 +103,7 @@ function inspectNode({
   settings,
   executions,
   settingsHash,
+  learningHash,
 }: OpenedNode): MessageInitShape<typeof NodeStateSchema> {
   const { node } = controller;
   const { name, algorithm, neighbors, seed } = settings;
@@ -128,5 +129,6 @@ function inspectNode({
     turns: node.turns(),
     lastPartner: controller.lastPartner(),
     numericId: settings.numbers?.[0],
+    learningHash,
   };
 }

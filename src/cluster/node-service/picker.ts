@@ -1,0 +1,117 @@
+import { deriveKey, deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
+import { mapValues } from '../../base/schema/record.ts';
+import { createChoice, learn, resetChoice } from '../../model/index.ts';
+import { createPartners, type PickWeights } from '../../model/partners/partners.ts';
+import { createRow, inferRound, reportErrors } from './learning.ts';
+import type { NodeSettings } from './settings.ts';
+import type { NodeWeights } from './weights.ts';
+
+/** What exchanges have changed about a node's picks. */
+export interface PickerSnapshot {
+  /** The current weights; null unless its algorithm has memory. */
+  readonly weights: readonly number[] | null;
+  /** The arrays of `Learner.state`; absent unless its strategy learns. */
+  readonly learned?: Readonly<Record<string, readonly number[]>>;
+}
+
+/** An exchange, as one of its nodes sees it. */
+interface Meeting {
+  /** The partner's position among the neighbors; undefined if it is not a neighbor. */
+  readonly slot: number | undefined;
+  readonly isInitiator: boolean;
+  /** The number of the node's turns in this run. */
+  readonly turns: number;
+  /** The node's value before and after the exchange. */
+  readonly before: number;
+  readonly after: number;
+}
+
+/** Picks the partners of one node, for one combination of parameters. Neighbors are given by their positions. */
+export interface Picker {
+  /** Starts a run, in which the node has this start value. */
+  begin(repetition: number, value: number): void;
+  /** Takes a turn, counted from 1. `value` is the node's. */
+  pick(turn: number, value: number): number;
+  /** Returns the neighbor of a later turn, or undefined if an exchange before it could change the weights. */
+  predict(turn: number): number | undefined;
+  weights(turn: number, value: number): PickWeights;
+  meet(meeting: Meeting): void;
+  /** Describes the first error of the strategy in this run. Empty if there was none. */
+  failure(): string;
+  snapshot(): PickerSnapshot;
+  restore(snapshot: PickerSnapshot): void;
+}
+
+/** What identifies the draws of a node. */
+interface Draws {
+  readonly seed: number;
+  readonly graphWords: readonly number[];
+  readonly index: number;
+  /** Whether each node of the graph weights all its neighbors equally. Default: a guess. */
+  readonly isUniform?: boolean;
+}
+
+const NOTHING_TOLD = new Float64Array(0);
+
+/** Creates a picker with the code of src/model, on a graph that consists only of the node's own neighbors. */
+export function createPicker(
+  { name, neighbors: { length: degree }, log }: NodeSettings,
+  { memory, executions, weigh, numbers, createLearner }: NodeWeights,
+  execution: number,
+  draws: Draws,
+): Picker {
+  const weights = weigh(execution, draws.isUniform);
+  const factor = executions[execution].priorPartnerFactor;
+  const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
+  // Reverse edges are needed only to update other nodes, so a placeholder will do.
+  const reverse = () => new Uint32Array(degree);
+  const choice = createChoice(createRow(degree), { weights, memory, priorPartnerFactor }, reverse);
+  const learner = createLearner && reportErrors(createLearner(execution), fail);
+  const partners = createPartners(choice, weights, 1, learner);
+  let runKey: Key;
+  let failure = '';
+
+  function fail(error: unknown): void {
+    if (failure !== '') return;
+    failure = `the strategy of ${name} failed: ${error instanceof Error ? error.message : error}`;
+    log(failure);
+  }
+
+  function choose(turn: number, value: number): number {
+    partners.choose(0, value, turn, draws.index, deriveKey([turn], runKey));
+    return partners.slots[0];
+  }
+
+  return {
+    begin(repetition, value) {
+      failure = '';
+      runKey = deriveStreamKey(draws, Purpose.choice, repetition);
+      resetChoice(choice);
+      learner?.begin(Float64Array.of(value), deriveStreamKey(draws, Purpose.rank, repetition));
+    },
+    pick(turn, value) {
+      const slot = choose(turn, value);
+      learner?.call(slot);
+      return slot;
+    },
+    predict: (turn) => (choice.memory === null && learner === null ? choose(turn, 0) : undefined),
+    weights: (turn, value) => partners.weightsOf(0, value, turn),
+    meet({ slot, isInitiator, turns, before, after }) {
+      if (choice.memory !== null)
+        learn(choice.memory, 0, degree, after !== before, slot === undefined ? [] : [slot]);
+      if (learner === null || slot === undefined) return;
+      const round = isInitiator ? turns : inferRound(numbers!, slot, turns);
+      learner.receive(0, slot, before, round, NOTHING_TOLD);
+    },
+    failure: () => failure,
+    snapshot: () => ({
+      weights: choice.memory && [...choice.memory.weights],
+      ...(learner && { learned: mapValues(learner.state, (array) => [...array]) }),
+    }),
+    restore(snapshot) {
+      choice.memory?.weights.set(snapshot.weights ?? []);
+      for (const [key, array] of Object.entries(learner?.state ?? {}))
+        array.set(snapshot.learned![key]);
+    },
+  };
+}
