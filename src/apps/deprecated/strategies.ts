@@ -23,14 +23,6 @@ export {
   type StrategyFinding as Finding,
 } from '../../model/strategies/conformance.ts';
 export {
-  /** @deprecated Internal to gossip; there is no replacement. */
-  createKnowledgeLookup as createKnowledge,
-  /** @deprecated Run the command `gossip strategies` instead. */
-  type DescribedStrategy,
-  /** @deprecated Run the command `gossip strategies` instead. */
-  type Knowledge,
-} from '../../model/strategies/index.ts';
-export {
   /** @deprecated Pass the algorithm's name to `simulate` from the package `gossip`. */
   type AlgorithmName,
   /** @deprecated Run the command `gossip strategies` instead. */
@@ -117,23 +109,61 @@ export async function loadStrategyFile(file: string, sha256?: Wanted): Promise<S
 }
 
 /**
+ * What a node must know in order to weight its neighbors. Anything beyond its neighbors counts as the whole graph.
+ *
+ * @deprecated Run the command `gossip strategies` instead.
+ */
+export type Knowledge = 'nothing' | 'its neighbors' | 'the whole graph';
+
+/**
+ * The description of an algorithm.
+ *
+ * @deprecated Run the command `gossip strategies` instead.
+ */
+export interface DescribedStrategy extends current.DescribedStrategy {
+  readonly knows: Knowledge;
+}
+
+/**
  * Describes an algorithm.
  *
  * @deprecated Run the command `gossip strategies` instead.
  */
-export const describeStrategy: (
+export async function describeStrategy(
   strategies: Strategies,
   name: string,
-) => Promise<current.DescribedStrategy> = (strategies, name) =>
-  current.describeStrategy({ load: (algorithm) => strategies.load(algorithm) }, name);
+): Promise<DescribedStrategy> {
+  const load = (algorithm: string) => strategies.load(algorithm);
+  const described = await current.describeStrategy({ load }, name);
+  return { ...described, knows: toReleasedKnowledge(described.knows) };
+}
+
+/**
+ * Returns a function that says what a node must know to run an algorithm, or null for an unknown name.
+ *
+ * @deprecated Internal to gossip; there is no replacement.
+ */
+export function createKnowledge(
+  strategies: Strategies,
+): (algorithm: string) => Promise<Knowledge | null> {
+  return async (algorithm) =>
+    strategies.names().includes(algorithm)
+      ? (await describeStrategy(strategies, algorithm)).knows
+      : null;
+}
 
 /**
  * Returns how much of the graph a node must know to compute these measures: nothing, its neighbors, or the whole graph.
  *
  * @deprecated Run the command `gossip strategies` instead.
  */
-export function knowledge(measures: readonly current.Measure[]): current.Knowledge {
-  return current.knowledge({ measures });
+export function knowledge(measures: readonly current.Measure[]): Knowledge {
+  return toReleasedKnowledge(current.knowledge({ measures }));
+}
+
+/** Programs may rely on the three released values, for example as the keys of a table. */
+function toReleasedKnowledge(level: current.Knowledge): Knowledge {
+  return level === 'nothing' || level === 'its neighbors' ? level : 'the whole graph';
 }
 
 function toExpectedHash(wanted?: Wanted): string | null | undefined {

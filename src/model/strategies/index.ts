@@ -4,6 +4,7 @@ export {
   type DescribedStrategy,
   describeStrategy,
   type Knowledge,
+  type KnowledgeLookup,
   knowledge,
 } from './describe-strategy.ts';
 export {

@@ -7,8 +7,10 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { needs } from '../../base/needs.fixture.ts';
 import { importCode } from '../../base/plugins/files.ts';
+import { registryOfValues } from '../../base/plugins/registry.ts';
 import { readSources } from '../../base/plugins/sources.ts';
-import { knowledge } from '../../model/strategies/describe-strategy.ts';
+import { createStrategies, STRATEGY } from '../../model/strategies/algorithms.ts';
+import { createKnowledgeLookup, knowledge } from '../../model/strategies/describe-strategy.ts';
 import type { Learning, Measure } from '../../model/strategies/strategy.ts';
 import { openStrategies } from './index.ts';
 
@@ -255,6 +257,19 @@ test('returns what a node must know', () => {
   assert.is(knows(['degree', 'community']), 'the whole graph');
   assert.is(knows(['hubScore']), 'the whole graph');
   assert.is(knows([], { numbers: { told: 0, node: 0, neighbor: 0 } }), 'its neighbors');
+  assert.is(knows(['degree', 'commonNeighbors']), "its neighbors' neighbors");
+  assert.is(knows(['commonNeighbors', 'betweenness']), 'the whole graph');
+  assert.is(knows(['plannedRounds', 'degree']), 'the whole graph and the order of turns');
+  assert.is(knows([], { numbers: { told: 0, node: 0, neighbor: 1 }, picks: 'highest' }), 'nothing');
+});
+
+test('stored results get the knowledge of their own code, not of another with its name', async () => {
+  const custom = { sha256: 'a'.repeat(64) };
+  const own = registryOfValues(STRATEGY, 'strategies', [['timetable', STRATEGY.builtin.default]]);
+  const withOwn = createKnowledgeLookup(createStrategies(own));
+  assert.is(await withOwn('timetable', custom), 'nothing');
+  assert.is(await withOwn('timetable', null), 'the whole graph and the order of turns');
+  assert.is(await createKnowledgeLookup(createStrategies())('timetable', custom), null);
 });
 
 test.run();

@@ -1,9 +1,13 @@
-import type { Knowledge } from '../../../model/strategies/index.ts';
-import type { Canvas } from './canvas.ts';
+import { KNOWLEDGE_LEVELS, type Knowledge } from '../../../model/strategies/describe-strategy.ts';
+import { type Canvas, canvasWidth, textWidth } from './canvas.ts';
 import { knowledgeColor } from './palette.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
-const ORDER: readonly (Knowledge | null)[] = ['nothing', 'its neighbors', 'the whole graph', null];
+const TITLE = 'A node must know ';
+const FONT_SIZE = 11;
+const LINE_HEIGHT = 16;
+/** The width of an entry's dot and of the space after its text, in pixels. */
+const ENTRY_PADDING = 20;
 
 interface Knowing {
   readonly knows: Knowledge | null;
@@ -11,12 +15,30 @@ interface Knowing {
 
 /** Returns the levels of graph knowledge that the given rows require, from least to most. */
 export function listKnowledgeKinds(rows: readonly Knowing[]): (Knowledge | null)[] {
-  return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
+  return [...KNOWLEDGE_LEVELS, null].filter((kind) => rows.some(({ knows }) => knows === kind));
 }
 
-/** Checks whether a figure needs a legend, because its rows require different levels of graph knowledge. */
-export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
-  return listKnowledgeKinds(rows).length > 1;
+/** Returns the entries of the legend by line. There are no lines if all rows require the same knowledge. */
+function layOutKey(canvas: Canvas, rows: readonly Knowing[]): (Knowledge | null)[][] {
+  const kinds = listKnowledgeKinds(rows);
+  if (kinds.length < 2) return [];
+  const lines: (Knowledge | null)[][] = [[]];
+  let used = textWidth(TITLE, FONT_SIZE);
+  for (const kind of kinds) {
+    const width = ENTRY_PADDING + textWidth(kind ?? 'unknown', FONT_SIZE);
+    if (used + width > canvasWidth(canvas)) {
+      lines.push([]);
+      used = 0;
+    }
+    lines.at(-1)!.push(kind);
+    used += width;
+  }
+  return lines;
+}
+
+/** Returns the height of the legend in pixels, or 0 if a figure of these rows needs none. */
+export function knowledgeKeyHeight(canvas: Canvas, rows: readonly Knowing[]): number {
+  return LINE_HEIGHT * layOutKey(canvas, rows).length;
 }
 
 /**
@@ -25,28 +47,29 @@ export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
  */
 export function addKnowledgeKey(
   svg: SVGSVGElement,
-  { document, palette }: Canvas,
+  canvas: Canvas,
   rows: readonly Knowing[],
 ): SVGSVGElement {
-  if (!hasKnowledgeKey(rows)) return svg;
+  const { document, palette } = canvas;
   const part = (text: string, attributes: Readonly<Record<string, string>>) => {
     const element = document.createElementNS(SVG, 'tspan');
     for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
     element.textContent = text;
     return element;
   };
-  const line = document.createElementNS(SVG, 'text');
-  for (const [name, value] of Object.entries({ x: '2', y: '17', 'text-anchor': 'start' })) {
-    line.setAttribute(name, value);
+  const quiet = { fill: palette.quiet, 'font-size': `${FONT_SIZE}` };
+  for (const [index, kinds] of layOutKey(canvas, rows).entries()) {
+    const line = document.createElementNS(SVG, 'text');
+    const place = { x: '2', y: `${17 + index * LINE_HEIGHT}`, 'text-anchor': 'start' };
+    for (const [name, value] of Object.entries(place)) line.setAttribute(name, value);
+    if (index === 0) line.append(part(TITLE, quiet));
+    for (const kind of kinds) {
+      line.append(
+        part('\u2022\u00a0', { fill: knowledgeColor(kind, palette), 'font-size': '18' }),
+        part(`${kind ?? 'unknown'}\u2002\u2002`, quiet),
+      );
+    }
+    svg.append(line);
   }
-  const quiet = { fill: palette.quiet, 'font-size': '11' };
-  line.append(part('A node must know ', quiet));
-  for (const kind of listKnowledgeKinds(rows)) {
-    line.append(
-      part('\u2022\u00a0', { fill: knowledgeColor(kind, palette), 'font-size': '18' }),
-      part(`${kind ?? 'unknown'}\u2002\u2002`, quiet),
-    );
-  }
-  svg.append(line);
   return svg;
 }

@@ -6,16 +6,15 @@ export interface FigurePalette {
   readonly ink: string;
   readonly quiet: string;
   readonly line: string;
-  /**
-   * This color and the next two show what an algorithm requires each node to know: nothing, the node's neighbors, or
-   * the whole graph.
-   */
+  /** This color and the following ones show what an algorithm requires each node to know. */
   readonly nothing: string;
   readonly neighbors: string;
+  readonly twoHops: string;
   readonly graph: string;
+  readonly turns: string;
 }
 
-/** Colors for print. The last three are from the color-blind safe palette of M. Okabe and K. Ito (2008). */
+/** Colors for print. The last five are from the color-blind safe palette of M. Okabe and K. Ito (2008). */
 export const PAPER: FigurePalette = {
   ground: '#ffffff',
   ink: '#16191f',
@@ -23,7 +22,9 @@ export const PAPER: FigurePalette = {
   line: '#dfe2e8',
   nothing: '#0072b2',
   neighbors: '#009e73',
+  twoHops: '#e69f00',
   graph: '#d55e00',
+  turns: '#cc79a7',
 };
 
 /** Colors on a dark background. */
@@ -34,7 +35,9 @@ const DARK: FigurePalette = {
   line: '#343943',
   nothing: '#56b4e9',
   neighbors: '#2cc79b',
+  twoHops: '#f0e442',
   graph: '#f28e4b',
+  turns: '#e39bc4',
 };
 
 /** A palette of CSS variables, so that the HTML page that embeds the figure defines the colors. */
@@ -50,11 +53,17 @@ export const LIGHT_DARK = Object.fromEntries(
   ]),
 ) as unknown as FigurePalette;
 
+const KNOWLEDGE_COLORS: Readonly<Record<Knowledge, keyof FigurePalette>> = {
+  nothing: 'nothing',
+  'its neighbors': 'neighbors',
+  "its neighbors' neighbors": 'twoHops',
+  'the whole graph': 'graph',
+  'the whole graph and the order of turns': 'turns',
+};
+
 /** Returns the color for the graph knowledge that an algorithm requires. `knows` is null if unknown. */
 export function knowledgeColor(knows: Knowledge | null, palette: FigurePalette): string {
-  if (knows === null) return palette.quiet;
-  const names = { nothing: 'nothing', 'its neighbors': 'neighbors', 'the whole graph': 'graph' };
-  return palette[names[knows] as keyof FigurePalette];
+  return palette[knows === null ? 'quiet' : KNOWLEDGE_COLORS[knows]];
 }
 
 /** Colors for individual algorithms, also from the Okabe-Ito palette. Legible on light and dark backgrounds. */

@@ -3,7 +3,7 @@ import type { Knowledge } from '../../../model/strategies/index.ts';
 import { MANY_ROWS } from '../../answer/arrange.ts';
 import { roundStep, tickText } from './axes.ts';
 import { type Canvas, canvasWidth, drawPlot, fittingSize, textWidth, wrapName } from './canvas.ts';
-import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
+import { addKnowledgeKey, knowledgeKeyHeight } from './knowledge-key.ts';
 import { knowledgeColor } from './palette.ts';
 
 /** A row of a chart with its position, in pixels from the top, and its color. */
@@ -70,7 +70,8 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
   const right = isNarrow
     ? 8
     : Math.max(...[valueTitle, ...values].map((value) => textWidth(value, FONT_SIZE))) + 18;
-  const top = isNarrow && !hasKnowledgeKey(rows) ? 6 : 34;
+  const keyHeight = knowledgeKeyHeight(canvas, rows);
+  const top = keyHeight > 0 ? 18 + keyHeight : isNarrow ? 6 : 34;
   const bottom = top + rows.length * (above + height);
   const placed = rows.map((row, index) => ({
     row,

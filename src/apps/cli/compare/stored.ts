@@ -56,7 +56,7 @@ export async function readSamples(
   signal: AbortSignal,
 ): Promise<StoredResults> {
   const strategies = openCustomCode(flags);
-  const knows = createKnowledgeLookup(strategies);
+  const findKnowledge = createKnowledgeLookup(strategies);
   const options = { strategies, jobs: flags.jobs, signal, notice, paths: [] };
   const liveSamples: LiveSample[] = [];
   const failed = createProblemCounter();
@@ -78,15 +78,16 @@ export async function readSamples(
         continue;
       }
       seen.set(key, place.storage);
+      const knows = await findKnowledge(algorithm, manifest?.strategy);
       if (manifest?.spec.live) {
         const runs = await liveRuns(place.storage, simulation, flags.graph, options);
-        const simulationSamples = buildSamples(simulation, await knows(algorithm), runs);
+        const simulationSamples = buildSamples(simulation, knows, runs);
         liveSamples.push(...simulationSamples);
         samples.push(...simulationSamples);
         continue;
       }
       const rows = await Array.fromAsync(readRows(place.storage, simulation, flags.graph ?? null));
-      samples.push(...buildSamples(simulation, await knows(algorithm), rows));
+      samples.push(...buildSamples(simulation, knows, rows));
     }
   }
   return { samples, liveSamples, failed: failed.count };

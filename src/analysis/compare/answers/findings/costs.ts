@@ -1,4 +1,5 @@
 /** Finds what speaks against the winners, and what tells sides apart if none wins. */
+import { includesWholeGraph } from '../../../../model/strategies/describe-strategy.ts';
 import { hasAnyFault } from '../../../../simulation/evidence/faults.ts';
 import {
   OUTCOME,
@@ -86,7 +87,7 @@ function findTieBreakers(main: Standings): Standings[] {
     .filter((standings) => isSignificant(standings) && spreadOf(standings) >= GREAT_RATIO);
 }
 
-const isGlobal = ({ samples }: Side) => samples[0].knows === 'the whole graph';
+const isGlobal = ({ samples: [{ knows }] }: Side) => knows !== null && includesWholeGraph(knows);
 const isLocal = (side: Side) => side.samples[0].knows !== null && !isGlobal(side);
 
 /** Returns what the leaders ask of the nodes, if the sides are algorithms and that tells them apart. */

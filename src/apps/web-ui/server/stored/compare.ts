@@ -14,7 +14,7 @@ import type {
   Contestant,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quantile } from '../../../../base/statistics/index.ts';
-import type { Knowledge } from '../../../../model/strategies/index.ts';
+import type { KnowledgeLookup } from '../../../../model/strategies/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { describeFaults } from './fault-texts.ts';
@@ -69,7 +69,7 @@ export interface CandidateLoader {
 export function createCandidateLoader(
   find: FindSimulation,
   loadRows: LoadRows,
-  findKnowledge: (algorithm: string) => Promise<Knowledge | null>,
+  findKnowledge: KnowledgeLookup,
 ): CandidateLoader {
   async function load(
     candidate: Pick<Contestant, 'folder' | 'graph' | 'execution'>,
@@ -90,7 +90,7 @@ export function createCandidateLoader(
     if (runs.length === 0) {
       throw missing(`${folder} has no finished run of execution ${execution} on ${graph}`);
     }
-    const knows = await findKnowledge(simulation.algorithm);
+    const knows = await findKnowledge(simulation.algorithm, simulation.manifest?.strategy);
     return { simulation, graph, sample: buildSamples(simulation, knows, runs)[0] };
   }
 
@@ -99,7 +99,8 @@ export function createCandidateLoader(
     checkTrendSize(0, simulation.finished);
     const rows = await collectAll(loadRows(simulation, null));
     if (rows.length === 0) throw missing(`${folder} has no finished run`);
-    const samples = buildSamples(simulation, await findKnowledge(simulation.algorithm), rows);
+    const knows = await findKnowledge(simulation.algorithm, simulation.manifest?.strategy);
+    const samples = buildSamples(simulation, knows, rows);
     return samples.map((sample) => ({ simulation, graph: sample.runs[0].graph, sample }));
   }
 
