@@ -1,11 +1,12 @@
 /** The table columns and sentences for round-based runs. */
-import { msg, setting } from '../../../base/errors/index.ts';
-import { shareInterval } from '../../../base/statistics/index.ts';
+import { distinctMessages, joinMessages, msg, setting } from '../../../base/errors/index.ts';
+import { MIN_VALUES_FOR_INTERVAL, shareInterval } from '../../../base/statistics/index.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import {
   about,
   context,
+  type DraftNote,
   explanations,
   findings,
   type Note,
@@ -37,6 +38,7 @@ import {
 } from '../ends.ts';
 import { estimateCell } from '../estimate.ts';
 import { reachOutcome } from '../kinds/index.ts';
+import { hasOneRandomStart } from '../samples.ts';
 import { explainUnknownReach, parseStatistic } from '../statistic.ts';
 import { computeResidue, hasRumors } from '../summarize.ts';
 import {
@@ -173,7 +175,11 @@ export const ROUNDS_WORDING: Wording = {
       type: 'text',
       priority: 3,
       definition: 'must know: what a node must know to choose its partners.',
-      cell: ({ knows }) => textCell(knows ?? 'unknown'),
+      cell({ knows }) {
+        const text = knows ?? 'unknown';
+        // On one line, the longest value would push a report's table off the page.
+        return { ...textCell(text), lines: text.split(/ (?=and )/) };
+      },
     },
   ],
   describeRow(row, place, rowName, isAlone) {
@@ -208,7 +214,7 @@ export const ROUNDS_WORDING: Wording = {
             `With the protocol "${behavior.protocol}", nodes agree on a value that can differ greatly from the mean.`,
         ),
     ),
-  notes: (rows) => [
+  notes: (rows, statistics) => [
     ...warnings('cut-off', ...cutOffSentences(rows)),
     ...warnings(
       'cut-off',
@@ -216,6 +222,7 @@ export const ROUNDS_WORDING: Wording = {
     ),
     ...context('end', ...describeNonDefaultEnds(rows.map(endOf))),
     ...randomStarts(rows),
+    ...(statistics.some(({ dimension }) => dimension === 'rounds') ? sharedStarts(rows) : []),
     ...explanations(
       'tolerance',
       rows.some(({ settings }) => settings.aggregate === 'mean') &&
@@ -282,6 +289,29 @@ function reachText(row: OutcomeRow): string {
         ? `all nodes in ${shareText(reachedAll, runs, 'runs')}`
         : `${residue < 0.001 ? 'over 99.9' : (100 * (1 - residue)).toFixed(1)} % of the nodes`;
   return `${reach} with ${outcomeColumn(OUTCOME.messages).cell(row).lines[0]} messages per node`;
+}
+
+/** Says why runs are all alike, if they share their start, and how to vary it. */
+function sharedStarts(rows: readonly OutcomeRow[]): DraftNote[] {
+  const alike = rows.filter(
+    (row) =>
+      row.estimates.rounds?.isAlike && row.runs >= MIN_VALUES_FOR_INTERVAL && !isEpidemicRow(row),
+  );
+  const fixes = alike.map(findVariedStart);
+  if (fixes.length === 0 || fixes.includes(null)) return [];
+  const fix = joinMessages(distinctMessages(fixes.map((settings) => setting(settings!))), ' or ');
+  return warnings(
+    'shared-start',
+    msg`Runs that are ${ALL_EQUAL_TEXT} share one start, and chance did not change their rounds from there, as is common if nodes do not draw their partners. They say little more than one run: to vary the start, use ${fix}.`,
+  );
+}
+
+/** Returns the settings that give each run of a row its own start. Null if it has that already, or its start is unknown. */
+function findVariedStart(row: OutcomeRow): Record<string, string> | null {
+  const { start, source } = row.settings;
+  if (hasOneRandomStart(row)) return { redraw: 'run' };
+  if (start === undefined || start === 'random' || source === 'random') return null;
+  return { [start === 'source' ? 'source' : 'start']: 'random', redraw: 'run' };
 }
 
 /**

@@ -220,12 +220,16 @@ function findEffect(design: Design, answer: Finding, { axis, per }: DesignQuesti
     return standings ? [{ kind: 'range', weight: 'description', standings }] : [];
   }
   // Neither a graph's name nor a seed is a setting.
-  const [greatest] = variables
+  const varied = variables
     .filter(({ role, isNumeric, isReplicate }) => !isReplicate && (role !== 'graph' || isNumeric))
-    .flatMap((variable) => {
-      const standings = vary(variable);
-      return standings && isSignificant(standings) ? { label: variable.label, standings } : [];
-    })
+    .map((variable) => ({ variable, standings: vary(variable) }));
+  // If the rows that change one of its settings were left out, that setting may matter more than all others.
+  if (varied.some(({ variable, standings }) => variable.name in anchor && standings === null))
+    return [];
+  const [greatest] = varied
+    .flatMap(({ variable: { label }, standings }) =>
+      standings && isSignificant(standings) ? { label, standings } : [],
+    )
     .sort((a, b) => gapOf(b.standings) - gapOf(a.standings));
   return greatest ? [{ kind: 'effect', weight: 'difference', ...greatest }] : [];
 }

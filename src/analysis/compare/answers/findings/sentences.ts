@@ -193,10 +193,25 @@ function describeLead(lead: Lead, isBrief = false): string {
   if (neededRuns === Infinity) return `${each} in these runs${facts}`;
   if (neededRuns > 0)
     return `${each} in these runs${facts}, but a significance test needs at least ${neededRuns} runs`;
+  const isUntested = standings.some(hasAlikeRivals);
+  if (names.length === 1 && isUntested) return `${each} in these runs${facts}`;
   if (names.length === 1)
     return `${each}${facts}${lead.isTieElsewhere ? ', with no significant difference elsewhere' : ''}`;
-  const tie = names.length === ranked.length && !isBrief ? ', with no significant difference' : '';
+  const doubt = isUntested
+    ? 'but runs that are all alike allow no test'
+    : 'with no significant difference';
+  const tie = names.length === ranked.length && !isBrief ? `, ${doubt}` : '';
   return `${among}${who} may each ${isSpeed ? 'be the fastest' : `have ${best}`}${facts}${tie}`;
+}
+
+/** Whether the best side and a slower one each took the same rounds in all runs, which may be copies of one run. */
+function hasAlikeRivals({ statistic, ranked: [best, ...others] }: Standings): boolean {
+  const isAlike = ({ samples }: Entry) => estimate(samples, statistic).isAlike;
+  return (
+    statistic.dimension === 'rounds' &&
+    isAlike(best) &&
+    others.some((other) => other.value !== best.value && isAlike(other))
+  );
 }
 
 /** Gives the values of the leaders after a colon and, if the baseline is behind them, the speed-up of the first. */
@@ -336,9 +351,11 @@ function describePrice({ leaders, baselines, local }: Price): string {
   const price =
     facts.length > 0 &&
     `${names.length === 1 ? leaders[0].phrase : 'with the leaders'}, ${facts.join(', and ')}`;
+  // The alternative lacks the whole graph, which is less to do without if the leaders need even more.
+  const isOnlyGraph = knows === 'the whole graph' && others.length === 0;
   const alternative =
     local &&
-    `without ${others.length === 0 ? 'that knowledge' : 'knowledge of the whole graph'}, ${within(local.cases.count > 1 ? nameCases(local.standings, local.cases) : '', describeLead(local, true))}`;
+    `without ${isOnlyGraph ? 'that knowledge' : 'knowledge of the whole graph'}, ${within(local.cases.count > 1 ? nameCases(local.standings, local.cases) : '', describeLead(local, true))}`;
   return [price, alternative].filter(Boolean).join('; ');
 }
 
