@@ -3,7 +3,7 @@
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
-// pictures-2, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured or epidemics.
+// pictures-2, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics or learning.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -49,6 +49,7 @@ try {
   else if (process.argv[4] === 'end-states') makeEndStates();
   else if (process.argv[4]?.endsWith('measured')) makeAddedOutcomes(process.argv[4]);
   else if (process.argv[4] === 'epidemics') makeEpidemics();
+  else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
   else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
@@ -223,6 +224,15 @@ function makeEpidemics(): void {
   simulate('sir', ...`${flags} sir --gamma 0.3 --loss 0.2 --crash 1@2`.split(' '));
   simulate('si', ...`${flags} si`.split(' '));
   simulate('cascade', ...`${flags} cascade --sources 2`.split(' '));
+}
+
+function makeLearning(): void {
+  const flags =
+    'friends.txt --aggregate mean --redraw run --repetitions 5 --history none --algorithm';
+  simulate('overdue', ...`${flags} overdue --loss 0.3 --parameter patience=0.4,0.7`.split(' '));
+  simulate('overdue-reach', ...`${flags} overdue_reach --partition 0.5@1-20`.split(' '));
+  simulate('overdue-betweenness', ...`${flags} overdue_betweenness --fan-out 2`.split(' '));
+  simulate('timetable', ...`${flags} timetable`.split(' '));
 }
 
 /** These also have an MTU: the protocol's default, none, and one that splits every digest. */

@@ -58,20 +58,29 @@ for (const [what, programs] of [
   });
 }
 
-await check('a released node is refused for --redraw run before anything is stored', async () => {
+async function checkRefusal(setting, message) {
   const { nodes, kill } = await startNodeGraph(complete(2), [current, released], {});
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'pair.txt'), '0 1\n');
   const hosts = nodes.map(({ port }) => `127.0.0.1:${port}`);
-  const flags = `--deployment node-services --redraw run --hosts ${hosts} --results`.split(' ');
+  const flags = `--deployment node-services ${setting} --hosts ${hosts} --results`.split(' ');
   const { code, stderr } = await gossip(
     'runner',
     join(folder, 'pair.txt'),
     ...flags,
     folder,
   ).finally(kill);
-  assert.match(stderr, /the node "job-g0-n1" at \S+ is too old.*--redraw graph/);
+  assert.match(stderr, message);
   assert.deepEqual([code, Object.keys(filesBelow(folder))], [2, ['pair.txt']]);
   return [];
-});
+}
+
+for (const [setting, message] of [
+  ['--redraw run', /the node "job-g0-n1" at \S+ is too old.*--redraw graph/],
+  ['--algorithm overdue', /the node "job-g0-n1" at \S+ is too old to run overdue.*update Gossip/],
+]) {
+  await check(`a released node is refused for ${setting} before anything is stored`, () =>
+    checkRefusal(setting, message),
+  );
+}
 process.exitCode = exitCode();

@@ -90,4 +90,7 @@ await check(
 await check('the same with a custom strategy', () =>
   checkGenerated('low_degree', '--strategies examples/strategies --parameter power=3'),
 );
+await check('the same with a strategy that learns', () =>
+  checkGenerated('timetable', '--redraw run'),
+);
 process.exitCode = exitCode();

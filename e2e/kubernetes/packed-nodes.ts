@@ -18,9 +18,9 @@ import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
-const NAME = 'packed-betweenness-weighted';
+const NAME = 'packed-overdue-betweenness';
 const LINE =
-  'run --nodes 200 --name packed --algorithm betweenness_weighted --redraw run --repetitions 40 --seed 1';
+  'run --nodes 200 --name packed --algorithm overdue_betweenness --redraw run --repetitions 40 --seed 1';
 const ON_PODS = `--on kubernetes --namespace ${NAMESPACE} --deployment node-services --nodes-per-host 50`;
 
 async function run(more) {

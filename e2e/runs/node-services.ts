@@ -71,8 +71,12 @@ await checkSame(
   `${LABELS} ${PATH} --strategies examples/strategies --algorithm low_degree_memory --parameter power=1,4 --repetitions 2 --visualize`,
 );
 await checkSame(
+  'strategies that learn, built in and custom',
+  `${LABELS} --strategies examples/strategies --algorithm overdue,overdue_betweenness,timetable,least_recently_met_memory --start source --redraw run --repetitions 5`,
+);
+await checkSame(
   '101 nodes, which are packed without a flag',
-  '--nodes 101 --algorithm default,betweenness_weighted_complex_memory --repetitions 3',
+  '--nodes 101 --algorithm default,betweenness_weighted_complex_memory,overdue_reach --repetitions 3',
 );
 
 /** Runs the command on node services, with a hard limit on open files. */

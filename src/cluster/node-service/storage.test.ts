@@ -99,6 +99,21 @@ test('continues from version 1 with the start value of its runner', async () => 
   assert.equal((await inspect(node)).history, [77]);
 });
 
+test('continues from version 1 with what its strategy has learned', async () => {
+  const text = readFileSync('testing/data/saved-nodes/version-1-learned.json', 'utf8');
+  const learning = { algorithm: 'overdue', parameters: {}, numbers: [2, 1, 3, 4] };
+  const { neighbors, turns } = await inspect(await start(createStorage(text), learning));
+  assert.is(turns, 4);
+  assert.equal(
+    neighbors.map(({ strategyWeight }) => +strategyWeight.toFixed(3)),
+    [1, 1, 2],
+  );
+  const saved = JSON.parse(text);
+  saved.node.learned.lastMet.pop();
+  const damaged = start(createStorage(JSON.stringify(saved)), learning);
+  assert.match(await damaged.catch(String), 'does not hold');
+});
+
 test('starts over with other settings, and says which', async () => {
   const logged = [];
   const log = (_, { changed }) => logged.push(changed);
