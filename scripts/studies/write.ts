@@ -13,6 +13,7 @@ import { markdownText } from '../../src/analysis/answer/markdown.ts';
 import { type Claim, testClaims } from './claims.ts';
 import { type Answered, describeFigure, studyFigure } from './figure.ts';
 import { ANSWERS } from './membership.ts';
+import { answerOverdue } from './overdue.ts';
 
 const STUDIES = 'examples/studies';
 const APPENDIX = 'docs/appendix/studies';
@@ -27,7 +28,8 @@ const { values, positionals } = parseArgs({
 const published: Readonly<Record<string, readonly Claim[]>> = JSON.parse(
   await readFile(CLAIMS, 'utf8'),
 );
-const all = (await readdir(STUDIES)).map((file) => file.replace(/\.yaml$/, ''));
+// The files in a subfolder are parts of the study with its name.
+const all = (await readdir(STUDIES)).flatMap((file) => file.match(/^.+(?=\.yaml$)/) ?? []);
 const results = values.results ?? (await mkdtemp(join(tmpdir(), 'gossip-studies-')));
 try {
   for (const name of positionals.length > 0 ? positionals : all) await writeStudy(name);
@@ -42,11 +44,11 @@ async function writeStudy(name: string): Promise<void> {
   const sentences = Object.hasOwn(ANSWERS, name)
     ? await ANSWERS[name](comparison, (outcome) => simulate(name, '--outcome', outcome))
     : [markdownText(comparison.answer.headline.join(' '))];
-  const blocks = [
-    sentences.join('\n'),
-    `![${describeFigure(comparison)}](${posix.relative(posix.dirname(page), figure)})`,
-    ...testClaims(published[name] ?? [], comparison),
-  ];
+  const image = `![${describeFigure(comparison)}](${posix.relative(posix.dirname(page), figure)})`;
+  const blocks =
+    name === 'overdue'
+      ? [image, ...(await answerOverdue(comparison, simulate))]
+      : [sentences.join('\n'), image, ...testClaims(published[name] ?? [], comparison)];
   const text = await readFile(page, 'utf8');
   const open = `<!-- ${name} -->`;
   const close = `<!-- /${name} -->`;
