@@ -5,6 +5,7 @@ import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
 import type { Measurer } from '../../../../simulation/index.ts';
 import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
+import { measureNodes } from '../../../../simulation/run/node-measures.ts';
 import type { GraphWork, GraphWorkResult } from './graph-work.ts';
 import { tooLarge } from './rpc-errors.ts';
 
@@ -80,18 +81,16 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
       return done.measures!;
     },
     measurer: (sample) => ({
-      async measure({ source, words, decimals }, measures, seed) {
+      measure(planned, measures, seed) {
+        const { source, words } = planned;
         const graph = { graph: source.graph, name: source.name, words };
-        const found: Promise<object>[] = [];
-        if (measures.some((measure) => /^community|^sameCommunity/.test(measure))) {
-          found.push(analyzer.communities(graph, seed).then((communities) => ({ communities })));
-        }
-        for (const measure of ['betweenness', 'eigenvector', 'hubScore'] as const) {
-          if (!measures.includes(measure)) continue;
-          const scores = analyzer.scores(graph, measure, seed, sample);
-          found.push(scores.then((values) => ({ [measure]: values })));
-        }
-        return Object.assign({ decimals }, ...(await Promise.all(found)));
+        return measureNodes(planned, measures, seed, {
+          communities: () => analyzer.communities(graph, seed),
+          betweenness: () => analyzer.scores(graph, 'betweenness', seed, sample),
+          eigenvector: () => analyzer.scores(graph, 'eigenvector', seed, sample),
+          hubScore: () => analyzer.scores(graph, 'hubScore', seed, sample),
+          plannedRounds: async () => (await get(graph, 'plannedRounds', seed, null)).plannedRounds!,
+        });
       },
     }),
   };

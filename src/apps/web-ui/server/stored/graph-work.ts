@@ -8,7 +8,7 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../../../graph/measures/index.ts';
-import type { NodeMeasures } from '../../../../model/strategies/index.ts';
+import type { Measure, NodeMeasures } from '../../../../model/strategies/index.ts';
 import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
 
 /** A slow computation on a graph. */
@@ -19,14 +19,14 @@ export interface GraphWork {
   readonly name: string;
   /** The graph's content hash as 32-bit words. Together with the seed, it determines all random draws. */
   readonly words: readonly number[];
-  readonly wanted: 'layout' | 'measures' | 'community' | 'betweenness' | 'eigenvector' | 'hubScore';
+  readonly wanted: 'layout' | 'measures' | Measure;
   /** The whole-graph measures to compute. */
   readonly only?: readonly MeasureName[];
   /** The communities already detected with `seed`, if the requested whole-graph measures need them. */
   readonly communities?: Uint32Array;
   /**
-   * The seed for detecting communities and for sampling the nodes (pivots) from which measures are estimated. Layouts
-   * do not depend on the seed.
+   * The seed for detecting communities, for planning a timetable, and for sampling the nodes (pivots) from which
+   * measures are estimated. Layouts do not depend on the seed.
    */
   readonly seed: number;
   /** The number of nodes (pivots) to sample for estimating betweenness, or null to compute betweenness exactly. */

@@ -15,7 +15,7 @@ import {
   type Storage,
 } from '../../../../simulation/storage/index.ts';
 import { createHistoryDecoder } from '../../replay/history-decoder.ts';
-import { inResults, reader, refused, runInto } from './reading.fixture.ts';
+import { inResults, karate, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 const OWN_STRATEGIES = fileURLToPath(
@@ -38,6 +38,14 @@ async function valuesByRound(client: Client, place: Place, rounds: number): Prom
 async function storedValues(storage: Storage, key: string): Promise<number[][]> {
   const text = new TextDecoder().decode((await storage.get(key))!);
   return parseRounds(key, text)!.map(({ nodes }) => Object.values(nodes) as number[]);
+}
+
+/** Checks that the service repeats the second run of a simulation with one execution. */
+async function assertReplaysStoredRun(storage: Storage, { folder, name }, graph: string) {
+  const place = { folder, graph, execution: 1, run: 2 };
+  const key = historyKey({ simulation: name, executions: 1, repetitions: 6, ...place });
+  const stored = await storedValues(storage, key);
+  assert.equal(await valuesByRound(reader(storage), place, stored.length - 1), stored);
 }
 
 const placeOf = (folder: string, executions: number, execution: number, run: number) => ({
@@ -82,19 +90,29 @@ test('executes a run again with the same rounds as stored', () =>
 
 test('executes a run on one of several graphs with a strategy that needs measures', () =>
   inResults(async (storage) => {
-    const { karate } = await import('./reading.fixture.ts');
     const club = await karate();
     const graphs = [club, { ...club, name: 'other', graphType: 'copy' }];
     const { plan } = await runInto(storage, 'betweenness_community_probabilities', { graphs });
-    const place = { folder: plan.folder, graph: 'other', execution: 1, run: 2 };
-    const key = historyKey({
-      simulation: plan.name,
-      executions: 1,
-      repetitions: 6,
-      ...place,
+    await assertReplaysStoredRun(storage, plan, 'other');
+  }));
+
+test('executes the runs of strategies that learn, with their measures', () =>
+  inResults(async (storage) => {
+    for (const algorithm of ['overdue', 'overdue_reach', 'overdue_betweenness', 'timetable']) {
+      const { plan } = await runInto(storage, algorithm);
+      await assertReplaysStoredRun(storage, plan, 'karate');
+    }
+  }));
+
+test('executes a run with planted communities, instead of detecting them', () =>
+  inResults(async (storage) => {
+    const communities = Array.from({ length: 34 }, (_, node) => node % 2).join(',');
+    const graphs = [{ ...(await karate()), communities }];
+    const { plan } = await runInto(storage, 'community_based', {
+      graphs,
+      spec: { communities: 'planted' },
     });
-    const stored = await storedValues(storage, key);
-    assert.equal(await valuesByRound(reader(storage), place, stored.length - 1), stored);
+    await assertReplaysStoredRun(storage, plan, 'karate');
   }));
 
 for (const history of ['rounds', 'changes', 'none'] as HistoryKind[]) {
