@@ -78,7 +78,7 @@ try {
   console.log('ok    the page opens from disk');
 
   const stored = await storedRuns();
-  assert.equal(stored.length, 16);
+  assert.equal(stored.length, 26);
   for (const run of stored) {
     const { place, values } = run;
     const simulated = await simulateIn(page, run);
@@ -128,7 +128,7 @@ async function gossip(...args: string[]): Promise<void> {
   await promisify(execFile)(process.execPath, ['bin/gossip.js', ...args]);
 }
 
-/** Runs of every schedule, memory and aggregate that affects how they are played. */
+/** Runs of every schedule, memory, aggregate and learning strategy that affects how they are played. */
 async function storeRuns(): Promise<void> {
   const all = ['--seed', '7', '--repetitions', '2', '--history', 'rounds', '--results', results];
   const karate = ['examples/karate.yaml', ...all];
@@ -142,6 +142,9 @@ async function storeRuns(): Promise<void> {
     const algorithm = ['--algorithm', `community_probabilities_${memory}`, '--name', 'remembering'];
     await gossip('run', ...karate, ...algorithm, '--schedule', 'random');
   }
+  const learners =
+    'overdue,overdue_reach,overdue_betweenness,timetable,community_label_propagation';
+  await gossip('run', ...karate, '--algorithm', learners, '--name', 'learning');
   await gossip('run', join(folder, 'hostile.graphml'), ...all, '--algorithm', 'default');
 }
 

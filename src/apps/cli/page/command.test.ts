@@ -214,6 +214,35 @@ test('an exported page replays other protocols and clocks, but no custom code', 
     assert.match(stderr, 'cannot be exported, because the protocol hear-twice is not built in');
   }));
 
+const LEARNER = `export default {
+  summary: 'learns nothing',
+  parameters: {},
+  measures: [],
+  learning: { numbers: { told: 0, node: 0, neighbor: 0 } },
+  weigh: (view, parameters, out) => out.fill(1, 0, view.degree),
+};`;
+
+test('an exported page replays built-in strategies that learn, but no custom one of the same name', () =>
+  inFolder({ 'overdue.mjs': LEARNER }, async (folder) => {
+    const flags = [KARATE, '--seed', '1', '--repetitions', '1', '--algorithm'];
+    const results = await run(folder, ...flags, 'timetable,community_label_propagation_memory');
+    const { stored, offline, folders } = await exportOf(results);
+    for (const simulation of folders) {
+      const place = { folder: simulation, graph: 'karate', execution: 1, run: 1 };
+      const asked = { place, node: 33, round: 2 };
+      assert.equal(
+        toJson(GetNodeResponseSchema, await offline.getNode(asked)),
+        toJson(GetNodeResponseSchema, await stored.getNode(asked)),
+      );
+    }
+    const own = ['--strategies', folder];
+    await run(folder, ...flags, 'overdue', ...own);
+    const page = ['page', 'export', results, '--output', join(folder, 'page.html')];
+    const { code, stderr } = await gossip(...page, ...own);
+    assert.is(code, 2);
+    assert.match(stderr, 'because the strategy overdue learns from exchanges and is not built in');
+  }));
+
 test('an exported page gives the same answers and recordings of timed runs as a server', () =>
   inFolder({}, async (folder) => {
     const all =

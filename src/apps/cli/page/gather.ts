@@ -97,7 +97,7 @@ export async function gatherExportData(
         replays.push({ graph, execution, maxRounds, setup: host });
         continue;
       }
-      weightCount += host.weights?.length ?? 0;
+      weightCount += countWeights(host);
       if (weightCount > MAX_WEIGHTS) {
         throw inputError(
           'these simulations have too many neighbor weights to fit in one HTML file: select fewer simulations',
@@ -132,6 +132,12 @@ export async function gatherExportData(
     simulations,
     contestants: candidates,
   };
+}
+
+/** Counts the neighbor weights of a configuration, or the measures from which a strategy that learns computes them. */
+function countWeights({ weights, behavior }: HostConfiguration): number {
+  const measures = Object.values(behavior?.origin.learning?.measures ?? {});
+  return measures.reduce((sum, { length }) => sum + length, weights?.length ?? 0);
 }
 
 async function listAllRuns(client: ExportSource['client'], folder: string): Promise<Run[]> {

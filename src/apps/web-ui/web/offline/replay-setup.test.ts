@@ -4,13 +4,13 @@ import * as assert from 'uvu/assert';
 import { configurations } from '../../../../model/configuration.fixture.ts';
 import { deserializeSetup, findReplayProblem, serializeSetup } from './replay-setup.ts';
 
+/** The learner of the test configurations is not a strategy, so it has no name to export. */
+const isExportable = (host) => findReplayProblem(host) === null && !host.behavior?.createLearner;
+
 test('an export keeps every setting of a configuration', async () => {
   // The numbers of nodes are exported as a list of values.
   const exportable = configurations.filter(
-    (host) =>
-      findReplayProblem(host) === null &&
-      host.start.kind !== 'numbers' &&
-      host.graph.nodeCount >= 6,
+    (host) => isExportable(host) && host.start.kind !== 'numbers' && host.graph.nodeCount >= 6,
   );
   await fc.assert(
     fc.asyncProperty(exportable, async (host) => {
@@ -22,7 +22,7 @@ test('an export keeps every setting of a configuration', async () => {
 
 test('an export keeps several named sources', async () => {
   const plainOnes = configurations.filter(
-    (host) => findReplayProblem(host) === null && host.graph.nodeCount >= 6,
+    (host) => isExportable(host) && host.graph.nodeCount >= 6,
   );
   const [some] = fc.sample(plainOnes, { seed: 1, numRuns: 1 });
   const host = { ...some, start: { kind: 'source', source: { nodes: [1, 4] }, count: 2 } } as const;

@@ -4,9 +4,8 @@
  */
 import { type Graph, numberOf } from '../../../../graph/index.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
-import { createProtocols } from '../../../../model/protocols/protocols.ts';
-import type { NodeCode } from '../../../../model/setup.ts';
 import { loadSetup, parseSetup, toSetup } from '../../../../model/setup.ts';
+import { BUILTIN_CODE } from '../../replay/builtin-code.ts';
 
 /** Returns why an exported page cannot replay the runs of this configuration, or null if it can. */
 export function findReplayProblem({ behavior, time }: HostConfiguration): string | null {
@@ -14,7 +13,11 @@ export function findReplayProblem({ behavior, time }: HostConfiguration): string
   const protocol =
     time?.workload.kind === 'broadcast' ? time.workload.protocol : behavior?.origin.protocol;
   if (protocol?.sha256) return `the protocol ${protocol.name} is not built in`;
-  return behavior?.createLearner ? 'its algorithm learns from exchanges' : null;
+  // Other strategies need no code in a replay, because the setup has their weights.
+  const learner = behavior?.origin.learning?.strategy;
+  return learner?.sha256
+    ? `the strategy ${learner.name} learns from exchanges and is not built in`
+    : null;
 }
 
 /** Serializes the setup of a configuration that an exported page can replay. */
@@ -39,11 +42,5 @@ export function deserializeSetup(text: string, graph: Graph): Promise<HostConfig
     if (value?.uint32 !== undefined) return Uint32Array.from(value.uint32);
     return value?.infinite ? Infinity : value;
   });
-  return loadSetup(parseSetup({ ...setup, graph }), BUILTIN);
+  return loadSetup(parseSetup({ ...setup, graph }), BUILTIN_CODE);
 }
-
-const BUILTIN: NodeCode = {
-  loadProtocol: async ({ name }) => (await createProtocols().load(name)).protocol,
-  loadStrategy: () =>
-    Promise.reject(new Error('an exported page cannot load the code of strategies')),
-};
