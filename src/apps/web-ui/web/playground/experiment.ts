@@ -1,4 +1,4 @@
-import type { HostConfiguration } from '../../../../model/index.ts';
+import type { Setup } from '../../../../model/setup.ts';
 import type { Row, SimulateOptions } from '../../../library/index.ts';
 
 /** The inputs that define a generated graph. They correspond to the arguments of the command `gossip generate`. */
@@ -34,8 +34,8 @@ export interface ExperimentGraph {
 export interface SideResult {
   readonly label: string;
   readonly rows: readonly Row[];
-  /** The configuration needed to replay this side's runs. */
-  readonly host: HostConfiguration;
+  /** What is needed to replay this side's runs, in a form that a worker can send. */
+  readonly setup: Setup;
   readonly maxRounds: number;
 }
 

@@ -35,7 +35,7 @@ export function Figure({ game, communities = false }: FigureProps) {
       place: placed(side),
       known: histories[side] ?? EMPTY,
       label: sideResult?.label ?? '',
-      isAtOnce: sideResult?.host.schedule === 'synchronous',
+      isAtOnce: sideResult?.setup.schedule === 'synchronous',
     };
   });
   const [named, move] = useState(START);

@@ -2,12 +2,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { integer } from '../../../../base/random/index.ts';
 import { generate, toGraphSource } from '../../../../graph/generators/index.ts';
+import { loadSetup } from '../../../../model/setup.ts';
 import { createMeasurer, simulateRows } from '../../../../simulation/index.ts';
 import { planResources } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { formatStoredCsv } from '../../../../simulation/record/rows.ts';
 import { parseRequest, plainSimulation } from '../../../../simulation/requests/index.ts';
 import { runsCsv } from '../../../../simulation/storage/index.ts';
+import { BUILTIN_CODE } from '../../replay/builtin-code.ts';
 import { createReplay } from '../../replay/index.ts';
 import type { ExperimentChoices } from './experiment.ts';
 import { runExperiment } from './run-experiment.ts';
@@ -63,16 +65,19 @@ test('50 random games have the rows of gossip run', async () => {
 });
 
 test('a run can be replayed from its settings', async () => {
-  const { graph, options, algorithm } = randomWish(1);
+  const { graph, options } = randomWish(1);
   const choices: ExperimentChoices = {
     graph,
-    sides: [{ label: '', options: { ...options, algorithm } }],
+    sides: ['default_memory', 'timetable'].map((algorithm) => ({
+      label: '',
+      options: { ...options, algorithm },
+    })),
   };
-  const { sides } = await runExperiment(choices);
-  const { num_rounds } = sides[0].rows[1];
-  const replay = createReplay(sides[0], 2);
-  assert.is.not(await replay.values(num_rounds), null);
-  assert.is(await replay.values(num_rounds + 1), null);
+  for (const { rows, setup, maxRounds } of structuredClone(await runExperiment(choices)).sides) {
+    const replay = createReplay({ host: await loadSetup(setup, BUILTIN_CODE), maxRounds }, 2);
+    assert.is.not(await replay.values(rows[1].num_rounds), null);
+    assert.is(await replay.values(rows[1].num_rounds + 1), null);
+  }
 });
 
 test('refuses graphs that are too large for a browser', async () => {

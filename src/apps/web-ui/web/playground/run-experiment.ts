@@ -3,7 +3,7 @@ import { deriveStreamKey, Purpose, sequence } from '../../../../base/random/inde
 import { generate, toGraphSource } from '../../../../graph/generators/index.ts';
 import { labelOf } from '../../../../graph/index.ts';
 import { communities } from '../../../../graph/measures/louvain.ts';
-import type { HostConfiguration } from '../../../../model/index.ts';
+import { toSetup } from '../../../../model/setup.ts';
 import { simulateWith } from '../../../library/simulate-with.ts';
 import { listEdgeEndpoints } from '../../replay/edges.ts';
 import {
@@ -38,15 +38,15 @@ export async function runExperiment({
   const results: SideResult[] = [];
   let seed = 0;
   for (const { label, options } of sides) {
-    let setup: { host: HostConfiguration; maxRounds: number } | null = null;
+    let replay: Pick<SideResult, 'setup' | 'maxRounds'> | null = null;
     const { rows } = await simulateWith(source, options, (host, maxRounds) => {
-      setup ??= { host, maxRounds };
+      replay ??= { setup: toSetup(host), maxRounds };
     });
     seed = rows[0].seed;
-    results.push({ label, rows, ...setup! });
+    results.push({ label, rows, ...replay! });
   }
   const names = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
-  const { graphWords } = results[0].host;
+  const { graphWords } = results[0].setup;
   const found = communities(
     graph,
     sequence(deriveStreamKey({ seed, graphWords }, Purpose.community)),

@@ -73,14 +73,10 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
     .map((name) => [name, { title: nameText(name) }]),
 );
 
-/**
- * Checks whether the playground can run an algorithm. The configuration of one that learns contains functions, which the
- * worker cannot send to the main thread. Generated graphs have no attributes, such as edge weights.
- */
+/** Whether the playground can run an algorithm. Generated graphs have no attributes, such as edge weights. */
 function isOffered(name: string): boolean {
-  const { learning, attributes, edgeAttributes } =
-    BUILTIN_STRATEGIES[parseAlgorithmName(name).base];
-  return learning === undefined && attributes === undefined && edgeAttributes === undefined;
+  const { attributes, edgeAttributes } = BUILTIN_STRATEGIES[parseAlgorithmName(name).base];
+  return attributes === undefined && edgeAttributes === undefined;
 }
 
 /** Returns the shell commands that reproduce an experiment. Its sides may differ only in their algorithm. */

@@ -16,7 +16,13 @@ export function Sandbox() {
   const [second, setSecond] = useState('default_complex_memory');
   const [seed, setSeed] = useState(1);
   const graph: GraphChoices = { ...GRAPHS[family].graphOf(nodes), seed };
-  const options = { ...PROBLEMS[problemName].options, seed, repetitions: 30 };
+  // From one start, the runs of a strategy that draws no partners could be all alike.
+  const options = {
+    ...PROBLEMS[problemName].options,
+    redraw: 'run',
+    seed,
+    repetitions: 30,
+  } as const;
   const names = second === '' || second === first ? [first] : [first, second];
   const choices: ExperimentChoices = {
     graph,

@@ -1,6 +1,8 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import { useRef } from 'preact/hooks';
 import type { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { loadSetup } from '../../../../model/setup.ts';
+import { BUILTIN_CODE } from '../../replay/builtin-code.ts';
 import { createReplay, openReplay, runHandlers } from '../../replay/index.ts';
 import { useWork } from '../work/use-work.ts';
 import type { Experiment, ExperimentChoices } from './experiment.ts';
@@ -37,7 +39,8 @@ export function createExperimentHandlers(): Partial<ServiceImpl<typeof Simulatio
         const experiment = [...experiments.values()].find(({ key }) => key === folder);
         const side = experiment?.sides[execution - 1];
         if (experiment === undefined || side === undefined) throw missing();
-        const replay = createReplay(side, run);
+        const host = await loadSetup(side.setup, BUILTIN_CODE);
+        const replay = createReplay({ host, maxRounds: side.maxRounds }, run);
         return openReplay(replay, experiment.graph.names, side.rows[run - 1]?.num_rounds ?? null);
       },
     }),
