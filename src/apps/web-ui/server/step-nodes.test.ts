@@ -20,10 +20,12 @@ const gossipAt = (address) => ({ step: { case: 'gossip', value: address } });
 const showing = (token) => ({ headers: { 'gossip-token': token } });
 
 /** Serves a path of three nodes that require a token, and a web UI that watches them. */
-async function withPath({ readOnlyReason = null, ...options }, use) {
+async function withPath({ readOnlyReason = null, optionsOf = (_) => ({}), ...options }, use) {
   const shared = { transport: createMemoryTransport(), token: NODE_TOKEN, port: 0, log() {} };
   const nodes = await Promise.all(
-    PATH.map((node, index) => serveNode({ ...node, ...shared, seed: 1, index }, '127.0.0.1')),
+    PATH.map((node, index) =>
+      serveNode({ ...node, ...shared, ...optionsOf(node), seed: 1, index }, '127.0.0.1'),
+    ),
   );
   const addresses = nodes.map(({ port }) => `127.0.0.1:${port}`);
   const hosts = { addresses, identity: { token: NODE_TOKEN }, readOnlyReason };
@@ -73,6 +75,22 @@ test('steps one node, all nodes in order, and resets them, also without a watche
     const last = await client.stepNodes(ROUND);
     assert.equal([last.agree, last.isSettled], [true, true]);
   }));
+
+test('nodes that learn take their turns in the order of their ids, not of their addresses', () => {
+  const ids = { a: 30, b: 20, c: 10 };
+  const optionsOf = ({ name, neighbors }) => ({
+    algorithm: 'overdue',
+    numbers: [name, ...neighbors].map((node) => ids[node]),
+  });
+  return withPath({ optionsOf }, async ({ client, histories }) => {
+    await client.stepNodes(ROUND);
+    assert.equal(histories(), [
+      [9, 5, 5],
+      [7, 5, 5, 5],
+      [5, 5],
+    ]);
+  });
+});
 
 test('watchers get a whole round in one report, with the partner of each turn', () =>
   withPath({}, async ({ client }) => {

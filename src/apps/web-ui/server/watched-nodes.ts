@@ -72,7 +72,7 @@ export interface NodePoller {
    * Once each address has answered or failed, calls the nodes that answer while nothing else does. Then polls them, and
    * returns the report, which therefore shows the effect of all calls at once.
    *
-   * @param call receives the clients by address, in the order of the addresses
+   * @param call receives the clients by address, in the order of the nodes' numeric ids, or else of the addresses
    */
   callAlone(call: (clients: Map<string, NodeClient>) => Promise<void>): Promise<WatchedNodes>;
 }
@@ -172,6 +172,9 @@ export function pollNodes(
       await allTried.promise;
       return alone(async () => {
         const answering = addresses.filter((address) => followed.has(address));
+        // A node that learns derives the round of an incoming call from the order of the ids.
+        const idAt = (address: string): number => known.states.get(address)!.numericId ?? 0;
+        answering.sort((a, b) => idAt(a) - idAt(b));
         await call(new Map(answering.map((address) => [address, followed.get(address)!.client])));
         await poll();
         return report();

@@ -3402,7 +3402,8 @@ export type StepNodesRequest = Message<"gossip.v1.StepNodesRequest"> & {
     case: "gossip";
   } | {
     /**
-     * Calls Gossip on each node that answers, one after the other, in the order of their addresses. Must be true.
+     * Calls Gossip on each node that answers, one after the other, in the order of their numeric ids, or else of their
+     * addresses. Must be true.
      *
      * @generated from field: bool round = 2;
      */
