@@ -98,4 +98,20 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
   });
 }
 
+test('explains a pick of the highest weights, with ties and with several partners', () => {
+  const graph = wheel(4);
+  const choice = createChoice(graph, settings(graph, { weights: null }), () => reverseEdges(graph));
+  const explain = (picked: number[], partner: number) => {
+    const ofStrategy = Float64Array.of(2, 5, 2, 1);
+    const weights = Object.assign(Float64Array.from(picked), { ofStrategy });
+    const pick = { initiator: 0, partner, weights, counter: 0, key: deriveKey([1]), ordinal: 0 };
+    return explainPick(choice, { rule: { kind: 'highest' } }, pick, (node) => `n${node}`)
+      .derivation;
+  };
+  assert.is(explain([0, 1, 0, 0], 2), 'n2 had the highest weight among 4 neighbors');
+  assert.match(explain([0, 1, 1, 0], 3), /^n3 had one of the 2 highest .*the tie with 1 other by/);
+  assert.not.match(explain([1, 1, 1, 0], 3), 'tie');
+  assert.is(explain([1, 1, 1, 1], 4), 'all 4 neighbors are partners in each turn');
+});
+
 test.run();

@@ -16,6 +16,8 @@ import {
   withHosts,
 } from '../../../cluster/host/server/host.fixture.ts';
 import { FLOODED, liveDriverOf, until } from '../../../cluster/host/server/live.fixture.ts';
+import { serveNode } from '../../../cluster/node-service/index.ts';
+import { createMemoryTransport } from '../../../cluster/node-service/transport.ts';
 import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, KARATE, startGossip } from '../command.fixture.ts';
 import { liveLine, liveText } from '../terminal/live-status.ts';
@@ -156,6 +158,44 @@ timedTest('--why prints the weights, the draw and the chosen neighbor', () =>
     );
   }),
 );
+
+timedTest('shows the weights of a strategy that picks the highest, and no probabilities', () =>
+  inFolder({}, (results) =>
+    withHosts(
+      1,
+      async ([{ port }]) => {
+        const address = `127.0.0.1:${port}`;
+        const flags = '--algorithm overdue_reach --fan-out 2 --seed 1 --repetitions 1'.split(' ');
+        await gossip('runner', KARATE, ...flags, '--hosts', address, '--results', results);
+        const { stdout } = await gossip('inspect', address);
+        assert.match(stdout, /^33 .* \d+: [\d.]+ \*, \d+: [\d.]+ \*, \d+: [\d.]+, /m);
+        assert.match(stdout, '* would be called if the turn came now');
+        const why = (await gossip('inspect', address, '--why', '33')).stdout;
+        const rows = [...why.matchAll(/^\d+ +(\S+) *(picked)?$/gm)].sort((a, b) => +b[1] - +a[1]);
+        assert.equal(
+          rows.slice(0, 3).map(([, , mark]) => mark),
+          ['picked', 'picked', undefined],
+        );
+        assert.match(why, /^No partner was drawn: \d+ had one of the 2 highest weights among 17 /m);
+        assert.not.match(why, '%');
+      },
+      { version: VERSION.gossip },
+    ),
+  ),
+);
+
+timedTest('marks whom a node service that picks the highest weight would call', async () => {
+  const options = { name: 'a', neighbors: ['b', 'c'], numbers: [1, 0, 2], algorithm: 'overdue' };
+  const transport = createMemoryTransport();
+  const node = await serveNode({ ...options, transport, port: 0, log() {} }, '127.0.0.1');
+  try {
+    node.controller.node.meet('b', 0);
+    const { stdout } = await gossip('inspect', `127.0.0.1:${node.port}`);
+    assert.match(stdout, /^neighbor +weight\n.*\nb +\S+\nc +1 \*\n\n\* would be called /m);
+  } finally {
+    await node.stop();
+  }
+});
 
 needs(test, 'POSIX')('--watch prints every round until the host stops', () =>
   afterRounds(1, async (address, simulate) => {

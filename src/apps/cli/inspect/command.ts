@@ -20,7 +20,7 @@ import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector, type Inspector } from '../../../cluster/host/client/inspector.ts';
 import { type ConnectedNode, pollNode } from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';
-import { pickProbabilities } from '../../../cluster/node-service/state.ts';
+import { pickProbabilities, picksHighest } from '../../../cluster/node-service/state.ts';
 import { parseEndpoint } from '../../../cluster/transport/endpoint.ts';
 import { createChoiceOption } from '../flags/flags.ts';
 import {
@@ -31,7 +31,7 @@ import {
 } from '../flags/tls-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { liveLine, liveText, shouldPrint } from '../terminal/live-status.ts';
-import { nodeLine, nodeText } from '../terminal/node-state.ts';
+import { NEXT_PICK_NOTE, nodeLine, nodeText, weightText } from '../terminal/node-state.ts';
 import { notice } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
 
@@ -245,6 +245,7 @@ function hostText(address: string, host: DescribeResponse, state: InspectRespons
       ['left', 'right', 'right', 'left', 'left'],
     ),
   );
+  if (state.nodes.some(({ neighbors }) => picksHighest(neighbors))) lines.push('', NEXT_PICK_NOTE);
   return lines.join('\n');
 }
 
@@ -252,7 +253,6 @@ function hostText(address: string, host: DescribeResponse, state: InspectRespons
 function explanationText(explained: ExplainResponse): string {
   const exchange = explained.exchange!;
   const { round, turn, otherName, valueBefore, valueAfter } = exchange;
-  const probabilities = pickProbabilities(explained.neighbors);
   const changed =
     valueBefore === valueAfter
       ? `kept its value ${valueAfter}`
@@ -261,19 +261,36 @@ function explanationText(explained: ExplainResponse): string {
   return [
     `Node ${visibleLine(explained.name)} picked ${visibleLine(otherName)} in round ${round}, turn ${turn}, and ${changed}.${lost === null ? '' : ` The ${lost} was lost (simulated fault).`}`,
     '',
-    plainTable(
-      ['neighbor', 'weight', 'probability', ''],
-      explained.neighbors.map(({ name, weight, node }, slot) => [
-        visibleLine(name),
-        String(weight),
-        `${(100 * probabilities[slot]).toFixed(1)} %`,
-        node === exchange.other ? 'picked' : '',
-      ]),
-      ['left', 'right', 'right', 'left'],
-    ),
-    '',
-    `${explained.draws.length > 1 ? 'Draws' : 'Draw'}: ${visibleLine(explained.derivation)}.`,
+    picksHighest(explained.neighbors) ? rankingText(explained) : drawText(explained),
   ].join('\n');
+}
+
+function drawText({ neighbors, exchange, draws, derivation }: ExplainResponse): string {
+  const probabilities = pickProbabilities(neighbors);
+  const table = plainTable(
+    ['neighbor', 'weight', 'probability', ''],
+    neighbors.map(({ name, weight, node }, slot) => [
+      visibleLine(name),
+      String(weight),
+      `${(100 * probabilities[slot]).toFixed(1)} %`,
+      node === exchange!.other ? 'picked' : '',
+    ]),
+    ['left', 'right', 'right', 'left'],
+  );
+  return `${table}\n\n${draws.length > 1 ? 'Draws' : 'Draw'}: ${visibleLine(derivation)}.`;
+}
+
+function rankingText({ neighbors, derivation }: ExplainResponse): string {
+  const table = plainTable(
+    ['neighbor', 'weight', ''],
+    neighbors.map(({ name, weight, strategyWeight }) => [
+      visibleLine(name),
+      String(strategyWeight),
+      weight > 0 ? 'picked' : '',
+    ]),
+    ['left', 'right', 'left'],
+  );
+  return `${table}\n\nNo partner was drawn: ${visibleLine(derivation)}.`;
 }
 
 /**
@@ -300,9 +317,13 @@ export function roundText(
 }
 
 function weightsText(neighbors: readonly Neighbor[]): string {
-  const shown = neighbors
+  // The next partners come first, so that they are not cut off.
+  const ordered = picksHighest(neighbors)
+    ? neighbors.toSorted((a, b) => b.weight - a.weight)
+    : neighbors;
+  const shown = ordered
     .slice(0, MAX_NEIGHBORS)
-    .map(({ name, weight }) => `${visibleLine(name)}: ${Number(weight.toPrecision(6))}`);
+    .map((neighbor) => `${visibleLine(neighbor.name)}: ${weightText(neighbor)}`);
   const more = neighbors.length - shown.length;
   return shown.join(', ') + (more > 0 ? `, … ${more} more` : '');
 }
