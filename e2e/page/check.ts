@@ -24,7 +24,7 @@ import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
-import { hostNodes, nodeServices } from './flows/node-services.ts';
+import { highestPicks, hostNodes, nodeServices } from './flows/node-services.ts';
 import { overviewAnswer } from './flows/overview-answer.ts';
 import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
@@ -75,6 +75,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'time: a live run appears as it happens, and then beside its prediction': timedLive,
   'node services: the Nodes view follows their values and weights, and says which has stopped':
     nodeServices,
+  'highest picks: nodes and replays show whom a timetable calls, and no probability': highestPicks,
   'nodes on hosts: the Nodes view shows the rounds of a runner': hostNodes,
   'stepping: the URL of --keep steps nine nodes, also without one that is killed': stepKept,
   'stepping: fetch handlers, for visitors with the token': stepFetchHandlers,

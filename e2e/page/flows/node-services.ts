@@ -1,11 +1,12 @@
-/** The Nodes view follows three node services in a path, and a simulation on a host. */
+/** The Nodes view follows three node services in a path, nodes that draw no partners, and a simulation on a host. */
 import { join } from 'node:path';
 import { VERSION } from '../../../src/base/runtime/index.ts';
 import { withHosts } from '../../../src/cluster/host/server/host.fixture.ts';
 import { serveNode } from '../../../src/cluster/node-service/index.ts';
 import { createMemoryTransport } from '../../../src/cluster/node-service/transport.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
-import { selectNode, showsMoment } from '../nodes-screen.ts';
+import { keep } from '../kept.ts';
+import { clickStep, selectNode, showsMoment } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
@@ -79,6 +80,48 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
     await served.stop();
     await Promise.all(nodes.map((node) => node.stop()));
   }
+}
+
+export async function highestPicks(stage: Stage): Promise<string[]> {
+  const flags = [
+    '--algorithm',
+    'timetable',
+    '--repetitions',
+    '1',
+    '--results',
+    join(stage.folder, 'highest'),
+  ];
+  const kept = await keep('examples/networks/kite.txt', ...flags);
+  return inTab(stage, kept.url, async (tab) => {
+    const { page } = tab;
+    const wrong: string[] = [];
+    async function checkPanel(picture: string): Promise<string> {
+      const table = page.getByRole('region', { name: 'Table of neighbors' });
+      const next = await table
+        .getByRole('row', { name: /\d next/ })
+        .getByRole('rowheader')
+        .innerText();
+      if ((await table.innerHTML()).includes('%')) wrong.push(`${picture} shows a probability`);
+      wrong.push(...(await auditPage(tab, picture)), ...(await findClipped(tab)));
+      return next;
+    }
+
+    await showsMoment(page, '10 of 10 nodes hold');
+    await clickStep(page, 'Reset nodes');
+    await selectNode(page, 'Diane', 'after 0 exchanges', 'if its turn came now');
+    const next = await checkPanel('nodes-highest');
+    await clickStep(page, 'Gossip');
+    await showsMoment(page, `Diane asked ${next}`);
+
+    await page.getByRole('link', { name: 'Overview' }).click();
+    await page.getByRole('link', { name: 'kite-timetable' }).click();
+    await page.getByLabel('Find node').waitFor();
+    await page.goto(`${page.url()}&round=1&node=3`);
+    await page.getByText(/No partner was drawn: \w+ had the highest weight/).waitFor();
+    await page.getByText('The weights in that turn').click();
+    await checkPanel('replay-highest');
+    return wrong;
+  }).finally(kept.stop);
 }
 
 export async function hostNodes(stage: Stage): Promise<string[]> {

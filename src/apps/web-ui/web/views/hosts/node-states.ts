@@ -14,6 +14,7 @@ import type { Flash } from '../../graph/flashes.ts';
 import { computeBounds } from '../../graph/geometry.ts';
 import { shortName } from '../../graph/names.ts';
 import { computePaint } from '../../graph/paint.ts';
+import { readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 
 /** The latest report of node services, which has at least one node, and the one before. */
@@ -133,13 +134,15 @@ export function describeAlgorithms(nodes: readonly NodeState[]): string {
 }
 
 /** A neighbor, as a node sees it. */
-interface Neighbor {
+export interface Neighbor {
   readonly name: string;
   /** Its index in the report; -1 if it is not watched, or has never answered. */
   readonly node: number;
   readonly weight: number;
   /** The probability that the node picks it next. */
   readonly chance: number;
+  /** See `readWeight`. */
+  readonly isNext?: boolean;
   readonly note: '' | 'down' | 'not seen';
 }
 
@@ -148,10 +151,11 @@ export function listNeighbors({ nodes, isDown }: WatchedNodes, of: number): Neig
   const indexes = indexNames(nodes);
   const { neighbors } = nodes[of];
   const chances = pickProbabilities(neighbors);
-  const rows = neighbors.map(({ name, weight }, slot): Neighbor => {
+  const rows = neighbors.map((neighbor, slot): Neighbor => {
+    const { name } = neighbor;
     const node = indexes.get(name) ?? -1;
     const note = node === -1 ? 'not seen' : isDown[node] ? 'down' : '';
-    return { name, node, weight, chance: chances[slot], note };
+    return { name, node, ...readWeight(neighbor), chance: chances[slot], note };
   });
-  return rows.sort((a, b) => b.chance - a.chance);
+  return rows.sort((a, b) => b.chance - a.chance || b.weight - a.weight);
 }

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
+import { picksHighest } from '../../../../../cluster/node-service/state.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
 import { goTo, linkWith } from '../../place.ts';
@@ -12,6 +13,7 @@ import {
   describeAlgorithms,
   listNeighbors,
   listProblems,
+  type Neighbor,
   type Services,
   toTrack,
 } from './node-states.ts';
@@ -53,9 +55,7 @@ export function ServicesScreen({ services, problems, params, children }: Service
     >
       {children}
       {selected === null ? (
-        <p class="quiet">
-          Select a node to see its history, and how likely it is to pick each neighbor.
-        </p>
+        <p class="quiet">Select a node to see its history, and how it picks among its neighbors.</p>
       ) : (
         <NodeSection
           name={nodes[selected].name}
@@ -86,6 +86,12 @@ interface NodeDetailsProps {
   readonly onSelect: (node: number) => void;
 }
 
+const WEIGHT_COLUMN = { Weight: ({ weight }: Neighbor): string => formatNumber(weight) };
+const DRAW_COLUMNS = {
+  'Next pick': ({ chance }: Neighbor): string => percent(chance),
+  ...WEIGHT_COLUMN,
+};
+
 function NodeDetails({ report, node, onSelect }: NodeDetailsProps) {
   const state = report.nodes[node];
   const { name, value, participations, history } = state;
@@ -108,10 +114,7 @@ function NodeDetails({ report, node, onSelect }: NodeDetailsProps) {
       />
       <Neighbors
         rows={listNeighbors(report, node)}
-        columns={{
-          'Next pick': ({ chance }) => percent(chance),
-          Weight: ({ weight }) => formatNumber(weight),
-        }}
+        columns={picksHighest(state.neighbors) ? WEIGHT_COLUMN : DRAW_COLUMNS}
         onSelect={onSelect}
       />
       <p class="quiet">

@@ -194,6 +194,16 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
             <p class="derivation">{choice.derivation}</p>
           </details>
         </>
+      ) : partner.isNext ? (
+        <>
+          <p>No partner was drawn: {choice.derivation}.</p>
+          <details>
+            <summary>The weights in that turn</summary>
+            <p class="derivation">
+              {rows.map(({ name, weight }) => `${name}: ${formatNumber(weight)}`).join(', ')}
+            </p>
+          </details>
+        </>
       ) : choice.draws.length === 0 ? (
         <p>This node asks every neighbor in each turn, so no partner was drawn at random.</p>
       ) : (

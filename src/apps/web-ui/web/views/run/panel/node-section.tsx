@@ -44,6 +44,8 @@ interface Neighbor {
   readonly name: string;
   /** The probability that the node selects it next, from 0 to 1. */
   readonly chance: number;
+  /** Whether the node would call it now. Present only if the node picks the highest weights, so that `chance` does not apply. */
+  readonly isNext?: boolean;
   /** A remark after its name, such as "down". */
   readonly note?: string;
 }
@@ -61,7 +63,10 @@ interface NeighborsProps<Row> {
 /** The number of neighbors that are shown initially. */
 const INITIAL_ROWS = 20;
 
-/** A table of a node's neighbors, with a bar for the probability that it selects each of them next. */
+/**
+ * A table of a node's neighbors, with a bar for the probability that it selects each of them next. If it picks the
+ * highest weights, those are marked instead.
+ */
 export function Neighbors<Row extends Neighbor>({
   rows,
   columns,
@@ -70,10 +75,17 @@ export function Neighbors<Row extends Neighbor>({
 }: NeighborsProps<Row>) {
   const [all, setAll] = useState(false);
   const greatest = rows[0]?.chance || 1;
+  const picksHighest = rows[0]?.isNext !== undefined;
   const [[barName, barTextOf], ...others] = Object.entries(columns);
   return (
     <section aria-label="Neighbors">
       <h3>Neighbors</h3>
+      {picksHighest && (
+        <p class="quiet">
+          This node picks by the highest weight, without a draw. “Next” marks whom it would call if
+          its turn came now. A call that it receives before then can change that.
+        </p>
+      )}
       <Scroll label="Table of neighbors">
         <table class="neighbors">
           <thead>
@@ -95,10 +107,16 @@ export function Neighbors<Row extends Neighbor>({
                   )}
                   {row.note && <span class="quiet"> {row.note}</span>}
                 </th>
-                <td class="weight" title={`${chanceName}: ${percent(row.chance)}`}>
-                  <span class="bar" style={{ width: `${(2 * row.chance) / greatest}rem` }} />
-                  {barTextOf(row)}
-                </td>
+                {picksHighest ? (
+                  <td class="weight">
+                    {barTextOf(row)} {row.isNext && <b>next</b>}
+                  </td>
+                ) : (
+                  <td class="weight" title={`${chanceName}: ${percent(row.chance)}`}>
+                    <span class="bar" style={{ width: `${(2 * row.chance) / greatest}rem` }} />
+                    {barTextOf(row)}
+                  </td>
+                )}
                 {others.map(([name, cellOf]) => (
                   <td class="number" key={name}>
                     {cellOf(row)}

@@ -45,13 +45,28 @@ test('says in words when a node learns and forgets a rumor', () => {
   );
 });
 
-test.run();
-
 const story = (weights: number[]) =>
   create(GetNodeResponseSchema, {
     neighbors: weights.map((weight, node) => ({ node, name: `n${node}`, weight })),
     meetings: [{ node: 1, name: 'n1', initiated: 2, answered: 1, lastRound: 4 }],
   });
+
+test('shows the weights of a strategy that picks the highest, with its partner first', () => {
+  const neighbors = [1, 3, 3].map((strategyWeight, node) => ({
+    node,
+    strategyWeight,
+    weight: +(node === 2),
+  }));
+  const rows = neighborRows(create(GetNodeResponseSchema, { neighbors }));
+  assert.equal(
+    rows.map(({ node, weight, isNext }) => [node, weight, isNext]),
+    [
+      [2, 3, true],
+      [1, 3, false],
+      [0, 1, false],
+    ],
+  );
+});
 
 test('sorts neighbors by probability, with their exchanges', () => {
   const rows = neighborRows(story([1, 3, 0]));
@@ -82,8 +97,6 @@ test('handles weights whose sum overflows', () => {
     [0.5, 0.5],
   );
 });
-
-test.run();
 
 test('returns one CSV record per node', () => {
   const text = csv(valueRecords(['a', 'b, "c"'], Float64Array.of(0.1, 1e21)));

@@ -1,3 +1,4 @@
+import type { Neighbor } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 
@@ -24,6 +25,8 @@ export interface NeighborRow {
   readonly weight: number;
   /** The probability that the node selects this neighbor next, from 0 to 1. In an epidemic, it is beta. */
   readonly chance: number;
+  /** See `readWeight`. */
+  readonly isNext?: boolean;
   /** `asked` counts the exchanges that the node initiated, and `answered` counts those that the neighbor initiated. */
   readonly asked: number;
   readonly answered: number;
@@ -31,7 +34,18 @@ export interface NeighborRow {
   readonly lastRound: number | null;
 }
 
-/** Returns a node's neighbors, sorted by descending probability of being selected next. */
+/**
+ * Returns the weight that a strategy gives to a neighbor. If the strategy picks the highest weights instead of drawing,
+ * `isNext` says whether it picks this neighbor.
+ */
+export function readWeight({
+  weight,
+  strategyWeight,
+}: Pick<Neighbor, 'weight' | 'strategyWeight'>): Pick<NeighborRow, 'weight' | 'isNext'> {
+  return strategyWeight === undefined ? { weight } : { weight: strategyWeight, isNext: weight > 0 };
+}
+
+/** Returns a node's neighbors, sorted by descending probability of being selected next, and then by weight. */
 export function neighborRows({
   neighbors,
   meetings,
@@ -45,16 +59,16 @@ export function neighborRows({
     0,
   );
   return neighbors
-    .map(({ node, name, weight }) => ({
+    .map(({ node, name, weight, strategyWeight }) => ({
       node,
       name,
-      weight,
+      ...readWeight({ weight, strategyWeight }),
       chance: beta ?? (greatest === 0 ? 1 : weight / greatest) / sum,
       asked: met.get(node)?.initiated ?? 0,
       answered: met.get(node)?.answered ?? 0,
       lastRound: met.get(node)?.lastRound ?? null,
     }))
-    .sort((a, b) => b.chance - a.chance || a.node - b.node);
+    .sort((a, b) => b.chance - a.chance || b.weight - a.weight || a.node - b.node);
 }
 
 /**
