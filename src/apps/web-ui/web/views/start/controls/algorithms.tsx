@@ -134,5 +134,5 @@ function Explanations({ groups }: { groups: readonly AlgorithmGroup[] }) {
 }
 
 function describe({ summary, knows }: AlgorithmGroup): string {
-  return `${humanizeText(summary).replaceAll('`', '')}; nodes need to know ${knows}`;
+  return `${humanizeText(summary).replaceAll('`', '')}; a node must know ${knows}`;
 }
