@@ -44,6 +44,7 @@ One of the other measurements:
   --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
   --epidemics          sir and cascade, beside graph-tool and cynetdiff
+  --learning           strategies that learn, beside default_complex_memory
   --large              ten million nodes
   --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
   --sockets            over TCP
@@ -66,6 +67,7 @@ try {
       'node-services': flag,
       spreading: flag,
       epidemics: flag,
+      learning: flag,
       large: flag,
       graphs: flag,
       sockets: flag,
@@ -83,6 +85,7 @@ try {
       ),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
+    learning: async () => (await import('./learning.ts')).measureLearning(createFolder()),
     large: async () => (await import('./large.ts')).simulateLarge(),
     graphs: async () => (await import('./graphs.ts')).compareGraphs(),
     sockets: async () => (await import('./sockets.ts')).sockets(),

@@ -52,7 +52,6 @@ export const MORE_ROWS: readonly Row[] = [
   { name: 'mean', flags: '--aggregate mean', c: ['MEAN'] },
   { name: 'weights', flags: '--algorithm edge_weighted', hasLanes: true, isWeighted: true },
   { name: 'memory', flags: '--algorithm default_complex_memory' },
-  { name: 'overdue', flags: '--algorithm overdue_reach' },
   { name: 'memory-shuffled', flags: '--algorithm default_complex_memory --schedule shuffled' },
   { name: 'synchronous', flags: '--schedule synchronous', hasLanes: true },
   { name: 'synchronous-push', flags: '--schedule synchronous --protocol push' },
@@ -181,7 +180,8 @@ async function measure(row: Row, loop: CLoop | null, nodes: number, table: Table
   return speeds;
 }
 
-function speedOf({ results, seconds }: Batch): number {
+/** Returns the million exchanges per second of a batch. */
+export function speedOf({ results, seconds }: Batch): number {
   return results.reduce((sum, { counts }) => sum + counts.exchanges, 0) / seconds / 1e6;
 }
 

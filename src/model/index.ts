@@ -49,7 +49,7 @@ export type {
 } from './node/settings.ts';
 export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
 export { createStoppingRules } from './node/stopping-rules.ts';
-export { createChoice, pickOne, resetChoice } from './partners/choice.ts';
+export { createChoice, resetChoice } from './partners/choice.ts';
 export type { Learner } from './partners/learner.ts';
 export type { MemoryKind } from './partners/memory.ts';
 export type { Schedule } from './schedule/schedule.ts';

@@ -6,7 +6,15 @@ import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { Behavior } from '../../model/node/behavior.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
-import { createEngine, createNodes, type Engine, type ExecuteRound, type Nodes } from './engine.ts';
+import { largestDegree, pickHighest } from '../../model/partners/sampling.ts';
+import {
+  createEngine,
+  createNodes,
+  type Engine,
+  type ExecuteRound,
+  type Nodes,
+  type Round,
+} from './engine.ts';
 
 /** Creates an engine for a simulation that `chooseLoop` assigns to the `learning` loop. */
 export function createLearning(configuration: HostConfiguration): Engine {
@@ -17,7 +25,7 @@ export function createLearning(configuration: HostConfiguration): Engine {
 }
 
 function createLoop(
-  { graph, aggregate }: HostConfiguration,
+  { graph, aggregate, behavior: settings }: HostConfiguration,
   { order, values, participations }: Nodes,
   behavior: Behavior,
 ): ExecuteRound {
@@ -26,71 +34,84 @@ function createLoop(
   const { partners } = behavior;
   const { slots } = partners;
   const learner = behavior.learner!;
+  /** Null unless a turn calls the one neighbor with the highest weight, which is faster without `partners`. */
+  const ranks = settings!.fanOut === 1 ? learner.ranks : null;
+  const weights = new Float64Array(largestDegree(offsets));
   const reverse = reverseEdges(graph);
   const request = new Float64Array(learner.piggybackLength);
   const reply = new Float64Array(learner.piggybackLength);
   const isMean = aggregate === 'mean';
   const isMinimum = aggregate === 'minimum';
 
-  return ({ round, turns, faults, final }) => {
-    const nodes = draw(round);
+  let counts = { ...ZERO_COUNTS };
+  let arrivals: number[] = [];
+  let arrived = 0;
+
+  function exchange(node: number, slot: number, counter: number, current: Round): void {
+    const { round, faults, final } = current;
+    const partner = neighbors[slot];
+    const own = values[node];
+    const other = values[partner];
     // No value equals NaN.
     const rumor = isMean ? Number.NaN : +final;
-    const arrivals: number[] = [];
-    let exchanges = 0;
-    let useful = 0;
-    let rumors = 0;
-    let lostRequests = 0;
-    let lostReplies = 0;
-    let arrived = 0;
+    const fate = faults === null ? 'delivered' : faults.drawFate(counts.exchanges, node, partner);
+    counts.exchanges++;
+    counts.rumors += +(own === rumor);
+    if (fate !== 'delivered') counts.lost++;
+    participations[node]++;
+    learner.piggyback(node, own, round, request);
+    learner.call(slot);
+    if (fate === 'request lost') return;
+
+    counts.messages++;
+    counts.rumors += +(other === rumor);
+    participations[partner]++;
+    learner.piggyback(partner, other, round, reply);
+    learner.receive(partner, reverse[slot], other, round, request);
+    if (fate === 'delivered') learner.receive(node, slot, own, round, reply);
+
+    if (isMean) {
+      if (own === other) return;
+      values[node] = own + (other - own) / 2;
+      values[partner] = own + other - values[node];
+      counts.useful++;
+      return;
+    }
+    const result = isMinimum ? Math.min(own, other) : Math.max(own, other);
+    values[partner] = result;
+    if (fate === 'delivered') values[node] = result;
+    if (result === other && values[node] === own) return;
+    counts.useful++;
+    if (result !== rumor) return;
+    arrived++;
+    if (hasClocks) arrivals.push(counter);
+  }
+
+  function takeTurns(nodes: Uint32Array, current: Round): void {
+    const { round, faults, turns } = current;
     for (let turn = 0; turn < nodes.length; turn++) {
       const node = nodes[turn];
-      if (offsets[node] === offsets[node + 1] || faults?.isDown(node)) continue;
+      const begin = offsets[node];
+      const degree = offsets[node + 1] - begin;
+      if (degree === 0 || faults?.isDown(node)) continue;
       const counter = drawsByPlace ? turn : node;
-      const chosen = partners.choose(node, values[node], round, counter, turns.key);
-      for (let index = 0; index < chosen; index++) {
-        const slot = slots[index];
-        const partner = neighbors[slot];
-        const own = values[node];
-        const other = values[partner];
-        const fate = faults === null ? 'delivered' : faults.drawFate(exchanges, node, partner);
-        exchanges++;
-        participations[node]++;
-        rumors += +(own === rumor);
-        learner.piggyback(node, own, round, request);
-        learner.call(slot);
-        if (fate === 'request lost') {
-          lostRequests++;
-          continue;
-        }
-        participations[partner]++;
-        rumors += +(other === rumor);
-        learner.piggyback(partner, other, round, reply);
-        learner.receive(partner, reverse[slot], other, round, request);
-        if (fate === 'delivered') learner.receive(node, slot, own, round, reply);
-        else lostReplies++;
-        if (isMean) {
-          if (own === other) continue;
-          values[node] = own + (other - own) / 2;
-          values[partner] = own + other - values[node];
-          useful++;
-          continue;
-        }
-        const result = isMinimum ? Math.min(own, other) : Math.max(own, other);
-        values[partner] = result;
-        if (fate === 'delivered') values[node] = result;
-        if (result === other && values[node] === own) continue;
-        useful++;
-        if (result !== rumor) continue;
-        arrived++;
-        if (hasClocks) arrivals.push(counter);
+      if (ranks !== null && degree > 1) {
+        learner.weigh(node, values[node], round, weights);
+        exchange(node, begin + pickHighest(weights, degree, ranks, begin), counter, current);
+        continue;
       }
+      const chosen = partners.choose(node, values[node], round, counter, turns.key);
+      for (let index = 0; index < chosen; index++) exchange(node, slots[index], counter, current);
     }
-    const messages = 2 * exchanges - lostRequests;
-    const lost = lostRequests + lostReplies;
-    return {
-      activity: { ...ZERO_COUNTS, exchanges, useful, messages, rumors, lost, arrivals },
-      arrived,
-    };
+  }
+
+  return (current) => {
+    counts = { ...ZERO_COUNTS };
+    arrivals = [];
+    arrived = 0;
+    takeTurns(draw(current.round), current);
+    // So far, only replies have been counted.
+    counts.messages += counts.exchanges;
+    return { activity: { ...counts, arrivals }, arrived };
   };
 }

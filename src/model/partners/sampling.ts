@@ -139,13 +139,19 @@ export function pickHighest(
   ranks: Int32Array,
   begin: number,
 ): number {
-  let best = 0;
+  let highest = weights[0];
   for (let place = 1; place < degree; place++) {
-    // Branches would often be mispredicted here.
-    const isTied = +(weights[place] === weights[best]);
-    const wins =
-      +(weights[place] > weights[best]) | (isTied & +(ranks[begin + place] > ranks[begin + best]));
-    best ^= (best ^ place) & -wins;
+    const weight = weights[place];
+    if (weight > highest) highest = weight;
+  }
+  let best = 0;
+  let bestRank = -(2 ** 31);
+  for (let place = degree - 1; place >= 0; place--) {
+    const rank = ranks[begin + place];
+    // A mask instead of a branch, which would often be mispredicted.
+    const wins = -(+(weights[place] === highest) & +(rank >= bestRank));
+    bestRank ^= (bestRank ^ rank) & wins;
+    best ^= (best ^ place) & wins;
   }
   return best;
 }

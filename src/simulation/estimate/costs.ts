@@ -22,6 +22,8 @@ export const READ_SLOT = 2e-7;
 export const MEASURE_SLOT = { communities: 4e-6, eigenvector: 4e-7, hubScore: 2e-7 } as const;
 /** Multiply this by the number of nodes and by the number of slots to get the seconds needed to compute betweenness. */
 export const BETWEENNESS_NODE_SLOT = 1.2e-8;
+/** Multiply this by the number of rumors and by the number of slots to get the seconds needed to plan a timetable. */
+export const TIMETABLE_RUMOR_SLOT = 8e-10;
 /** Seconds to compute a strategy's weights, per slot of the graph and per execution (combination of parameters). */
 export const WEIGH_SLOT = 3e-8;
 
@@ -33,9 +35,11 @@ export const EXCHANGE = {
   uniform: [2e-8, 4e-8],
   weighted: [2.5e-8, 6e-8],
   memory: [9e-8, 2e-7],
+  /** The cost in the `learning` loop. Most of it is the strategy's, and grows with the degree. */
+  learning: [1.5e-7, 3e-7],
   /**
-   * The cost in the engine's general round loop, which supports all settings. The entries above are for the optimized
-   * (fast) loop.
+   * The cost in the engine's general round loop, which supports all settings. The first three entries are for the
+   * optimized (fast) loop.
    */
   general: [2e-7, 4e-7],
 } as const;

@@ -1,3 +1,4 @@
+import { countTimetableSources } from '../../graph/measures/timetable.ts';
 import {
   BETWEENNESS_NODE_SLOT,
   CACHED_SLOTS,
@@ -16,6 +17,7 @@ import {
   READ_SLOT,
   ROUND_NODE,
   RUN,
+  TIMETABLE_RUMOR_SLOT,
   WEIGH_SLOT,
 } from './costs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
@@ -50,6 +52,8 @@ export function measureSeconds(
     seconds += slots * MEASURE_SLOT.communities;
   if (wants('eigenvector')) seconds += slots * MEASURE_SLOT.eigenvector;
   if (wants('hubScore')) seconds += slots * MEASURE_SLOT.hubScore;
+  if (wants('plannedRounds'))
+    seconds += countTimetableSources(nodes) * slots * TIMETABLE_RUMOR_SLOT;
   if (wants('betweenness')) seconds += (nodes * slots * BETWEENNESS_NODE_SLOT) / threads;
   return seconds;
 }
@@ -60,8 +64,8 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
   if (inTime !== undefined)
     return RUN + (inTime.startSeconds ?? 0) + inTime.events * (inTime.secondsEach ?? EVENT);
   const picks =
-    graph.loop === 'general'
-      ? 'general'
+    graph.loop === 'general' || graph.loop === 'learning'
+      ? graph.loop
       : sizes.memory !== 'none'
         ? 'memory'
         : isWeighted(sizes)
