@@ -9,7 +9,7 @@ import { computeRunStart } from '../../model/node/progress.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import type { RunSetup } from '../../simulation/run/executors/executor.ts';
 import type { ConnectedNode } from '../node-service/client.ts';
-import { hashLearningInputs } from '../node-service/learning.ts';
+import { hashLearningInputs } from '../node-service/weights.ts';
 
 const RECONFIGURE =
   'if you started the nodes, give them the variables that "gossip configure" writes for the same settings and seed';

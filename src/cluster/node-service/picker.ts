@@ -1,8 +1,8 @@
 import { deriveKey, deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
 import { mapValues } from '../../base/schema/record.ts';
-import { createChoice, learn, resetChoice } from '../../model/index.ts';
+import type { Graph } from '../../graph/index.ts';
+import { createChoice, type Learner, learn, resetChoice } from '../../model/index.ts';
 import { createPartners, type PickWeights } from '../../model/partners/partners.ts';
-import { createRow, inferRound, reportErrors } from './learning.ts';
 import type { NodeSettings } from './settings.ts';
 import type { NodeWeights } from './weights.ts';
 
@@ -65,8 +65,9 @@ export function createPicker(
   const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
   // Reverse edges are needed only to update other nodes, so a placeholder will do.
   const reverse = () => new Uint32Array(degree);
-  const choice = createChoice(createRow(degree), { weights, memory, priorPartnerFactor }, reverse);
-  const learner = createLearner && reportErrors(createLearner(execution), fail);
+  const row = createRow(degree);
+  const choice = createChoice(row, { weights, memory, priorPartnerFactor }, reverse);
+  const learner = createLearner && reportErrors(createLearner(execution, row), fail);
   const partners = createPartners(choice, weights, 1, learner);
   let runKey: Key;
   let failure = '';
@@ -112,6 +113,53 @@ export function createPicker(
       choice.memory?.weights.set(snapshot.weights ?? []);
       for (const [key, array] of Object.entries(learner?.state ?? {}))
         array.set(snapshot.learned![key]);
+    },
+  };
+}
+
+/** Creates the graph whose only node has the neighbors 1 to `degree`. */
+export function createRow(degree: number): Graph {
+  return {
+    nodeCount: 1,
+    edgeCount: degree,
+    offsets: Uint32Array.of(0, degree),
+    neighbors: Uint32Array.from({ length: degree }, (_, slot) => slot + 1),
+    numbers: null,
+    labels: null,
+  };
+}
+
+/**
+ * Returns the round of a neighbor's call, which the peer wire does not carry. A neighbor with a lower id calls before
+ * this node's turn of that round.
+ *
+ * @param numbers the ids of the node and of its neighbors
+ * @param turns the number of the node's turns in this run
+ */
+function inferRound(numbers: readonly number[], slot: number, turns: number): number {
+  return numbers[slot + 1] < numbers[0] ? turns + 1 : Math.max(turns, 1);
+}
+
+/**
+ * Returns a learner that reports the errors of its strategy instead of throwing them, because a neighbor's message must
+ * not end the process. If `weigh` fails, all weights are 1.
+ */
+function reportErrors(learner: Learner, report: (error: unknown) => void): Learner {
+  function succeeds(call: () => void): boolean {
+    try {
+      call();
+      return true;
+    } catch (error) {
+      report(error);
+      return false;
+    }
+  }
+  return {
+    ...learner,
+    begin: (...args) => succeeds(() => learner.begin(...args)),
+    receive: (...args) => succeeds(() => learner.receive(...args)),
+    weigh(node, value, round, out) {
+      if (!succeeds(() => learner.weigh(node, value, round, out))) out.fill(1);
     },
   };
 }

@@ -47,7 +47,7 @@ const loaders = unlisted.map((name) => [
  * Strategies as files. A file in the built-in folder that the generated list still lacks is built in too, so its
  * simulations have the same ids before and after `npm run generate`.
  */
-export const STRATEGY_FILE: PluginKind<Strategy, BuiltinCode<Strategy>> = {
+const STRATEGY_FILE: PluginKind<Strategy, BuiltinCode<Strategy>> = {
   ...STRATEGY,
   builtin: { ...STRATEGY.builtin, ...Object.fromEntries(loaders) },
   replaceable: [...STRATEGY.replaceable!, ...unlisted],
