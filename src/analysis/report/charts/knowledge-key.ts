@@ -1,5 +1,5 @@
 import { KNOWLEDGE_LEVELS, type Knowledge } from '../../../model/strategies/describe-strategy.ts';
-import { type Canvas, canvasWidth, textWidth } from './canvas.ts';
+import { type Canvas, textWidth } from './canvas.ts';
 import { knowledgeColor } from './palette.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
@@ -19,14 +19,14 @@ export function listKnowledgeKinds(rows: readonly Knowing[]): (Knowledge | null)
 }
 
 /** Returns the entries of the legend by line. There are no lines if all rows require the same knowledge. */
-function layOutKey(canvas: Canvas, rows: readonly Knowing[]): (Knowledge | null)[][] {
+function layOutKey(maxWidth: number, rows: readonly Knowing[]): (Knowledge | null)[][] {
   const kinds = listKnowledgeKinds(rows);
   if (kinds.length < 2) return [];
   const lines: (Knowledge | null)[][] = [[]];
   let used = textWidth(TITLE, FONT_SIZE);
   for (const kind of kinds) {
     const width = ENTRY_PADDING + textWidth(kind ?? 'unknown', FONT_SIZE);
-    if (used + width > canvasWidth(canvas)) {
+    if (used + width > maxWidth) {
       lines.push([]);
       used = 0;
     }
@@ -37,8 +37,8 @@ function layOutKey(canvas: Canvas, rows: readonly Knowing[]): (Knowledge | null)
 }
 
 /** Returns the height of the legend in pixels, or 0 if a figure of these rows needs none. */
-export function knowledgeKeyHeight(canvas: Canvas, rows: readonly Knowing[]): number {
-  return LINE_HEIGHT * layOutKey(canvas, rows).length;
+export function knowledgeKeyHeight(maxWidth: number, rows: readonly Knowing[]): number {
+  return LINE_HEIGHT * layOutKey(maxWidth, rows).length;
 }
 
 /**
@@ -48,6 +48,7 @@ export function knowledgeKeyHeight(canvas: Canvas, rows: readonly Knowing[]): nu
 export function addKnowledgeKey(
   svg: SVGSVGElement,
   canvas: Canvas,
+  maxWidth: number,
   rows: readonly Knowing[],
 ): SVGSVGElement {
   const { document, palette } = canvas;
@@ -58,7 +59,7 @@ export function addKnowledgeKey(
     return element;
   };
   const quiet = { fill: palette.quiet, 'font-size': `${FONT_SIZE}` };
-  for (const [index, kinds] of layOutKey(canvas, rows).entries()) {
+  for (const [index, kinds] of layOutKey(maxWidth, rows).entries()) {
     const line = document.createElementNS(SVG, 'text');
     const place = { x: '2', y: `${17 + index * LINE_HEIGHT}`, 'text-anchor': 'start' };
     for (const [name, value] of Object.entries(place)) line.setAttribute(name, value);

@@ -70,7 +70,9 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
   const right = isNarrow
     ? 8
     : Math.max(...[valueTitle, ...values].map((value) => textWidth(value, FONT_SIZE))) + 18;
-  const keyHeight = knowledgeKeyHeight(canvas, rows);
+  // The title of the values is beside the legend.
+  const keyWidth = isNarrow ? width : width - right;
+  const keyHeight = knowledgeKeyHeight(keyWidth, rows);
   const top = keyHeight > 0 ? 18 + keyHeight : isNarrow ? 6 : 34;
   const bottom = top + rows.length * (above + height);
   const placed = rows.map((row, index) => ({
@@ -143,7 +145,7 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
       ...marks(placed),
     ],
   });
-  return addKnowledgeKey(svg, canvas, rows);
+  return addKnowledgeKey(svg, canvas, keyWidth, rows);
 }
 
 /** Chooses the row height, font size and line breaks so that the longest row name fits. */
