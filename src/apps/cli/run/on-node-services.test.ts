@@ -46,7 +46,7 @@ for (const [line, message] of [
   [`path.txt ${NODES} --protocol swim`, 'do not support --protocol swim'],
   [`path.txt ${NODES} --period 1s`, 'do not support timed simulations'],
   [`path.txt ${NODES} --until fixed=3`, 'do not support --until'],
-  [`path.txt ${NODES} --algorithm community_label_propagation`, 'learns from exchanges'],
+  [`path.txt ${NODES} --algorithm community_label_propagation`, 'adds data to messages'],
   [`path.txt ${NODES} --values values.csv`, '"b" of path starts with 2.5'],
   [`split.txt ${NODES} --connect none`, 'set --connect largest'],
   [`--nodes 1001 ${NODES}`, 'has 1,001 nodes, but at most 1,000 node services can run'],
