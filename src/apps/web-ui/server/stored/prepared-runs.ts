@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
+import { createStrategies } from '../../../../model/strategies/algorithms.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createInterruptibleSetup, type RunSetup } from '../../../../simulation/index.ts';
 import {
@@ -93,7 +94,8 @@ function codeProblem(manifest: Manifest, algorithm: string, strategies: Strategi
     const { kind, name, option, sha256 } = missing;
     return `${name} is a custom ${kind} that this server does not have (load it with ${toFlag(option)}; its file must have the SHA-256 ${sha256})`;
   }
-  return strategies.names().includes(algorithm)
+  // A custom strategy can hide a built-in one, whose runs can still be replayed.
+  return [...strategies.names(), ...createStrategies().names()].includes(algorithm)
     ? null
     : `this version of gossip has no algorithm ${algorithm}`;
 }

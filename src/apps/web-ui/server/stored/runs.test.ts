@@ -104,6 +104,16 @@ test('executes the runs of strategies that learn, with their measures', () =>
     }
   }));
 
+test('executes a run of a built-in strategy that a custom one hides', () =>
+  inResults(async (storage, path) => {
+    const { plan } = await runInto(storage, 'timetable');
+    writeFileSync(join(path, 'time_table.ts'), "throw new Error('it was run');");
+    const client = reader(storage, { strategies: openStrategies([path]) });
+    const place = { folder: plan.folder, graph: 'karate' };
+    const expected = await reader(storage).getExchanges({ place, round: 1 });
+    assert.equal(await client.getExchanges({ place, round: 1 }), expected);
+  }));
+
 test('executes a run with planted communities, instead of detecting them', () =>
   inResults(async (storage) => {
     const communities = Array.from({ length: 34 }, (_, node) => node % 2).join(',');
