@@ -7,8 +7,10 @@ import {
   joinErrors,
   render,
   spellError,
+  withoutRepeats,
 } from '../../../base/errors/index.ts';
 import { locateProgramFile } from '../../../base/runtime/index.ts';
+import type { Settings } from '../../../base/schema/record.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
@@ -53,10 +55,22 @@ export async function planFromFlags(
   paths: readonly string[],
   flags: RunFlags,
 ): Promise<readonly PlannedSimulation[]> {
+  return (await openPlanner(paths, flags))({});
+}
+
+/**
+ * Reads the files once, and returns a function that plans as `planFromFlags` does, with further settings in the place
+ * of flags. Only its first call prints what was read, and no warning is printed twice.
+ */
+export async function openPlanner(
+  paths: readonly string[],
+  flags: RunFlags,
+): Promise<(further: Settings) => Promise<readonly PlannedSimulation[]>> {
   const { complete, implied } = await loadNodeData(flags);
-  const parse = (graphs: readonly GraphSource[]) =>
+  const parse = (graphs: readonly GraphSource[], further?: Settings) =>
     parseRequest({
       ...toSettings(flags),
+      ...further,
       ...implied,
       name: flags.name,
       clock: parseClocks(flags, graphs),
@@ -71,24 +85,36 @@ export async function planFromFlags(
   }
   const strategies = openCustomCode(flags);
   const resources = await readResources(paths, pickReading(flags));
-  let planning: Planning | undefined;
-  try {
-    const request = parse(resources.graphs);
-    planning = await planResources({
-      resources: withSimulation(resources, request, paths),
-      request,
-      ...(await readTables(request, FLAG_FILES)),
-      strategies,
-      complete,
-      baseline: flags.baseline,
-      eigenvector: cachedEigenvector,
-    });
-  } finally {
-    const plans = planning?.planned.map(({ plan }) => plan);
-    printRead(summarizeReadGraphs(resources.graphs, plans, flags.explain));
-    for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
-  }
-  const { planned, problems } = planning;
+  const warn = withoutRepeats(notice);
+  let tables: Awaited<ReturnType<typeof readTables>> | undefined;
+  let isFirst = true;
+  return async (further) => {
+    let planning: Planning | undefined;
+    try {
+      const request = parse(resources.graphs, further);
+      const given = withSimulation(resources, request, paths);
+      tables ??= await readTables(request, FLAG_FILES);
+      planning = await planResources({
+        resources: given,
+        request,
+        ...tables,
+        strategies,
+        complete,
+        baseline: flags.baseline,
+        eigenvector: cachedEigenvector,
+      });
+    } finally {
+      const plans = planning?.planned.map(({ plan }) => plan);
+      if (isFirst) printRead(summarizeReadGraphs(resources.graphs, plans, flags.explain));
+      isFirst = false;
+      for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) warn(warning);
+    }
+    return checkPlanning(planning, flags);
+  };
+}
+
+/** Throws the problems of a planning, and otherwise returns its simulations with their warnings spelled. */
+function checkPlanning({ planned, problems }: Planning, flags: RunFlags): PlannedSimulation[] {
   if (problems.length > 0) throw joinErrors(problems.map((problem) => toError(problem, flags)));
   const plans = planned.map(({ plan }) => plan);
   checkExecutables(plans, flags);

@@ -10,7 +10,12 @@ import {
 import { shellWord } from '../../../base/text/index.ts';
 import { requireCheckable } from '../../../simulation/checks/checkable.ts';
 import { rejectTooLarge } from '../../../simulation/estimate/threads.ts';
-import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
+import {
+  countRuns,
+  createMeasurer,
+  type Measurer,
+  runSimulations,
+} from '../../../simulation/index.ts';
 import {
   describeOutdated,
   findBetweennessSample,
@@ -81,6 +86,8 @@ export interface RunPlannedRequest {
   readonly timestamp?: string;
   /** A sentence that tells the user how to continue after an early end. The default suggests --resume or --seed. */
   readonly resumeHint?: string;
+  /** Pass one to reuse the measures that it has computed. */
+  readonly measurer?: Measurer;
   /** How notices name settings. Default: as flags. */
   readonly spell?: Spelling;
 }
@@ -169,7 +176,8 @@ export async function runPlanned(
     if (countdown.sentence !== null) notice(countdown.sentence);
     const onProgress = (share: number) => move(share, countdown.left(share));
     onProgress(0);
-    const measurer = createMeasurer({ jobs: flags.jobs, exact, sample, signal, notice });
+    const { measurer = createMeasurer({ jobs: flags.jobs, exact, sample, signal, notice }) } =
+      options;
     if (flags.overlay !== undefined) {
       const { writeOverlay } = await import('./overlay.ts');
       await writeOverlay(flags.overlay, plans, { measurer, notice, signal });
@@ -225,6 +233,10 @@ export async function runPlanned(
       processes?.describe && describeExecuted(simulations, skipped, processes.describe);
     if (executed) console.error(executed);
     printResults(storage, simulations);
+    if (answer.hasAll && flags.format === 'table' && plans.every(({ timedKind }) => !timedKind))
+      console.error(
+        'To also tune their parameters, and to race newer strategies, use "gossip best".',
+      );
   }
 
   const describeResume = (finished: number): string =>

@@ -5,7 +5,7 @@ import { createProgressState } from './progress-state.ts';
 import { openTerminal } from './visible-output.ts';
 
 /** Creates a terminal progress bar that counts up to `total` runs and shows the remaining time. */
-export function createProgressBar(total: number) {
+export function createProgressBar(total: number, unit?: string) {
   const bars = new MultiBar(
     {
       stream: openTerminal(),
@@ -22,7 +22,7 @@ export function createProgressBar(total: number) {
     },
     Presets.shades_classic,
   );
-  const state = createProgressState(total);
+  const state = createProgressState(total, undefined, unit);
   const bar = bars.create(total, 0, { text: state.describe() });
 
   function withRedraw<Args extends unknown[]>(change: (...args: Args) => void) {

@@ -28,7 +28,11 @@ interface ProgressState extends ProgressUpdates {
  *
  * @param now returns the time, in milliseconds
  */
-export function createProgressState(total: number, now = () => performance.now()): ProgressState {
+export function createProgressState(
+  total: number,
+  now = () => performance.now(),
+  unit = 'runs',
+): ProgressState {
   let finished = 0;
   let executed = 0;
   let begun = 0;
@@ -67,7 +71,7 @@ export function createProgressState(total: number, now = () => performance.now()
     describe() {
       const left = knownLeft ?? describeLeft();
       const detail = activity ?? (left && `${left} left`);
-      return `${finished} of ${total} runs${detail ? `, ${detail}` : ''}`;
+      return `${finished} of ${total} ${unit}${detail ? `, ${detail}` : ''}`;
     },
   };
 }

@@ -14,8 +14,10 @@ export interface TerminalProgress extends ProgressUpdates {
 /**
  * Creates a progress bar that shows the remaining time. If standard error is not a terminal, there is no bar, and only
  * the lines passed to `say` are printed.
+ *
+ * @param unit what `total` counts. Default: runs
  */
-export async function createProgress(total: number): Promise<TerminalProgress> {
+export async function createProgress(total: number, unit?: string): Promise<TerminalProgress> {
   if (!process.stderr.isTTY)
     return {
       step() {},
@@ -26,7 +28,7 @@ export async function createProgress(total: number): Promise<TerminalProgress> {
     };
   // Imported lazily, so that commands in scripts start faster.
   const { createProgressBar } = await import('./progress-bar.ts');
-  return createProgressBar(total);
+  return createProgressBar(total, unit);
 }
 
 /** Reports the progress of runs to the terminal. */
