@@ -54,6 +54,7 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
     }),
     at('prints', ({ folder }) => [...MANY_RUNS, '--results', join(folder, 'results')]),
   ],
+  best: [at(/stuck/, () => ['best', KARATE])],
   runner: [
     at('calls', ({ server, folder }) => {
       return ['runner', KARATE, '--hosts', server, '--results', join(folder, 'new')];

@@ -14,6 +14,7 @@ import { describeEnd } from '../../simulation/plan/model/until.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import type { BehaviorTexts } from './combination.ts';
 import { comparisonsOver, groupIntoSeries } from './compared-series.ts';
+import { conditionsKey } from './conditions.ts';
 import { ratioOverGraphs } from './contrast.ts';
 import { type GroupMember, groupSamples, resolveBaseline } from './groups.ts';
 import { otherConditions } from './read-conditions.ts';
@@ -147,6 +148,13 @@ export function summaryRows(
       return [...rows, objection ? { ...overGraphs, ...NOT_COMPARABLE, objection } : overGraphs];
     }),
   );
+}
+
+/** Puts the rows of each graph and set of conditions together, the one with the fewest rounds first. */
+export function sortByRounds(rows: readonly SummaryRow[]): SummaryRow[] {
+  const groups = Map.groupBy(rows, (row) => `${row.graph} ${conditionsKey(row.sample.conditions)}`);
+  const roundsOf = ({ meanRounds }: SummaryRow) => meanRounds ?? Number.MAX_VALUE;
+  return [...groups.values()].flatMap((group) => group.sort((a, b) => roundsOf(a) - roundsOf(b)));
 }
 
 function createSummaryRow(

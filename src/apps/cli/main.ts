@@ -4,6 +4,7 @@ import { type Commands, runProgram } from './program.ts';
 /** The commands. Each is loaded only when it is used, so that hosts start fast. */
 export const COMMANDS: Commands = {
   run: async () => (await import('./run/command.ts')).runCommand,
+  best: async () => (await import('./best/command.ts')).bestCommand,
   compare: async () => (await import('./compare/command.ts')).compareCommand,
   study: async () => (await import('./study/command.ts')).studyCommand,
   fuzz: async () => (await import('./fuzz/command.ts')).fuzzCommand,
@@ -28,7 +29,7 @@ export const COMMANDS: Commands = {
 
 /** The headings of `gossip --help` and the commands under each, in the order of `COMMANDS`. */
 const GROUPS = {
-  'Simulations:': ['run', 'compare', 'study', 'fuzz', 'plan', 'strategies', 'protocols'],
+  'Simulations:': ['run', 'best', 'compare', 'study', 'fuzz', 'plan', 'strategies', 'protocols'],
   'Graphs:': ['generate', 'measure'],
   'Results:': ['results', 'verify', 'serve', 'page'],
   'Node services and hosts:': ['configure', 'node', 'host', 'runner', 'inspect', 'certificates'],

@@ -12,6 +12,7 @@ export type {
 export type { Strategy } from '../../model/strategies/strategy.ts';
 export type { Violation } from '../../simulation/checks/properties.ts';
 export type { FuzzResult } from '../../simulation/fuzz/public.ts';
+export { type BestOptions, type BestResult, best } from './best.ts';
 export { type CompareOptions, type ComparisonResult, compare } from './compare.ts';
 export { type FuzzOptions, fuzz } from './fuzz.ts';
 export type { SimulateOptions, Sweep, TimedOptions } from './options.ts';

@@ -4,10 +4,11 @@ import { formatResultJson } from '../../../analysis/compare/json.ts';
 import { kindOf } from '../../../analysis/compare/kinds/index.ts';
 import { isLive, withoutLate } from '../../../analysis/compare/late-runs.ts';
 import { buildCompletedSamples } from '../../../analysis/compare/samples.ts';
-import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
+import { sortByRounds, summaryRows } from '../../../analysis/compare/summary-rows.ts';
 import { timedRows } from '../../../analysis/compare/timed-rows.ts';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName, parseMeasureNames } from '../../../graph/measures/index.ts';
+import { isAllKeyword } from '../../../model/strategies/index.ts';
 import {
   type CompletedSimulation,
   type FinishedSimulation,
@@ -31,6 +32,8 @@ export interface AnswerSettings
   readonly baseline: string;
   /** Whether --baseline was given. Tables of timed runs show speed-ups only in that case. */
   readonly isBaselineNamed: boolean;
+  /** Whether --algorithm has the keyword `all`, whose table is sorted by rounds. */
+  readonly hasAll: boolean;
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
   /** The result of --check, for JSON output. */
@@ -44,7 +47,7 @@ export interface AnswerSettings
  */
 export function answerSettings(
   plans: readonly SimulationPlan[],
-  { format, explain, jobs, baseline, withMeasures, saveLatency }: RunFlags,
+  { format, explain, jobs, baseline, withMeasures, saveLatency, algorithm = [] }: RunFlags,
 ): AnswerSettings {
   checkSaveLatency(
     saveLatency,
@@ -71,6 +74,12 @@ export function answerSettings(
     saveLatency,
     baseline: resolveBaseline(plans, baseline),
     isBaselineNamed: baseline !== undefined,
+    hasAll: algorithm.some((name) =>
+      isAllKeyword(
+        name,
+        plans.map((plan) => plan.algorithm.name),
+      ),
+    ),
     measures,
   };
 }
@@ -153,7 +162,9 @@ export async function printAnswer(
     (sample) => (isBaselineNamed || !isLive(sample)) && withoutLate(sample).length > 0,
   );
   const answers = [
-    ...(rows.length > 0 ? [roundsAnswer(rows, spellFlag)] : []),
+    ...(rows.length > 0
+      ? [roundsAnswer(settings.hasAll ? sortByRounds(rows) : rows, spellFlag)]
+      : []),
     ...(shown.length > 0
       ? [
           timedAnswer(

@@ -1,0 +1,233 @@
+/** Words the result of `gossip best`. */
+import { msg, type Spelling, setting } from '../../base/errors/index.ts';
+import type { Interval } from '../../base/statistics/index.ts';
+import { formatCount } from '../../base/text/index.ts';
+import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
+import {
+  type Answer,
+  context,
+  createAnswer,
+  findings,
+  selectColumns,
+  type Table,
+  warnings,
+} from '../answer/answer.ts';
+import { formatValue, textCell } from '../answer/format.ts';
+import { rankingObjections, rankingTables, rowsIn } from '../compare/answers/ranking.ts';
+import { ROUNDS_WORDING } from '../compare/answers/rounds.ts';
+import type { ComparedRow } from '../compare/compared-graph.ts';
+import { rankedStatistic } from '../compare/compared-graph.ts';
+import { type Comparison, compareByRounds } from '../compare/comparison.ts';
+import { createNames } from '../compare/distinguish/names.ts';
+import { countStoppedAtLimit } from '../compare/ends.ts';
+import { buildCompletedSamples } from '../compare/samples.ts';
+import { type Candidate, rateKnowledge, toParameterSettings } from './candidates.ts';
+import { PRECISION, pickLeader, TIE } from './race.ts';
+import type { Finalist, Race, Search } from './search.ts';
+
+/** A finalist with the numbers of its new runs. */
+export interface BestRow
+  extends Finalist,
+    Pick<ComparedRow, 'folder' | 'knows' | 'interval' | 'maxLoad' | 'reached'> {
+  /** The mean. A run that did not finish counts with the rounds that it was given. */
+  readonly rounds: number;
+  readonly unfinished: number;
+  /** Over `default`; null if the runs support none. The intervals of all rows together have 95 % confidence. */
+  readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
+}
+
+/** The answer of a search, with its data. */
+export interface BestAnswer extends Answer, Omit<Search, 'finalists'> {
+  readonly graph: string;
+  readonly seed: number;
+  readonly best: BestRow;
+  /** The best whose nodes need no knowledge of the graph. */
+  readonly bestKnowingNothing: BestRow;
+  /** The best of the 28 algorithms of the original Python implementation, after tuning. */
+  readonly bestOriginal: BestRow;
+  /** The rows of the table. */
+  readonly finalists: readonly BestRow[];
+}
+
+type BestData = Omit<BestAnswer, keyof Answer>;
+
+const COLUMNS = ['algorithm', 'rounds', 'max_load', 'speed_up'];
+/** The answer warns if shuffled turns leave less than this share of the speed-up. */
+const KEPT_SPEED_UP = 2 / 3;
+
+/** The rows among which each race's pick is the best. */
+const POOLS: Readonly<Record<Race, (row: BestRow) => boolean>> = {
+  best: () => true,
+  bestKnowingNothing: ({ knows }) => knows === 'nothing',
+  bestOriginal: ({ algorithm }) => isIncludedInAll(algorithm, false),
+};
+
+const isDefault = ({ algorithm }: Candidate) => algorithm === 'default';
+const nameOf = ({ algorithm, parameters }: Candidate) =>
+  Object.keys(parameters).length > 0 ? `tuned ${algorithm}` : algorithm;
+
+/**
+ * Creates the answer. The new runs decide among the finalists, so that the answer agrees with its table.
+ *
+ * @param completed a simulation for each finalist, in their order
+ */
+export function createBestAnswer(
+  { finalists: candidates, ...search }: Search,
+  completed: readonly Parameters<typeof buildCompletedSamples>[0][],
+  spell: Spelling,
+): BestAnswer {
+  const comparison = compareByRounds(completed.flatMap(buildCompletedSamples), {
+    baseline: 'default',
+  });
+  const [
+    {
+      rows,
+      conditions: { graph },
+    },
+  ] = comparison.graphs;
+  const finalists = rows.map((row) => {
+    const index = completed.findIndex(({ plan }) => plan.folder === row.folder);
+    return { ...candidates[index], ...summarize(row) };
+  });
+  const { unfinished } = finalists.find(isDefault)!;
+  const standings = finalists
+    .filter((row) => row.unfinished <= unfinished)
+    .map((row) => ({ row, mean: row.rounds, level: rateKnowledge(row, row.knows!) }))
+    .sort((a, b) => a.mean - b.mean);
+  const pick = (race: Race) => pickLeader(standings.filter(({ row }) => POOLS[race](row))).row;
+  const data = {
+    graph,
+    seed: completed[0].plan.seed,
+    best: pick('best'),
+    bestKnowingNothing: pick('bestKnowingNothing'),
+    bestOriginal: pick('bestOriginal'),
+    finalists,
+    ...search,
+  };
+  const objections = rankingObjections(comparison);
+  const conclusions =
+    objections.length > 0
+      ? findings('best', `On ${graph}, these runs do not show which algorithm is fastest.`)
+      : conclude(data);
+  const table = shorten(rankingTables(comparison)[0], finalists, spell);
+  const notes = [
+    ...warnings('objection', ...objections),
+    ...listWarnings(comparison),
+    ...describeSearch(data),
+  ];
+  return { ...createAnswer(conclusions, [table], notes, spell), ...data };
+}
+
+function summarize(row: ComparedRow): Omit<BestRow, keyof Finalist> {
+  const { folder, knows, interval, maxLoad, reached, contrast } = row;
+  const speedUp = contrast && { ratio: contrast.ratio, interval: contrast.interval };
+  return {
+    folder,
+    knows,
+    rounds: row.lowerBound!,
+    interval,
+    unfinished: countStoppedAtLimit(row),
+    maxLoad,
+    reached,
+    speedUp: row.isBaseline ? { ratio: 1, interval: null } : speedUp,
+  };
+}
+
+/** Names each row by its settings, one on each of the cell's `lines`. Only speed-ups keep their intervals. */
+function shorten(ranking: Table, finalists: readonly BestRow[], spell: Spelling): Table {
+  const { columns, rows } = selectColumns(ranking, ({ id }) => COLUMNS.includes(id));
+  return {
+    title: '',
+    columns: columns.map((column) =>
+      column.id === 'rounds' ? { ...column, hint: undefined } : column,
+    ),
+    rows: rows.map(([, rounds, ...others], index) => {
+      const settings = Object.entries(toParameterSettings(finalists[index]));
+      const lines = [
+        finalists[index].algorithm,
+        ...settings.map(([name, value]) => spell({ [name]: value })),
+      ];
+      return [
+        { ...textCell(lines.join(' ')), lines },
+        { ...rounds, text: rounds.lines[0] },
+        ...others,
+      ];
+    }),
+  };
+}
+
+/** Returns a sentence about each pick. The first two are the headline. */
+function conclude(data: BestData) {
+  const { graph, best, bestKnowingNothing, bestOriginal, finalists, unresolved } = data;
+
+  function claim(race: Race): string {
+    const row = data[race];
+    if (row.unfinished > 0) return 'none finished all its runs.';
+    const isLowest = !finalists.some((rival) => POOLS[race](rival) && rival.rounds < row.rounds);
+    const margin = isLowest
+      ? ''
+      : `${isDefault(row) ? ' by more than' : ', to within'} ${100 * TIE} %`;
+    const verdict = isDefault(row)
+      ? 'no candidate beat default'
+      : `${nameOf(row)} is ${unresolved[race] > 0 ? 'the fastest found' : 'fastest'}`;
+    const ratio = !isDefault(row) && row.speedUp && `${row.speedUp.ratio.toFixed(2)} times as fast`;
+    const numbers =
+      race === 'best'
+        ? [`${formatValue(row.rounds)} rounds`, ratio && `${ratio} as default`]
+        : [ratio];
+    return `${[verdict + margin, numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}.`;
+  }
+
+  return findings(
+    'best',
+    `On ${graph}, ${claim('best')}`,
+    bestKnowingNothing === best
+      ? !isDefault(best) && 'Its nodes need no knowledge of the graph.'
+      : `If nodes know nothing of the graph, ${claim('bestKnowingNothing')}`,
+    bestOriginal !== best && `Of the original's 28 algorithms, ${claim('bestOriginal')}`,
+  );
+}
+
+/** Returns the warnings of the ranking, except the one about random start values, which are the default here. */
+function listWarnings(comparison: Comparison) {
+  const [table] = comparison.graphs;
+  const rows = rowsIn(table);
+  const { caveats, notes, tableNotes } = ROUNDS_WORDING;
+  return [
+    ...warnings('parts', ...createNames(comparison).connections),
+    ...caveats(rows),
+    ...notes(rows, [rankedStatistic(table)]),
+    ...tableNotes(rows, []),
+  ].filter(({ level, id }) => level === 'warning' && id !== 'random-start');
+}
+
+function describeSearch({ best, candidates, repetitions, unresolved, lowerBound }: BestData) {
+  const runs = candidates.reduce((sum, candidate) => sum + candidate.runs, 0);
+  const trials = `${formatCount(runs, 'trial run')} of ${formatCount(candidates.length, 'candidate')}`;
+  const faster = `${100 * PRECISION} % faster`;
+  const open = unresolved.best || unresolved.bestKnowingNothing + unresolved.bestOriginal;
+  const { shuffledSpeedUp } = best;
+  return [
+    ...warnings(
+      'order',
+      shuffledSpeedUp !== null &&
+        shuffledSpeedUp < KEPT_SPEED_UP * (best.speedUp?.ratio ?? 0) &&
+        msg`The gain depends on the order of turns: with ${setting({ schedule: 'shuffled' })}, ${nameOf(best)} is ${shuffledSpeedUp.toFixed(2)} times as fast.`,
+    ),
+    ...context(
+      'bound',
+      // Rounding up would overstate the bound.
+      lowerBound !== null &&
+        `From these starts, no algorithm can average fewer than ${(Math.floor(100 * lowerBound) / 100).toFixed(2)} rounds.`,
+    ),
+    ...context(
+      'trials',
+      `${trials} found none ${faster} than all of these. The table is from ${repetitions} new runs each.`,
+    ),
+    ...warnings(
+      'budget',
+      open > 0 &&
+        msg`The budget ran out while ${formatCount(open, 'candidate')} could still be ${faster} than the fastest found: raise ${setting('effort')}.`,
+    ),
+  ];
+}

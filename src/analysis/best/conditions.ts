@@ -1,0 +1,103 @@
+/** The conditions under which `gossip best` searches: one graph, and one value of each setting. */
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { type Settings, toRecord } from '../../base/schema/record.ts';
+import { formatCount } from '../../base/text/index.ts';
+import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
+import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import { SETTINGS, type SettingName } from '../../model/settings.ts';
+import type { Strategies } from '../../model/strategies/index.ts';
+import { hasRandomStart } from '../../simulation/networks/start.ts';
+import { drawSeed } from '../../simulation/plan/draw-seed.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
+
+/** The settings that the user may give. */
+export const CONDITIONS = [
+  'nodes',
+  'nodeTable',
+  'connect',
+  'orderNodes',
+  'communities',
+  'measureDecimals',
+  'protocol',
+  'aggregate',
+  'fanOut',
+  'schedule',
+  'clock',
+  'start',
+  'source',
+  'sources',
+  'faults',
+  'tolerance',
+  'maxRounds',
+  'seed',
+] as const satisfies SettingName[];
+
+/** Above this many nodes, betweenness is estimated by default. */
+const MAX_EXACT_NODES = 10_000;
+const DEFAULT_SAMPLE = 200;
+
+const refuse = (problem: Message) => inputError(msg`${problem}, or use "gossip compare"`);
+
+/**
+ * Returns the settings that the search adds to the user's before it plans: a seed, and a random start.
+ *
+ * @throws GossipError `input` for a setting that is not among `CONDITIONS`, and for a protocol that does not exchange
+ * values in rounds
+ */
+export async function completeConditions(
+  given: Settings,
+  { protocols }: Strategies,
+): Promise<Settings> {
+  const { start, source, sources, values, seed = drawSeed() } = given;
+  for (const protocol of [given.protocol].flat().filter((name) => typeof name === 'string')) {
+    if (
+      Object.hasOwn(EPIDEMICS, protocol) ||
+      isTimedProtocol((await protocols.load(protocol)).protocol)
+    )
+      throw refuse(
+        msg`the search is not for epidemics or timed protocols: remove ${setting({ protocol })}`,
+      );
+  }
+  const other = Object.keys(SETTINGS).find(
+    (name) => given[name] !== undefined && !CONDITIONS.some((known) => known === name),
+  );
+  if (other !== undefined)
+    throw refuse(
+      msg`the search chooses algorithms, parameters and runs itself, for agreement in rounds: remove ${setting(other)}`,
+    );
+  const isRumor = (source ?? sources) !== undefined;
+  return { seed, ...(values === undefined && { start: start ?? (isRumor ? 'source' : 'random') }) };
+}
+
+/**
+ * Returns the only plan among those of one algorithm.
+ *
+ * @throws GossipError `input` unless there is one, on one graph
+ */
+export function requireOnePlan([plan, other]: readonly SimulationPlan[]): SimulationPlan {
+  if (other !== undefined) {
+    const [first, second] = [plan, other].map(({ spec }) => toRecord(spec));
+    const listed = CONDITIONS.find(
+      (name) => JSON.stringify(first[name]) !== JSON.stringify(second[name]),
+    );
+    throw refuse(
+      msg`the best algorithm depends on the conditions: give one value for ${listed ? setting(listed) : 'each setting'}`,
+    );
+  }
+  if (plan.graphs.length > 1)
+    throw refuse(
+      `the best algorithm depends on the graph: give one instead of ${formatCount(plan.graphs.length, 'graph')}`,
+    );
+  return plan;
+}
+
+/** Returns the defaults that depend on the plan: a new start for each run, and estimated betweenness on a large graph. */
+export function chooseDefaults({ graphs: [{ source }], spec }: SimulationPlan): {
+  readonly redraw?: 'run';
+  readonly sample?: number;
+} {
+  return {
+    ...(hasRandomStart(source, spec) && { redraw: 'run' }),
+    ...(source.graph.nodeCount > MAX_EXACT_NODES && { sample: DEFAULT_SAMPLE }),
+  };
+}

@@ -1,0 +1,201 @@
+/**
+ * The search of `gossip best`. Races on trial runs pick the algorithms. Their numbers then come from new runs, which
+ * the caller simulates, because the winner of a race has usually been lucky in it.
+ */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { mapValues, type Settings } from '../../base/schema/record.ts';
+import { mean } from '../../base/statistics/index.ts';
+import { formatCount } from '../../base/text/index.ts';
+import { countFloodingRounds } from '../../engine/rounds/flooding.ts';
+import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
+import { knowledge } from '../../model/strategies/describe-strategy.ts';
+import { plannedSetup, type SimulationPlan } from '../../simulation/plan/plan.ts';
+import { type Candidate, rateKnowledge, toParameterSettings } from './candidates.ts';
+import { type RaceRules, race } from './race.ts';
+import { createTrials, type Trial, type TrialExecution, type Trials } from './trials.ts';
+
+/** The budget of a race at an effort of 1, in exchanges. It is higher if that would not buy 4 runs of each candidate. */
+const BUDGET = 1e8;
+/** The shares of the budget for the races of two of the rows, and for the new runs. */
+const SHARE = { blind: 0.2, original: 1, confirmation: 0.2 };
+/** What it costs to start and end a run, and an exchange of a strategy that learns, in ordinary exchanges. */
+const COST = { run: 600, learning: 4 };
+const PILOT_RUNS = 8;
+/** Trials end after this many times the rounds of the longest pilot run. */
+const LIMIT_FACTOR = 4;
+const CONFIRMATION_RUNS = { min: 10, max: 200 };
+/** The highest effort. */
+export const MAX_EFFORT = 1000;
+
+/** How to search. */
+export interface SearchOptions extends TrialExecution {
+  /** Multiplies the budget. */
+  readonly effort: number;
+  /** Called after each trial, with the share of the budget that is spent. The search can end before it reaches 1. */
+  readonly onProgress?: (share: number) => void;
+}
+
+/** A candidate with the trials that it had. Runs that did not finish count with the rounds that they were given. */
+export interface RacedCandidate extends Candidate {
+  readonly runs: number;
+  readonly meanRounds: number;
+  readonly unfinished: number;
+}
+
+/** The races: among all candidates, those that need no knowledge of the graph, and the original's 28 algorithms. */
+export type Race = 'best' | 'bestKnowingNothing' | 'bestOriginal';
+
+/** A winner of a race, or `default`. */
+export interface Finalist extends Candidate {
+  /** Its speed-up in trials with shuffled turns; null for `default`, and unless turns are ascending. */
+  readonly shuffledSpeedUp: number | null;
+}
+
+/** The result of a search. */
+export interface Search {
+  /** `default`, and the winners of the races, without repeats. */
+  readonly finalists: readonly Finalist[];
+  /** The number of new runs for each finalist. */
+  readonly repetitions: number;
+  readonly candidates: readonly RacedCandidate[];
+  /** For each race, how many candidates left for lack of budget, although they could still be 2 % faster. */
+  readonly unresolved: Readonly<Record<Race, number>>;
+  /** The mean rounds of flooding from the starts of the new runs; null if that is no lower bound. */
+  readonly lowerBound: number | null;
+}
+
+/** A candidate, and a plan whose only execution has its parameters. */
+export interface Entrant {
+  readonly candidate: Candidate;
+  readonly plan: SimulationPlan;
+}
+
+/** Pairs candidates with the plans of their algorithms. Leaves out those without one, which do not apply. */
+export function listEntrants(
+  candidates: readonly Candidate[],
+  plans: readonly SimulationPlan[],
+): Entrant[] {
+  return candidates.flatMap((candidate) => {
+    const plan = plans.find(({ algorithm }) => algorithm.name === candidate.algorithm);
+    if (plan === undefined) return [];
+    const executions = [{ ...plan.executions[0], ...candidate.parameters }];
+    return { candidate, plan: { ...plan, executions } };
+  });
+}
+
+/**
+ * Picks the best candidates. The result depends only on the entrants and the effort.
+ *
+ * @param given `default` first
+ * @throws GossipError `input` if `default` never finishes, and the errors of strategies
+ */
+export async function searchBest(
+  given: readonly Entrant[],
+  options: SearchOptions,
+): Promise<Search> {
+  const { plan: basePlan } = given[0];
+  const { maxRounds } = basePlan;
+  const [pilot] = await createTrials(options).draw([basePlan], PILOT_RUNS);
+  if (!pilot.some(({ isFinished }) => isFinished))
+    throw inputError(
+      msg`default did not finish in ${formatCount(maxRounds, 'round')}, so there is nothing to compare with: raise ${setting('maxRounds')}`,
+    );
+  const limit = Math.min(maxRounds, LIMIT_FACTOR * Math.max(...listRounds(pilot)));
+  const entrants = given.map(({ candidate, plan }) => ({
+    candidate,
+    plan: { ...plan, maxRounds: limit },
+  }));
+  const [baseline] = entrants;
+  const usualCost = costOf(basePlan, mean(listRounds(pilot)));
+  const budget = options.effort * Math.max(BUDGET, 4 * entrants.length * usualCost);
+
+  let spent = 0;
+  const trials = createTrials(options, (plan, { rounds }) => {
+    spent += costOf(plan, rounds);
+    options.onProgress?.(Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original)));
+  });
+  const rules = createRules(trials, baseline, mean(listRounds(pilot)));
+  const blind = entrants.filter((entrant) => rules.level(entrant) <= 0);
+  const original = entrants.filter(({ plan: { algorithm } }) =>
+    isIncludedInAll(algorithm.name, false),
+  );
+  const races = {
+    best: await race(entrants, budget, rules),
+    bestKnowingNothing: await race(blind, SHARE.blind * budget, rules),
+    bestOriginal: await race(original, SHARE.original * budget, rules),
+  };
+  const finalists = [...new Set([baseline, ...Object.values(races).map(({ winner }) => winner)])];
+
+  const affordable = Math.floor((SHARE.confirmation * budget) / finalists.length / usualCost);
+  const repetitions = Math.max(CONFIRMATION_RUNS.min, Math.min(CONFIRMATION_RUNS.max, affordable));
+  const flooding = countFloodingRounds(
+    plannedSetup(basePlan, basePlan.graphs[0]),
+    repetitions,
+    maxRounds,
+  );
+  const isOrdered = basePlan.schedule === 'ascending' && finalists.length > 1;
+  const shuffled = finalists.map(({ plan }) => ({
+    ...plan,
+    schedule: 'shuffled' as const,
+    maxRounds,
+  }));
+  const inShuffled = isOrdered ? await trials.draw(shuffled, Math.ceil(repetitions / 2)) : [];
+  const means = inShuffled.map((all) => mean(listRounds(all)));
+  return {
+    finalists: finalists.map(({ candidate }, index) => ({
+      ...candidate,
+      shuffledSpeedUp: isOrdered && index > 0 ? means[0] / means[index] : null,
+    })),
+    repetitions,
+    candidates: entrants.map((entrant) => {
+      const all = trials.known.get(entrant.plan)!;
+      return {
+        ...entrant.candidate,
+        runs: all.length,
+        meanRounds: mean(listRounds(all)),
+        unfinished: countUnfinished(all),
+      };
+    }),
+    unresolved: mapValues(races, ({ unresolved }) => unresolved) as Search['unresolved'],
+    lowerBound: flooding && mean(flooding),
+  };
+}
+
+const listRounds = (trials: readonly Trial[]) => trials.map(({ rounds }) => rounds);
+const countUnfinished = (trials: readonly Trial[]) =>
+  trials.filter(({ isFinished }) => !isFinished).length;
+
+function costOf(
+  { graphs: [{ source }], behavior, algorithm }: SimulationPlan,
+  rounds: number,
+): number {
+  const { nodeCount, edgeCount } = source.graph;
+  const exchanges = rounds * Math.min(nodeCount * (behavior?.fanOut ?? 1), 2 * edgeCount);
+  return COST.run + exchanges * (algorithm.strategy.learning ? COST.learning : 1);
+}
+
+/** An entrant that fails to finish more often than the baseline cannot win. */
+function createRules(trials: Trials, baseline: Entrant, usualRounds: number): RaceRules<Entrant> {
+  return {
+    async draw(entrants, runs) {
+      const drawn = await trials.draw(
+        entrants.map(({ plan }) => plan),
+        runs,
+      );
+      const [control = []] = drawn.some(countUnfinished)
+        ? await trials.draw([baseline.plan], runs)
+        : [];
+      return drawn.map((all) =>
+        countUnfinished(all) > countUnfinished(control) ? null : listRounds(all),
+      );
+    },
+    cost: ({ plan }, rounds = usualRounds) => costOf(plan, rounds),
+    level: ({ candidate, plan }) => rateKnowledge(candidate, knowledge(plan.algorithm.strategy)),
+  };
+}
+
+/** Returns the settings that compare a finalist with `default` on the new runs. The last simulation is the finalist's. */
+export function toConfirmation(finalist: Candidate, repetitions: number): Settings {
+  const algorithm = [...new Set(['default', finalist.algorithm])];
+  return { algorithm, ...toParameterSettings(finalist), repetitions };
+}

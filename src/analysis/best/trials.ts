@@ -1,0 +1,75 @@
+/** Runs that only serve to choose among candidates, and are never stored. */
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import type { CompletedRun } from '../../simulation/record/history.ts';
+import type { OnResult } from '../../simulation/run/executors/execute-run.ts';
+import type { RecordingSetup } from '../../simulation/run/executors/recording-executor.ts';
+import type { RunResult } from '../../simulation/run/executors/tally.ts';
+
+/** A simulation has at most 1,000,000 repetitions, so none shares a run with the trials. */
+const FIRST_REPETITION = 1_000_001;
+
+/** How trials are executed. */
+export interface TrialExecution {
+  /** They execute different plans at the same time. */
+  readonly executors: readonly {
+    executeAll(
+      setup: RecordingSetup,
+      repetitions: readonly number[],
+      done: OnResult<RunResult | CompletedRun>,
+    ): Promise<void>;
+  }[];
+  /** Returns the setup of a plan's first execution on its first graph. */
+  readonly createSetup: (plan: SimulationPlan) => Promise<RecordingSetup>;
+  readonly signal?: AbortSignal;
+}
+
+/** The result of one trial run. */
+export interface Trial {
+  readonly rounds: number;
+  /** False if it stopped at the round limit. A run that is cut off has finished. */
+  readonly isFinished: boolean;
+}
+
+/** Executes trial runs, each only once. */
+export interface Trials {
+  /** Returns the first `runs` trials of each plan. */
+  draw(plans: readonly SimulationPlan[], runs: number): Promise<Trial[][]>;
+  /** All trials so far. */
+  readonly known: ReadonlyMap<SimulationPlan, readonly Trial[]>;
+}
+
+/** Creates trials. `onTrial` is called after each run. */
+export function createTrials(
+  { executors, createSetup, signal }: TrialExecution,
+  onTrial: (plan: SimulationPlan, trial: Trial) => void = () => {},
+): Trials {
+  const known = new Map<SimulationPlan, Trial[]>();
+
+  async function extend(plan: SimulationPlan, runs: number, executor: (typeof executors)[number]) {
+    const trials = known.get(plan) ?? [];
+    known.set(plan, trials);
+    const first = FIRST_REPETITION + trials.length;
+    const repetitions = Array.from({ length: runs - trials.length }, (_, index) => first + index);
+    if (repetitions.length === 0) return;
+    await executor.executeAll(await createSetup(plan), repetitions, async (repetition, result) => {
+      const { rounds, converged, cutOff } = result as RunResult;
+      const trial = { rounds, isFinished: converged || cutOff > 0 };
+      trials[repetition - FIRST_REPETITION] = trial;
+      onTrial(plan, trial);
+      signal?.throwIfAborted();
+    });
+  }
+
+  return {
+    known,
+    async draw(plans, runs) {
+      const waiting = plans.values();
+      await Promise.all(
+        executors.map(async (executor) => {
+          for (const plan of waiting) await extend(plan, runs, executor);
+        }),
+      );
+      return plans.map((plan) => known.get(plan)!.slice(0, runs));
+    },
+  };
+}

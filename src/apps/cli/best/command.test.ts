@@ -1,0 +1,234 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { slow } from '../../../base/slow.fixture.ts';
+import { best, readGraph } from '../../library/index.ts';
+import {
+  filesBelow,
+  gossip,
+  gossipWithThreads,
+  inFolder,
+  KARATE,
+  startGossip,
+} from '../command.fixture.ts';
+
+const lines = (count, edge) =>
+  Array.from({ length: count }, (_, node) => `${edge(node)}\n`).join('');
+const FILES = {
+  'pair.txt': '0 1\n',
+  'star.txt': lines(20, (node) => `20 ${node}`),
+  'tree.txt': lines(30, (node) => `${node >> 1} ${node + 1}`),
+  'ring.txt': lines(60, (node) => `${node} ${(node + 1) % 60}`),
+  'split.txt': 'a b\nb c\nc a\nc d\nx y\n',
+  'calls.csv': 'when,from,to\n1,a,b\n2,b,c\n3,c,d\n4,d,a\n5,d,e\n',
+};
+
+/** Runs `gossip best` in a folder with `FILES`. A word that begins with @ is a path there. */
+function withBest(line, use, files = {}) {
+  return inFolder({ ...FILES, ...files }, async (folder) => {
+    const args = line.split(' ').map((word) => word.replace(/^@/, join(folder, '/')));
+    const results = join(folder, 'results');
+    const effort = line.includes('--effort') ? [] : ['--effort', '0.05'];
+    const ended = await gossip('best', ...args, ...effort, '--seed', '1', '--results', results);
+    return use ? use({ ...ended, results, folder }) : ended;
+  });
+}
+
+async function answerOf(line, files) {
+  const { code, stdout, stderr } = await withBest(`${line} --format json`, null, files);
+  assert.is(code, 0, stderr);
+  return JSON.parse(stdout);
+}
+
+const textsOf = ({ headline, notes }) => [...headline, ...notes.map(({ text }) => text)].join('\n');
+
+test('answers in at most 20 lines, with a table within 100 columns', async () => {
+  const { stdout } = await withBest(`${KARATE} --effort 1`);
+  const [headline, table, notes] = stdout.trimEnd().split('\n\n');
+  assert.is(
+    headline,
+    'On karate, timetable is fastest: 2.04 rounds, 2.38 times as fast as default.\nIf nodes know nothing of the graph, overdue is fastest: 1.28 times as fast.',
+  );
+  assert.match(table, /^default +4\.87 +7\.1 +1$/m);
+  assert.ok(table.split('\n').every(({ length }) => length <= 100));
+  assert.match(notes, 'no algorithm can average fewer than 1.35 rounds');
+  assert.match(notes, 'Repeat it, or add --deployment node-services:\n  gossip run ');
+  assert.ok(stdout.trimEnd().split('\n').length <= 20);
+});
+
+test("each row's command writes the same files again", () =>
+  withBest(
+    '@calls.csv --columns from,to --loss 0.2 --fan-out 1 --format json',
+    async ({ stdout, results, folder }) => {
+      const { finalists, runsOnNodeServices } = JSON.parse(stdout);
+      assert.ok(finalists.some(({ parameters }) => Object.keys(parameters).length > 0));
+      assert.is(runsOnNodeServices, false);
+      for (const row of finalists) {
+        const [, ...args] = row.command
+          .split(' ')
+          .slice(0, -1)
+          .map((word) => word.replace(/^['"]|['"]$/g, ''));
+        assert.is((await gossip(...args, join(folder, 'again'))).code, 0);
+        const [stored, again] = [results, join(folder, 'again')].map((place) =>
+          readFileSync(join(place, row.folder, 'runs.csv'), 'utf8'),
+        );
+        assert.is(again, stored);
+      }
+      const stored = Object.keys(filesBelow(results)).filter((path) => path.endsWith('runs.csv'));
+      assert.is(stored.length, finalists.length, 'trials are not stored');
+    },
+  ));
+
+test('the library gives the same answer', async () => {
+  const { finalists, candidates, headline } = await answerOf(`${KARATE} --start source`);
+  const graph = await readGraph(readFileSync(KARATE), 'karate.yaml');
+  const result = await best(graph, { start: 'source', effort: 0.05, seed: 1 });
+  assert.equal([result.headline, result.candidates], [headline, candidates]);
+  assert.equal(
+    result.finalists.map(({ rounds, speedUp }) => [rounds, speedUp]),
+    finalists.map(({ rounds, speedUp }) => [rounds, speedUp]),
+  );
+  assert.is(result.rows.length, result.repetitions * finalists.length);
+  assert.match(await best(graph, { repetitions: 5 }).catch(String), /remove .*repetitions/);
+});
+
+test('on two nodes, all are equal, so default has the only row', async () => {
+  const { headline, finalists } = await answerOf('@pair.txt');
+  assert.equal(
+    [headline, finalists.length],
+    [['On pair, no candidate beat default: 1.00 rounds.'], 1],
+  );
+});
+
+test('on a star, every row needs at most two rounds', async () => {
+  const { finalists } = await answerOf('@star.txt');
+  assert.ok(finalists.every(({ rounds, speedUp }) => rounds <= 2 && speedUp.ratio < 1.1));
+});
+
+test('a tree has a winner that does not beat the bound', async () => {
+  const { best, lowerBound } = await answerOf('@tree.txt');
+  assert.ok(best.speedUp.interval.low > 1.5 && best.rounds >= lowerBound);
+});
+
+test('says what it did with a disconnected graph, and gives no bound for runs that are cut off', async () => {
+  assert.match(textsOf(await answerOf('@split.txt')), 'used the largest of 2 components');
+  const whole = await answerOf('@split.txt --connect none');
+  assert.match(textsOf(whole), 'runs were cut off');
+  assert.equal([whole.lowerBound, whole.runsOnNodeServices], [null, false]);
+});
+
+test('says so if the gain depends on the order of turns, or the budget ran out', async () => {
+  assert.match(
+    textsOf(await answerOf('@ring.txt --start source')),
+    /with --schedule shuffled, timetable is 1\.\d\d times/,
+  );
+  const hurried = textsOf(await answerOf(`${KARATE} --schedule shuffled --effort 0.005`));
+  assert.match(hurried, /^On karate, .* is the fastest found.*The budget ran out.*raise --effort/s);
+  assert.not.match(hurried, 'order of turns');
+});
+
+test('names no winner if the runs end before the fault', async () => {
+  const { headline } = await answerOf(`${KARATE} --crash 1@50`);
+  assert.equal(headline, ['On karate, these runs do not show which algorithm is fastest.']);
+});
+
+test('races custom strategies, and one that fails to finish cannot win', async () => {
+  // Without memory, a node only calls its first neighbor, so some edges are never used.
+  const files = {
+    'first.js': `export default { summary: 'x', parameters: {}, measures: [], weigh(view, _, out) { out.fill(0); out[0] = 1; } };`,
+  };
+  const { candidates, finalists } = await answerOf(`${KARATE} --strategies @`, files);
+  const custom = candidates.filter(({ algorithm }) => algorithm.startsWith('first'));
+  assert.equal([custom.length, custom[0].unfinished > 0], [7, true]);
+  assert.not(finalists.some(({ algorithm }) => algorithm.startsWith('first')));
+});
+
+for (const [flags, message] of [
+  ['--loss 0,0.1', 'give one value for the fault flags'],
+  ['--schedule ascending,shuffled', 'give one value for --schedule'],
+  ['--protocol gossipsub', 'remove --protocol gossipsub'],
+  ['--protocol sir', 'remove --protocol sir'],
+  ['--latency 5ms', 'remove --latency'],
+  ['--algorithm default', 'remove --algorithm'],
+]) {
+  test(`refuses ${flags}, and names compare`, () =>
+    withBest(`${KARATE} ${flags}`, ({ code, stderr, results }) => {
+      assert.match(stderr, `${message}, or use "gossip compare"`);
+      assert.equal([code, existsSync(results)], [2, false]);
+    }));
+}
+
+test('--algorithm all sorts only its table by rounds, and points to best', () =>
+  inFolder({}, async (results) => {
+    const run = (...more) =>
+      gossip(
+        'run',
+        KARATE,
+        '--algorithm',
+        'all',
+        '--seed',
+        '1',
+        '--history',
+        'none',
+        '--repetitions',
+        '5',
+        '--results',
+        results,
+        ...more,
+      );
+    const { stdout, stderr } = await run();
+    const rounds = Array.from(stdout.matchAll(/^[a-z_]+ +(\d+\.\d\d) /gm), ([, text]) => +text);
+    assert.is(rounds.length, 28);
+    assert.equal(
+      rounds,
+      rounds.toSorted((a, b) => a - b),
+    );
+    assert.match(stderr, '"gossip best"');
+    assert.is(JSON.parse((await run('--format', 'json')).stdout).rows[0].algorithm, 'default');
+  }));
+
+slow(test)('two threads give the same answer', () =>
+  inFolder(
+    { 'large.txt': lines(4000, (node) => `${node >> 2} ${(node * 7 + 1) % 2003}`) },
+    async (folder) => {
+      const run = async (jobs) => {
+        const flags = `--effort 0.1 --seed 1 --format json --jobs ${jobs} --results`.split(' ');
+        return (await gossipWithThreads('best', join(folder, 'large.txt'), ...flags, folder))
+          .stdout;
+      };
+      const alone = await run(1);
+      assert.match(alone, '"candidates"');
+      assert.is(await run(2), alone);
+    },
+  ),
+);
+
+slow(test)('Ctrl-C during the race stores nothing', async () => {
+  if (process.platform === 'win32') return;
+  const marker = `export default { summary: 'x', parameters: {}, measures: [], weigh(view, _, out) { console.error('racing'); out.fill(1); } };`;
+  await inFolder({ 'marker.js': marker }, async (folder) => {
+    const results = join(folder, 'results');
+    const { child, ended } = startGossip(
+      'best',
+      KARATE,
+      '--schedule',
+      'shuffled',
+      '--effort',
+      '1000',
+      '--strategies',
+      folder,
+      '--results',
+      results,
+    );
+    child.stderr.on(
+      'data',
+      (text) => `${text}`.includes('racing') && !child.killed && child.kill('SIGINT'),
+    );
+    const { code, stdout } = await ended;
+    assert.not.equal(code, 0);
+    assert.equal([stdout, existsSync(results)], ['', false]);
+  });
+});
+
+test.run();

@@ -1,0 +1,193 @@
+import { type Command, InvalidArgumentError } from 'commander';
+import { listCandidates } from '../../../analysis/best/candidates.ts';
+import {
+  CONDITIONS,
+  chooseDefaults,
+  completeConditions,
+  requireOnePlan,
+} from '../../../analysis/best/conditions.ts';
+import {
+  type Entrant,
+  listEntrants,
+  MAX_EFFORT,
+  type Search,
+  searchBest,
+  toConfirmation,
+} from '../../../analysis/best/search.ts';
+import { inputError, render } from '../../../base/errors/index.ts';
+import { mayUseThreads } from '../../../base/runtime/threads.ts';
+import type { Settings } from '../../../base/schema/record.ts';
+import { SETTINGS, type SettingName } from '../../../model/settings.ts';
+import { threadsThatFit } from '../../../simulation/estimate/threads.ts';
+import {
+  createExecutor,
+  createInterruptibleSetup,
+  createMeasurer,
+  type Measurer,
+  recordRounds,
+} from '../../../simulation/index.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { createThreadExecutor } from '../../../simulation/run/executors/thread-executor.ts';
+import { mayBlock } from '../../../simulation/run/may-block.ts';
+import { createChoiceOption, RESULTS_FLAG } from '../flags/flags.ts';
+import { openCustomCode } from '../flags/named-code.ts';
+import { preparingOptions, type RunFlags, simulationOptions } from '../flags/run-flags.ts';
+import { listAttributeNames, toSettings } from '../flags/setting-flags.ts';
+import { DocumentedCommand } from '../help/documented-command.ts';
+import { TOPICS } from '../help/topics.ts';
+import { openPlanner } from '../run/plan-from-flags.ts';
+import { runPlanned } from '../run/run-planned.ts';
+import { withInterruption } from '../terminal/interruption.ts';
+import { createProgress } from '../terminal/progress.ts';
+import { printBest } from './print.ts';
+
+interface BestFlags extends RunFlags {
+  readonly effort: number;
+}
+
+/** On smaller graphs, threads take longer to start than they save. */
+const MIN_NODES_FOR_THREADS = 2000;
+
+/** Creates `gossip best GRAPH`, which names the fastest algorithm and its parameters. */
+export function bestCommand(done: (code: number) => void): Command {
+  const command = new DocumentedCommand('best')
+    .description('find the fastest algorithm and its parameters for a graph')
+    .argument('[path]', 'a file with one graph (see --input-format)')
+    .examples(
+      'gossip best graph.txt',
+      '# Which is best for a rumor, if messages get lost?',
+      'gossip best graph.txt --start source --loss 0.2',
+    )
+    .shortHelp({
+      flags: {
+        '--start': 'start values; source: a rumor at one node',
+        '--schedule': 'the order of turns (default: ascending)',
+        '--loss': 'loss probability',
+        '--crash': 'crash nodes: 3@5 is three in round 5',
+        '--strategies': 'also race the strategies in this folder',
+        '--effort': 'multiplies the budget (default: 1)',
+        '--seed': 'the same seed gives the same answer',
+        '--format': 'table or json',
+      },
+    });
+  preparingOptions(simulationOptions(command))
+    .optionsGroup(TOPICS.runs)
+    .option(
+      '--effort <x>',
+      'multiplies the number of exchanges that trial runs may use',
+      effortFlag,
+      1,
+    )
+    .optionsGroup(TOPICS.output)
+    .option(...RESULTS_FLAG)
+    .addOption(
+      createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
+    );
+  // The other settings are parsed only so that their refusal can name the command that takes them.
+  const refused = (Object.keys(SETTINGS) as SettingName[])
+    .filter((name) => !CONDITIONS.some((known) => known === name))
+    .flatMap(listAttributeNames);
+  for (const option of command.options) {
+    option.hideHelp(option.hidden || refused.includes(option.attributeName()));
+    if (option.long === '--start')
+      option.description = option.description.replace(/default: [^)]*/, 'default: random');
+    if (option.long === '--sample') option.description += ' (default: 200 above 10,000 nodes)';
+  }
+  return command.action(async (path: string | undefined, flags: BestFlags) =>
+    done(await findBest(path === undefined ? [] : [path], flags)),
+  );
+}
+
+function effortFlag(text: string): number {
+  const effort = Number(text);
+  if (effort > 0 && effort <= MAX_EFFORT) return effort;
+  throw new InvalidArgumentError(`It must be a number above 0 and up to ${MAX_EFFORT}, such as 4.`);
+}
+
+async function findBest(paths: readonly string[], given: BestFlags): Promise<number> {
+  const strategies = openCustomCode(given);
+  const conditions = await completeConditions(
+    { ...toSettings(given), values: given.values },
+    strategies,
+  );
+  const planner = await openPlanner(paths, { ...given, ...conditions });
+  const planned = await planner({});
+  if (!planned[0].simulation.isPlain)
+    throw inputError(
+      `${paths[0]} has a Simulation, which sets its own algorithm: pass a file with only a graph, or use "gossip compare"`,
+    );
+  const basePlan = requireOnePlan(planned.map(({ plan }) => plan));
+  const { redraw, sample: defaultSample } = chooseDefaults(basePlan);
+  const sample = given.sample ?? (given.exact ? undefined : defaultSample);
+  const flags = { ...given, ...conditions, redraw, sample, history: 'none' as const };
+  const planWith = (settings: Settings) => planner({ redraw, ...settings });
+  const candidates = listCandidates(strategies);
+  const algorithm = [...new Set(candidates.map((candidate) => candidate.algorithm))];
+  const entrants = listEntrants(
+    candidates,
+    (await planWith({ algorithm })).map(({ plan }) => plan),
+  );
+
+  let found: { search: Search; measurer: Measurer } | undefined;
+  const code = await withInterruption(async (signal) => {
+    found = await runTrials(entrants, flags, signal);
+    return 0;
+  });
+  if (found === undefined) return code;
+  const { search, measurer } = found;
+  const asked = [];
+  for (const finalist of search.finalists)
+    asked.push((await planWith(toConfirmation(finalist, search.repetitions))).at(-1)!);
+  return runPlanned(
+    {
+      asked,
+      manifests: [],
+      measurer,
+      resolveExecutors: () => null,
+      print: async (completed) => void printBest(search, completed, paths, flags),
+      resumeHint: `To continue, run the same command with --seed ${basePlan.seed}.`,
+    },
+    flags,
+  );
+}
+
+/** Searches with a progress bar, and with the same threads in all stages. */
+async function runTrials(entrants: readonly Entrant[], flags: BestFlags, signal: AbortSignal) {
+  const { jobs, effort, exact = false, sample = null } = flags;
+  const plans = entrants.map(({ plan }) => plan);
+  const progress = await createProgress(100, '% of the budget');
+  const measurer = createMeasurer({
+    jobs,
+    exact,
+    sample,
+    signal,
+    notice: (text) => progress.say(`gossip: ${render(text, spellFlag)}`),
+  });
+  const isLarge = plans[0].graphs[0].source.graph.nodeCount >= MIN_NODES_FOR_THREADS;
+  const threads = isLarge ? threadsThatFit(plans, jobs) : 1;
+  const hasThreads = mayUseThreads() && (threads > 1 || plans.some(mayBlock));
+  const executors = hasThreads
+    ? Array.from({ length: threads }, createThreadExecutor)
+    : [recordRounds(createExecutor())];
+  const close = () => Promise.all(executors.map((executor) => executor.close()));
+  signal.addEventListener('abort', close);
+  // Notices about the weights of a candidate matter only if it is picked, and its new runs repeat them.
+  const quiet = { measurer, notice() {} };
+  let percent = 0;
+  try {
+    const search = await searchBest(entrants, {
+      effort,
+      signal,
+      executors,
+      createSetup: (plan) =>
+        createInterruptibleSetup(plan, { history: 'none' }, 0, 0, quiet, hasThreads),
+      onProgress(share) {
+        for (; percent + 1 <= 100 * share; percent++) progress.step();
+      },
+    });
+    return { search, measurer };
+  } finally {
+    progress.stop();
+    await close();
+  }
+}

@@ -1,0 +1,100 @@
+/** Prints the answer of `gossip best`, and the command that repeats its runs. */
+import { headText, numericColumns, type Table } from '../../../analysis/answer/answer.ts';
+import { wrap } from '../../../analysis/answer/format.ts';
+import { createBestAnswer } from '../../../analysis/best/answer.ts';
+import type { Candidate } from '../../../analysis/best/candidates.ts';
+import { type Search, toConfirmation } from '../../../analysis/best/search.ts';
+import { GossipError } from '../../../base/errors/index.ts';
+import type { Settings } from '../../../base/schema/record.ts';
+import { shellPath } from '../../../base/text/index.ts';
+import { pickReading } from '../../../graph/formats/index.ts';
+import type { CompletedSimulation } from '../../../simulation/index.ts';
+import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { toSettings } from '../flags/setting-flags.ts';
+import { plainTable } from '../terminal/table.ts';
+
+/** The length of the longest built-in name, with which the table still fits 100 columns. */
+const NAME_WIDTH = 50;
+
+/** Prints the answer as text or JSON. */
+export function printBest(
+  search: Search,
+  completed: readonly CompletedSimulation[],
+  paths: readonly string[],
+  flags: RunFlags,
+): void {
+  const answer = createBestAnswer(search, completed, spellFlag);
+  const commandOf = (row: Candidate) =>
+    formatCommand(toConfirmation(row, search.repetitions), paths, flags);
+  const runsOnNodeServices = fitsNodeServices(
+    completed.find(({ plan }) => plan.folder === answer.best.folder)!,
+  );
+  if (flags.format === 'json') {
+    const finalists = answer.finalists.map((row) => ({ ...row, command: commandOf(row) }));
+    const command = commandOf(answer.best);
+    console.log(JSON.stringify({ ...answer, finalists, command, runsOnNodeServices }, null, 2));
+    return;
+  }
+  const paragraph = (sentences: readonly string[]) =>
+    sentences.flatMap((sentence) => wrap(sentence, process.stdout.columns ?? Infinity)).join('\n');
+  const repeat = `Repeat it${runsOnNodeServices ? ', or add --deployment node-services' : ''}:`;
+  const notes = paragraph([...answer.notes.map(({ text }) => text), repeat]);
+  console.log(
+    [
+      paragraph(answer.headline),
+      layOut(answer.tables[0]),
+      `${notes}\n  ${commandOf(answer.best)}`,
+    ].join('\n\n'),
+  );
+}
+
+function formatCommand(
+  { algorithm, ...own }: Settings,
+  paths: readonly string[],
+  flags: RunFlags,
+): string {
+  const { values, name, strategies, protocols, exact, sample, history, results } = flags;
+  const { seed, ...conditions } = toSettings(flags);
+  const folders = Object.entries({ strategies, protocols, results }).flatMap(([flag, path]) =>
+    path === undefined ? [] : `--${flag} ${shellPath(path)}`,
+  );
+  const settings = {
+    algorithm,
+    ...conditions,
+    ...own,
+    ...pickReading(flags),
+    values,
+    name,
+    exact,
+    sample,
+    history,
+    seed,
+  };
+  return ['gossip run', ...paths.map(shellPath), spellFlag(settings), ...folders].join(' ');
+}
+
+function fitsNodeServices({ plan }: CompletedSimulation): boolean {
+  try {
+    validateForNodeServices(plan);
+    return true;
+  } catch (error) {
+    if (error instanceof GossipError) return false;
+    throw error;
+  }
+}
+
+/** Lays out the table. The flags of an algorithm continue below its name. */
+function layOut(table: Table): string {
+  const cells = table.rows.map(([{ lines }, ...others]) => {
+    const name = [lines[0]];
+    for (const flag of lines.slice(1)) {
+      if (name.at(-1)!.length + flag.length < NAME_WIDTH) name[name.length - 1] += ` ${flag}`;
+      else name.push(`  ${flag}`);
+    }
+    return [name.join('\n'), ...others.map(({ text }) => text)];
+  });
+  const aligns = numericColumns(table).map((isNumeric) => (isNumeric ? 'right' : 'left'));
+  return plainTable(table.columns.map(headText), cells, aligns);
+}
