@@ -52,28 +52,18 @@ test('deno check covers the source', () => {
   assert.match(said, 'Check src/apps/cli/main.ts');
 });
 
-test('deno task start simulates', () => {
-  assert.match(deno(['task', 'start']), 'default_complex_memory is fastest');
-  assert.is(readdirSync(join(cwd, 'results')).length, 3);
+test('deno task start names the best algorithm', () => {
+  assert.match(deno(['task', 'start']), /^On gnutella, .* is fastest/m);
+  assert.ok(readdirSync(join(cwd, 'results')).some((name) => name.startsWith('gnutella-default')));
 });
 
-test('deno task start uses processes, and folders outside the checkout', () => {
+test('gossip run uses processes, and folders outside the checkout', () => {
   const results = temporaryFolder();
+  const command = ['run', 'examples/gnutella.yaml', '--algorithm', 'default,low_degree'];
   const folders = ['--results', results, '--strategies', resolve('examples/strategies')];
-  deno([
-    'task',
-    'start',
-    ...folders,
-    '--on',
-    'processes',
-    '--processes',
-    '2',
-    '--nodes-per-host',
-    '500',
-    '--repetitions',
-    '1',
-  ]);
-  assert.is(readdirSync(results).length, 3);
+  const hosts = ['--on', 'processes', '--processes', '2', '--nodes-per-host', '500'];
+  deno(['run', '-A', 'bin/gossip.js', ...command, ...folders, ...hosts, '--repetitions', '1']);
+  assert.is(readdirSync(results).length, 2);
 });
 
 test('node services store the same results as memory', () => {
