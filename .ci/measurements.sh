@@ -11,6 +11,7 @@ suite_bench-memory() {
   measure 'timed protocols' npm run --silent bench -- --protocols
   measure 'the SI process beside EoN and NDlib' npm run --silent bench -- --spreading
   measure 'sir and cascade beside graph-tool and cynetdiff' npm run --silent bench -- --epidemics
+  measure 'whole commands of gossip best' npm run --silent bench -- --best
   measure 'strategies that learn' npm run --silent bench -- --learning
   measure 'ten million nodes' npm run --silent bench -- --large
   measure 'whole commands, with and without the kernel' node bench/commands.ts

@@ -44,6 +44,7 @@ One of the other measurements:
   --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
   --epidemics          sir and cascade, beside graph-tool and cynetdiff
+  --best               whole commands of gossip best, up to 100,000 nodes
   --learning           strategies that learn, beside default_complex_memory
   --large              ten million nodes
   --graphs             creating and measuring graphs, beside igraph, NetworKit and networkx
@@ -67,6 +68,7 @@ try {
       'node-services': flag,
       spreading: flag,
       epidemics: flag,
+      best: flag,
       learning: flag,
       large: flag,
       graphs: flag,
@@ -85,6 +87,7 @@ try {
       ),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
+    best: async () => (await import('./best.ts')).measureBest(createFolder()),
     learning: async () => (await import('./learning.ts')).measureLearning(createFolder()),
     large: async () => (await import('./large.ts')).simulateLarge(),
     graphs: async () => (await import('./graphs.ts')).compareGraphs(),

@@ -24,7 +24,7 @@ jobs:
           - processes fuzz
           - slow
           - storage
-          - libraries questions audit
+          - libraries questions audit best
           - programs
           - files theory docs
           - page clients
