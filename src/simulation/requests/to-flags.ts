@@ -138,6 +138,7 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
   'faults.rollingRestart': ['{nodes}@{at}', 'all@{at}'],
   'faults.partition': [SPAN],
   'faults.pause': [SPAN, ...withSpans('{nodes}:{length}/{every}')],
+  'faults.churn': ['{nodes}:{meanDown}/{meanUp}'],
   'faults.restart': [SPAN],
   'faults.slow': withSpans('{nodes}:{delay}'),
   'faults.join': ['{nodes}@{at}'],
@@ -146,8 +147,18 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
   clock: ['{rate}'],
 };
 
-function formatNested(path: string, value: Settings): string | null {
-  if (path.startsWith('faults.') && isControl(value)) return '0';
+/** The flag for churn has only mean lengths, and its nodes lose their state. Any other churn matches no form. */
+function flattenChurn(churn: Settings): Settings {
+  const { session, pause, amnesia, ...nodes } = churn;
+  const [up, down] = [session, pause].map(toRecord);
+  const isPlain =
+    amnesia === true && [up, down].every((lengths) => `${Object.keys(lengths)}` === 'mean');
+  return isPlain ? { ...nodes, meanUp: up.mean, meanDown: down.mean } : churn;
+}
+
+function formatNested(path: string, nested: Settings): string | null {
+  if (path.startsWith('faults.') && isControl(nested)) return '0';
+  const value = path === 'faults.churn' ? flattenChurn(nested) : nested;
   // A switch that is off is the same as one that is left out.
   const { options = [], given = [] } = Object.groupBy(
     Object.entries(value).filter(([, field]) => field !== false),
