@@ -54,6 +54,8 @@ type BestData = Omit<BestAnswer, keyof Answer>;
 const COLUMNS = ['algorithm', 'rounds', 'max_load', 'speed_up'];
 /** The answer warns if shuffled turns leave less than this share of the speed-up. */
 const KEPT_SPEED_UP = 2 / 3;
+/** It also warns if the winner multiplies the load of the busiest node by more than this. */
+const HEAVY_LOAD = 3;
 
 /** The rows among which each race's pick is the best. */
 const POOLS: Readonly<Record<Race, (row: BestRow) => boolean>> = {
@@ -94,15 +96,29 @@ export function createBestAnswer(
     .filter((row) => row.unfinished <= unfinished)
     .map((row) => ({ row, mean: row.rounds, level: rateKnowledge(row, row.knows!) }))
     .sort((a, b) => a.mean - b.mean);
-  const pick = (race: Race) => pickLeader(standings.filter(({ row }) => POOLS[race](row))).row;
-  const data = {
-    graph,
-    seed: completed[0].plan.seed,
+  function pick(race: Race): BestRow {
+    const pool = standings.filter(({ row }) => POOLS[race](row));
+    const finished = pool.filter(({ row }) => row.unfinished === 0);
+    return pickLeader(finished.length > 0 ? finished : pool).row;
+  }
+  const picks = {
     best: pick('best'),
     bestKnowingNothing: pick('bestKnowingNothing'),
     bestOriginal: pick('bestOriginal'),
+  };
+  const isAtBound = (race: string) =>
+    (1 - PRECISION) * picks[race as Race].rounds < (search.lowerBound ?? 0);
+  const unresolved = Object.entries(search.unresolved).map(([race, count]) => [
+    race,
+    isAtBound(race) ? 0 : count,
+  ]);
+  const data = {
+    graph,
+    seed: completed[0].plan.seed,
+    ...picks,
     finalists,
     ...search,
+    unresolved: Object.fromEntries(unresolved) as Search['unresolved'],
   };
   const objections = rankingObjections(comparison);
   const conclusions =
@@ -112,8 +128,12 @@ export function createBestAnswer(
   const table = shorten(rankingTables(comparison)[0], finalists, spell);
   const notes = [
     ...warnings('objection', ...objections),
+    ...context(
+      'compare',
+      objections.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
+    ),
     ...listWarnings(comparison),
-    ...describeSearch(data),
+    ...describeSearch(data, objections.length === 0),
   ];
   return { ...createAnswer(conclusions, [table], notes, spell), ...data };
 }
@@ -162,20 +182,24 @@ function conclude(data: BestData) {
 
   function claim(race: Race): string {
     const row = data[race];
-    if (row.unfinished > 0) return 'none finished all its runs.';
-    const isLowest = !finalists.some((rival) => POOLS[race](rival) && rival.rounds < row.rounds);
-    const margin = isLowest
-      ? ''
-      : `${isDefault(row) ? ' by more than' : ', to within'} ${100 * TIE} %`;
+    if (row.unfinished > 0) return 'no finalist finished all its runs.';
+    const lower = finalists.filter((rival) => POOLS[race](rival) && rival.rounds < row.rounds);
+    const margin = lower.some(({ unfinished }) => unfinished === 0)
+      ? `${isDefault(row) ? ' by more than' : ', to within'} ${100 * TIE} %`
+      : '';
+    const among = lower.some(({ unfinished }) => unfinished > 0)
+      ? ' among those that always finished'
+      : '';
     const verdict = isDefault(row)
-      ? 'no candidate beat default'
-      : `${nameOf(row)} is ${unresolved[race] > 0 ? 'the fastest found' : 'fastest'}`;
+      ? `no candidate beat default${among}`
+      : `${nameOf(row)} is ${unresolved[race] > 0 ? 'the fastest found' : 'fastest'}${among}`;
+    const doubt = (row.speedUp?.interval?.low ?? Infinity) <= 1 ? ', which may be chance' : '';
     const ratio = !isDefault(row) && row.speedUp && `${row.speedUp.ratio.toFixed(2)} times as fast`;
     const numbers =
       race === 'best'
         ? [`${formatValue(row.rounds)} rounds`, ratio && `${ratio} as default`]
         : [ratio];
-    return `${[verdict + margin, numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}.`;
+    return `${[verdict + margin, numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}${doubt}.`;
   }
 
   return findings(
@@ -201,13 +225,20 @@ function listWarnings(comparison: Comparison) {
   ].filter(({ level, id }) => level === 'warning' && id !== 'random-start');
 }
 
-function describeSearch({ best, candidates, repetitions, unresolved, lowerBound }: BestData) {
+function describeSearch(data: BestData, isConclusive: boolean) {
+  const { best, finalists, candidates, repetitions, unresolved, lowerBound } = data;
   const runs = candidates.reduce((sum, candidate) => sum + candidate.runs, 0);
   const trials = `${formatCount(runs, 'trial run')} of ${formatCount(candidates.length, 'candidate')}`;
   const faster = `${100 * PRECISION} % faster`;
   const open = unresolved.best || unresolved.bestKnowingNothing + unresolved.bestOriginal;
   const { shuffledSpeedUp } = best;
+  const load = (best.maxLoad ?? 0) / finalists.find(isDefault)!.maxLoad!;
   return [
+    ...warnings(
+      'load',
+      load > HEAVY_LOAD &&
+        `With ${nameOf(best)}, the busiest node has ${load.toFixed(1)} times as many exchanges per round as with default.`,
+    ),
     ...warnings(
       'order',
       shuffledSpeedUp !== null &&
@@ -222,7 +253,7 @@ function describeSearch({ best, candidates, repetitions, unresolved, lowerBound 
     ),
     ...context(
       'trials',
-      `${trials} found none ${faster} than all of these. The table is from ${repetitions} new runs each.`,
+      `${isConclusive ? `${trials} found none ${faster} than all of these. ` : ''}The table is from ${repetitions} new runs each.`,
     ),
     ...warnings(
       'budget',

@@ -1,7 +1,9 @@
 /** The conditions under which `gossip best` searches: one graph, and one value of each setting. */
+
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { formatCount } from '../../base/text/index.ts';
+import { TIMED_ONLY_FAULTS } from '../../model/faults/fault-spec.ts';
 import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SettingName } from '../../model/settings.ts';
@@ -26,6 +28,7 @@ export const CONDITIONS = [
   'start',
   'source',
   'sources',
+  'redraw',
   'faults',
   'tolerance',
   'maxRounds',
@@ -64,6 +67,13 @@ export async function completeConditions(
   if (other !== undefined)
     throw refuse(
       msg`the search chooses algorithms, parameters and runs itself, for agreement in rounds: remove ${setting(other)}`,
+    );
+  const timed = TIMED_ONLY_FAULTS.find(
+    (path) => path.reduce((fields, name) => toRecord(fields)[name], given.faults) !== undefined,
+  );
+  if (timed !== undefined)
+    throw refuse(
+      msg`the search is in rounds, but this fault needs a timed simulation: remove ${setting(`faults.${timed[0]}`)}`,
     );
   const isRumor = (source ?? sources) !== undefined;
   return { seed, ...(values === undefined && { start: start ?? (isRumor ? 'source' : 'random') }) };

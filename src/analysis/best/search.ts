@@ -2,6 +2,7 @@
  * The search of `gossip best`. Races on trial runs pick the algorithms. Their numbers then come from new runs, which
  * the caller simulates, because the winner of a race has usually been lucky in it.
  */
+
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { mapValues, type Settings } from '../../base/schema/record.ts';
 import { mean } from '../../base/statistics/index.ts';
@@ -9,6 +10,7 @@ import { formatCount } from '../../base/text/index.ts';
 import { countFloodingRounds } from '../../engine/rounds/flooding.ts';
 import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
 import { knowledge } from '../../model/strategies/describe-strategy.ts';
+import { getComponents } from '../../simulation/networks/connected-graph.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulation/plan/plan.ts';
 import { type Candidate, rateKnowledge, toParameterSettings } from './candidates.ts';
 import { type RaceRules, race } from './race.ts';
@@ -96,10 +98,16 @@ export async function searchBest(
   const { plan: basePlan } = given[0];
   const { maxRounds } = basePlan;
   const [pilot] = await createTrials(options).draw([basePlan], PILOT_RUNS);
-  if (!pilot.some(({ isFinished }) => isFinished))
+  if (!pilot.some(({ isFinished }) => isFinished)) {
+    const { count } = getComponents(basePlan.graphs[0].source.graph);
+    const fix =
+      count > 1
+        ? msg`the graph has ${count} components, so use ${setting({ connect: 'largest' })}`
+        : msg`raise ${setting('maxRounds')}`;
     throw inputError(
-      msg`default did not finish in ${formatCount(maxRounds, 'round')}, so there is nothing to compare with: raise ${setting('maxRounds')}`,
+      msg`default did not finish in ${formatCount(maxRounds, 'round')}, so there is nothing to compare with: ${fix}`,
     );
+  }
   const limit = Math.min(maxRounds, LIMIT_FACTOR * Math.max(...listRounds(pilot)));
   const entrants = given.map(({ candidate, plan }) => ({
     candidate,

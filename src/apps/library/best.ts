@@ -68,8 +68,8 @@ export async function best(
   const conditions = { ...options, ...(await completeConditions({ ...options }, strategies)) };
   const graph = input === NO_GRAPH ? input : await readGraph(input);
   const basePlan = requireOnePlan((await planCall(graph, conditions, OWN_OPTIONS)).plans);
-  const { redraw, sample: defaultSample } = chooseDefaults(basePlan);
-  const sample = options.sample ?? defaultSample;
+  const defaults = chooseDefaults(basePlan);
+  const { redraw = defaults.redraw, sample = defaults.sample } = options;
   const planWith = (settings: Settings) =>
     planCall(graph, { ...conditions, redraw, ...settings }, OWN_OPTIONS);
   const candidates = listCandidates(strategies);

@@ -133,6 +133,40 @@ test('names no winner if the runs end before the fault', async () => {
   assert.equal(headline, ['On karate, these runs do not show which algorithm is fastest.']);
 });
 
+test('prefers a row that always finished, and says so', async () => {
+  const { headline, best } = await answerOf(`${KARATE} --loss 0.1 --max-rounds 8 --effort 1`);
+  assert.match(headline[0], 'is fastest among those that always finished');
+  assert.is(best.unfinished, 0);
+});
+
+test('says so if the gain may be chance, or costs much load', async () => {
+  const { headline, best } = await answerOf(`${KARATE} --protocol push --effort 1`);
+  assert.ok(best.speedUp.interval.low < 1);
+  assert.match(headline[0], /as default, which may be chance\.$/);
+  assert.match(
+    textsOf(await answerOf('--nodes 100 --schedule shuffled')),
+    /busiest node has \d\d\.\d times/,
+  );
+});
+
+test('does not ask for more effort at the lower bound', async () => {
+  assert.not.match(textsOf(await answerOf('@pair.txt')), 'budget');
+});
+
+test('its advice works: for a fixed start, and for a disconnected graph with a round limit', async () => {
+  assert.match(textsOf(await answerOf(`${KARATE} --start numbers`)), '--start random --redraw run');
+  assert.ok((await answerOf(`${KARATE} --start random --redraw run`)).best.speedUp.ratio > 1);
+  const limited = '@split.txt --start source --max-rounds 50';
+  assert.match((await withBest(limited)).stderr, '2 components, so use --connect largest');
+  assert.is((await withBest(`${limited} --connect largest`)).code, 0);
+});
+
+for (const fault of ['--churn 0.2:3/5', '--crash 2@1', '--pause 3@1-3', '--partition 0.5@1-3']) {
+  test(`repeats ${fault} in its command`, async () => {
+    assert.match((await answerOf(`${KARATE} ${fault}`)).command, ` ${fault} `);
+  });
+}
+
 test('races custom strategies, and one that fails to finish cannot win', async () => {
   // Without memory, a node only calls its first neighbor, so some edges are never used.
   const files = {
@@ -151,6 +185,7 @@ for (const [flags, message] of [
   ['--protocol sir', 'remove --protocol sir'],
   ['--latency 5ms', 'remove --latency'],
   ['--algorithm default', 'remove --algorithm'],
+  ['--join 3@10s', 'remove --join'],
 ]) {
   test(`refuses ${flags}, and names compare`, () =>
     withBest(`${KARATE} ${flags}`, ({ code, stderr, results }) => {

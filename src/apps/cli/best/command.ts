@@ -17,6 +17,7 @@ import {
 import { inputError, render } from '../../../base/errors/index.ts';
 import { mayUseThreads } from '../../../base/runtime/threads.ts';
 import type { Settings } from '../../../base/schema/record.ts';
+import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import { SETTINGS, type SettingName } from '../../../model/settings.ts';
 import { threadsThatFit } from '../../../simulation/estimate/threads.ts';
 import {
@@ -63,7 +64,7 @@ export function bestCommand(done: (code: number) => void): Command {
         '--start': 'start values; source: a rumor at one node',
         '--schedule': 'the order of turns (default: ascending)',
         '--loss': 'loss probability',
-        '--crash': 'crash nodes: 3@5 is three in round 5',
+        '--crash': 'crash nodes: 3@2 is three in round 2',
         '--strategies': 'also race the strategies in this folder',
         '--effort': 'multiplies the budget (default: 1)',
         '--seed': 'the same seed gives the same answer',
@@ -86,11 +87,16 @@ export function bestCommand(done: (code: number) => void): Command {
   // The other settings are parsed only so that their refusal can name the command that takes them.
   const refused = (Object.keys(SETTINGS) as SettingName[])
     .filter((name) => !CONDITIONS.some((known) => known === name))
-    .flatMap(listAttributeNames);
+    .flatMap(listAttributeNames)
+    .concat(
+      TIMED_ONLY_FAULTS.flatMap(([kind, field]) => (field || kind === 'schedule' ? [] : kind)),
+    );
   for (const option of command.options) {
     option.hideHelp(option.hidden || refused.includes(option.attributeName()));
     if (option.long === '--start')
       option.description = option.description.replace(/default: [^)]*/, 'default: random');
+    if (option.long === '--redraw')
+      option.description = option.description.replace(/default: [^)]*/, 'default: run');
     if (option.long === '--sample') option.description += ' (default: 200 above 10,000 nodes)';
   }
   return command.action(async (path: string | undefined, flags: BestFlags) =>
@@ -117,8 +123,9 @@ async function findBest(paths: readonly string[], given: BestFlags): Promise<num
       `${paths[0]} has a Simulation, which sets its own algorithm: pass a file with only a graph, or use "gossip compare"`,
     );
   const basePlan = requireOnePlan(planned.map(({ plan }) => plan));
-  const { redraw, sample: defaultSample } = chooseDefaults(basePlan);
-  const sample = given.sample ?? (given.exact ? undefined : defaultSample);
+  const defaults = chooseDefaults(basePlan);
+  const redraw = given.redraw ?? defaults.redraw;
+  const sample = given.sample ?? (given.exact ? undefined : defaults.sample);
   const flags = { ...given, ...conditions, redraw, sample, history: 'none' as const };
   const planWith = (settings: Settings) => planner({ redraw, ...settings });
   const candidates = listCandidates(strategies);
