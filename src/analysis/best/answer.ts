@@ -1,8 +1,8 @@
 /** Words the result of `gossip best`. */
 import { msg, type Spelling, setting } from '../../base/errors/index.ts';
-import type { Interval } from '../../base/statistics/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
+import type { Knowledge } from '../../model/strategies/describe-strategy.ts';
 import {
   type Answer,
   context,
@@ -21,33 +21,9 @@ import { type Comparison, compareByRounds } from '../compare/comparison.ts';
 import { createNames } from '../compare/distinguish/names.ts';
 import { countStoppedAtLimit } from '../compare/ends.ts';
 import { buildCompletedSamples } from '../compare/samples.ts';
-import { type Candidate, rateKnowledge, toParameterSettings } from './candidates.ts';
+import { rateKnowledge, toParameterSettings } from './candidates.ts';
+import type { BestAnswer, BestRow, Candidate, Finalist, Race, Search } from './public.ts';
 import { PRECISION, pickLeader, TIE } from './race.ts';
-import type { Finalist, Race, Search } from './search.ts';
-
-/** A finalist with the numbers of its new runs. */
-export interface BestRow
-  extends Finalist,
-    Pick<ComparedRow, 'folder' | 'knows' | 'interval' | 'maxLoad' | 'reached'> {
-  /** The mean. A run that did not finish counts with the rounds that it was given. */
-  readonly rounds: number;
-  readonly unfinished: number;
-  /** Over `default`; null if the runs support none. The intervals of all rows together have 95 % confidence. */
-  readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
-}
-
-/** The answer of a search, with its data. */
-export interface BestAnswer extends Answer, Omit<Search, 'finalists'> {
-  readonly graph: string;
-  readonly seed: number;
-  readonly best: BestRow;
-  /** The best whose nodes need no knowledge of the graph. */
-  readonly bestKnowingNothing: BestRow;
-  /** The best of the 28 algorithms of the original Python implementation, after tuning. */
-  readonly bestOriginal: BestRow;
-  /** The rows of the table. */
-  readonly finalists: readonly BestRow[];
-}
 
 type BestData = Omit<BestAnswer, keyof Answer>;
 
@@ -94,7 +70,7 @@ export function createBestAnswer(
   const { unfinished } = finalists.find(isDefault)!;
   const standings = finalists
     .filter((row) => row.unfinished <= unfinished)
-    .map((row) => ({ row, mean: row.rounds, level: rateKnowledge(row, row.knows!) }))
+    .map((row) => ({ row, mean: row.rounds, level: rateKnowledge(row, row.knows as Knowledge) }))
     .sort((a, b) => a.mean - b.mean);
   function pick(race: Race): BestRow {
     const pool = standings.filter(({ row }) => POOLS[race](row));
@@ -143,7 +119,7 @@ function summarize(row: ComparedRow): Omit<BestRow, keyof Finalist> {
   const speedUp = contrast && { ratio: contrast.ratio, interval: contrast.interval };
   return {
     folder,
-    knows,
+    knows: knows!,
     rounds: row.lowerBound!,
     interval,
     unfinished: countStoppedAtLimit(row),

@@ -3,12 +3,7 @@ import type { Settings } from '../../base/schema/record.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import { KNOWLEDGE_LEVELS, type Knowledge } from '../../model/strategies/describe-strategy.ts';
 import type { Parameters, Strategies } from '../../model/strategies/index.ts';
-
-/** An algorithm, and those of its parameters that differ from their defaults. */
-export interface Candidate {
-  readonly algorithm: string;
-  readonly parameters: Parameters;
-}
+import type { Candidate } from './public.ts';
 
 const vary = (algorithm: string, ...variants: Parameters[]): Candidate[] =>
   variants.map((parameters) => ({ algorithm, parameters }));

@@ -6,34 +6,12 @@ import { formatCount } from '../../base/text/index.ts';
 import { TIMED_ONLY_FAULTS } from '../../model/faults/fault-spec.ts';
 import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { SETTINGS, type SettingName } from '../../model/settings.ts';
+import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { hasRandomStart } from '../../simulation/networks/start.ts';
 import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-
-/** The settings that the user may give. */
-export const CONDITIONS = [
-  'nodes',
-  'nodeTable',
-  'connect',
-  'orderNodes',
-  'communities',
-  'measureDecimals',
-  'protocol',
-  'aggregate',
-  'fanOut',
-  'schedule',
-  'clock',
-  'start',
-  'source',
-  'sources',
-  'redraw',
-  'faults',
-  'tolerance',
-  'maxRounds',
-  'seed',
-] as const satisfies SettingName[];
+import { CONDITIONS } from './public.ts';
 
 /** Above this many nodes, betweenness is estimated by default. */
 const MAX_EXACT_NODES = 10_000;

@@ -12,7 +12,8 @@ import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
 import { knowledge } from '../../model/strategies/describe-strategy.ts';
 import { getComponents } from '../../simulation/networks/connected-graph.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulation/plan/plan.ts';
-import { type Candidate, rateKnowledge, toParameterSettings } from './candidates.ts';
+import { rateKnowledge, toParameterSettings } from './candidates.ts';
+import type { Candidate, Search } from './public.ts';
 import { type RaceRules, race } from './race.ts';
 import { createTrials, type Trial, type TrialExecution, type Trials } from './trials.ts';
 
@@ -35,35 +36,6 @@ export interface SearchOptions extends TrialExecution {
   readonly effort: number;
   /** Called after each trial, with the share of the budget that is spent. The search can end before it reaches 1. */
   readonly onProgress?: (share: number) => void;
-}
-
-/** A candidate with the trials that it had. Runs that did not finish count with the rounds that they were given. */
-export interface RacedCandidate extends Candidate {
-  readonly runs: number;
-  readonly meanRounds: number;
-  readonly unfinished: number;
-}
-
-/** The races: among all candidates, those that need no knowledge of the graph, and the original's 28 algorithms. */
-export type Race = 'best' | 'bestKnowingNothing' | 'bestOriginal';
-
-/** A winner of a race, or `default`. */
-export interface Finalist extends Candidate {
-  /** Its speed-up in trials with shuffled turns; null for `default`, and unless turns are ascending. */
-  readonly shuffledSpeedUp: number | null;
-}
-
-/** The result of a search. */
-export interface Search {
-  /** `default`, and the winners of the races, without repeats. */
-  readonly finalists: readonly Finalist[];
-  /** The number of new runs for each finalist. */
-  readonly repetitions: number;
-  readonly candidates: readonly RacedCandidate[];
-  /** For each race, how many candidates left for lack of budget, although they could still be 2 % faster. */
-  readonly unresolved: Readonly<Record<Race, number>>;
-  /** The mean rounds of flooding from the starts of the new runs; null if that is no lower bound. */
-  readonly lowerBound: number | null;
 }
 
 /** A candidate, and a plan whose only execution has its parameters. */

@@ -1,12 +1,12 @@
 import * as z from 'zod';
-import { type BestAnswer, createBestAnswer } from '../../analysis/best/answer.ts';
+import { createBestAnswer } from '../../analysis/best/answer.ts';
 import { listCandidates } from '../../analysis/best/candidates.ts';
 import {
-  type CONDITIONS,
   chooseDefaults,
   completeConditions,
   requireOnePlan,
 } from '../../analysis/best/conditions.ts';
+import type { BestAnswer, CONDITIONS } from '../../analysis/best/public.ts';
 import {
   listEntrants,
   MAX_EFFORT,

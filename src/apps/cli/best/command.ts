@@ -1,16 +1,15 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { listCandidates } from '../../../analysis/best/candidates.ts';
 import {
-  CONDITIONS,
   chooseDefaults,
   completeConditions,
   requireOnePlan,
 } from '../../../analysis/best/conditions.ts';
+import { CONDITIONS, type Search } from '../../../analysis/best/public.ts';
 import {
   type Entrant,
   listEntrants,
   MAX_EFFORT,
-  type Search,
   searchBest,
   toConfirmation,
 } from '../../../analysis/best/search.ts';

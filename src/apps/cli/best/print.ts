@@ -2,8 +2,8 @@
 import { headText, numericColumns, type Table } from '../../../analysis/answer/answer.ts';
 import { wrap } from '../../../analysis/answer/format.ts';
 import { createBestAnswer } from '../../../analysis/best/answer.ts';
-import type { Candidate } from '../../../analysis/best/candidates.ts';
-import { type Search, toConfirmation } from '../../../analysis/best/search.ts';
+import type { Candidate, Search } from '../../../analysis/best/public.ts';
+import { toConfirmation } from '../../../analysis/best/search.ts';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { shellPath } from '../../../base/text/index.ts';
