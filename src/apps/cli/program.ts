@@ -74,7 +74,6 @@ export async function createProgram(
     .examples(
       'gossip run graph.txt --deployment node-services',
       'gossip run --nodes 200 --protocol gossipsub --loss 0,0.1',
-      'gossip run -h',
     )
     .version(VERSION.gossip)
     // List commands without their arguments, so that each fits on one line.
