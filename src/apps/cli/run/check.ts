@@ -150,5 +150,11 @@ function describeUnbroken({ property, runs, evidence, objection }: CheckResult):
     evidence.runs < runs
       ? `the ${evidence.runs} of ${formatCount(runs, 'run')} that had something to check`
       : all;
-  return `"${property}" holds in ${scope}: ${PROPERTIES[property]}.\n${describeEvidence(evidence)}.`;
+  const { deliveries, excused } = evidence;
+  const loss =
+    excused > 0
+      ? `${excused.toLocaleString('en-US')} of ${formatCount(deliveries + excused, 'delivery', 'deliveries')} ${excused === 1 ? 'is' : 'are'} lost, because no surviving node kept the item.\nFor the others, `
+      : '';
+  const checked = describeEvidence({ ...evidence, excused: 0 });
+  return `${loss}"${property}" holds in ${scope}: ${PROPERTIES[property]}.\n${checked}.`;
 }
