@@ -209,12 +209,17 @@ function makeEndStates(): void {
   simulate('live-end-states', ...`${flags} ${live}`.split(' '));
 }
 
-/** Writes a rumor and a mean in rounds. The group `unmeasured` is for a version without `traffic` and `mean_error`. */
+/**
+ * Writes a rumor, a mean and a disconnected graph in rounds. The group `unmeasured` is for a version without `traffic`,
+ * `mean_error` or, on that graph, `reached`.
+ */
 function makeAddedOutcomes(group: string): void {
   const flags = 'friends.txt --protocol push --repetitions 5';
   const rumor = `${group}-rumor`;
   simulate(rumor, ...`${flags} --start source --history summaries`.split(' '));
   simulate(`${group}-mean`, ...`${flags} --aggregate mean --history none`.split(' '));
+  const split = 'islands.txt --connect none --start source --redraw run --repetitions 5';
+  simulate(`${group}-reach`, ...`${split} --history none`.split(' '));
   if (group === 'unmeasured')
     leaveHalf(join(folder, rumor), join(folder, `${rumor}-half-finished`));
 }

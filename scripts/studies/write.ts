@@ -43,7 +43,7 @@ async function writeStudy(name: string): Promise<void> {
   const comparison = await simulate(name);
   const sentences = Object.hasOwn(ANSWERS, name)
     ? await ANSWERS[name](comparison, (outcome) => simulate(name, '--outcome', outcome))
-    : [markdownText(comparison.answer.headline.join(' '))];
+    : [markdownText(summarize(comparison.answer).join(' '))];
   const image = `![${describeFigure(comparison)}](${posix.relative(posix.dirname(page), figure)})`;
   const blocks =
     name === 'overdue'
@@ -57,6 +57,14 @@ async function writeStudy(name: string): Promise<void> {
   assert(from >= 0 && to > from, `${page} lacks ${open} and ${close}`);
   await keep(name, page, [text.slice(0, from) + open, ...blocks, text.slice(to)].join('\n\n'));
   await keep(name, figure, studyFigure(comparison));
+}
+
+/** The page shows no notes, so it adds the winner's cost, or the choice in each case, if the headline had no room. */
+function summarize({ headline, notes }: Answered['answer']): string[] {
+  const further = notes.filter(
+    ({ id, level }) => ['knowledge', 'each-case'].includes(id) && level !== 'explanation',
+  );
+  return [...headline, ...further.map(({ text }) => text)].slice(0, 2);
 }
 
 async function simulate(name: string, ...question: string[]): Promise<Answered> {

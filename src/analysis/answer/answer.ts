@@ -5,10 +5,11 @@
 import { type Message, render, type Spelling } from '../../base/errors/index.ts';
 import type { Interval } from '../../base/statistics/summary.ts';
 import type { Priority } from '../../simulation/record/outcome-declaration.ts';
+import { fitHeadline } from './headline.ts';
 
 /** The answer to one question about a set of runs. */
 export interface Answer {
-  /** At most two sentences. Empty if the tables need no summary. */
+  /** At most two sentences and 45 words. Empty if the tables need no summary. */
   readonly headline: readonly string[];
   readonly tables: readonly Table[];
   readonly notes: readonly Note[];
@@ -85,6 +86,10 @@ export interface DraftNote<Text extends Message = Message> extends Omit<Note, 't
   readonly text: Text;
   /** The name of the statistic that a conclusion is about. */
   readonly about?: string;
+  /** Shorter wordings for a headline. If it takes one, `text` becomes a note. */
+  readonly briefs?: readonly Message[];
+  /** Whether the conclusion before it should rather be shortened than stand alone. */
+  readonly isEssential?: boolean;
 }
 
 /** Stands for a sentence that does not apply. */
@@ -111,8 +116,11 @@ export function about<Text extends Message>(
   return notes.map((note) => ({ ...note, about: name }));
 }
 
-/** The number of sentences that a headline has room for. */
-export const MAX_HEADLINE_SENTENCES = 2;
+/** Joins the wordings of one conclusion, the longest first, into one note. */
+export function withBriefs(notes: readonly DraftNote[]): DraftNote[] {
+  const briefs = notes.slice(1).map(({ text }) => text);
+  return notes.slice(0, 1).map((note) => ({ ...note, briefs }));
+}
 
 /**
  * Creates an answer whose sentences name settings as `spell` does.
@@ -126,10 +134,14 @@ export function createAnswer(
   notes: readonly DraftNote[],
   spell: Spelling,
 ): Answer {
-  const headline = conclusions
-    .filter(({ level }) => level !== 'explanation')
-    .slice(0, MAX_HEADLINE_SENTENCES)
-    .map(({ text }) => render(text, spell));
+  const headline = fitHeadline(
+    conclusions
+      .filter(({ level }) => level !== 'explanation')
+      .map(({ text, briefs = [], isEssential }) => ({
+        wordings: [text, ...briefs].map((wording) => render(wording, spell)),
+        isEssential,
+      })),
+  );
   const rest = [...conclusions, ...notes].map(({ id, level, text }) => ({
     id,
     level,

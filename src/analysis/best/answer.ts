@@ -8,13 +8,14 @@ import {
   context,
   createAnswer,
   findings,
+  type Note,
   selectColumns,
   type Table,
   warnings,
 } from '../answer/answer.ts';
 import { formatValue, textCell } from '../answer/format.ts';
 import { rankingObjections, rankingTables, rowsIn } from '../compare/answers/ranking.ts';
-import { ROUNDS_WORDING } from '../compare/answers/rounds.ts';
+import { ROUNDS_WORDING, warnOfDisconnection } from '../compare/answers/rounds.ts';
 import type { ComparedRow } from '../compare/compared-graph.ts';
 import { rankedStatistic } from '../compare/compared-graph.ts';
 import { type Comparison, compareByRounds } from '../compare/comparison.ts';
@@ -100,10 +101,10 @@ export function createBestAnswer(
   const conclusions =
     objections.length > 0
       ? findings('best', `On ${graph}, these runs do not show which algorithm is fastest.`)
-      : conclude(data);
+      : conclude(data).toSpliced(1, 0, ...warnOfDisconnection(rowsIn(comparison.graphs[0])));
   const table = shorten(rankingTables(comparison)[0], finalists, spell);
   const notes = [
-    ...warnings('objection', ...objections),
+    ...objections,
     ...context(
       'compare',
       objections.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
@@ -153,7 +154,7 @@ function shorten(ranking: Table, finalists: readonly BestRow[], spell: Spelling)
 }
 
 /** Returns a sentence about each pick. The first two are the headline. */
-function conclude(data: BestData) {
+function conclude(data: BestData): Note[] {
   const { graph, best, bestKnowingNothing, bestOriginal, finalists, unresolved } = data;
 
   function claim(race: Race): string {

@@ -169,10 +169,7 @@ test('names protocols if they differ, and compares them with the plain exchange'
   const push = sampleOf('default', SLOW, { folder: 'a', ...PUSH });
   const comparison = compare([push, sampleOf('default', FAST, { folder: 'b', ...PLAIN })]);
   assert.is(comparison.baseline, 'default (push-pull)');
-  assert.match(
-    conclusionsOf(comparison)[0],
-    'On ring, default (push-pull) is fastest: 10.38 rounds.',
-  );
+  assert.match(conclusionsOf(comparison)[0], 'On ring, push-pull is fastest: 10.38 rounds.');
   const [{ head, rows }] = tablesOf(comparison);
   assert.equal(
     rows.map((cells) => [
@@ -231,7 +228,7 @@ test('compares rumors in which nodes lose interest by what they reach, not by ro
   ]);
   assert.is(
     headlineOf(comparison).join(' '),
-    'On ring, default (no loss of interest) has the lowest mean share of nodes never reached: 0 %. Nodes send 4.1 times as many messages with default (no loss of interest) as with default (loss of interest).',
+    'On ring, no loss of interest has the lowest mean share of nodes never reached: 0 %. Nodes send 4.1 times as many messages with no loss of interest as with loss of interest.',
   );
   const [{ rows }] = comparison.graphs;
   assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));

@@ -226,6 +226,9 @@ function buildResultCells(
   const { connection } = conditions;
   // The released column `traffic` is empty unless nodes can lose interest, so `mean_traffic` has it for all rumors.
   const { traffic, ...outcomes } = row.outcomes ?? {};
+  const { until_coverage, until_fixed } = row.settings;
+  const hasOwnReach =
+    row.reached !== undefined && Boolean(conditions.fields.faults ?? until_coverage ?? until_fixed);
   const meanTraffic = row.rumor?.traffic ?? traffic?.mean;
   return {
     graph: conditions.graph,
@@ -253,7 +256,8 @@ function buildResultCells(
     must_know: row.knows,
     busiest_node: row.maxLoad,
     t99: row.t99,
-    ...(row.reached !== undefined && { reached: row.reached }),
+    // A disconnected graph alone must not move this column.
+    ...(hasOwnReach && { reached: row.reached }),
     ...(!isPlain(row.behavior) && {
       messages: row.messages,
       residue: row.rumor?.residue ?? null,

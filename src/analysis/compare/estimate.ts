@@ -26,7 +26,6 @@ import {
 } from '../answer/format.ts';
 import {
   arrivedShare,
-  isDeliveredShare,
   outlierShare,
   pooledInterval,
   pooledValue,
@@ -36,6 +35,7 @@ import {
 import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
+import { hasTrait, isPlainDelivery } from './traits.ts';
 
 /** A value with its 95 % confidence interval. */
 export interface Mean {
@@ -97,9 +97,10 @@ export function estimate(
       ? summarizeValues(measuredIn(experiments, statistic), statistic, level)
       : null;
   const detected = isDetection(statistic) ? detectedIn(experiments) : 1;
-  const known = statistic.outcome === 'all_left_ms' ? meanShare(experiments, 'leaves_known') : 1;
+  const isLeaveTime = statistic.subject === 'leaves' && statistic.dimension === 'time';
+  const known = isLeaveTime ? meanShare(experiments, 'leaves_known') : 1;
   const share = poolsRuns(statistic) ? arrivedShare(experiments) : deliveredIn(experiments);
-  const delivered = statistic.outcome === 'delivered' ? 1 : (share ?? 1);
+  const delivered = isPlainDelivery(statistic) ? 1 : (share ?? 1);
   return {
     ...(whole ?? { value: null, interval: null, runs: values.length, isAlike: false }),
     ...(whole && boundLossless(experiments, statistic, whole, level)),
@@ -121,7 +122,7 @@ function boundLossless(
   { value, runs }: Mean,
   level: number,
 ): Pick<Mean, 'interval'> | null {
-  if (statistic.kind !== 'mean' || !isDeliveredShare(statistic)) return null;
+  if (statistic.kind !== 'mean' || !hasTrait(statistic, 'delivered share')) return null;
   if (value < 1 || runs < MIN_VALUES_FOR_INTERVAL) return null;
   const { high } = lateShareInterval(
     Array(runs).fill({ late: 0, total: 1 }),

@@ -19,7 +19,7 @@ function omitInternalFields(field: string, value: unknown): unknown {
   if (!isObject(value)) return value;
   // Omit the protocol's description, which every row would otherwise repeat.
   if (field === 'timedKind') return { ...value, description: undefined };
-  if (field === 'trend') return { ...value, conclusions: undefined };
+  if (field === 'trend') return { ...value, conclusions: undefined, objectionNotes: undefined };
   if (!['rows', 'candidates'].includes(field) || !Array.isArray(value)) return value;
   // The rows of an answer's tables are arrays of cells and have no fields to remove.
   if (Array.isArray(value[0])) return value;

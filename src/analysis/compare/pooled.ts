@@ -49,17 +49,6 @@ export function poolsRuns({ kind }: Partial<Pick<Claim, 'kind'>>): boolean {
   return kind === 'pooled' || kind === 'maximum';
 }
 
-/** Checks whether an outcome is a run's share of deliveries that happened at all. */
-export function isDeliveredShare({
-  outcome,
-  subject,
-}: Pick<Claim, 'outcome' | 'subject'>): boolean {
-  return (
-    subject === 'delivery share' &&
-    (outcome === 'delivered' || outcome === 'delivered_to_survivors')
-  );
-}
-
 /** Checks whether an outcome measures when nodes get items, which sparse reads blur. */
 export function isDeliveryTime({
   subject,

@@ -38,17 +38,18 @@ import {
   UNRESERVED,
 } from '../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
-import { countExpected, isDeliveredShare } from './pooled.ts';
+import { countExpected } from './pooled.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment, StatisticKind } from './support/claim.ts';
+import { hasTrait, type StatisticOutcome } from './traits.ts';
 
 /** An outcome together with the way it is summarized over runs. Plain JSON. */
 export interface Statistic {
   /** The name as users write it: "rounds", "rounds:p90", "reached_all". */
   readonly name: string;
   /** The part of the name before the colon. */
-  readonly outcome: string;
+  readonly outcome: StatisticOutcome;
   readonly kind: StatisticKind;
   /** The probability of a quantile over runs or over deliveries, such as 0.9 for p90. Null for other statistics. */
   readonly probability: number | null;
@@ -70,7 +71,7 @@ export interface Statistic {
 }
 
 /** The definition of an outcome, and how to read or derive its value from a run's stored row. */
-interface Source extends Omit<OutcomeDeclaration, 'type'> {
+interface Source extends Omit<OutcomeDeclaration, 'type' | 'traits'> {
   /** Whether each run's value is 1 or 0, so that the mean is a share of runs. */
   readonly isShare?: true;
   /**
@@ -272,7 +273,7 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
   const ownDecimals = dimension === 'number' ? source.summary?.decimals : undefined;
   return {
     name,
-    outcome: name,
+    outcome: name as StatisticOutcome,
     kind,
     probability: null,
     label: { share: label, rate: `rate of ${label}`, mean: `mean ${label}` }[kind],
@@ -354,9 +355,14 @@ export function isDetection({ subject, dimension }: Statistic): boolean {
   return subject === 'detection' && dimension === 'time';
 }
 
+/** Checks whether a statistic is the share of runs that reach all nodes. */
+export function isShareReachingAll({ subject, kind }: Statistic): boolean {
+  return subject === 'reach' && kind === 'share';
+}
+
 /** Checks whether an outcome is empty in a run in which no node came back, or none lacked an item. */
-function isAboutReturns({ outcome, subject }: Statistic): boolean {
-  return subject === 'holdings' || (subject === 'alarms' && outcome === 'false_deaths_per_restart');
+function isAboutReturns(statistic: Statistic): boolean {
+  return statistic.subject === 'holdings' || hasTrait(statistic, 'per restart');
 }
 
 /**
@@ -382,7 +388,7 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
   const skipsMoot =
     statistic.subject === 'detection' ||
     statistic.subject === 'leaves' ||
-    (isDeliveredShare(statistic) &&
+    (hasTrait(statistic, 'delivered share') &&
       experiments.every((runs) => hasOutcome(runs, statistic.outcome) || !hasReturns(runs))) ||
     ((isPooled(source) || isAboutReturns(statistic)) &&
       experiments.every((runs) => hasOutcome(runs, statistic.outcome)));
@@ -442,7 +448,7 @@ export function checkOutcome(
     .find(Boolean);
   if (inapplicable)
     throw questionError(field, statistic.name, `${inapplicable.problem}: ${inapplicable.fix}`);
-  const isUnseen = statistic.outcome === 'reached_all' && listSources(samples).has('reached_all');
+  const isUnseen = isShareReachingAll(statistic) && listSources(samples).has('reached_all');
   const why = isUnseen
     ? `${explainUnknownReach()}; use reached`
     : (explainUnrecorded(samples, statistic) ?? explainMissingOutcome(statistic, samples));
@@ -459,8 +465,10 @@ export function explainUnrecorded(
     (sample) => !sample.timedKind && sample.runs.some((run) => read(run, sample) === undefined),
   );
   const { isAddedTo } = OUTCOMES.find(({ name }) => name === statistic.outcome) ?? {};
-  if (lacking.some(({ settings }) => isAddedTo?.(settings))) return STORED_BEFORE;
-  return lacking.length > 0 && statistic.outcome === 'final_size'
+  const isDisconnected = ({ runs }: Sample) => runs.some((run) => run.cut_off);
+  if (lacking.some((sample) => isAddedTo?.(sample.settings, isDisconnected(sample))))
+    return STORED_BEFORE;
+  return lacking.length > 0 && hasTrait(statistic, 'outbreak size')
     ? 'only sir, si and cascade have this outcome: use "reached", which is a share of the nodes'
     : null;
 }
@@ -500,7 +508,7 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
     if (!applicable.some((kind) => hasOutcome(kind, outcome))) return STORED_BEFORE;
     if (derive || isPooled(OUTCOME[outcome as OutcomeName]))
       return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
-    if (outcome === 'load_bytes_per_s')
+    if (hasTrait(statistic, 'while publishing'))
       return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;
     if (statistic.subject === 'holdings')
       return msg`no node that joins or comes back in these runs lacks an item that another still holds: publish items before that, use a ${setting('duration')} that outlasts it, and see held_at_end for items that all nodes have lost`;
@@ -514,7 +522,7 @@ export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Messa
       ? msg`no node crashes in these runs while another is running to notice it: add a crash that spares some nodes and comes before the runs end, such as ${EXAMPLE_FAULTS.crash}`
       : msg`no fault ends during these runs: add a fault that ends, such as ${EXAMPLE_FAULTS.partition}, or use a longer ${setting('duration')}`;
   }
-  if (outcome === 'delivered_in_time' && hasItems)
+  if (hasTrait(statistic, 'deadline') && hasItems)
     return msg`these runs have no deadline: add one, such as ${setting({ deadline: '4s' })}`;
   const needed = OUTCOME[outcome as OutcomeName]?.existsWith;
   return msg`these runs do not have this outcome${needed ? msg`, which needs ${needed}` : ''}`;

@@ -207,7 +207,7 @@ function captioned(
   const runs = {
     setup: describeSetup(graphs),
     setting: describeSetting(graphs),
-    notes: rankingObjections({ graphs }).map((text) => render(text, spell)),
+    notes: rankingObjections({ graphs }).map(({ text }) => render(text, spell)),
   };
   return drawings.flatMap((drawing) => (drawing ? createFigure(drawing, runs) : []));
 }

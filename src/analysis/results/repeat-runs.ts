@@ -261,9 +261,8 @@ async function createCompareRow(
   if (table === null) return () => null;
   const records = [...csvRecords(new TextDecoder().decode(table))];
   const lines = firstLines(records);
-  const { columns, cellsOf } = describeRuns(manifest);
-  const further = manifest.format === 1 ? [] : columns.map(({ name }) => name);
-  const names = [...listLeadingColumns([manifest]), ...further];
+  const { stored, cellsOf } = describeRuns(manifest);
+  const names = manifest.format === 1 ? listLeadingColumns([manifest]) : stored;
   const { executions, graphs, spec } = manifest;
   const wholeTable = 1 + graphs.length * executions.length * spec.repetitions;
   const last = records.length - 1;

@@ -138,6 +138,36 @@ function listNames({ fields: { nodes, where = '' } }: Fault): readonly string[] 
   return nodes ?? (isByName ? selection.values.split('+') : undefined);
 }
 
+/**
+ * Returns the share of the joins and returns after which a node lacks its state, and is sure to stay up for `within`
+ * ms. It is 1 unless a later fault may stop a node sooner.
+ */
+export function shareUninterrupted(windows: readonly FaultWindow[], within: number): number {
+  const stops = windows.filter(({ kind }) => kind !== 'join' && STOPS.includes(kind));
+  const counts = { sure: 0, interrupted: 0 };
+  for (const first of windows.filter(({ kind, isRecovering }) => kind === 'join' || isRecovering)) {
+    const names = listNames(first);
+    const mayHit = (next: Fault) =>
+      !names || (listNames(next)?.some((name) => names.includes(name)) ?? true);
+    const others = stops.filter((next) => next !== first && mayHit(next));
+    const later = others.flatMap(listOccurrences);
+    const isRandom = others.some(({ meanWait }) => meanWait);
+    for (const { from, until, count } of listOccurrences(first)) {
+      const back = first.kind === 'join' ? from : until;
+      const soon = later.filter((stop) => back <= stop.from && stop.from < back + within);
+      const hit = isRandom
+        ? count
+        : Math.min(
+            count,
+            soon.reduce((sum, stop) => sum + stop.count, 0),
+          );
+      counts.interrupted += hit;
+      if (first.kind === 'join' || first.losesState) counts.sure += count - hit;
+    }
+  }
+  return counts.interrupted === 0 ? 1 : counts.sure / (counts.sure + counts.interrupted);
+}
+
 /** Returns a function that tells how many of a fault's nodes earlier faults have stopped permanently. */
 export function trackRemovals(
   windows: readonly FaultWindow[],

@@ -28,6 +28,8 @@ export type Cells = Readonly<Record<string, Cell>>;
 /** The columns that describe a simulation's runs, in addition to the columns in each run's stored row. */
 export interface RunsDescription {
   readonly columns: readonly Column[];
+  /** The names of all columns of the simulation's runs.csv. */
+  readonly stored: readonly string[];
   /** Returns the cells that all runs of an execution (1-based) on the named graph share. */
   cellsOf(graph: string, execution: number): Cells;
 }
@@ -183,8 +185,11 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     .filter(([name, value]) => !PARAMETER_FIELDS.includes(name) || isWord(name, value))
     .map(([name]) => name);
   const outcomes = listRunOutcomes(manifest);
+  // Released tables and exports of a disconnected graph keep the positions of their columns.
+  const last =
+    manifest.format !== 1 && manifest.addedOutcomes?.includes('reached') ? ['reached'] : [];
   const counted = outcomes
-    .filter(({ name }) => !RUN_COLUMNS.includes(name))
+    .filter(({ name }) => !RUN_COLUMNS.includes(name) && !last.includes(name))
     .map(({ name, type }): Column => ({ name, type }));
   if (outcomes.some(isPooled)) counted.push({ name: HISTOGRAM_COLUMN, type: 'text' });
   const settings = [...describeSettings(spec), ...describeSchedule(spec)];
@@ -204,22 +209,24 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     Object.entries(spec.simulationProperties).map(([name, value]) => [`property_${name}`, value]),
   );
   const known = new Map<string, Cells>();
+  const columns = [
+    ...counted,
+    ...Object.entries(FIXED).flatMap(([name, type]) =>
+      applies(name, manifest) ? { name, type } : [],
+    ),
+    ...[...connected, ...settings].map(({ name, type }) => ({ name, type })),
+    ...customParameters.map(
+      (name): Column => ({
+        name: columnNameFor(name),
+        type: isNumber(name) ? 'number' : 'text',
+      }),
+    ),
+    ...Object.keys(properties).map((name): Column => ({ name, type: 'text' })),
+  ];
 
   return {
-    columns: [
-      ...counted,
-      ...Object.entries(FIXED).flatMap(([name, type]) =>
-        applies(name, manifest) ? { name, type } : [],
-      ),
-      ...[...connected, ...settings].map(({ name, type }) => ({ name, type })),
-      ...customParameters.map(
-        (name): Column => ({
-          name: columnNameFor(name),
-          type: isNumber(name) ? 'number' : 'text',
-        }),
-      ),
-      ...Object.keys(properties).map((name): Column => ({ name, type: 'text' })),
-    ],
+    columns,
+    stored: [...listLeadingColumns([manifest]), ...columns.map(({ name }) => name), ...last],
     cellsOf(graph, execution) {
       const key = `${execution} ${graph}`;
       const before = known.get(key);

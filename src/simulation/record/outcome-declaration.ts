@@ -44,6 +44,47 @@ export const SUBJECTS = [
 /** One of `SUBJECTS`. The subject `counter` is for outcomes that a protocol declares itself. */
 export type Subject = (typeof SUBJECTS)[number];
 
+/** A property of an outcome on which the rules of verdicts and answers depend, beyond its subject and dimension. */
+export type Trait =
+  /** It grows until a run converges or heals, so a run that is cut short gives a lower bound. */
+  | 'cumulative'
+  /** It describes the end of a run, and so means nothing if a temporary fault was not over by then. */
+  | 'end state'
+  /** It is a mean over the time of a run, so it depends on the duration. */
+  | 'time average'
+  /** It is 0 or 1 in each run. */
+  | 'indicator'
+  /** It is the mean time until news arrives, so the row with the lowest is called the fastest. */
+  | 'speed'
+  /** It is the share of the nodes that a rumor misses, or the number of those that an epidemic reaches. */
+  | 'missed share'
+  | 'outbreak size'
+  /** It is the share of the deliveries that happen at all, or of those that meet the deadline. */
+  | 'delivered share'
+  | 'deadline'
+  /** It counts what is owed to the nodes that are up at the end, even if they were down in between. */
+  | 'survivors'
+  /** It also counts the items that were due, but never published. */
+  | 'counts unpublished'
+  /** It is known once the items are published, whatever becomes of them. */
+  | 'at source'
+  /** It is perfect in a run in which no delivery was expected. */
+  | 'vacuous'
+  /** It is traffic, of the time in which items are published only, or including that of idle time. */
+  | 'while publishing'
+  | 'includes upkeep'
+  /** It counts a kind of false alarm. */
+  | 'false deaths'
+  | 'mistaken leaves'
+  /** It counts only nodes that no fault affects, or is divided by the number of restarts. */
+  | 'healthy only'
+  | 'per restart'
+  /** It measures a shortcoming, so a limit on it says how much of that is acceptable. */
+  | 'measures misses'
+  | 'measures split'
+  | 'measures error'
+  | 'measures forgetting';
+
 /** The cells of a run's row that tell whether the run lasted long enough for an outcome to be fully measured. */
 export interface EndedRun {
   readonly converged: boolean;
@@ -96,6 +137,8 @@ export interface OutcomeDeclaration {
   readonly definition: string;
   /** Whether lower values are better; null if neither direction is better. */
   readonly lessIsBetter: boolean | null;
+  /** All traits that apply. Rules read these instead of the name, so that they cover a new outcome too. */
+  readonly traits: readonly Trait[];
   readonly type: 'integer' | 'number';
   /** The bounds of its values, if it has any. */
   readonly min?: number;
@@ -108,8 +151,6 @@ export interface OutcomeDeclaration {
    * The outcome that measures what this outcome's name suggests. Answers show that one instead, if the runs record it.
    */
   readonly replacedBy?: string;
-  /** Whether the outcome describes the end of a run, and so means nothing if a temporary fault was not over by then. */
-  readonly isEndState?: true;
   /** Number of decimal places in stored rows (default: full precision). */
   readonly storedDecimals?: number;
   /** Whether the outcome appears only in files, and not in the web UI's runs table. */

@@ -70,7 +70,10 @@ interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
    * Its manifest then lists the outcome in `addedOutcomes`.
    */
   isAddedTo?(
-    spec: { readonly [Name in 'start' | 'aggregate' | 'interest' | 'beta']?: unknown },
+    spec: {
+      readonly [Name in 'start' | 'aggregate' | 'interest' | 'beta' | 'gamma']?: unknown;
+    },
+    isDisconnected: boolean,
   ): boolean;
   /** Computes the outcome for a run that has it. */
   of(run: Measurements): number | null;
@@ -102,6 +105,7 @@ const CENSORED_UNLESS_CONVERGED = {
   isUnfinished: (run: EndedRun) => !run.converged && !run.cut_off,
 } as const;
 const MESSAGES = {
+  traits: ['cumulative'],
   dimension: 'messages',
   subject: 'load',
   missing: CENSORED_UNLESS_CONVERGED,
@@ -146,6 +150,7 @@ const roundUntil = (percent: 50 | 90 | 99) => {
     ...COUNT,
     ...ROUNDS,
     ...IF_REACHED,
+    traits: [],
     heading: name,
     definition: `first round in which ${percent} % of nodes hold the final value`,
     of: (run: Measurements) => run[name],
@@ -157,6 +162,7 @@ const timeUntil = (percent: number, index: number) =>
     ...AMOUNT,
     ...ROUNDS,
     ...IF_REACHED,
+    traits: [],
     heading: `time${percent}`,
     definition: `time, in rounds, at which ${percent} % of nodes hold the final value`,
     isDetail: true,
@@ -171,6 +177,7 @@ const timeUntil = (percent: number, index: number) =>
  */
 const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
   ({
+    traits: [],
     heading: `sum_${part}`,
     dimension: 'number',
     unit: 'as the values',
@@ -189,6 +196,7 @@ const TABLE = {
   num_rounds: {
     ...COUNT,
     ...ROUNDS,
+    traits: ['cumulative', 'speed'],
     heading: 'rounds',
     definition: 'rounds until the end of the run',
     of: (run) => run.rounds,
@@ -198,6 +206,7 @@ const TABLE = {
   },
   exchanges: {
     ...COUNT,
+    traits: ['cumulative'],
     heading: 'exchanges',
     unit: 'exchanges',
     definition: 'contacts between two nodes, including those in which neither sends a value',
@@ -206,6 +215,7 @@ const TABLE = {
   },
   useful: {
     ...COUNT,
+    traits: ['cumulative'],
     heading: 'useful',
     label: 'useful exchanges',
     unit: 'exchanges',
@@ -219,6 +229,7 @@ const TABLE = {
   t99: { ...roundUntil(99), summary: { kind: 'mean', decimals: 1 }, priority: 4 },
   max_load: {
     ...AMOUNT,
+    traits: [],
     heading: 'busiest node',
     label: 'load of the busiest node',
     subject: 'load',
@@ -250,6 +261,7 @@ const TABLE = {
   },
   residue: {
     ...SHARE,
+    traits: ['missed share'],
     heading: 'residue',
     noun: 'share of nodes never reached',
     // Not formatted as a percentage, for two reasons. Papers on rumor spreading report the residue as a fraction. Also,
@@ -285,6 +297,7 @@ const TABLE = {
   t_last: {
     ...COUNT,
     ...ROUNDS,
+    traits: [],
     heading: 't_last',
     definition: 'last round in which a node got the rumor; 0 if none did',
     isDetail: true,
@@ -315,13 +328,16 @@ const TABLE = {
   },
   reached: {
     ...SHARE,
+    traits: [],
     heading: 'reached',
     label: 'share of nodes reached',
     subject: 'reach',
     definition: 'share of all nodes that hold the final value at the end',
     lessIsBetter: false,
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
-    existsWith: msg`${setting('faults')}, ${setting('until.coverage')} or ${setting('until.fixed')}`,
+    // Elsewhere, it follows from `residue`, or from convergence.
+    isAddedTo: ({ interest, gamma }, isDisconnected) => isDisconnected && !interest && !gamma,
+    existsWith: msg`${setting('faults')}, ${setting('until.coverage')}, ${setting('until.fixed')} or a disconnected graph`,
     of: (run) => run.holding / run.nodes,
     implied: (row) => complement(row.residue) ?? (isAllReached(row) ? 1 : null),
     summary: { kind: 'mean', decimals: 1 },
@@ -335,6 +351,7 @@ const TABLE = {
   ),
   cut_off: {
     ...SHARE,
+    traits: [],
     heading: 'cut off',
     label: 'share of nodes cut off',
     definition:
@@ -348,6 +365,7 @@ const TABLE = {
   },
   final_size: {
     ...EPIDEMIC_COUNT,
+    traits: ['cumulative', 'outbreak size'],
     heading: 'final size',
     definition: 'number of nodes that ever had the rumor, including the sources',
     lessIsBetter: false,
@@ -356,6 +374,7 @@ const TABLE = {
   },
   peak: {
     ...EPIDEMIC_COUNT,
+    traits: ['cumulative'],
     heading: 'peak',
     noun: 'peak of active nodes',
     definition: 'largest number of nodes that are active at once, from round 0 on',
@@ -436,9 +455,16 @@ export const TIMED_OUTCOME_LIST: readonly (RunOutcome & TimedOutcomeDeclaration)
  * Returns `addedOutcomes` for a new simulation in rounds. A strategy's parameter that has the name of such an outcome
  * keeps its column, so that outcome is left out.
  */
-export function listAddedOutcomes(spec: SimulationSpec, parameters: object): string[] | undefined {
+export function listAddedOutcomes(
+  spec: SimulationSpec,
+  parameters: object,
+  isDisconnected: boolean,
+): string[] | undefined {
   const added = OUTCOMES.filter(
-    ({ name, isAddedTo }) => isAddedTo?.(spec) && !Object.hasOwn(parameters, name),
+    ({ name, isAddedTo, exists }) =>
+      isAddedTo?.(spec, isDisconnected) &&
+      !exists!(spec, undefined, true, false) &&
+      !Object.hasOwn(parameters, name),
   );
   return added.length === 0 ? undefined : added.map(({ name }) => name);
 }

@@ -69,9 +69,8 @@ export async function writeSharedObjects(
  */
 export function formatStoredCsv(manifest: Manifest, rows: readonly RunRow[]): string {
   if (manifest.format === 1) return runsCsv(rows);
-  const { columns, cellsOf } = describeRuns(manifest);
-  const names = [...listLeadingColumns([manifest]), ...columns.map(({ name }) => name)];
-  return runsCsv(rows, names, ({ graph, execution }) => cellsOf(graph, execution));
+  const { stored, cellsOf } = describeRuns(manifest);
+  return runsCsv(rows, stored, ({ graph, execution }) => cellsOf(graph, execution));
 }
 
 /**

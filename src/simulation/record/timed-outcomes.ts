@@ -135,6 +135,7 @@ const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
   ({
     ...TIME,
     ...WITH_ITEMS,
+    traits: [],
     heading: name,
     label: `${name} time`,
     subject: 'delivery time',
@@ -175,6 +176,7 @@ const deliveryQuantile = (name: string, probability: number, what: string) =>
   ({
     ...TIME,
     ...POOLED,
+    traits: [],
     heading: name,
     label: `${name} delivery time`,
     subject: 'delivery time',
@@ -188,6 +190,7 @@ const perNode = ({ liveNodes }: TimedMeasurements, total: number) => total / Mat
 
 const TRAFFIC_RATE = {
   ...AMOUNT,
+  traits: [],
   dimension: 'byte rate',
   unit: 'bytes per second',
   subject: 'traffic rate',
@@ -209,6 +212,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
   ({
     ...TIME,
     ...WITH_MEMBERSHIP,
+    traits: [],
     heading,
     label: `time until ${heading}`,
     subject: 'detection',
@@ -228,6 +232,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
 
 const LIVE_OUTCOME = {
   ...AMOUNT,
+  traits: [],
   isDetail: true,
   exists: ({ isLive }: TimedKind) => isLive === true,
   existsWith: setting('live'),
@@ -303,9 +308,9 @@ const WITH_RETURNS = {
 
 const HOLDINGS = {
   ...WITH_RETURNS,
+  traits: ['end state'],
   subject: 'holdings',
   priority: 1,
-  isEndState: true,
   isNullable: true,
 } as const;
 
@@ -324,6 +329,7 @@ const queuedItems = (moment: keyof QueuedItems, which: string) =>
   ({
     ...AMOUNT,
     ...WITH_BROADCASTS,
+    traits: [],
     heading: `queued at the ${which} item`,
     unit: 'items',
     definition: `items that are still on their way when the ${which} item is published, each counted by the share of its deliveries that are yet to come; 0 if sources send their items at once and the backlog does not grow`,
@@ -336,6 +342,7 @@ const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(
 const HOPS = {
   ...AMOUNT,
   ...WITH_COPIES,
+  traits: [],
   dimension: 'hops',
   unit: 'hops',
   isNullable: true,
@@ -348,6 +355,7 @@ const HOPS = {
 export const TIMED_OUTCOMES = {
   duration_ms: {
     ...TIME,
+    traits: [],
     heading: 'duration',
     definition:
       'length of the run after the warm-up; with an exchange protocol, the run ends when all running nodes agree',
@@ -358,6 +366,7 @@ export const TIMED_OUTCOMES = {
   delivered: {
     ...SHARE,
     ...WITH_ITEMS,
+    traits: ['delivered share', 'counts unpublished', 'vacuous'],
     heading: 'delivered',
     label: 'share delivered',
     subject: 'delivery share',
@@ -371,7 +380,12 @@ export const TIMED_OUTCOMES = {
       pairs === 0 ? Math.min(1, liveNodes) : delivered / pairs,
     summary: interval(1),
   },
-  mean_ms: { ...time('mean', 'mean time'), label: 'time to delivery', priority: 1 },
+  mean_ms: {
+    ...time('mean', 'mean time'),
+    traits: ['speed'],
+    label: 'time to delivery',
+    priority: 1,
+  },
   p50_ms: { ...meanOverItems('p50', 'median time'), priority: 4 },
   p90_ms: meanOverItems('p90', '90th percentile of the time'),
   p99_ms: { ...meanOverItems('p99', '99th percentile of the time'), priority: 1 },
@@ -379,6 +393,7 @@ export const TIMED_OUTCOMES = {
   duplicates: {
     ...COPIES,
     ...WITH_COPIES,
+    traits: ['counts unpublished'],
     heading: 'duplicates',
     subject: 'item cost',
     priority: 3,
@@ -392,6 +407,7 @@ export const TIMED_OUTCOMES = {
   first_duplicates: {
     ...COPIES,
     ...WITH_BROADCASTS,
+    traits: [],
     heading: 'duplicates of the first item',
     definition: 'duplicate copies that a surviving node gets, counting only the first item',
     isDetail: true,
@@ -404,6 +420,7 @@ export const TIMED_OUTCOMES = {
   later_duplicates: {
     ...COPIES,
     ...WITH_BROADCASTS,
+    traits: [],
     heading: 'duplicates of later items',
     subject: 'item cost',
     definition:
@@ -435,6 +452,7 @@ export const TIMED_OUTCOMES = {
   bytes_per_item: {
     ...BYTES,
     ...WITH_ITEMS,
+    traits: ['counts unpublished', 'includes upkeep'],
     heading: 'bytes/item',
     label: 'bytes per item',
     subject: 'item cost',
@@ -485,6 +503,7 @@ export const TIMED_OUTCOMES = {
   },
   mean_error: {
     ...AMOUNT,
+    traits: ['measures error'],
     heading: 'mean error',
     label: 'error of the mean',
     priority: 1,
@@ -499,6 +518,7 @@ export const TIMED_OUTCOMES = {
     summary: interval(5),
   },
   crashes: {
+    traits: [],
     type: 'integer',
     dimension: 'number',
     min: 0,
@@ -514,6 +534,7 @@ export const TIMED_OUTCOMES = {
   detected: {
     ...SHARE,
     ...WITH_MEMBERSHIP,
+    traits: [],
     heading: 'detected',
     label: 'share of crashes detected',
     subject: 'detection',
@@ -541,6 +562,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
   },
   node_hours: {
+    traits: [],
     type: 'number',
     dimension: 'number',
     min: 0,
@@ -560,6 +582,7 @@ export const TIMED_OUTCOMES = {
       'failed probes whose target is actually up; each is counted once, at the node that sent the probe',
     ),
     ...withReports('probes', 'failed probes'),
+    traits: [],
     priority: 3,
   },
   false_deaths: {
@@ -568,6 +591,7 @@ export const TIMED_OUTCOMES = {
       'false deaths',
       'number of times that a running node is declared dead; a declaration counts only if no other node already considers that node dead',
     ),
+    traits: ['false deaths'],
     priority: 1,
   },
   healthy_deaths: {
@@ -576,6 +600,7 @@ export const TIMED_OUTCOMES = {
       'healthy declared dead by any',
       'false deaths of healthy nodes, including those that only slow, paused or cut-off nodes believe in; a node is healthy if it is not affected by any fault during the run, except for message loss',
     ),
+    traits: ['healthy only'],
     label: 'false deaths of healthy nodes in any view',
     replacedBy: 'deaths_among_healthy',
     priority: 1,
@@ -583,8 +608,8 @@ export const TIMED_OUTCOMES = {
   agreed_ms: {
     ...TIME,
     ...withViews('full'),
+    traits: ['end state'],
     heading: 'views agree',
-    isEndState: true,
     label: 'time until views agree',
     subject: 'agreement',
     priority: 1,
@@ -598,6 +623,7 @@ export const TIMED_OUTCOMES = {
   wrong_views: {
     ...SHARE,
     ...withViews('full'),
+    traits: ['time average'],
     heading: 'wrong entries',
     label: 'share of wrong entries',
     unit: 'share of pairs',
@@ -609,8 +635,8 @@ export const TIMED_OUTCOMES = {
   view_size: {
     ...AMOUNT,
     ...withViews('partial'),
+    traits: ['end state'],
     heading: 'neighbors',
-    isEndState: true,
     subject: 'overlay',
     priority: 3,
     unit: 'nodes',
@@ -622,8 +648,8 @@ export const TIMED_OUTCOMES = {
   one_sided: {
     ...SHARE,
     ...withViews('partial'),
+    traits: ['end state'],
     heading: 'one-sided',
-    isEndState: true,
     label: 'share of one-sided links',
     subject: 'overlay',
     priority: 4,
@@ -636,8 +662,8 @@ export const TIMED_OUTCOMES = {
   largest_part: {
     ...SHARE,
     ...withViews('partial'),
+    traits: ['end state', 'measures split'],
     heading: 'connected',
-    isEndState: true,
     label: 'share of nodes connected',
     subject: 'overlay',
     priority: 1,
@@ -650,6 +676,7 @@ export const TIMED_OUTCOMES = {
   },
   is_late: {
     ...LIVE_OUTCOME,
+    traits: ['indicator'],
     type: 'integer',
     max: 1,
     heading: 'late',
@@ -675,6 +702,7 @@ export const TIMED_OUTCOMES = {
   ),
   backlog_bytes: {
     ...BYTES,
+    traits: [],
     heading: 'backlog',
     priority: 1,
     definition:
@@ -686,6 +714,7 @@ export const TIMED_OUTCOMES = {
   },
   superseded: {
     ...UPDATE_OUTCOME,
+    traits: [],
     heading: 'superseded',
     definition:
       'share of the expected deliveries (one per item and node) that did not happen, but for which the node has a newer item from the same source',
@@ -693,8 +722,8 @@ export const TIMED_OUTCOMES = {
   },
   newest_delivered: {
     ...UPDATE_OUTCOME,
+    traits: ['end state', 'vacuous'],
     heading: 'newest delivered',
-    isEndState: true,
     subject: 'delivery share',
     definition:
       'share of the expected deliveries that happened, counting only the newest item of each source',
@@ -709,6 +738,7 @@ export const TIMED_OUTCOMES = {
   published: {
     ...SHARE,
     ...WITH_ITEMS,
+    traits: ['counts unpublished', 'at source'],
     heading: 'published',
     label: 'share of items published',
     subject: 'delivery share',
@@ -724,6 +754,7 @@ export const TIMED_OUTCOMES = {
   delivered_in_time: {
     ...SHARE,
     ...POOLED,
+    traits: ['deadline'],
     heading: 'in time',
     label: 'share delivered in time',
     subject: 'delivery share',
@@ -746,6 +777,7 @@ export const TIMED_OUTCOMES = {
   delivery_max_ms: { ...deliveryQuantile('max', 1, 'longest time'), priority: 2 },
   load_bytes_per_s: {
     ...TRAFFIC_RATE,
+    traits: ['while publishing'],
     heading: 'load',
     priority: 1,
     definition:
@@ -759,6 +791,7 @@ export const TIMED_OUTCOMES = {
   messages_per_item: {
     ...AMOUNT,
     ...WITH_ITEMS,
+    traits: ['counts unpublished'],
     heading: 'messages/item',
     label: 'messages per item',
     dimension: 'messages',
@@ -776,11 +809,13 @@ export const TIMED_OUTCOMES = {
       'deaths among healthy',
       'false deaths that healthy nodes hold about healthy nodes; a declaration counts only if no other healthy node already considers that node dead. A node is healthy if no fault except message loss affects it during the run; in a partition, that is the side that was not selected',
     ),
+    traits: ['healthy only'],
     label: 'false deaths among healthy nodes',
     priority: 1,
     isAdded: true,
   },
   leaves: {
+    traits: [],
     type: 'integer',
     dimension: 'number',
     min: 0,
@@ -795,6 +830,7 @@ export const TIMED_OUTCOMES = {
   },
   leaves_known: {
     ...leaveShare('known'),
+    traits: [],
     heading: 'leaves known',
     label: 'share of leaves known to all',
     definition:
@@ -805,6 +841,7 @@ export const TIMED_OUTCOMES = {
   all_left_ms: {
     ...TIME,
     ...LEAVE_OUTCOME,
+    traits: [],
     heading: 'left for all',
     label: 'time until all know of a leave',
     subject: 'leaves',
@@ -824,6 +861,7 @@ export const TIMED_OUTCOMES = {
   },
   mistaken_leaves: {
     ...leaveShare('mistaken'),
+    traits: ['mistaken leaves'],
     heading: 'taken for failure',
     label: 'share of leaves taken for a failure',
     definition:
@@ -832,8 +870,8 @@ export const TIMED_OUTCOMES = {
   },
   forgotten: {
     ...SHARE,
+    traits: ['end state', 'measures forgetting'],
     heading: 'forgotten',
-    isEndState: true,
     label: 'share of items forgotten',
     unit: 'share of pairs',
     definition:
@@ -847,8 +885,8 @@ export const TIMED_OUTCOMES = {
   delivered_to_survivors: {
     ...SHARE,
     ...WITH_RETURNS,
+    traits: ['end state', 'delivered share', 'survivors'],
     heading: 'to survivors',
-    isEndState: true,
     label: 'share delivered to survivors',
     subject: 'delivery share',
     priority: 1,
@@ -867,6 +905,7 @@ export const TIMED_OUTCOMES = {
     summary: interval(1),
   },
   owed_deliveries: {
+    traits: [],
     type: 'integer',
     dimension: 'number',
     min: 0,
@@ -881,6 +920,7 @@ export const TIMED_OUTCOMES = {
   held_at_end: {
     ...SHARE,
     ...HOLDINGS,
+    traits: ['end state', 'measures misses', 'measures forgetting'],
     heading: 'held at end',
     label: 'share held at the end',
     unit: 'share of pairs',
@@ -922,6 +962,7 @@ export const TIMED_OUTCOMES = {
   longest_exclusion_ms: {
     ...TIME,
     ...withViews('full'),
+    traits: ['cumulative'],
     heading: 'longest exclusion',
     subject: 'alarms',
     priority: 2,
@@ -934,6 +975,7 @@ export const TIMED_OUTCOMES = {
   false_deaths_per_restart: {
     ...AMOUNT,
     ...withViews('full'),
+    traits: ['false deaths', 'per restart'],
     heading: 'false deaths/restart',
     label: 'false deaths per restart',
     noun: 'number of false deaths per restart',
@@ -952,6 +994,7 @@ export const TIMED_OUTCOMES = {
   },
   ended_in_fault: {
     ...ENDING,
+    traits: ['indicator'],
     heading: 'ended in a fault',
     label: 'share of runs that end in a fault',
     definition:
@@ -964,9 +1007,9 @@ export const TIMED_OUTCOMES = {
   ended_split: {
     ...ENDING,
     ...WITH_MEMBERSHIP,
+    traits: ['end state', 'indicator', 'measures split'],
     heading: 'ended split',
     label: 'share of runs that end split',
-    isEndState: true,
     definition: 'whether running nodes had lost each other at the end, and not just for a moment',
     of: fromMembership(({ isSplit }) => +isSplit),
   },
@@ -993,6 +1036,7 @@ export function outcomesOfProtocol({
     const { unit, lessIsBetter = null, inTables } = description?.outcomes?.[name] ?? {};
     const isPeak = peakCounters.includes(name);
     outcomes[name] = {
+      traits: [],
       type: 'number',
       heading: unit === undefined ? name : `${name} (${unit})`,
       dimension: 'number',

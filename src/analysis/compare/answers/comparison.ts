@@ -15,7 +15,7 @@ import { byLevels } from '../distinguish/variables.ts';
 import { defaultOutcome } from '../kinds/index.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { EXCESS_LOAD } from '../support/queues.ts';
-import { objectionSentences } from '../support/texts.ts';
+import { objectionNotes } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
 import { type Conclusion, weigh } from './findings/finding.ts';
@@ -67,7 +67,7 @@ export function createComparisonAnswer(comparison: Comparison, spell: Spelling):
   const overloaded = namedRows(comparison, names, (row) => row.exceedsUplink && !row.objection);
   const all: AnswerParts = {
     ...parts,
-    objections: [...objectionSentences('No conclusion', excluded), ...parts.objections],
+    objections: [...objectionNotes('No conclusion', excluded), ...parts.objections],
     conclusions: [
       ...parts.conclusions,
       // If there is a choice, skip this warning: the choice already mentions the overload for each requirement that it
@@ -115,7 +115,7 @@ function withHeadline(parts: AnswerParts, comparison: Comparison, names: Names):
     );
     return {
       ...withSummary(),
-      objections: objectionSentences('No conclusion', objected),
+      objections: objectionNotes('No conclusion', objected),
       objected,
       tables: parts.tables.map((table, index) =>
         trend && index === 0 ? { ...table, isSecondary: true } : table,

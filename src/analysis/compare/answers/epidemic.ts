@@ -1,14 +1,15 @@
 /** The sentences and columns that answer for the protocols sir, si and cascade. */
-import { msg } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
-import { about, type DraftNote, findings, type Note, warnings } from '../../answer/answer.ts';
+import { about, type DraftNote, findings, warnings, withBriefs } from '../../answer/answer.ts';
 import { EMPTY_CELL, percentText, textCell } from '../../answer/format.ts';
+import { nameAmong } from '../distinguish/row-names.ts';
 import { includedClause } from '../ends.ts';
 import type { OutbreakGroup } from '../kinds/outbreaks.ts';
 import { defaultStatistic } from '../statistic.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
-import { describeScope } from './findings/sentences.ts';
+import { type Conclusion, weigh } from './findings/finding.ts';
+import { withScope } from './findings/sentences.ts';
 
 function formatMean(value: number, noun: string): string {
   const text = value.toLocaleString('en-US', { maximumFractionDigits: 1 });
@@ -35,41 +36,44 @@ function describeScatter({ estimates }: OutcomeRow): string | false {
 }
 
 /** Returns the final size, the peak and the duration of a single row; null if runs stopped at the round limit. */
-export function describeEpidemic(row: OutcomeRow, place: string, name: string): DraftNote[] | null {
+export function describeEpidemic(
+  row: OutcomeRow,
+  place: string,
+  name: string,
+): Conclusion[] | null {
   const { outbreaks, runs, estimates, meanRounds: rounds } = row;
   const size = estimates.final_size?.value ?? null;
   const peak = estimates.peak?.value ?? null;
   if (rounds === null || size === null || peak === null) return null;
-  const scope = describeScope([row]);
+  const conclude = (id: string, clauses: string[], detail: string | false) => [
+    ...weigh('answer', about('final_size', withBriefs(findings(id, ...withScope(clauses, [row]))))),
+    ...weigh('detail', about('final_size', findings(id, detail))),
+  ];
   if (outbreaks === undefined) {
-    const average = runs > 1 ? ' on average' : '';
-    const text = msg`On ${place}, ${name}${average} reaches ${describeSize(size, row)}, ${describeCourse({ peak, rounds })}${includedClause([row])}${scope}.`;
-    return about('final_size', findings('reach', text, describeScatter(row)));
+    const reach = `On ${place}, ${name}${runs > 1 ? ' on average' : ''} reaches ${describeSize(size, row)}`;
+    const whole = `${reach}, ${describeCourse({ peak, rounds })}${includedClause([row])}`;
+    return conclude('reach', [whole, reach], describeScatter(row));
   }
   const { small, large } = outbreaks;
-  return about(
-    'final_size',
-    findings(
-      'outbreaks',
-      msg`On ${place}, the runs of ${name} fall into two groups: ${large.runs.toLocaleString('en-US')} of ${formatCount(runs, 'run')} reach ${describeSize(large.finalSize, row)} on average, and the others ${describeSize(small.finalSize, row)}${scope}.`,
-      `On average, a large outbreak ${describeCourse(large)}.`,
-    ),
-  );
+  const groups = `On ${place}, the runs of ${name} fall into two groups: ${large.runs.toLocaleString('en-US')} of ${formatCount(runs, 'run')} reach ${describeSize(large.finalSize, row)} on average, and the others ${describeSize(small.finalSize, row)}`;
+  return conclude('outbreaks', [groups], `On average, a large outbreak ${describeCourse(large)}.`);
 }
 
 /** Warns that means mix two groups of runs, and gives both for the row with the largest outbreaks. */
-export function warnOfOutbreaks(rows: readonly OutcomeRow[]): Note[] {
+export function warnOfOutbreaks(rows: readonly OutcomeRow[]): DraftNote[] {
   const split = rows.flatMap((row) => (row.outbreaks ? { row, ...row.outbreaks } : []));
   if (split.length === 0) return [];
   const { row, small, large } = split.reduce((a, b) =>
     b.large.finalSize > a.large.finalSize ? b : a,
   );
-  const where = rows.length > 1 ? ` in ${split.length} of ${rows.length} cases` : '';
-  const { protocol, beta, gamma } = row.settings;
-  const example = split.length > 1 ? 'for example, ' : '';
-  return warnings(
-    'outbreaks',
-    `Means mix two groups of runs${where}: ${example}with ${protocol} (beta ${beta}, gamma ${gamma}) on ${row.conditions.graph}, ${percentText(large.runs / row.runs)} of the runs reach ${formatMean(large.finalSize, 'node')} on average, and the others ${formatMean(small.finalSize, 'node')}.`,
+  const mixed = `Means mix two groups of runs${rows.length > 1 ? ` in ${split.length} of ${rows.length} cases` : ''}`;
+  const where = rows.length > 1 ? `${nameAmong([row], rows)}, ` : '';
+  return withBriefs(
+    warnings(
+      'outbreaks',
+      `${mixed}: ${where}${percentText(large.runs / row.runs)} of the runs reach ${formatMean(large.finalSize, 'node')} on average, and the others ${formatMean(small.finalSize, 'node')}.`,
+      `${mixed}.`,
+    ),
   );
 }
 

@@ -1,7 +1,9 @@
 /** Says what nodes hold at the end of their runs, and how long those that came back or joined took to catch up. */
 import { hasFault, hasRecoveries } from '../../../simulation/evidence/faults.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
-import { formatValue, percentText } from '../../answer/format.ts';
+import { type DraftNote, warnings, withBriefs } from '../../answer/answer.ts';
+import { capitalized, formatValue, percentText } from '../../answer/format.ts';
+import { findWorst } from '../distinguish/row-names.ts';
 import { lacksTimes } from '../pooled.ts';
 import { knownMean } from '../summarize.ts';
 import { canForget } from '../support/holdings.ts';
@@ -17,15 +19,16 @@ export function findForgottenShare(
   return held === null || got === null ? 0 : Math.max(0, got - held);
 }
 
-/** Says what the nodes hold in the row that has forgotten most. Null if that row has forgotten at most `tolerance`. */
-export function describeForgetting(rows: readonly OutcomeRow[], tolerance: number): string | null {
-  const [worst, ...others] = rows
-    .filter((row) => findForgottenShare(row) > tolerance)
-    .sort((a, b) => findForgottenShare(b) - findForgottenShare(a));
-  if (worst === undefined) return null;
-  const where =
-    rows.length === 1 ? 'At' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, at`;
-  return `${where} the end, surviving nodes hold only ${percentText(knownMean(worst, 'held_at_end').value!)} of the published items (held_at_end), because they lost others with their state.`;
+/** Says what the nodes hold in the row that has forgotten most, unless that row has forgotten at most `tolerance`. */
+export function warnOfForgetting(rows: readonly OutcomeRow[], tolerance: number): DraftNote[] {
+  const found = findWorst(rows, (row) => findForgottenShare(row) - tolerance);
+  if (found === null) return [];
+  const held = percentText(knownMean(found.worst, 'held_at_end').value!);
+  const clause = capitalized(
+    `${found.where}at the end, surviving nodes hold only ${held} of the published items`,
+  );
+  const whole = `${clause} (held_at_end), because they lost others with their state.`;
+  return withBriefs(warnings('holdings', whole, `${clause}.`));
 }
 
 /** Says how long nodes take to catch up. Null if none did. */

@@ -19,8 +19,9 @@ import {
   type OutcomeName,
   preferredOutcome,
 } from '../../../simulation/record/outcomes.ts';
-import { about, type DraftNote, findings } from '../../answer/answer.ts';
+import { about, type DraftNote, findings, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
+import { findWorst } from '../distinguish/row-names.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
 import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
@@ -106,7 +107,8 @@ function restartsText(row: OutcomeRow): string | null {
 function exclusionText(row: OutcomeRow): string | null {
   const { value } = knownMean(row, 'longest_exclusion_ms');
   if (!hasRecoveries(row) || (value ?? 0) <= LONG_EXCLUSION_MS) return null;
-  return `In an average run, some peer holds a running node dead for ${meanText(row, 'longest_exclusion_ms')}.`;
+  const bound = row.estimates.longest_exclusion_ms!.isLowerBound ? 'at least ' : '';
+  return `In an average run, some peer holds a running node dead for ${bound}${meanText(row, 'longest_exclusion_ms')}.`;
 }
 
 /** Warns about a rollout that raises no alarm only because few nodes are left to raise one. */
@@ -129,11 +131,14 @@ function hasUnreportedSplit(row: OutcomeRow): boolean {
 }
 
 /** Warns about a cluster that has fallen apart, whose detection times and false alarms both look good. */
-export function describeSplit(rows: readonly OutcomeRow[]): string | null {
-  const [row, ...others] = rows.filter(hasUnreportedSplit);
-  if (row === undefined) return null;
-  const more = others.length > 0 ? `, one of ${others.length + 1} such rows` : '';
-  return `With ${row.name}${more}, ${runsText(row.split!, row)} ended split: running nodes stayed declared dead, which raises no further false alarm.`;
+export function warnOfSplit(rows: readonly OutcomeRow[]): DraftNote[] {
+  const found = findWorst(rows, (row) => (hasUnreportedSplit(row) ? row.split! / row.runs : 0));
+  if (found === null) return [];
+  const clause = capitalized(
+    `${found.where}${runsText(found.worst.split!, found.worst)} ended split`,
+  );
+  const whole = `${clause}: running nodes stayed declared dead, which raises no further false alarm.`;
+  return withBriefs(warnings('caveat', whole, `${clause}.`));
 }
 
 function leavesText(row: OutcomeRow): string | null {

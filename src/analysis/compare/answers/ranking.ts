@@ -2,12 +2,12 @@
  * Presents a ranking as tables and conclusions: one table for each set of conditions, and one for each series of
  * graphs.
  */
-import type { Message } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type ColumnSpec,
   context,
   createTable,
+  type DraftNote,
   explanations,
   findings,
   type Note,
@@ -33,8 +33,8 @@ import { createNames, type Names } from '../distinguish/names.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import { hasRumors } from '../summarize.ts';
-import { objectionSentences } from '../support/texts.ts';
-import { answerWith, type Conclusion, weigh } from './findings/finding.ts';
+import { objectionNotes } from '../support/texts.ts';
+import { type Conclusion, weigh } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { concludeRanking } from './findings/tables.ts';
 import { probabilityCell } from './rounds.ts';
@@ -162,12 +162,12 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
   return [...series.map(createSeriesTable), ...graphs.map(createGraphTable)];
 }
 
-/** Returns sentences that name the rows excluded from the rankings, with the reasons. */
+/** Returns warnings that name the rows excluded from the rankings, with the reasons. */
 export function rankingObjections(
   comparison: Pick<Comparison, 'graphs'>,
   names = createNames(comparison),
-): Message[] {
-  return objectionSentences(
+): DraftNote[] {
+  return objectionNotes(
     'No conclusion',
     namedRows(comparison, names, ({ objection }) => objection),
   );
@@ -176,12 +176,12 @@ export function rankingObjections(
 /** Returns the rows of all tables that pass `isWanted`, with names that are unique across tables. */
 export function namedRows(
   { graphs }: Pick<Comparison, 'graphs'>,
-  { rowName, graphName }: Names,
+  { nameRow, graphName }: Names,
   isWanted: (row: ComparedRow) => unknown,
 ) {
   return graphs.flatMap((graph, index) =>
     graph.rows.filter(isWanted).map((row) => ({
-      name: `${rowName(row)}${graphs.length > 1 ? ` on ${graphName(index)}` : ''}`,
+      name: `${nameRow(row).name}${graphs.length > 1 ? ` on ${graphName(index)}` : ''}`,
       objection: row.objection,
     })),
   );
@@ -200,7 +200,6 @@ export function rankingConclusions(comparison: Comparison, names: Names): Conclu
     return wordingOf(row).describeRow(row, names.graphName(index), names.rowName(row), isAlone);
   });
   const details = [
-    ...described,
     ...findings(
       'series',
       series.some(({ rows: [first] }) => !first.isBaseline && first.isHeterogeneous) &&
@@ -208,7 +207,8 @@ export function rankingConclusions(comparison: Comparison, names: Names): Conclu
     ),
     ...(isFew && !trend ? slowdownConclusions(comparison, names) : []),
   ];
-  return found.length === 0 ? answerWith(details) : [...found, ...weigh('detail', details)];
+  const first = found.length === 0 ? described : [...found, ...weigh('detail', described)];
+  return [...first, ...weigh('detail', details)];
 }
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {

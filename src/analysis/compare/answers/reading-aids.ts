@@ -10,6 +10,7 @@ import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
 import { estimateIn } from '../summarize.ts';
+import { hasTrait } from '../traits.ts';
 import type { TimedOutcomeRow } from './columns.ts';
 
 type Rows = readonly TimedOutcomeRow[];
@@ -17,9 +18,6 @@ type Rows = readonly TimedOutcomeRow[];
 /** Notes for tables of runs in which deliveries are missing. */
 export const PARTIAL_MEANS_NOTE = 'Means of delivery times leave out the missing deliveries.';
 export const NOT_REACHED_NOTE = `${NOT_REACHED}: the value falls on a delivery that had not happened when its run ended.`;
-
-/** The outcomes that count every item that was due, and so also those that were never published. */
-const PER_DUE_ITEM = ['delivered', 'bytes_per_item', 'messages_per_item', 'duplicates'];
 
 /** Checks whether newer updates superseded some of a row's items. */
 export function hasSuperseded({ timedKind, estimates }: TimedOutcomeRow): boolean {
@@ -33,7 +31,7 @@ export function readingAids(rows: Rows, statistics: readonly Statistic[]): Draft
     ...warnings(
       'unpublished',
       rows.some(({ unpublished }) => unpublished) &&
-        statistics.some(({ outcome }) => PER_DUE_ITEM.includes(outcome)) &&
+        statistics.some((statistic) => hasTrait(statistic, 'counts unpublished')) &&
         '"delivered" and the values per item also count the items that were never published.',
     ),
     ...warnings(
@@ -48,24 +46,26 @@ export function readingAids(rows: Rows, statistics: readonly Statistic[]): Draft
 }
 
 function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
-  const isSparse = (row: Rows[number], outcome: string) =>
-    outcome === 'delivered_in_time' && readResolution(row) > 0;
-  const bounded = statistics.filter(({ outcome }) =>
+  const isSparse = (row: Rows[number], statistic: Statistic) =>
+    hasTrait(statistic, 'deadline') && readResolution(row) > 0;
+  const bounded = statistics.filter((statistic) =>
     rows.some(
-      (row) => estimateIn(row, outcome as OutcomeName)?.isLowerBound && !isSparse(row, outcome),
+      (row) =>
+        estimateIn(row, statistic.outcome as OutcomeName)?.isLowerBound &&
+        !isSparse(row, statistic),
     ),
   );
-  const reads = statistics.some(({ outcome }) => rows.some((row) => isSparse(row, outcome)))
+  const reads = statistics.some((statistic) => rows.some((row) => isSparse(row, statistic)))
     ? ['≥ in time: a delivery within the resolution of the deadline counts as late.']
     : [];
   if (bounded.length === 0) return reads;
   const isOnlyLoad =
-    bounded.every(({ outcome }) => outcome === 'load_bytes_per_s') &&
+    bounded.every((statistic) => hasTrait(statistic, 'while publishing')) &&
     !rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound);
   return [
     isOnlyLoad
       ? msg`≥: a lower bound, since much of the traffic came after publishing had ended; to measure the load, raise ${setting('items')}.`
-      : '≥: a lower bound, since runs ended too early.',
+      : '≥: a lower bound, since the value was still growing when runs ended.',
     ...reads,
   ];
 }

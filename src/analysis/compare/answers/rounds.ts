@@ -2,6 +2,7 @@
 import { distinctMessages, joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, shareInterval } from '../../../base/statistics/index.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
+import { hasFault } from '../../../simulation/evidence/faults.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import {
   about,
@@ -49,6 +50,7 @@ import {
   outcomeColumns,
 } from './columns.ts';
 import { describeEpidemic, outbreakColumns, warnOfOutbreaks } from './epidemic.ts';
+import { weigh } from './findings/finding.ts';
 import type { Wording } from './wording.ts';
 
 /**
@@ -188,7 +190,10 @@ export const ROUNDS_WORDING: Wording = {
     const epidemic = describeEpidemic(row, place, name);
     if (epidemic !== null) return epidemic;
     if (rumor !== undefined && !isEpidemicRow(row))
-      return about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`));
+      return weigh(
+        'answer',
+        about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`)),
+      );
     const result =
       meanRounds === null
         ? shareText(runs - converged, runs, `runs of ${name} did not converge`)
@@ -198,9 +203,9 @@ export const ROUNDS_WORDING: Wording = {
     const share = row.reached ?? 1;
     const reach =
       share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
-    return findings('rounds', `On ${place}, ${result}${reach}.`);
+    return weigh('answer', findings('rounds', `On ${place}, ${result}${reach}.`));
   },
-  restrictions: warnOfOutbreaks,
+  restrictions: (rows) => [...warnOfDisconnection(rows), ...warnOfOutbreaks(rows)],
   caveats: (rows) =>
     warnings(
       'wrong-mean',
@@ -266,6 +271,19 @@ export const ROUNDS_WORDING: Wording = {
     ];
   },
 };
+
+/** Without faults, runs are cut off only on a disconnected graph. A single row says so itself. */
+export function warnOfDisconnection(rows: readonly OutcomeRow[]): Note[] {
+  const total = (count: (row: OutcomeRow) => number) =>
+    rows.reduce((sum, row) => sum + count(row), 0);
+  const cutOff = total((row) => (hasFault(row, 'crash') ? 0 : (row.cutOff ?? 0)));
+  const runs = total((row) => row.runs);
+  const subject = cutOff === runs ? 'No run reaches' : `${cutOff} of ${runs} runs do not reach`;
+  return warnings(
+    'reach',
+    cutOff > 0 && rows.length > 1 && `${subject} all nodes, because the graph is disconnected.`,
+  );
+}
 
 /** Names the algorithm, the protocol or both, leaving out a default. */
 function nameOnlyRow({ algorithm, behavior: { protocol } }: OutcomeRow): string {

@@ -1,5 +1,5 @@
 /** The notes and tables that all answers have in common, regardless of the question. */
-import type { Message, Spelling } from '../../../base/errors/index.ts';
+import type { Spelling } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
@@ -9,11 +9,11 @@ import {
   createTable,
   type DraftNote,
   explanations,
-  MAX_HEADLINE_SENTENCES,
   type Table,
   warnings,
 } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
+import { MAX_HEADLINE_SENTENCES } from '../../answer/headline.ts';
 import { namingSubject, subjectOf } from '../combination.ts';
 import { settingSentences, settingsLine } from '../distinguish/settings.ts';
 import { type Design, type Levels, variableColumn } from '../distinguish/variables.ts';
@@ -21,7 +21,7 @@ import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import type { Disputed } from '../support/texts.ts';
 import type { OutcomeRow } from './columns.ts';
-import { byWeight, type Conclusion, weigh } from './findings/finding.ts';
+import { byWeight, type Conclusion, isEssential, weigh } from './findings/finding.ts';
 import { ROUNDS_WORDING } from './rounds.ts';
 import { TIMED_WORDING } from './timed.ts';
 import type { Wording } from './wording.ts';
@@ -36,7 +36,7 @@ export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
 /** The content that one question (choice, trend, ranking or summary) contributes to an answer. */
 export interface AnswerParts {
   /** The reasons why some runs do not support a conclusion, one sentence each. */
-  readonly objections: readonly Message[];
+  readonly objections: readonly DraftNote[];
   /** The rows, points or candidates that `objections` is about. */
   readonly objected: readonly Pick<Disputed, 'objection'>[];
   readonly conclusions: readonly Conclusion[];
@@ -58,7 +58,7 @@ export function assembleAnswer(
   spell: Spelling,
 ): Answer {
   const wording = wordingOf(rows[0]);
-  const objections = warnings('objection', ...parts.objections);
+  const { objections } = parts;
   const leads = (wording.leads?.(rows, parts.objected) ?? []).filter(
     ({ about }) => about !== parts.conclusions[0]?.about,
   );
@@ -96,7 +96,11 @@ export function assembleAnswer(
     ...wording.notes(rows, parts.statistics, deciding.length > 0 ? deciding : undefined),
     ...intervalNotes(rows, parts.tables),
   ];
-  return createAnswer(conclusions, tables, notes, spell);
+  const ordered = conclusions.map((conclusion) => ({
+    isEssential: isEssential(conclusion),
+    ...conclusion,
+  }));
+  return createAnswer(ordered, tables, notes, spell);
 }
 
 /** Marks the columns of the deciding statistics. Each brings those on the same subject along, as a mean does its quantiles. */

@@ -28,10 +28,10 @@ import type { Sample } from '../samples.ts';
 import { defaultStatistic, type Statistic } from '../statistic.ts';
 import type { SummaryRow } from '../summary-rows.ts';
 import type { Objection } from '../support/claim.ts';
-import { objectionSentences } from '../support/texts.ts';
+import { objectionNotes } from '../support/texts.ts';
 import type { TimedRow } from '../timed-rows.ts';
 import { columnNotes } from './columns.ts';
-import { answerWith, FAILURE_WEIGHTS } from './findings/finding.ts';
+import { FAILURE_WEIGHTS } from './findings/finding.ts';
 import { listFindings } from './findings/list.ts';
 import { wordFindings } from './findings/sentences.ts';
 import { BASELINE_CELL } from './ranking.ts';
@@ -75,7 +75,7 @@ function summarize<Row extends Line>(
   const columns = wording.columns(rows);
   const formatRowName = (row: Row) => nameText(row.levels, design.variables);
   const speed = defaultStatistic(OUTCOME[kind.findMain(samples)?.ranked ?? kind.rankedBy.name]);
-  const objections = objectionSentences(
+  const objections = objectionNotes(
     'Warning',
     rows.map((row) => ({ name: formatRowName(row), objection: row.objection })),
   );
@@ -96,13 +96,11 @@ function summarize<Row extends Line>(
     objected: rows,
     conclusions:
       rows.length === 1
-        ? answerWith(
-            wording.describeRow(
-              first,
-              first.conditions.graph,
-              subjectOf(first, kind.rowSubject),
-              true,
-            ),
+        ? wording.describeRow(
+            first,
+            first.conditions.graph,
+            subjectOf(first, kind.rowSubject),
+            true,
           )
         : wordFindings(listFindings(design, { relate }), samples).filter(
             ({ weight }) => objections.length === 0 || FAILURE_WEIGHTS.includes(weight),

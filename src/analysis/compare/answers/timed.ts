@@ -16,21 +16,21 @@ import {
   about,
   explanations,
   findings,
-  MAX_HEADLINE_SENTENCES,
   type Note,
   warnings,
+  withBriefs,
 } from '../../answer/answer.ts';
 import {
   capitalized,
   EMPTY_CELL,
   formatValue,
-  listText,
   numberCell,
   percentText,
   settingAmount,
   textCell,
   uncapitalized,
 } from '../../answer/format.ts';
+import { nameAmong } from '../distinguish/row-names.ts';
 import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import { lacksTimes, poolsRuns } from '../pooled.ts';
@@ -40,10 +40,10 @@ import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
 import { MISS_TOLERANCE } from '../support/claim.ts';
 import {
   caveatSentences,
-  describeSurvivors,
   fairnessSentences,
   findSurvivorGap,
-  supersededSentences,
+  warnOfSuperseded,
+  warnOfSurvivors,
 } from './caveats.ts';
 import {
   type ColumnRules,
@@ -56,14 +56,15 @@ import {
   rowsWithGaps,
   type TimedOutcomeRow,
 } from './columns.ts';
-import { describeCatchUp, describeForgetting, findForgottenShare } from './holdings.ts';
+import { weigh } from './findings/finding.ts';
+import { describeCatchUp, findForgottenShare, warnOfForgetting } from './holdings.ts';
 import {
   configSentences,
   describeBlackout,
   describeMembership,
-  describeSplit,
   describeTrafficKinds,
   explainMissingTimes,
+  warnOfSplit,
   wrongViewsText,
 } from './membership.ts';
 import {
@@ -129,40 +130,34 @@ export const TIMED_WORDING: Wording<TimedOutcomeRow> = {
     const inTime = inTimeText(row);
     const deadline = (text: string) => about('delivered_in_time', findings('delivery', text));
     if (!row.timedKind.views) {
-      return [
-        ...(inTime
-          ? deadline(`On ${place}, with ${name}, ${inTime}.`)
-          : findings('delivery', `On ${place}, ${name} ${deliveryText(row)}.`)),
-        ...about('catch_up_ms', findings('catch-up', isAlone && describeCatchUp(row))),
-      ];
+      const delivery = listDeliveryTexts(row).map((text) => `On ${place}, ${name} ${text}.`);
+      const answer = inTime
+        ? deadline(`On ${place}, with ${name}, ${inTime}.`)
+        : withBriefs(findings('delivery', ...delivery));
+      const catchUp = about('catch_up_ms', findings('catch-up', isAlone && describeCatchUp(row)));
+      return [...weigh('answer', answer), ...weigh('detail', catchUp)];
     }
-    const all = [
+    const [first, second] = [
       ...(inTime ? deadline(`${capitalized(inTime)}.`) : []),
       ...describeMembership(row),
     ];
-    if (isAlone) return all.slice(0, MAX_HEADLINE_SENTENCES);
-    return all
-      .slice(0, 1)
-      .map((note) => ({ ...note, text: `On ${place}, with ${name}, ${uncapitalized(note.text)}` }));
+    if (first === undefined) return [];
+    if (isAlone) return [...weigh('answer', [first]), ...weigh('detail', second ? [second] : [])];
+    const text = `On ${place}, with ${name}, ${uncapitalized(first.text)}`;
+    return weigh('answer', [{ ...first, text }]);
   },
   leads: (rows, objected) =>
-    about(
-      'held_at_end',
-      warnings(
-        'holdings',
-        !objected.some(({ objection }) => objection?.reason === 'forgotten') &&
-          describeForgetting(rows, MISS_TOLERANCE),
-      ),
-    ),
-  restrictions: (rows, objected) =>
-    warnings(
-      'caveat',
-      !objected.some(({ objection }) => objection?.isCollapse || objection?.reason === 'bad-end') &&
-        describeSplit(rows),
-      describeBlackout(rows),
-      describeSurvivors(rows),
-      ...supersededSentences(rows),
-    ),
+    objected.some(({ objection }) => objection?.reason === 'forgotten')
+      ? []
+      : about('held_at_end', warnOfForgetting(rows, MISS_TOLERANCE)),
+  restrictions: (rows, objected) => [
+    ...(objected.some(({ objection }) => objection?.isCollapse || objection?.reason === 'bad-end')
+      ? []
+      : warnOfSplit(rows)),
+    ...warnings('caveat', describeBlackout(rows)),
+    ...warnOfSurvivors(rows),
+    ...warnOfSuperseded(rows),
+  ],
   caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
   notes(rows, statistics, deciding) {
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
@@ -305,9 +300,10 @@ function inTimeText(row: OutcomeRow): string | null {
   return `${share} of the expected deliveries happen within ${deadline}`;
 }
 
-function deliveryText(row: OutcomeRow): string {
+/** Says what a row delivers, with and without its bytes. */
+function listDeliveryTexts(row: OutcomeRow): string[] {
   const { delivered: _, ...time } = estimateIn(row, 'mean_ms')!;
-  if (knownMean(row, 'mean_ms').value === null) return 'delivered nothing';
+  if (knownMean(row, 'mean_ms').value === null) return ['delivered nothing'];
   const bytes = outcomeColumn(OUTCOME.bytes_per_item).cell(row).lines[0];
   const { delivered = null } = row.unpublished ?? {};
   const share =
@@ -321,7 +317,11 @@ function deliveryText(row: OutcomeRow): string {
   const when = lacksTimes(row)
     ? 'by the end of the run'
     : `in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}`;
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} ${when}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`;
+  const text = `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${share}${recipients} ${when}`;
+  return [
+    `${text}, with ${bytes} per node and item${row.unpublished ? ' that was due' : ''}`,
+    text,
+  ];
 }
 
 /** Warns if nodes agree on a wrong mean. Such runs count as delivered, and may even be the fastest. */
@@ -333,6 +333,6 @@ function wrongMeans(rows: Rows): Note[] {
   return warnings(
     'wrong-mean',
     wrong.length > 0 &&
-      `With ${listText([...new Set(wrong.map(({ name }) => name!))])}, nodes can agree on a wrong mean, which still counts as delivered; the error (mean_error) is up to ${percentText(Math.max(...wrong.map(errorOf)))} of the range of the start values.`,
+      `${rows.length > 1 ? `${capitalized(nameAmong(wrong, rows))}, nodes` : 'Nodes'} can agree on a wrong mean, which still counts as delivered; the error (mean_error) is up to ${percentText(Math.max(...wrong.map(errorOf)))} of the range of the start values.`,
   );
 }

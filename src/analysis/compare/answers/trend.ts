@@ -12,6 +12,7 @@ import { extremeLevels, type Levels, levelText, variableColumn } from '../distin
 import { estimateCell } from '../estimate.ts';
 import type { Ratio } from '../significance.ts';
 import type { Statistic } from '../statistic.ts';
+import { hasTrait } from '../traits.ts';
 import type { Degradation } from '../trend/robustness.ts';
 import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';
@@ -30,9 +31,9 @@ export function trendTitle({ statistic: { label }, by }: Trend): string {
 
 /** Returns the parts of an answer that describe a trend. */
 export function trendParts(trend: Trend): AnswerParts {
-  const { disputes = [], statistic } = trend;
+  const { statistic } = trend;
   return {
-    objections: disputes,
+    objections: trend.objectionNotes,
     objected: pointsIn(trend),
     conclusions: trend.conclusions,
     tables: [trendTable(trend)],
@@ -50,7 +51,7 @@ export function trendParts(trend: Trend): AnswerParts {
  */
 export function listDefinitions(...statistics: readonly Statistic[]): string[] {
   const definitions = statistics
-    .filter(({ outcome }) => outcome !== 'rounds')
+    .filter((statistic) => !(statistic.dimension === 'rounds' && hasTrait(statistic, 'speed')))
     .map(
       ({ outcome, definition, unit, kind }) =>
         `${outcome}${kind === 'rate' ? `, ${unit}` : ''}: ${definition}.`,

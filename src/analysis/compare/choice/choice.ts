@@ -35,6 +35,7 @@ import {
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findMissingGraphs, findObjections } from '../support/support.ts';
+import { hasTrait } from '../traits.ts';
 import {
   type Exposure,
   evaluateRequirement,
@@ -171,11 +172,13 @@ export function parseCriteria(
   );
   const cost = parseStatistic(minimize ?? (limitsTraffic ? speed : traffic), 'minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
-  const share = cost.outcome === 'final_size' ? 'reached' : cost.name;
+  // A large outbreak is good for a rumor, and bad for a disease.
+  if (hasTrait(cost, 'outbreak size'))
+    return { requirements, cost: { ...cost, lessIsBetter: true } };
   throw questionError(
     'minimize',
     minimize!,
-    msg`higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use ${setting({ require: `${share}>=0.99` })}`,
+    msg`higher values of this outcome are better, so it is not a cost; instead, minimize the outcome ${[...new Set([traffic, speed])].join(' or ')}${cost.subject === 'reach' ? ' (or final_size, to contain an epidemic)' : ''}, or use ${setting({ require: `${cost.name}>=0.99` })}`,
   );
 }
 
@@ -379,9 +382,12 @@ function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objectio
   // Idle time at the end of a run makes the bytes per item look too high, so an affected candidate may really be the
   // cheapest. All other objections mean that a cost may look too low.
   const isInflated =
-    statistic.outcome === 'bytes_per_item' &&
+    hasTrait(statistic, 'includes upkeep') &&
     contenders.some(({ objection }) => objection?.reason === 'idle');
-  const chosen = isInflated || contenders[0]?.objection ? undefined : contenders[0];
+  // Costs that were all still growing have no order.
+  const isUnordered =
+    contenders.length > 1 && contenders[0].cost.value === null && hasTrait(statistic, 'cumulative');
+  const chosen = isInflated || isUnordered || contenders[0]?.objection ? undefined : contenders[0];
   return sorted.map((alternative) => ({ ...alternative, isChosen: alternative === chosen }));
 }
 

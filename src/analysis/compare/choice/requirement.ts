@@ -15,12 +15,11 @@ import { describeBadEnd, listBadEnds } from '../../../simulation/evidence/bad-en
 import { countEvidence } from '../../../simulation/evidence/evidence.ts';
 import { isSteady, readFaults, toTime } from '../../../simulation/evidence/faults.ts';
 import { type Evidence, sumEvidence, type Verdict } from '../../../simulation/evidence/verdict.ts';
-import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
+import type { OutcomeDimension, Trait } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { estimate, estimateText, eventsIn } from '../estimate.ts';
 import {
-  isDeliveredShare,
   isDeliveryTime,
   outlierShare,
   poolsRuns,
@@ -31,6 +30,7 @@ import type { Sample } from '../samples.ts';
 import {
   defaultStatistic,
   type Kinds,
+  measuredIn,
   outcomeBounds,
   parseStatistic,
   questionError,
@@ -41,8 +41,9 @@ import {
 } from '../statistic.ts';
 import type { Accepted, Objection } from '../support/claim.ts';
 import { isVacuous, observe } from '../support/observe.ts';
-import { findProvisos } from '../support/scope.ts';
+import { findProvisos, type Proviso } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
+import { hasTrait } from '../traits.ts';
 import { checkDeadline, describeExceeding, type Limit } from './deadline.ts';
 
 /** A limit that a user has asked for. */
@@ -54,6 +55,8 @@ export interface Requirement extends Limit {
    * so, and the user did not write `:mean`.
    */
   readonly counterpart?: string;
+  /** Set if the user wrote `:mean`, and so accepts that single runs miss the limit. */
+  readonly isExplicitMean?: true;
 }
 
 /** The result of testing one requirement, with the details behind the verdict. */
@@ -130,12 +133,13 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
   const isAverage = statistic.kind === 'mean' && statistic.subject !== 'counter';
   const counterpart = isAverage ? OUTCOME[statistic.outcome as OutcomeName]?.replacedBy : undefined;
   const isExplicit = counterpart !== undefined && name.includes(':');
-  const requirement = {
+  const requirement: Requirement = {
     statistic,
     relation,
     limit,
     text: `${statistic.name}${isExplicit ? ':mean' : ''}${relation}${limit}`,
     ...(counterpart !== undefined && !isExplicit && { counterpart }),
+    ...(statistic.kind === 'mean' && name.includes(':') && { isExplicitMean: true }),
   };
   if (statistic.kind === 'maximum' && !isUpper(requirement))
     throw reject(
@@ -161,14 +165,15 @@ function achievableExample({ outcome, kind, subject, lessIsBetter, dimension }: 
 }
 
 /** Names the check that demands perfection of the runs at hand. Only timed protocols have checks. */
-function suggestCheck({ outcome, subject }: Statistic): Message {
+function suggestCheck(statistic: Statistic): Message {
+  const { subject } = statistic;
   const isAboutItems =
     subject.startsWith('delivery') ||
     subject === 'holdings' ||
-    ['converged', 'forgotten'].includes(outcome);
+    hasTrait(statistic, 'vacuous', 'measures forgetting');
   const isAboutViews =
     ['detection', 'leaves', 'agreement', 'alarms', 'overlay'].includes(subject) ||
-    outcome === 'wrong_views';
+    hasTrait(statistic, 'time average', 'measures split');
   if (!isAboutItems && !isAboutViews) return '';
   const [check, state] = isAboutItems
     ? ['delivery', 'every item delivered']
@@ -197,6 +202,24 @@ export function isUpper({ relation }: Requirement): boolean {
   return relation.startsWith('<');
 }
 
+/** Checks whether a value is within a limit. */
+export function isWithinLimit(value: number, requirement: Requirement): boolean {
+  const { limit, relation } = requirement;
+  return value === limit ? relation.endsWith('=') : value < limit === isUpper(requirement);
+}
+
+/** Returns the value of each run, and whether some were still growing. Those can meet a lower limit, but not fail it. */
+function listTestedValues(samples: readonly Sample[], requirement: Requirement) {
+  const { statistic } = requirement;
+  const values = valuesIn(samples, statistic);
+  const isLowerBound =
+    !isUpper(requirement) &&
+    hasTrait(statistic, 'cumulative') &&
+    values.includes(Infinity) &&
+    !values.includes(Number.NaN);
+  return { values: isLowerBound ? measuredIn(samples, statistic) : values, isLowerBound };
+}
+
 /**
  * Checks whether the test of a requirement has to assume that there are no extreme outliers. Only tests of pooled
  * deliveries and of some means need this assumption. All other tests are either exact or test a rate.
@@ -204,7 +227,8 @@ export function isUpper({ relation }: Requirement): boolean {
 export function assumesNoOutliers({ statistic }: Requirement): boolean {
   // A delivered share lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers,
   // showing 99.9 % delivery would take thousands of runs that all deliver everything.
-  const isUnbounded = outcomeBounds(statistic).max === Infinity || isDeliveredShare(statistic);
+  const isUnbounded =
+    outcomeBounds(statistic).max === Infinity || hasTrait(statistic, 'delivered share');
   return statistic.kind === 'pooled' || (statistic.kind === 'mean' && isUnbounded);
 }
 
@@ -229,23 +253,20 @@ export function evaluateRequirement(
   const isPass = isPromising || valuesIn(samples, statistic).every(Number.isNaN);
   const claim = { ...statistic, ...side, accepts, isPass };
   const found = findObjection(samples, claim);
-  // If the runs suit the question but a mean flatters them, the counterpart's number says more than a reason does.
-  const isFlattered = isPromising && (found === null || MEANS_ONLY.includes(found.reason));
+  // If the runs suit the question but a mean is biased, the counterpart's number says more than a reason does.
+  const isBiased = isPromising && (found === null || MEANS_ONLY.includes(found.reason));
   const objection =
-    (isFlattered ? checkCounterpart(samples, requirement, level, accepts) : null) ??
+    (isBiased ? checkCounterpart(samples, requirement, level, accepts) : null) ??
     found ??
     judgment.objection ??
     checkVacuousRuns(samples, requirement, level, judgment) ??
     checkResolution(samples, requirement, level, judgment);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
   if (judgment.verdict !== 'meets') return judgment;
-  const isMean = statistic.kind === 'mean' && requirement.counterpart === undefined;
   const observations = samples.map((sample) => observe(sample, claim));
-  const all = { ...observations[0], runs: observations.flatMap(({ runs }) => runs) };
-  const provisos = distinctMessages([
-    ...listBadEnds(all).map((end) => describeBadEnd(all, end)),
-    ...samples.flatMap((sample) => findProvisos(sample, statistic, isMean)),
-  ]);
+  const provisos = distinctMessages(
+    listProvisos(samples, requirement, accepts).map(({ text }) => text),
+  );
   return {
     ...judgment,
     ...(samples[0].timedKind && { evidence: sumEvidence(observations.map(countEvidence)) }),
@@ -253,23 +274,36 @@ export function evaluateRequirement(
   };
 }
 
+/** Returns the caveats for a requirement that the samples meet. */
+export function listProvisos(
+  samples: readonly Sample[],
+  { statistic, counterpart }: Requirement,
+  accepts: Accepted,
+): Proviso[] {
+  const observations = samples.map((sample) => observe(sample, { ...statistic, accepts }));
+  const all = { ...observations[0], runs: observations.flatMap(({ runs }) => runs) };
+  const isMean = statistic.kind === 'mean' && counterpart === undefined;
+  return [
+    ...listBadEnds(all).map((end) => ({ topic: end, text: describeBadEnd(all, end) })),
+    ...samples.flatMap((sample) => findProvisos(sample, statistic, isMean)),
+  ];
+}
+
 /** Returns the shortcomings that these requirements accept, because they say how much of them is acceptable. */
 export function findAccepted(requirements: readonly Requirement[]): Accepted {
   const limited = requirements
     .filter((requirement) => isUpper(requirement) === requirement.statistic.lessIsBetter)
-    .map(({ statistic }) => statistic)
-    .filter(({ subject }) => subject !== 'counter');
-  const hasLimitOn = (...outcomes: string[]) =>
-    limited.some(({ outcome }) => outcomes.includes(outcome));
+    .map(({ statistic }) => statistic);
+  const hasLimitOn = (trait: Trait) => limited.some((statistic) => hasTrait(statistic, trait));
   const limitsReach = requirements.some(({ statistic }) => statistic.subject === 'reach');
   return {
     misses:
       limitsReach ||
-      hasLimitOn('held_at_end') ||
+      hasLimitOn('measures misses') ||
       limited.some(({ subject }) => subject === 'delivery share'),
-    split: hasLimitOn('converged', 'largest_part', 'ended_split'),
-    wrongValue: limitsReach || hasLimitOn('mean_error'),
-    forgetting: hasLimitOn('held_at_end', 'forgotten'),
+    split: hasLimitOn('measures split'),
+    wrongValue: limitsReach || hasLimitOn('measures error'),
+    forgetting: hasLimitOn('measures forgetting'),
   };
 }
 
@@ -280,11 +314,7 @@ function checkVacuousRuns(
   level: number,
   { verdict }: Judgment,
 ): Objection | null {
-  if (
-    verdict !== 'meets' ||
-    !['delivered', 'newest_delivered', 'converged'].includes(requirement.statistic.outcome)
-  )
-    return null;
+  if (verdict !== 'meets' || !hasTrait(requirement.statistic, 'vacuous')) return null;
   const vacuous = samples.flatMap(({ runs }) => runs.filter(isVacuous)).length;
   const others = samples.map((sample) => ({
     ...sample,
@@ -313,7 +343,7 @@ function checkResolution(
   if (isDeliveryTime(statistic)) {
     const moved = { ...requirement, limit: isBelow ? limit - resolution : limit + resolution };
     worst = testRequirement(samples, moved, level);
-  } else if (statistic.outcome === 'delivered_in_time' && isBelow) {
+  } else if (hasTrait(statistic, 'deadline') && isBelow) {
     // The share counts only what was surely in time, so its upper bound has a deadline that is two resolutions later.
     const [, later] = surroundingEdges(Number(samples[0].settings.deadline_ms) + 2 * resolution);
     worst = testRequirement(withDeadline(samples, later), requirement, level);
@@ -381,7 +411,7 @@ function testRequirement(
   requirement: Requirement,
   level: number,
 ): Judgment {
-  const values = valuesIn(samples, requirement.statistic);
+  const { values, isLowerBound } = listTestedValues(samples, requirement);
   const isMean = requirement.statistic.kind === 'mean';
   const hasInfiniteValue = isMean && values.includes(Infinity);
   if (hasInfiniteValue || values.some(Number.isNaN) || isTooFine(samples, requirement)) {
@@ -395,6 +425,8 @@ function testRequirement(
     : isMean
       ? meanTest(values, requirement, samples)
       : countTest(values, requirement);
+  if (isLowerBound && !test.isPromising)
+    return { verdict: 'undecided', isPromising: false, runsToDecide: null };
   return decide(test, values.length, samples, level, isRate);
 }
 
@@ -527,10 +559,9 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
  * condition, so the exact binomial test applies.
  */
 function countTest(values: readonly number[], requirement: Requirement): Test {
-  const { statistic, relation, limit } = requirement;
+  const { statistic, limit } = requirement;
   const upper = isUpper(requirement);
-  const isWithin = (value: number) =>
-    value === limit ? relation.endsWith('=') : value < limit === upper;
+  const isWithin = (value: number) => isWithinLimit(value, requirement);
   const [isGood, needed] =
     statistic.probability === null
       ? [(value: number) => value === (upper ? 0 : 1), upper ? 1 - limit : limit]
@@ -589,7 +620,7 @@ function estimateOutlierMargin(
   sign: number,
 ): number {
   const wait = sign === 1 ? Math.max(...samples.map(maxFaultDelay)) : 1;
-  if (isDeliveredShare(statistic)) return Math.max(1 - limit, outlierShare(samples));
+  if (hasTrait(statistic, 'delivered share')) return Math.max(1 - limit, outlierShare(samples));
   const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
   if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
   // Assume that an outlier needs one extra hop, which adds about a tenth to the value.

@@ -12,6 +12,7 @@ import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 import { describeDefault } from './defaults.ts';
+import { isDetermined } from './determined.ts';
 import { FAULT_FIELDS, REPLICATE, roleOfColumn, type VariableRole } from './roles.ts';
 import { completeSchedules } from './schedules.ts';
 import {
@@ -19,6 +20,7 @@ import {
   type Level,
   type Levels,
   type MeasuredGraphs,
+  matchesName,
   namedLevels,
   pick,
   type Variable,
@@ -118,7 +120,19 @@ export function distinguish(
   });
   const varying = all.filter(({ levels }) => levels.length > 1);
   const following = kind.findFollowing(varying, cells, requestedNames, samples);
-  const variables = varying.filter((variable) => !following.includes(variable));
+  const free = varying.filter((variable) => !following.includes(variable));
+  const causes = free.filter(({ role }) => role !== 'condition');
+  const isDerived = (variable: Variable) =>
+    variable.name === 'max_duration_ms' &&
+    !requestedNames.some((name) => matchesName(variable, name)) &&
+    isDetermined(
+      cells,
+      (levels) => levels[variable.name],
+      (levels) => JSON.stringify(pick(levels, causes)),
+    );
+  const variables = free.map(
+    (variable): Variable => (isDerived(variable) ? { ...variable, isDerived: true } : variable),
+  );
   return {
     variables,
     placed: samples.map((sample, index) => ({

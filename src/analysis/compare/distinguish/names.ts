@@ -9,6 +9,7 @@ import { kindOf, kindOfRows } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
 import { withDifferingInputs } from './inputs.ts';
+import { type NamedRow, nameRow } from './row-names.ts';
 import {
   type Design,
   type Levels,
@@ -31,6 +32,8 @@ export interface Names {
    * "weighted_factor (factor 1.5)".
    */
   rowName(row: Named): string;
+  /** Names the row in sentences, which leave out an algorithm or a protocol that all rows share. */
+  nameRow(row: Named): NamedRow;
   /** Returns the row name as a table cell. */
   rowCell(row: Named): Cell;
   /**
@@ -80,16 +83,30 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
     design.placed.map(({ sample, levels }) => [combinationKey(sample), levels]),
   );
 
-  function rowCell(row: Named): Cell {
+  const subjectIn = (row: Named) => subjectOf(row, namingSubject(row, kind.rowSubject));
+  const isSubjectShared = new Set(graphs.flatMap(({ rows }) => rows.map(subjectIn))).size === 1;
+
+  function locate(row: Named) {
     const rowLevels = byRow.get(rowKey(row));
     const subject = namingSubject(row, kind.rowSubject);
-    const details = levelTexts(
-      rowLevels ?? byCombination.get(combinationKey(row)) ?? {},
-      rowVariables.filter(
-        ({ name, isReplicate }) => (rowLevels !== undefined || !isReplicate) && name !== subject,
-      ),
+    const levels = rowLevels ?? byCombination.get(combinationKey(row)) ?? {};
+    const variables = rowVariables.filter(
+      ({ name, isReplicate }) => (rowLevels !== undefined || !isReplicate) && name !== subject,
     );
-    const cell = textCell(subjectOf(row, subject), details);
+    return { levels, variables, cell: textCell(subjectIn(row), levelTexts(levels, variables)) };
+  }
+
+  function nameInSentences(row: Named): NamedRow {
+    const { levels, variables, cell } = locate(row);
+    const position = { levels, variables: design.variables };
+    const { text } = rowCell(row);
+    const named = nameRow(levels, variables);
+    if (isSubjectShared && text === cell.text && named.name !== '') return { ...named, position };
+    return { name: text, phrase: `with ${text}`, position };
+  }
+
+  function rowCell(row: Named): Cell {
+    const { cell } = locate(row);
     // If the row already has a name, keep it. That name may have been chosen to be unique among more rows than this
     // comparison has.
     return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);
@@ -125,6 +142,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
     ]).text;
   return {
     rowName: (row) => rowCell(row).text,
+    nameRow: nameInSentences,
     rowCell,
     graphName: (index) => titled(index, listDifferences(index)),
     // All graphs of a series have the same conditions.

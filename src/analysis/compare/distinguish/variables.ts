@@ -29,6 +29,8 @@ export interface Variable {
   readonly role: 'graph' | 'fault' | 'condition' | 'compared';
   /** Set for a condition that only tells repeated simulations of one experiment apart, such as the seed. */
   readonly isReplicate?: true;
+  /** Set for a duration that the other variables determine, as they do its default. It names no row. */
+  readonly isDerived?: true;
   /** Sorted, so that a line's position and color do not depend on the order in which runs were loaded. */
   readonly levels: readonly Level[];
   readonly isNumeric: boolean;
@@ -149,6 +151,11 @@ export function withoutReplicates({ variables, placed }: Design): Variable[] {
   );
 }
 
+/** Returns the variables that sentences name. */
+export function withoutDerived(variables: readonly Variable[]): Variable[] {
+  return variables.filter(({ isDerived }) => !isDerived);
+}
+
 /** Returns a comparator that sorts by the level order of the given variables. Earlier variables take precedence. */
 export function byLevels(variables: readonly Variable[]) {
   return (split: Pick<Split, 'levels'>, other: Pick<Split, 'levels'>): number =>
@@ -222,7 +229,7 @@ export function placeText(levels: Levels, variables: readonly Variable[]): strin
   const [graph, other] = [true, false].map((isGraph) =>
     levelsText(
       levels,
-      variables.filter(({ role }) => (role === 'graph') === isGraph),
+      withoutDerived(variables).filter(({ role }) => (role === 'graph') === isGraph),
     ),
   );
   return `${graph && `on ${graph}`} ${other && `with ${other}`}`.trim();
@@ -233,12 +240,13 @@ export function placeText(levels: Levels, variables: readonly Variable[]): strin
  * unambiguous in a comma-separated list.
  */
 export function nameText(levels: Levels, variables: readonly Variable[]): string {
-  const [first = '', ...rest] = levelTexts(levels, variables);
+  const [first = '', ...rest] = levelTexts(levels, withoutDerived(variables));
   return textCell(first, rest).text;
 }
 
 /** Formats levels as a phrase that can follow a value: "with flood", "without loss" or "on karate". */
-export function withText(levels: Levels, variables: readonly Variable[]): string {
+export function withText(levels: Levels, given: readonly Variable[]): string {
+  const variables = withoutDerived(given);
   const [variable, ...others] = variables.filter(({ name }) => Object.hasOwn(levels, name));
   if (variable === undefined) return variables.map(({ label }) => `without ${label}`).join(', ');
   const level = levels[variable.name];

@@ -6,6 +6,7 @@ import type { Design } from '../distinguish/variables.ts';
 import { generalCaveats } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import type { Statistic } from '../statistic.ts';
+import { hasTrait } from '../traits.ts';
 
 /** Matches the settings that the workload sentences already mention. */
 export const WORKLOAD_SETTINGS = /^(peers|items|(item_interval|warm_up|max_duration|period)_ms)$/;
@@ -94,9 +95,10 @@ export const UNSTEADY_RATE_CAVEAT =
 
 /** Returns caveats for the statistics that depend on the run duration because a fault is transient. */
 export function durationSentences(
-  statistics: readonly Pick<Statistic, 'kind' | 'outcome'>[],
+  statistics: readonly Statistic[],
   samples: readonly Pick<Sample, 'faultSpec'>[],
 ): string[] {
+  const timeAverage = statistics.find((statistic) => hasTrait(statistic, 'time average'));
   const isTransient = !samples.every(isSteady);
   // A permanent crash causes no false alarms, so it does not affect rates. It does make `wrong_views` depend on the
   // duration, because views are wrong only until the crash is detected.
@@ -109,9 +111,9 @@ export function durationSentences(
     ...(isTransient && statistics.some(({ kind }) => kind === 'rate')
       ? [UNSTEADY_RATE_CAVEAT]
       : []),
-    ...(isOnce && statistics.some(({ outcome }) => outcome === 'wrong_views')
+    ...(isOnce && timeAverage
       ? [
-          'The outcome wrong_views is a mean over whole runs, but a fault happens only once, so the mean depends on the duration.',
+          `The outcome ${timeAverage.outcome} is a mean over whole runs, but a fault happens only once, so the mean depends on the duration.`,
         ]
       : []),
   ];

@@ -9,6 +9,7 @@ import type { Objection } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { Conditions } from '../conditions.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
+import type { StatisticOutcome } from '../traits.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Scenario {
@@ -35,7 +36,7 @@ export interface Claim {
    * These four fields are the same as in `Statistic`. `subject` also distinguishes a protocol's counter from a
    * built-in outcome with the same name.
    */
-  readonly outcome: string;
+  readonly outcome: StatisticOutcome;
   readonly subject: Subject;
   readonly dimension: OutcomeDimension;
   readonly kind: StatisticKind;
@@ -44,9 +45,15 @@ export interface Claim {
   readonly above?: number;
   /**
    * The reference values when several candidates are compared. `completeShare` is the highest share that any candidate
-   * delivered or detected. `activeShare` is the highest result of the function `activeShare` for any candidate.
+   * delivered or detected, and `mostComplete` is that candidate. `level` is the significance level of a comparison
+   * with it. `activeShare` is the highest result of the function `activeShare` for any candidate.
    */
-  readonly standard?: { readonly completeShare: number; readonly activeShare: number };
+  readonly reference?: {
+    readonly completeShare: number;
+    readonly mostComplete: readonly Experiment[];
+    readonly level: number;
+    readonly activeShare: number;
+  };
   /** What the question accepts, because it has a limit on it. */
   readonly accepts?: Accepted;
   /** Whether the claim is that a requirement is met, which needs more evidence than a rank or a failure. */

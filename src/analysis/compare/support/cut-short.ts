@@ -5,7 +5,10 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
+import { findBadEnd } from '../../../simulation/evidence/bad-ends.ts';
+import { readEnding } from '../../../simulation/evidence/ending.ts';
 import {
   changesAddresses,
   EXAMPLE_FAULTS,
@@ -28,13 +31,13 @@ import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcome
 import { formatValue, percentText } from '../../answer/format.ts';
 import {
   countMissedDeadline,
-  isDeliveredShare,
   type LateDeliveries,
   poolsRuns,
   readDeliveries,
   readResolution,
 } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
+import { hasTrait } from '../traits.ts';
 import {
   type Claim,
   type Experiment,
@@ -43,6 +46,7 @@ import {
   type Objection,
   type Problem,
 } from './claim.ts';
+import { observe } from './observe.ts';
 
 /**
  * The load counts only what nodes send while items are published. It is too low if a typical delivery takes more than
@@ -59,7 +63,8 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
     : (findUnfinishedFault(experiment, claim) ??
       findUnsettledAddresses(experiment, claim) ??
       findUnsettledLeaves(experiment, claim) ??
-      findUnsettledItems(experiment, claim));
+      findUnsettledItems(experiment, claim) ??
+      findGrowing(experiment, claim));
   return cut && { reason: 'cut-short', ...cut };
 }
 
@@ -67,9 +72,27 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
 export function isLowerBound(experiments: readonly Experiment[], claim: Claim): boolean {
   return experiments.some(
     (experiment) =>
-      (claim.outcome === 'delivered_in_time' && readResolution(experiment) > 0) ||
+      (hasTrait(claim, 'deadline') && readResolution(experiment) > 0) ||
+      countGrowing(experiment, claim) > 0 ||
       (experiment.timedKind && findUnsettledItems(experiment, claim)),
   );
+}
+
+/** Returns the number of timed runs whose value was still growing when they ended. */
+export function countGrowing(experiment: Experiment, claim: Claim): number {
+  if (!hasTrait(claim, 'cumulative')) return 0;
+  return experiment.runs.filter((run) => readEnding(experiment, run).isSplit).length;
+}
+
+function findGrowing(experiment: Experiment, claim: Claim): Problem | null {
+  const count = countGrowing(experiment, claim);
+  // `findBadEnd` has better advice for a pass.
+  const isBadEnd = claim.isPass && findBadEnd(observe(experiment, claim));
+  if (count === 0 || claim.above !== undefined || isBadEnd) return null;
+  return {
+    problem: `${count} of ${formatCount(experiment.runs.length, 'run')} ended split, so ${claim.outcome} was still growing`,
+    fix: msg`use the outcome ended_split, or raise ${setting('duration')} if the views can still heal`,
+  };
 }
 
 function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | null {
@@ -80,10 +103,9 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   // A lower bound is enough to show that the true value is above a limit.
   if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
   if (poolsRuns(claim)) return findUnwatched(experiment, claim);
-  if (claim.outcome === 'published') return null;
+  if (hasTrait(claim, 'at source')) return null;
   const { runs } = experiment;
-  const isOwedShare =
-    claim.outcome === 'delivered_to_survivors' && hasOutcome(experiment, claim.outcome);
+  const isOwedShare = hasTrait(claim, 'survivors') && hasOutcome(experiment, claim.outcome);
   const missingIn = (run: ComparedRun) =>
     isOwedShare ? 1 - (run.delivered_to_survivors ?? 1) : missingShare(experiment, run);
   const incomplete = runs.filter((run) => missingIn(run) > 0);
@@ -108,7 +130,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   }
   // A run does not count as cut short if it would miss the limit on the delivered share even after all pending items
   // arrived.
-  const allowed = isDeliveredShare(claim) ? 1 - (claim.below ?? 1) : 0;
+  const allowed = hasTrait(claim, 'delivered share') ? 1 - (claim.below ?? 1) : 0;
   // A node that has just come back or joined may still fetch any item.
   const lastChange = isOwedShare ? findLastChange(faultWindows(experiment)) : 0;
   const isCatchingUp =
@@ -144,7 +166,7 @@ function longerRuns(experiment: Experiment, ms: number): Message {
  * no such check, because it counts those deliveries as the latest. `checkDeadline` judges the limits on both.
  */
 function findUnwatched(experiment: Experiment, claim: Claim): Problem | null {
-  if (claim.outcome !== 'delivered_in_time' || claim.below !== undefined) return null;
+  if (!hasTrait(claim, 'deadline') || claim.below !== undefined) return null;
   const counts = readDeliveries([experiment], claim).map(countMissedDeadline);
   const deadline = Number(experiment.settings.deadline_ms);
   return counts.some(({ pending }) => pending > 0)
@@ -286,8 +308,8 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
 }
 
 /** Objects to a load that is too low because publishing ended while most items were still spreading. */
-function findBurst(experiment: Experiment, { outcome }: Claim): Problem | null {
-  if (outcome !== 'load_bytes_per_s' || !experiment.timedKind!.isBroadcast) return null;
+function findBurst(experiment: Experiment, claim: Claim): Problem | null {
+  if (!hasTrait(claim, 'while publishing') || !experiment.timedKind!.isBroadcast) return null;
   const { items, interval } = readWorkload(experiment);
   const time = mean(experiment.runs.flatMap((run) => run.delivery_p50_ms ?? []));
   if (items < 2 || interval === 0 || !(time > MAX_SPREADING_SHARE * items * interval)) return null;
@@ -321,7 +343,7 @@ function pendingShare(experiment: Experiment, settling: number): number {
  * raise a false alarm, so all alarms may fall in the part of the fault that was not simulated.
  */
 function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | null {
-  const isAlarm = claim.subject === 'alarms' || claim.outcome === 'mistaken_leaves';
+  const isAlarm = claim.subject === 'alarms' || hasTrait(claim, 'mistaken leaves');
   if (!isAlarm || claim.below === undefined) return null;
   const { duration } = readWorkload(experiment);
   const window = faultWindows(experiment).find(({ until }) => until > duration && until < Infinity);
@@ -348,7 +370,7 @@ function findUnsettledAddresses(experiment: Experiment, claim: Claim): Problem |
 
 /** Objects to an upper limit on mistaken leaves if runs ended while some node had yet to find out about a leave. */
 function findUnsettledLeaves(experiment: Experiment, claim: Claim): Problem | null {
-  if (claim.outcome !== 'mistaken_leaves' || claim.below === undefined) return null;
+  if (!hasTrait(claim, 'mistaken leaves') || claim.below === undefined) return null;
   const { runs } = experiment;
   const unsettled = runs.filter((run) => (run.leaves_known ?? 1) < 1);
   const leaves = faultWindows(experiment).filter(({ kind }) => kind === 'leave');
@@ -392,7 +414,7 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
  * least that limit.
  */
 function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | null {
-  const isAgreement = claim.outcome === 'agreed_ms';
+  const isAgreement = claim.subject === 'agreement';
   // Runs without agreement have no agreement time, so they can neither meet a limit nor win a ranking.
   if (isAgreement && claim.above === undefined) return null;
   const moments = faultWindows(experiment).flatMap(({ kind, from, until, meanWait }) => {

@@ -14,8 +14,9 @@ import {
   timeText,
   windowName,
 } from '../../../simulation/evidence/timeline.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { isDeliveredShare, poolsRuns } from '../pooled.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { poolsRuns } from '../pooled.ts';
+import { hasTrait } from '../traits.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 
 /**
@@ -50,16 +51,17 @@ function meanValue({ runs }: Experiment, { outcome }: Claim): number {
  * maintenance traffic to the bytes per item.
  */
 export function findIdleTail(experiment: Experiment, claim: Claim): Objection | null {
-  const { outcome, below = Infinity, above = 0, standard } = claim;
-  // The load leaves out the idle time, and `checkCounterpart` holds a limit on `bytes_per_s` against it.
-  if (outcome === 'load_bytes_per_s' || (outcome === 'bytes_per_s' && !standard)) return null;
+  const { outcome, below = Infinity, above = 0, reference } = claim;
+  // The load leaves out the idle time, and `checkCounterpart` holds a limit on the rate that it replaces against it.
+  const hasCounterpart = OUTCOME[outcome as OutcomeName]?.replacedBy !== undefined;
+  if (hasTrait(claim, 'while publishing') || (hasCounterpart && !reference)) return null;
   const isRate = claim.subject === 'traffic rate';
-  const hasUpkeep = outcome === 'bytes_per_item' && experiment.timedKind?.views !== undefined;
+  const hasUpkeep = hasTrait(claim, 'includes upkeep') && experiment.timedKind?.views !== undefined;
   const active = isRate || hasUpkeep ? activeShare(experiment, claim) : null;
-  if (active === null || active >= MIN_ACTIVE_SHARE * (standard?.activeShare ?? 1)) return null;
+  if (active === null || active >= MIN_ACTIVE_SHARE * (reference?.activeShare ?? 1)) return null;
   const value = meanValue(experiment, claim);
-  const couldFlip = isRate ? value / active > below : value * active < above;
-  if (!standard && !couldFlip) return null;
+  const couldChangeVerdict = isRate ? value / active > below : value * active < above;
+  if (!reference && !couldChangeVerdict) return null;
   const { items, interval, duration } = readWorkload(experiment);
   const workload = {
     items: Math.ceil(Math.max(60_000, duration - DEFAULT_TAIL_MS) / interval),
@@ -122,10 +124,10 @@ function measureUnion(
  * the fault would make the mean meet any limit.
  */
 export function findDilutedFault(experiment: Experiment, claim: Claim): Objection | null {
-  const { outcome, below = Infinity, above = -Infinity, standard } = claim;
+  const { below = Infinity, above = -Infinity, reference } = claim;
   const { subject, dimension } = claim;
   const isAboutAlarms = subject === 'alarms' && dimension === 'event rate';
-  const isShare = isDeliveredShare(claim) || outcome === 'delivered_in_time';
+  const isShare = hasTrait(claim, 'delivered share', 'deadline');
   const isMeanOverRun =
     isAboutAlarms || isShare || (subject === 'delivery time' && !poolsRuns(claim));
   const exposure =
@@ -136,17 +138,17 @@ export function findDilutedFault(experiment: Experiment, claim: Claim): Objectio
   const { share, windows } = exposure;
   const [{ path, from, until }] = windows;
   const value = meanValue(experiment, claim);
-  const couldFlip = isShare ? 1 - (1 - value) / share < above : value / share > below;
+  const couldChangeVerdict = isShare ? 1 - (1 - value) / share < above : value / share > below;
   const isUnequal =
-    isAboutAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
-  if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;
+    isAboutAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (reference?.activeShare ?? 0);
+  if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldChangeVerdict)) return null;
   const { items, duration } = readWorkload(experiment);
   const waiting = windows.find(({ rollout }) => rollout && toTime(rollout.wait) > AFTERMATH_MS);
   if (isAboutAlarms && waiting && listOccurrences(waiting).length > 1) {
     return {
       reason: 'diluted',
       problem: `the waits of ${timeText(toTime(waiting.rollout!.wait))} between the batches dilute the rate, which is per hour of the whole run`,
-      fix: standard
+      fix: reference
         ? 'compare by false_deaths_per_restart'
         : 'limit false_deaths_per_restart instead',
     };

@@ -1,11 +1,14 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { msg, setting } from '../../../base/errors/index.ts';
-import { mean } from '../../../base/statistics/index.ts';
+import { MIN_VALUES_FOR_INTERVAL, mean, separateMeans } from '../../../base/statistics/index.ts';
 import { canDieOut } from '../../../model/setting-values.ts';
 import { hasFault, isRemoval, readFaults } from '../../../simulation/evidence/faults.ts';
 import { faultWindows } from '../../../simulation/evidence/timeline.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
+import { differenceProbability } from '../contrast.ts';
 import type { ComparedRun } from '../samples.ts';
+import { RUN_AGAIN } from '../statistic.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 
 /** The fix for runs that do not have to reach all nodes. */
@@ -45,11 +48,20 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
 
 /** Objects if too few nodes were informed. Nodes that agree on a wrong value, or on having no rumor, finish early. */
 export function findUninformed(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { dimension, below, standard, accepts } = claim;
+  const { dimension, below, reference, accepts } = claim;
   if (accepts?.misses || !['rounds', 'messages'].includes(dimension)) return null;
-  const needed = standard?.completeShare ?? (below === undefined ? 0 : 1);
+  const needed = reference?.completeShare ?? (below === undefined ? 0 : 1);
   if (meanInformedShare(experiments) >= needed - MISS_TOLERANCE) return null;
-  const reached = mean(experiments.flatMap(({ runs }) => runs.map((run) => run.reached ?? 1)));
+  if (reference && mayBeChance(experiments, reference)) return null;
+  const runs = experiments.flatMap((experiment) => experiment.runs);
+  const reached = mean(runs.map((run) => readReached(run) ?? Number.NaN));
+  if (Number.isNaN(reached))
+    return {
+      reason: 'incomplete',
+      problem:
+        'runs did not reach all nodes, and were stored before Gossip recorded how many they did',
+      fix: msg`${RUN_AGAIN}, and ${LIMIT_REACH}`,
+    };
   const value = experiments[0].settings.aggregate === 'mean' ? 'right mean' : 'final value';
   return {
     reason: 'incomplete',
@@ -58,13 +70,30 @@ export function findUninformed(experiments: readonly Experiment[], claim: Claim)
   };
 }
 
+/** Checks whether a test (Welch's t-test) is possible, and finds no difference from the highest reach. */
+function mayBeChance(
+  experiments: readonly Experiment[],
+  { mostComplete, level }: NonNullable<Claim['reference']>,
+): boolean {
+  const [own, best] = [experiments, mostComplete].map(listInformedShares);
+  if (Math.min(own.length, best.length) < MIN_VALUES_FOR_INTERVAL) return false;
+  return differenceProbability(separateMeans(own, best)) >= level;
+}
+
 /** Implements Kind.completeShare. */
 export function meanInformedShare(experiments: readonly Experiment[]): number {
-  return mean(
-    experiments.flatMap((experiment) =>
-      experiment.runs.map((run) => informedShare(experiment, run)),
-    ),
+  return mean(listInformedShares(experiments));
+}
+
+function listInformedShares(experiments: readonly Experiment[]): number[] {
+  return experiments.flatMap((experiment) =>
+    experiment.runs.map((run) => informedShare(experiment, run)),
   );
+}
+
+/** Returns null for a run that was cut off, and whose row is too old to have its reach. */
+function readReached(run: ComparedRun): number | null {
+  return run.reached ?? (run.cut_off ? OUTCOME.reached.implied!(run) : 1);
 }
 
 /** Checks whether an end rule or a loss of interest already specifies how many nodes are enough. */
@@ -83,11 +112,13 @@ function hasLostRumor({ settings }: Experiment, run: ComparedRun): boolean {
  */
 function informedShare(experiment: Experiment, run: ComparedRun): number {
   const { settings, conditions } = experiment;
-  const { reached = 1, converged, cut_off: cutOff } = run;
-  if (hasCustomEnd(experiment) || !(converged || cutOff)) return 1;
+  const { converged, cut_off: cutOff } = run;
+  const hasMetGoal = hasCustomEnd(experiment) && (!cutOff || canDieOut(settings));
+  if (hasMetGoal || !(converged || cutOff)) return 1;
   if (settings.aggregate !== 'mean' && !cutOff) return Number(!hasLostRumor(experiment, run));
   const crash = faultWindows(experiment).find(isRemoval);
   const isGone = crash && crash.meanWait === undefined && crash.from <= run.num_rounds!;
   const surviving = isGone ? 1 - crash.nodes / conditions.nodes! : 1;
-  return surviving > 0 ? Math.min(1, reached / surviving) : 0;
+  const goal = Math.min(surviving, Number(settings.until_coverage ?? 1));
+  return goal > 0 ? Math.min(1, (readReached(run) ?? 0) / goal) : 0;
 }

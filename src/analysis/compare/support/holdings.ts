@@ -8,10 +8,12 @@ import {
   findLastChange,
   minutesText,
   readWorkload,
+  shareUninterrupted,
   timeText,
 } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
+import { hasTrait } from '../traits.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 
 /** Whether rows show lost items. An update is the state of its source, so it is no loss if it goes with that state. */
@@ -20,21 +22,22 @@ export function canForget(row: Pick<Experiment, 'timedKind'>): boolean {
 }
 
 /**
- * Objects to a pass that lost items flatter: that of the share delivered to survivors, if the share that they still hold
+ * Objects to a pass that lost items bias: that of the share delivered to survivors, if the share that they still hold
  * misses the limit, and that of catching up, which does not wait for items that all nodes have lost.
  */
 export function findForgotten(experiment: Experiment, claim: Claim): Objection | null {
-  const { outcome, above, isPass, accepts } = claim;
+  const { subject, above, isPass, accepts } = claim;
   if (!isPass || accepts?.forgetting || !canForget(experiment)) return null;
   const meanOf = (name: 'held_at_end' | 'delivered_to_survivors') =>
     mean(experiment.runs.flatMap((run) => run[name] ?? []));
   const held = meanOf('held_at_end');
   const got = meanOf('delivered_to_survivors');
-  const isFlattered =
-    outcome === 'delivered_to_survivors'
-      ? above !== undefined && held < Math.min(above, got)
-      : claim.subject === 'holdings' && outcome !== 'held_at_end' && held < got - MISS_TOLERANCE;
-  if (!isFlattered) return null;
+  const isBiased = hasTrait(claim, 'survivors')
+    ? above !== undefined && held < Math.min(above, got)
+    : subject === 'holdings' &&
+      !hasTrait(claim, 'measures forgetting') &&
+      held < got - MISS_TOLERANCE;
+  if (!isBiased) return null;
   return {
     reason: 'forgotten',
     problem: `surviving nodes hold only ${percentText(held)} of the published items at the end, because they lost others with their state`,
@@ -60,6 +63,14 @@ export function findUnfinishedCatchUp(experiment: Experiment, claim: Claim): Obj
       reason: 'cut-short',
       problem,
       fix: 'give the faults fixed times, or limit caught_up instead',
+    };
+  // Stored shares are rounded.
+  const expected = shareUninterrupted(faultWindows(experiment), needed) - 1e-9;
+  if (isTime && unfinished.every((run) => run.caught_up! >= expected))
+    return {
+      reason: 'cut-short',
+      problem: `in ${unfinished.length} of ${runs.length} runs, a node may have stopped again before it had ${timeText(needed)} to catch up`,
+      fix: `leave ${timeText(needed)} between its return and its next stop`,
     };
   if (lastChange + needed <= duration) return null;
   const fix = msg`use ${setting({ duration: minutesText(lastChange + 2 * needed), items })}`;

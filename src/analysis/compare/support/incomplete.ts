@@ -25,7 +25,7 @@ export function completeShare(experiments: readonly Experiment[], { subject }: C
  * looks faster and cheaper.
  */
 export function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { subject, dimension, below, standard, accepts } = claim;
+  const { subject, dimension, below, reference, accepts } = claim;
   const isAboutCrashes = subject === 'detection' && dimension === 'time';
   const benefitsFromMisses =
     isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
@@ -35,11 +35,11 @@ export function findIncomplete(experiments: readonly Experiment[], claim: Claim)
   const percentage = percentText(share);
   const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
   const example = setting({ require: `delivered>=${share > 0.99 ? 0.99 : 0.95}` });
-  if (standard && share < standard.completeShare - MISS_TOLERANCE) {
+  if (reference && share < reference.completeShare - MISS_TOLERANCE) {
     const instead = msg`compare by ${setting({ outcome: name })} instead`;
     return {
       reason: 'incomplete',
-      problem: `${percentage} were ${verb}, compared with ${percentText(standard.completeShare)} in other runs of the comparison`,
+      problem: `${percentage} were ${verb}, compared with ${percentText(reference.completeShare)} in other runs of the comparison`,
       // A missed crash counts as infinitely slow, so no limit on `detected` makes the times comparable.
       fix: isAboutCrashes
         ? instead

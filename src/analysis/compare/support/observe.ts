@@ -4,9 +4,10 @@ import { readEnding } from '../../../simulation/evidence/ending.ts';
 import { STOPS } from '../../../simulation/evidence/faults.ts';
 import type { Observation, ObservedRun } from '../../../simulation/evidence/observation.ts';
 import { faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
-import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { countExpected, findFastest } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
+import { hasTrait } from '../traits.ts';
 import { type Claim, type Experiment, ITEM_SUBJECTS } from './claim.ts';
 
 /** Returns what the runs of an experiment have tested of a claim. */
@@ -28,7 +29,7 @@ export function observe(experiment: Experiment, claim: Claim): Observation {
   const isWrong = accepts.wrongValue || (timedKind && !timedKind.isMean && accepts.misses);
   return {
     ...experiment,
-    isAboutEnd: isEndState(claim),
+    isAboutEnd: hasTrait(claim, 'end state'),
     accepts: { isSplit: accepts.split, isWrong },
     unfinished: (planned ?? 0) - runs.length - lateRuns,
     runs: runs.map((run) => ({
@@ -41,11 +42,6 @@ export function observe(experiment: Experiment, claim: Claim): Observation {
   };
 }
 
-function isEndState({ outcome, subject }: Claim): boolean {
-  if (subject === 'counter') return false;
-  return outcome === 'converged' || OUTCOME[outcome as OutcomeName]?.isEndState === true;
-}
-
 /** Whether a run's delivered share is 1 only because no delivery was expected. */
 export function isVacuous({ delivered, mean_ms }: ComparedRun): boolean {
   return delivered === 1 && mean_ms === null;
@@ -54,9 +50,9 @@ export function isVacuous({ delivered, mean_ms }: ComparedRun): boolean {
 function countDeliveries(
   experiment: Experiment,
   run: ComparedRun,
-  { outcome, subject }: Claim,
+  claim: Claim,
 ): number | undefined {
-  const isOwed = outcome === 'delivered_to_survivors' || subject === 'holdings';
+  const isOwed = hasTrait(claim, 'survivors') || claim.subject === 'holdings';
   if (isOwed && hasOutcome(experiment, 'owed_deliveries')) return run.owed_deliveries;
   return isVacuous(run) ? 0 : countExpected(experiment, run)?.total;
 }
@@ -67,8 +63,9 @@ function countDeliveries(
  */
 function createItemObserver(
   experiment: Experiment,
-  { outcome, subject, isPass }: Claim,
+  claim: Claim,
 ): (run: ComparedRun) => ObservedRun['spreadsUntil'] {
+  const { subject, isPass } = claim;
   const { items, interval } = readWorkload(experiment);
   const countBefore = (time: number) => Math.min(items, Math.ceil(time / interval) || 0);
   const windows = faultWindows(experiment);
@@ -76,12 +73,11 @@ function createItemObserver(
   const stops = windows
     .filter(({ kind }) => STOPS.includes(kind))
     .map(({ kind, from, until }) => (kind === 'join' ? [0, from] : [from, until]).map(countBefore));
-  // `delivered` and `published` count an item that was never published, so they feel the fault that prevented it.
+  // A share that counts an item that was never published reflects the fault that prevented it.
   const skipsUnpublished =
     isPass &&
     hasOutcome(experiment, 'published') &&
-    outcome !== 'delivered' &&
-    outcome !== 'published';
+    !(subject === 'delivery share' && hasTrait(claim, 'counts unpublished'));
   return (run) => {
     // A row says only how many items were never published. They are ascribed to a stop that lasts for just as many.
     const unpublished = skipsUnpublished ? Math.round((1 - run.published!) * items) : 0;
@@ -89,7 +85,7 @@ function createItemObserver(
     const spread = isMeanSafe ? run.max_ms : findFastest(experiment, run);
     // A node that fetches the items from before its start adds to what survivors get, and to what that costs.
     const hasFetched = hasOutcome(experiment, 'catch_up_ms') && run.catch_up_ms !== null;
-    const isOwed = outcome === 'delivered_to_survivors';
+    const isOwed = hasTrait(claim, 'survivors');
     const feelsFetching = hasFetched && (isOwed || subject === 'item cost');
     return (time, { kind, losesState }) => {
       if (kind === 'join' ? isOwed || feelsFetching : losesState && feelsFetching)

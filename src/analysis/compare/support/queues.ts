@@ -3,6 +3,7 @@ import { msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasTrait } from '../traits.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
 
@@ -15,18 +16,17 @@ const MIN_GROWTH = 0.25;
 
 /** Objects to a pass of a limit on delivery times if queues were still growing at the last item. */
 export function findGrowingQueues(experiment: Experiment, claim: Claim): Objection | null {
-  const { subject, outcome, below, above, isPass } = claim;
-  const isFastEnough =
-    outcome === 'delivered_in_time'
-      ? above !== undefined
-      : subject === 'delivery time' && below !== undefined;
+  const { subject, below, above, isPass } = claim;
+  const isFastEnough = hasTrait(claim, 'deadline')
+    ? above !== undefined
+    : subject === 'delivery time' && below !== undefined;
   const { items, interval } = readWorkload(experiment);
   // Items that are all published at once have no rate that queues would have to keep up with.
   if (!isPass || !isFastEnough || interval === 0 || !areQueuesGrowing(experiment)) return null;
   return {
     reason: 'growing-queues',
     problem: `queues were still growing at the last of ${items} items, after ${timeText((items - 1) * interval)}, so later items may take longer`,
-    fix: msg`raise ${setting('items')} to see whether they level off, or else raise ${setting('itemInterval')}, or set it to 0ms if you mean a single burst`,
+    fix: msg`raise ${setting('items')} to see whether they level off, or else raise ${setting('itemInterval')}, or set it to 0ms for a single burst`,
   };
 }
 

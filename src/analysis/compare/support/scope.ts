@@ -4,18 +4,24 @@ import { formatCount } from '../../../base/text/index.ts';
 import { isRemoval, readFaults } from '../../../simulation/evidence/faults.ts';
 import { faultWindows, readWorkload, windowName } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { hasTrait } from '../traits.ts';
 import { type Claim, type Experiment, findCounter } from './claim.ts';
 import { EXCESS_LOAD, exceedsUplink } from './queues.ts';
 
+/** A clause that names a property of the workload on which meeting a limit depends. An answer gives one per topic. */
+export interface Proviso {
+  readonly topic: string;
+  readonly text: Message;
+}
+
 /**
- * Returns the caveats for a limit that is met. Each is a clause that names a property of the workload on which meeting
- * the limit depends.
+ * Returns the caveats for a limit that is met.
  *
  * @param isMean whether the limit holds only for a mean over the items
  */
-export function findProvisos(experiment: Experiment, claim: Claim, isMean: boolean): Message[] {
+export function findProvisos(experiment: Experiment, claim: Claim, isMean: boolean): Proviso[] {
   const proviso = findCounter(experiment, claim)?.proviso;
-  if (proviso !== undefined) return [proviso];
+  if (proviso !== undefined) return [{ topic: claim.outcome, text: proviso }];
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
   if (timedKind?.isMean) return describeShiftedMeans(experiment, claim);
@@ -23,29 +29,41 @@ export function findProvisos(experiment: Experiment, claim: Claim, isMean: boole
   const { subject } = claim;
   if (subject === 'detection' && timedKind.views === 'partial')
     return [
-      msg`nodes notice crashes when they send items, so without items (${setting({ items: 0 })}), detection may take much longer`,
+      {
+        topic: 'detection',
+        text: msg`nodes notice crashes when they send items, so without items (${setting({ items: 0 })}), detection may take much longer`,
+      },
     ];
-  if (items === 1 || (subject !== 'delivery time' && !claim.outcome.startsWith('delivered')))
+  if (
+    items === 1 ||
+    (subject !== 'delivery time' && !hasTrait(claim, 'delivered share', 'deadline'))
+  )
     return [];
   const provisos = (isMean ? faultWindows(experiment) : []).flatMap((window) => {
-    const { from, until, meanWait } = window;
+    const { kind, from, until, meanWait } = window;
     const lead = `the limit applies to the mean over ${items} items`;
     if (meanWait !== undefined)
-      return `${lead}, so the items affected by the ${windowName(window)} may still miss the limit`;
+      return {
+        topic: `random ${kind}`,
+        text: `${lead}, so the items affected by the ${windowName(window)} may still miss the limit`,
+      };
     const during = Math.min(items, Math.ceil(until / interval)) - Math.ceil(from / interval);
     if (until === Infinity || during === items) return [];
     return during > 0
-      ? `${lead}, so the ${during} item${during === 1 ? '' : 's'} published during the ${windowName(window)} may still miss the limit`
-      : `no item was published during the ${windowName(window)}`;
+      ? {
+          topic: kind,
+          text: `${lead}, so the ${formatCount(during, 'item')} published during the ${windowName(window)} may still miss the limit`,
+        }
+      : { topic: `missed ${kind}`, text: `no item was published during the ${windowName(window)}` };
   });
   const mayHideLosses =
-    claim.outcome === 'delivered_to_survivors' &&
+    hasTrait(claim, 'survivors') &&
     !hasOutcome(experiment, 'held_at_end') &&
     readFaults(experiment).some(({ losesState }) => losesState);
   return [
     ...provisos,
-    ...(exceedsUplink(experiment) ? [EXCESS_LOAD] : []),
-    ...(mayHideLosses ? [UNRECORDED_LOSSES] : []),
+    ...(exceedsUplink(experiment) ? [{ topic: 'load', text: EXCESS_LOAD }] : []),
+    ...(mayHideLosses ? [{ topic: 'losses', text: UNRECORDED_LOSSES }] : []),
   ];
 }
 
@@ -53,11 +71,10 @@ const UNRECORDED_LOSSES =
   'these runs were stored before Gossip recorded held_at_end, so nodes may have lost delivered items with their state';
 
 /** Nodes that stop permanently take their values with them, so a wrong mean is no bad end then, but still worth knowing. */
-function describeShiftedMeans(experiment: Experiment, { accepts }: Claim): string[] {
+function describeShiftedMeans(experiment: Experiment, { accepts }: Claim): Proviso[] {
   const { runs, settings } = experiment;
   const { length } = runs.filter((run) => run.mean_error! > Number(settings.tolerance));
   if (length === 0 || accepts?.wrongValue || !readFaults(experiment).some(isRemoval)) return [];
-  return [
-    `in ${length} of ${formatCount(runs.length, 'run')}, the surviving nodes ended away from the mean of all start values (mean_error)`,
-  ];
+  const text = `in ${length} of ${formatCount(runs.length, 'run')}, the surviving nodes ended away from the mean of all start values (mean_error)`;
+  return [{ topic: 'mean', text }];
 }

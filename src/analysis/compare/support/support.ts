@@ -9,9 +9,13 @@ import { findBadEnd, findEndInFault } from '../../../simulation/evidence/bad-end
 import { findMissedFault, findMissingEvidence } from '../../../simulation/evidence/evidence.ts';
 import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
 import { listText } from '../../answer/format.ts';
+import { bonferroniLevel } from '../contrast.ts';
+import { estimate } from '../estimate.ts';
 import { kindOf } from '../kinds/index.ts';
 import { isDeliveryTime, lacksTimes } from '../pooled.ts';
 import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
+import type { Statistic } from '../statistic.ts';
+import { hasTrait } from '../traits.ts';
 import {
   type Claim,
   checkEach,
@@ -20,6 +24,7 @@ import {
   type Objection,
   type SupportCheck,
 } from './claim.ts';
+import { countGrowing } from './cut-short.ts';
 import { activeShare } from './dilution.ts';
 import { observe } from './observe.ts';
 import { findMissingPayload } from './payload.ts';
@@ -55,12 +60,12 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
 
 /**
  * Returns one entry per competing candidate: the objection to its value, or null. Each candidate is first checked
- * individually. The candidates that pass define the reference values in `Claim.standard`, and are then checked again
- * against those values.
+ * individually. The candidates that pass define the reference values in `Claim.reference`, and are then checked again
+ * against those values. A value that was still growing is comparable if it is already above all of theirs.
  */
 export function findObjections(
   candidates: readonly (readonly Experiment[])[],
-  claim: Claim,
+  claim: Claim & Statistic,
 ): (Objection | null)[] {
   const gaps = findMissingGraphs(candidates);
   const individualObjections = candidates.map(
@@ -69,19 +74,32 @@ export function findObjections(
       findObjection(candidate, claim) ??
       findMissingPayload(candidate[0], claim, candidates.flat()),
   );
-  const sound = candidates.filter((_, index) => individualObjections[index] === null);
-  if (sound.length < 2) return individualObjections;
-  const { completeShare } = kindOf(sound[0][0]);
-  const standard = {
-    completeShare: Math.max(...sound.map((candidate) => completeShare(candidate, claim))),
+  const valid = candidates.filter((_, index) => individualObjections[index] === null);
+  const valueIn = (candidate: readonly Experiment[]) =>
+    estimate(candidate, claim).value ?? Number.NaN;
+  const losesAnyway = (candidate: readonly Experiment[]) =>
+    valid.length > 0 &&
+    candidate.some((experiment) => countGrowing(experiment, claim) > 0) &&
+    valid.every((other) => valueIn(candidate) > valueIn(other));
+  const remaining = individualObjections.map((objection, index) =>
+    objection?.reason === 'cut-short' && losesAnyway(candidates[index]) ? null : objection,
+  );
+  if (valid.length < 2) return remaining;
+  const shares = valid.map((candidate) => kindOf(candidate[0]).completeShare(candidate, claim));
+  const completeShare = Math.max(...shares);
+  const reference = {
+    completeShare,
+    mostComplete: valid[shares.indexOf(completeShare)],
+    level: bonferroniLevel(valid.length - 1),
     activeShare: Math.max(
       0,
-      ...sound.flatMap(([experiment]) => activeShare(experiment, claim) ?? []),
+      ...valid.flatMap(([experiment]) => activeShare(experiment, claim) ?? []),
     ),
   };
-  return candidates.map(
-    (candidate, index) =>
-      individualObjections[index] ?? findObjection(candidate, { ...claim, standard }),
+  return candidates.map((candidate, index) =>
+    individualObjections[index]
+      ? remaining[index]
+      : findObjection(candidate, { ...claim, reference }),
   );
 }
 
@@ -157,8 +175,8 @@ function findUntimed(experiment: Experiment, claim: Claim): Objection | null {
 }
 
 /** Without healthy nodes, their false deaths are 0 by definition. */
-function findNoHealthyNode(experiment: Experiment, { outcome, subject }: Claim): Objection | null {
-  const isAboutHealthy = subject === 'alarms' && outcome.includes('healthy');
+function findNoHealthyNode(experiment: Experiment, claim: Claim): Objection | null {
+  const isAboutHealthy = hasTrait(claim, 'healthy only');
   if (!isAboutHealthy || !hasFaultOnAllNodes(experiment, experiment.conditions.nodes)) return null;
   return {
     reason: 'not-applicable',

@@ -1,6 +1,7 @@
 /** Says why some points of a trend are hard to compare. */
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
+import type { DraftNote } from '../../answer/answer.ts';
 import { capitalized, listText } from '../../answer/format.ts';
 import {
   type Design,
@@ -18,13 +19,14 @@ import type { Sample } from '../samples.ts';
 import {
   explainUnknownReach,
   isDetection,
+  isShareReachingAll,
   parseStatistic,
   type Statistic,
   valuesIn,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
-import { objectionSentences } from '../support/texts.ts';
+import { objectionNotes } from '../support/texts.ts';
 
 /** Maps each sample to the objection against the trend point that the sample belongs to. */
 export type Objections = ReadonlyMap<Sample, Objection>;
@@ -34,7 +36,7 @@ export function disputePoints(
   design: Design,
   statistic: Statistic,
   by: Variable | null,
-): { readonly objections: Objections; readonly sentences: Message[] } {
+): { readonly objections: Objections; readonly notes: DraftNote[] } {
   const { compared, ofPlaces } = splitRoles(design, by);
   const points = splitBy(design.placed, ofPlaces).flatMap((place) => {
     const rivals = splitBy(place.placed, compared);
@@ -52,7 +54,7 @@ export function disputePoints(
         samples.map((sample) => [sample, objection] as const),
       ),
     ),
-    sentences: objectionSentences('No conclusion', points),
+    notes: objectionNotes('No conclusion', points),
   };
 }
 
@@ -80,9 +82,13 @@ export function trendCaveats(design: Design, statistic: Statistic): Message[] {
     }
   }
   const reach = valuesIn(samples, parseStatistic('reached_all'));
-  if (statistic.outcome === 'reached_all' && reach.includes(Number.NaN))
+  if (isShareReachingAll(statistic) && reach.includes(Number.NaN))
     texts.push(`${capitalized(explainUnknownReach())}.`);
-  if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
+  const goal = samples[0].settings.until_coverage;
+  const isReachGiven =
+    statistic.subject === 'reach' ||
+    (goal !== undefined && samples.every(({ settings }) => settings.until_coverage === goal));
+  if (statistic.lessIsBetter && !isReachGiven && reach.includes(0)) {
     texts.push(
       `${reach.filter((reachedAll) => reachedAll === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value is not necessarily better.`,
     );

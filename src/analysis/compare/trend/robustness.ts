@@ -22,6 +22,7 @@ import { parseStatistic, type Statistic } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
+import { hasTrait } from '../traits.ts';
 
 /** The value of a statistic with a fault, divided by its value without the fault. */
 export interface Degradation extends Ratio {
@@ -55,7 +56,8 @@ export function analyzeRobustness(
   readonly sentences: Message[];
 }[] {
   // Use `reached` instead of `residue`: without faults the residue is often 0, and the ratio would be undefined.
-  const statistic = requested.name === 'residue' ? parseStatistic('reached') : requested;
+  const isMissed = hasTrait(requested, 'missed share') && requested.kind === 'mean';
+  const statistic = isMissed ? parseStatistic('reached') : requested;
   return design.variables.flatMap((fault) => {
     if (fault.fault === undefined || statistic.lessIsBetter === null) return [];
     const { degradations, withheld } = computeDegradations(design, statistic, fault);

@@ -5,7 +5,7 @@
 
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { nearest } from '../../../base/text/index.ts';
-import { findings } from '../../answer/answer.ts';
+import { type DraftNote, findings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import { type Conclusion, weigh } from '../answers/findings/finding.ts';
 import { listFindings } from '../answers/findings/list.ts';
@@ -86,6 +86,8 @@ export interface Trend {
   readonly findings: readonly Message[];
   /** The conclusions in `findings` after the disputes, for the answer. Omitted from the JSON output. */
   readonly conclusions: readonly Conclusion[];
+  /** The disputes, for the answer. Omitted from the JSON output. */
+  readonly objectionNotes: readonly DraftNote[];
   /** The statistical tests that were used to identify the best combinations in `findings`. */
   readonly tests: readonly TestName[];
   /** Sentences that describe the graphs and the settings that do not vary. */
@@ -153,7 +155,8 @@ export function computeTrend(
     if (by === null || !(isLegible || by.role === 'fault')) return null;
   }
   const statistic = statisticFor(samples, question.outcome);
-  const { objections, sentences: disputes } = disputePoints(design, statistic, by);
+  const { objections, notes: objected } = disputePoints(design, statistic, by);
+  const disputes = objected.map(({ text }) => text);
   const isSupported = ({ placed }: Split) => !objections.has(placed[0].sample);
   const isBase = (line: Split) =>
     samplesIn(line).some((sample) => combinationKey(sample) === combinationKey(baseline));
@@ -209,6 +212,7 @@ export function computeTrend(
     ...(disputes.length > 0 && { disputes }),
     findings: [...disputes, ...conclusions.map(({ text }) => text)],
     conclusions,
+    objectionNotes: objected,
     tests: [...tests],
     setting: settingSentences(design),
     problems: [...notes, ...trendCaveats(design, statistic)],

@@ -9,6 +9,7 @@ const tail: TimedOutcomeDeclaration = {
   heading: 'tail',
   label: 'tail time',
   definition: 'time from the median delivery to the last',
+  traits: [],
   priority: 2,
   isAdded: true,
   of: ({ spread: { times } }) => times && times.max - times.p50,

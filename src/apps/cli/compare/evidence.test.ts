@@ -184,9 +184,9 @@ test('the headline and the table give both delivered shares', async () => {
   );
   assert.match(
     text,
-    /^.*100 %.*84\.4 %.*\n.*988 of 1,170 deliveries[\s\S]*gossipsub +100 % +84\.4 %/,
+    /^.*100 %.*84\.4 %.*\n[\s\S]*gossipsub +100 % +84\.4 %[\s\S]*988 of 1,170 deliveries/,
   );
-  assert.match((await study('missed-while-down')).stdout, /^.*\n.*77\.5 %.*31 of 40/);
+  assert.match((await study('missed-while-down')).stdout, /^.*\n.*77\.5 %[\s\S]*31 of 40/);
 });
 
 test('earlier results lack the share for survivors, and runs without returns need not store it', async () => {

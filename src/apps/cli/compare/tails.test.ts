@@ -155,10 +155,7 @@ test('the default duration lets the last item use its whole deadline', async () 
 test('rounds that end with a wrong mean or a lost rumor are not ranked, and the headline gives reached', async () => {
   const mean = '--aggregate mean --loss 0.3 --protocol';
   const unequal = await compared(`${mean} push-sum,flow-updating`, KARATE);
-  assert.match(
-    unequal,
-    /^No conclusion for default \(push-sum\): only 9.6 % .* right mean \(reached\)/,
-  );
+  assert.match(unequal, /^No conclusion for push-sum: only 9.6 % .* right mean \(reached\)/);
   assert.not.match(unequal, /fastest|^ *rank/m);
   const crashes = await compared('--start source --crash 0,0.9@1 --explain', KARATE);
   assert.match(headline(crashes), /^The mean share of nodes reached falls from 100 % .* to 3 %/);
@@ -231,7 +228,7 @@ test('answers say what a heading alone leaves open', async () => {
     'much of the traffic came after publishing had ended',
   );
   const restart = await summary(`${flood} --source 2 --restart name=2@9s-30s --repetitions 2`);
-  assert.match(restart, 'per node and item that was due.');
+  assert.match(restart, 'delivers 100 % of what was published');
   assert.match(restart, 'also count the items that were never published.');
   assert.match(
     await summary(

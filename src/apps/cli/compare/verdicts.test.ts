@@ -118,7 +118,7 @@ test('runs that ended before a fault have no ratio, in time and in rounds', asyn
     const text = await compared(`--nodes 20 --repetitions 5 --protocol ${flags}`);
     assert.match(
       text,
-      /^No conclusion for .*push-pull.* before the partition.* in --partition to (0s-30s|1-11)/,
+      /^No conclusion for .*push-pull.* before the partition[\s\S]* in --partition to (0s-30s|1-11)/,
     );
     assert.not.match(text, 'degrade');
   }

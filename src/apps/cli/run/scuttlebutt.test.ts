@@ -9,7 +9,11 @@ const BOTH =
 
 for (const [name, flags, more] of [
   ['the cheaper protocol is faster too', '--parameter threshold=12', /\.$/],
-  ['one has false deaths', '--parameter threshold=2', /; .*declared dead/],
+  [
+    'one has false deaths',
+    '--parameter threshold=2',
+    /; the number of false deaths .* with scuttlebutt/,
+  ],
   [
     'they run under several conditions',
     '--parameter threshold=12 --loss 0,0.01',

@@ -9,13 +9,14 @@ import { estimate } from '../../estimate.ts';
 import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
 import { defaultStatistic, type Statistic, valuesIn } from '../../statistic.ts';
 import { MISS_TOLERANCE } from '../../support/claim.ts';
+import { hasTrait } from '../../traits.ts';
 import { byWeight, type Failure, type Unfinished, type Weight } from './finding.ts';
 import {
-  GREAT_RATIO,
+  type Arm,
   isSignificant,
+  LARGE_EFFECT_RATIO,
   type RankOptions,
   rankRecorded,
-  type Side,
   type Standings,
   samplesOf,
   spreadOf,
@@ -24,43 +25,49 @@ import {
 /** Peers take a moment to hear that a node is back. An exclusion counts as a failure if it lasts longer than this. */
 export const LONG_EXCLUSION_MS = 10_000;
 
-/** A failure, and whether it sets some sides apart from the others. */
+/** A failure, and whether it sets some arms apart from the others. */
 export type FoundFailure = Failure & { readonly weight: Weight; readonly isUnequal: boolean };
 
 /** The options of `findFailures`. */
 interface FailureOptions extends RankOptions {
   /** The share of the deliveries that may be missing (default: as many as still let rows be ranked). */
   readonly tolerance?: number;
-  /** The side that the answer already names as the worst. */
-  readonly worst?: Side;
+  /** The arm that the answer already names as the worst. */
+  readonly worst?: Arm;
 }
 
 /**
- * Returns the failures of sides, the gravest first.
+ * Returns the failures of arms, the severest first.
  *
  * @param statistic what the answer is about. It counts as a failure only where runs ended without a value.
  */
 export function findFailures(
-  sides: readonly Side[],
+  arms: readonly Arm[],
   statistic: Statistic,
   { tolerance = MISS_TOLERANCE, worst, ...options }: FailureOptions = {},
 ): FoundFailure[] {
-  const samples = samplesOf(sides);
-  const rank = (name: OutcomeName, changes?: Partial<Statistic>) =>
-    name === statistic.name
+  const samples = samplesOf(arms);
+  function rank(name: OutcomeName, changes?: Partial<Statistic>) {
+    const other = { ...defaultStatistic(OUTCOME[name]), ...changes };
+    // A lower bound is enough to show a failure.
+    const keepsDisputed = options.keepsDisputed || hasTrait(other, 'cumulative');
+    return name === statistic.name
       ? null
-      : rankRecorded(sides, { ...defaultStatistic(OUTCOME[name]), ...changes }, options);
+      : rankRecorded(arms, other, { ...options, keepsDisputed });
+  }
+  const excused =
+    1 - Math.max(...samples.map(({ settings }) => Number(settings.until_coverage ?? 1)));
   const isMean = samples.every(({ settings }) => settings.aggregate === 'mean');
   // The share of the crashes or leaves that became known says more than the number of runs that missed one.
   const hasShare = ['detection', 'leaves'].includes(statistic.subject);
   const isRollout = isAboutRollouts(samples);
   const isAboutReach = statistic.subject === 'reach';
   return [
-    ...(hasShare ? [] : findUnfinished(sides, statistic, true)),
+    ...(hasShare ? [] : findUnfinished(arms, statistic, true)),
     ...toFailure(rank('delivered'), tolerance),
     ...(isAboutReach
       ? []
-      : toFailure(rank('residue') ?? rank('reached', isMean ? RIGHT_MEAN : {}))),
+      : toFailure(rank('residue') ?? rank('reached', isMean ? RIGHT_MEAN : {}), excused)),
     ...toFailure(rank('largest_part')),
     ...toFailure(rank('false_deaths')),
     ...(isRollout
@@ -69,7 +76,7 @@ export function findFailures(
     ...(samples.some(hasRecoveries)
       ? toFailure(rank('longest_exclusion_ms'), LONG_EXCLUSION_MS)
       : []),
-    ...(statistic.name === 'agreed_ms' ? [] : findDisagreement(sides)),
+    ...(statistic.subject === 'agreement' ? [] : findDisagreement(arms)),
     // In a rollout, a node may well be back before all know that it left.
     ...(isRollout ? [] : toFailure(rank('leaves_known'))),
   ].sort((a, b) => byWeight(a, b) || Number(b.isUnequal) - Number(a.isUnequal));
@@ -90,38 +97,39 @@ function toFailure(standings: Standings | null, tolerance = 0): FoundFailure[] {
   if (!fails(worst.value)) return [];
   const values = valuesIn(worst.samples, statistic);
   const isRare = 2 * values.filter(fails).length < values.length;
-  const isDoubtful = isRare && !isSignificant(standings) && !fails(ranked[0].value);
-  const isUnequal = isSignificant(standings) || spreadOf(standings) >= GREAT_RATIO;
-  return [{ kind: 'range', standings, weight: isDoubtful ? 'doubt' : 'failure', isUnequal }];
+  const mayBeChance = isRare && !isSignificant(standings) && !fails(ranked[0].value);
+  const isUnequal = isSignificant(standings) || spreadOf(standings) >= LARGE_EFFECT_RATIO;
+  return [{ kind: 'range', standings, weight: mayBeChance ? 'doubt' : 'failure', isUnequal }];
 }
 
 function findUnfinished(
-  sides: readonly Side[],
+  arms: readonly Arm[],
   statistic: Statistic,
   isAlwaysUnequal = false,
 ): (Unfinished & FoundFailure)[] {
-  const lacking = sides
-    .map((side) => ({ ...side, ...estimate(side.samples, statistic) }))
+  const lacking = arms
+    .map((arm) => ({ ...arm, ...estimate(arm.samples, statistic) }))
     .filter(({ unfinished, value }) => unfinished > 0 && value === null)
     .sort((a, b) => b.unfinished / b.runs - a.unfinished / a.runs);
   if (lacking.length === 0 || statistic.missing === undefined) return [];
-  const isUnequal = isAlwaysUnequal || lacking.length < sides.length;
-  return [{ kind: 'unfinished', statistic, sides: lacking, weight: 'failure', isUnequal }];
+  const isUnequal = isAlwaysUnequal || lacking.length < arms.length;
+  return [{ kind: 'unfinished', statistic, lacking, arms, weight: 'failure', isUnequal }];
 }
 
 /** Finds runs whose views did not agree again, although their faults had ended. */
-function findDisagreement(sides: readonly Side[]): FoundFailure[] {
-  const ending = sides.filter(({ samples }) =>
+function findDisagreement(arms: readonly Arm[]): FoundFailure[] {
+  const ending = arms.filter(({ samples }) =>
     samples.every((sample) => hasEndingFault(sample) && !endsAtRandom(sample)),
   );
-  return findUnfinished(ending, defaultStatistic(OUTCOME.agreed_ms));
+  const found = findUnfinished(ending, defaultStatistic(OUTCOME.agreed_ms));
+  return found.map((failure) => ({ ...failure, arms }));
 }
 
 /** Finds the restarts that peers took for failures: mistaken leaves and, in rollouts without leaves, detected crashes. */
 function findNoticedRestarts(
   leaves: Standings | null,
   crashes: Standings | null,
-  worst?: Side,
+  worst?: Arm,
 ): FoundFailure[] {
   if (crashes && leaves?.ranked.at(-1)?.value)
     return [{ kind: 'restarts', standings: leaves, crashes, weight: 'failure', isUnequal: true }];

@@ -4,7 +4,7 @@
  */
 import type { DraftNote } from '../../../answer/answer.ts';
 import type { Statistic } from '../../statistic.ts';
-import type { Entry, Side, Standings } from './standings.ts';
+import type { Arm, Entry, Standings } from './standings.ts';
 
 /** How much a sentence would change a decision, from most to least. */
 const WEIGHTS = [
@@ -49,15 +49,12 @@ export function weigh(weight: Weight, notes: readonly DraftNote[]): Conclusion[]
   return notes.map((note) => ({ ...note, weight }));
 }
 
-/** Takes the first note as the answer, later warnings as its caveats, and the rest as details. */
-export function answerWith(notes: readonly DraftNote[]): Conclusion[] {
-  return notes.map((note, index) => ({
-    ...note,
-    weight: index === 0 ? 'answer' : note.level === 'warning' ? 'caveat' : 'detail',
-  }));
+/** Checks whether a headline should rather shorten its first sentence than leave this one out. */
+export function isEssential(conclusion: Conclusion): boolean {
+  return byWeight(conclusion, { weight: 'failure' }) <= 0;
 }
 
-/** The sets of conditions under which sides are compared. */
+/** The sets of conditions under which arms are compared. */
 export interface Cases {
   readonly count: number;
   /** What they are, with the preposition that they take: "on" "graphs", or "for" "values of loss". */
@@ -65,17 +62,17 @@ export interface Cases {
   readonly noun: string;
 }
 
-/** The named sides are among the leaders in these standings. */
+/** The named arms are among the leaders in these standings. */
 export interface Lead {
   readonly kind: 'lead';
   readonly names: readonly string[];
   readonly standings: readonly Standings[];
   readonly cases: Cases;
-  /** Whether no side beats another in any other case. */
+  /** Whether no arm beats another in any other case. */
   readonly isTieElsewhere?: boolean;
 }
 
-/** The values of a statistic, from the best side to the worst. */
+/** The values of a statistic, from the best arm to the worst. */
 export interface Range {
   readonly kind: 'range';
   readonly standings: Standings;
@@ -85,8 +82,9 @@ export interface Range {
 export interface Unfinished {
   readonly kind: 'unfinished';
   readonly statistic: Statistic;
-  /** The sides that have such runs, the worst first. */
-  readonly sides: readonly (Side & { readonly unfinished: number; readonly runs: number })[];
+  /** The arms that have such runs, the worst first. */
+  readonly lacking: readonly (Arm & { readonly unfinished: number; readonly runs: number })[];
+  readonly arms: readonly Arm[];
 }
 
 /** Something that went wrong. */
@@ -96,25 +94,25 @@ export type Failure =
   /** Peers took restarts for failures, both with leaves and without. */
   | { readonly kind: 'restarts'; readonly standings: Standings; readonly crashes: Standings };
 
-/** One side sends far more than another. */
+/** One arm sends far more than another. */
 export interface Traffic {
   readonly kind: 'traffic';
   readonly statistic: Statistic;
-  /** The two sides, in each case in which this holds. */
+  /** The two arms, in each case in which this holds. */
   readonly pairs: readonly { place: string; costly: Entry; cheap: Entry }[];
   readonly cases: Cases;
   /** Whether nodes send this traffic all the time, so that it matters to a choice between protocols whichever wins. */
-  readonly isStanding: boolean;
+  readonly isSteadyState: boolean;
   /** Whether all runs delivered everything despite their faults. */
-  readonly isIntact: boolean;
+  readonly isLossless: boolean;
 }
 
 /** What the leading algorithms ask of the nodes. */
-export interface Price {
-  readonly kind: 'price';
+export interface TradeOff {
+  readonly kind: 'trade-off';
   readonly leaders: readonly Entry[];
   /** The baseline under the same conditions. Empty if it is a leader. */
-  readonly baselines: readonly Side[];
+  readonly baselines: readonly Arm[];
   /** The lead among the algorithms that need no knowledge of the whole graph, if a leader does need it. */
   readonly local?: Lead;
 }
@@ -125,15 +123,15 @@ export type Finding = { readonly weight: Weight } & (
   /** A headline has room for one sentence besides the answer, so a failure shares it with a standing cost. */
   | (Failure & { readonly cost?: Traffic })
   | Traffic
-  | Price
+  | TradeOff
   /** Of all settings, this one moves the best row's value most. */
   | { readonly kind: 'effect'; readonly label: string; readonly standings: Standings }
-  /** The sides only repeat one experiment. */
+  /** The arms only repeat one experiment. */
   | { readonly kind: 'replicates'; readonly noun: string; readonly standings: Standings }
   /** All runs delivered everything despite their faults. */
-  | { readonly kind: 'intact' }
+  | { readonly kind: 'lossless' }
   /** The rows have different seeds, each of which fixes another start. */
   | { readonly kind: 'starts' }
-  /** No side has a comparable value. */
+  /** No arm has a comparable value. */
   | { readonly kind: 'unknown'; readonly statistic: Statistic }
 );

@@ -1,4 +1,4 @@
-/** Finds the sides that lead, over all sets of conditions. */
+/** Finds the arms that lead, over all sets of conditions. */
 import { byWeight, type Cases, type Finding, type Lead } from './finding.ts';
 import { isComplete, isSignificant, type Standings } from './standings.ts';
 
@@ -14,21 +14,24 @@ export function findLeads(all: readonly Standings[], cases: Cases): (Finding & L
   );
   const leads = Array.from(groups.values(), (standings): Finding & Lead => {
     // Among many cases, some differences are significant by chance. They must not get ahead of the ties.
-    const isFirm = standings.some(
+    const survivesCorrection = standings.some(
       (one) => isSignificant(one) && one.beats(one.ranked[0], one.ranked.at(-1)!, all.length),
     );
     const others = all.filter((other) => !standings.includes(other));
     return {
       kind: 'lead',
-      weight: isFirm ? 'difference' : 'tie',
+      weight: survivesCorrection ? 'difference' : 'tie',
       names: namesOf(standings[0]),
       standings,
       cases,
       isTieElsewhere:
-        isFirm && all.length === cases.count && others.length > 0 && others.every(isFullTie),
+        survivesCorrection &&
+        all.length === cases.count &&
+        others.length > 0 &&
+        others.every(isFullTie),
     };
   }).sort((a, b) => byWeight(a, b) || b.standings.length - a.standings.length);
-  // A headline has room for two sets of leaders. Any others are summed up by the side that they have in common.
+  // A headline has room for two sets of leaders. Any others are summed up by the arm that they have in common.
   const isListed =
     leads.length <= 1 ||
     leads[0].isTieElsewhere ||
@@ -45,11 +48,11 @@ export function findLeads(all: readonly Standings[], cases: Cases): (Finding & L
   return [{ ...common, weight: 'answer' }, ...further.sort(byWeight).slice(0, MAX_LISTED)];
 }
 
-function isFullTie({ leaders, sides, neededRuns }: Standings): boolean {
-  return neededRuns === 0 && leaders.length === sides.length;
+function isFullTie({ leaders, arms, neededRuns }: Standings): boolean {
+  return neededRuns === 0 && leaders.length === arms.length;
 }
 
-/** Returns the sides that are among the leaders most often, or null if none is so more than once. */
+/** Returns the arms that are among the leaders most often, or null if none is so more than once. */
 function findCommonLead(all: readonly Standings[], cases: Cases): Lead | null {
   const contenders = Array.from(new Set(all.flatMap(namesOf)), (name) => {
     const led = all.filter((standings) => namesOf(standings).includes(name));
@@ -64,7 +67,7 @@ function findCommonLead(all: readonly Standings[], cases: Cases): Lead | null {
   return { kind: 'lead', names, standings, cases };
 }
 
-/** Returns the entries of a lead's sides in all its standings. */
+/** Returns the entries of a lead's arms in all its standings. */
 export function listLeaders({ names, standings }: Lead) {
   return names.flatMap((name) =>
     standings.flatMap(({ leaders }) => leaders.filter((entry) => entry.name === name)),

@@ -13,33 +13,34 @@ import {
   splitBy,
   splitRoles,
   type Variable,
+  withoutDerived,
   withoutReplicates,
 } from '../../distinguish/variables.ts';
 import { defaultOutcome } from '../../kinds/index.ts';
 import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
 import { hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, parseStatistic, type Statistic } from '../../statistic.ts';
-import { findCosts, findPrice } from './costs.ts';
+import { findCosts, findTradeOff } from './costs.ts';
 import { findFailures } from './failures.ts';
 import { byWeight, type Cases, type Finding } from './finding.ts';
 import { findLeads, MAX_LISTED } from './leads.ts';
 import {
+  type Arm,
   type Entry,
   isComplete,
   isSignificant,
-  listSides,
+  listArms,
   type RankOptions,
-  rankSides,
-  type Side,
+  rankArms,
   type Standings,
   samplesOf,
 } from './standings.ts';
 
-/** The sides that compete, and how they stand. */
-export interface Contest {
+/** The arms that compete, and how they stand. */
+export interface RankedArms {
   readonly statistic: Statistic;
   /** All rows, under whatever conditions. */
-  readonly rows: readonly Side[];
+  readonly rows: readonly Arm[];
   /** The standings under each set of conditions that has a comparable value. */
   readonly standings: readonly Standings[];
   readonly cases: Cases;
@@ -50,19 +51,25 @@ export interface Contest {
  *
  * @param main these findings, of which the first is the answer
  */
-export function completeFindings(main: readonly Finding[], contest: Contest): Finding[] {
+export function completeFindings(main: readonly Finding[], contest: RankedArms): Finding[] {
   const { statistic, rows, standings, cases } = contest;
   const isDecided = standings.some(isSignificant);
   const worst = isDecided ? standings[0].ranked.at(-1) : undefined;
-  const [gravest, ...others] = findFailures(rows, statistic, { worst });
+  const [severest, ...others] = findFailures(rows, statistic, { worst });
   const isDecisive =
-    gravest?.weight === 'failure' &&
-    ((gravest.isUnequal && !isDecided) || standings.length === 0 || !standings.every(isComplete));
+    severest?.weight === 'failure' &&
+    ((severest.isUnequal && !isDecided) || standings.length === 0 || !standings.every(isComplete));
   const costs = findCosts(standings, cases);
   const [cost] = costs;
-  const isShared = gravest?.weight === 'failure' && cost?.kind === 'traffic' && cost.isStanding;
-  const failure: Finding[] = gravest
-    ? [{ ...gravest, weight: isDecisive ? 'decisive' : gravest.weight, ...(isShared && { cost }) }]
+  const isShared = severest?.weight === 'failure' && cost?.kind === 'traffic' && cost.isSteadyState;
+  const failure: Finding[] = severest
+    ? [
+        {
+          ...severest,
+          weight: isDecisive ? 'decisive' : severest.weight,
+          ...(isShared && { cost }),
+        },
+      ]
     : [];
   const found: Finding[] = [
     ...(main.at(0)?.weight === 'answer'
@@ -77,9 +84,9 @@ export function completeFindings(main: readonly Finding[], contest: Contest): Fi
 }
 
 /** Returns the leads, followed by what the leaders ask of the nodes. */
-export function findLeadsWithPrice(standings: readonly Standings[], cases: Cases): Finding[] {
+export function findLeadsAndTradeOff(standings: readonly Standings[], cases: Cases): Finding[] {
   const leads = findLeads(standings, cases);
-  return leads.length === 0 ? [] : [...leads, ...findPrice(leads[0], standings)];
+  return leads.length === 0 ? [] : [...leads, ...findTradeOff(leads[0], standings)];
 }
 
 /** What is asked about the rows of a design. */
@@ -89,7 +96,7 @@ export interface DesignQuestion extends Pick<RankOptions, 'per' | 'tests'> {
   /** The horizontal axis of a trend, and whether the user named it. */
   readonly axis?: { readonly by: Variable | null; readonly isNamed: boolean };
   /** Says how a row compares with the baseline. */
-  relate?(sample: Sample): Pick<Side, 'isBaseline' | 'speedUp'>;
+  relate?(sample: Sample): Pick<Arm, 'isBaseline' | 'speedUp'>;
 }
 
 /** Returns the findings about the rows of a design. */
@@ -98,35 +105,36 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
   const { statistic = chooseStatistic(given.placed.map(({ sample }) => sample)) } = question;
   const [replicate] = given.variables;
   if (replicate && given.variables.every(({ isReplicate }) => isReplicate))
-    return describeReplicates(listSides(given), statistic, `${replicate.label}s`);
+    return describeReplicates(listArms(given), statistic, `${replicate.label}s`);
 
   // Replicates are pooled. So are many graphs, because a difference that none of them shows can be clear over all.
   const graph = axis ? undefined : findManyGraphs(given);
-  const variables = withoutReplicates(given).filter((variable) => variable !== graph);
+  const variables = withoutDerived(withoutReplicates(given)).filter(
+    (variable) => variable !== graph,
+  );
   const design = { ...given, variables };
   const pooled = graph && nameGraphs(design.placed);
   const { compared, ofPlaces } = splitRoles(design, axis?.by ?? null);
-  const withBaseline = (side: Side) =>
-    side.samples.length === 1 ? { ...side, ...relate?.(side.samples[0]) } : side;
+  const withBaseline = (arm: Arm) =>
+    arm.samples.length === 1 ? { ...arm, ...relate?.(arm.samples[0]) } : arm;
   const places = splitBy(design.placed, ofPlaces).map(({ levels, placed }) => ({
     place: [pooled, placeText(levels, ofPlaces)].filter(Boolean).join(', ') || nameGraphs(placed),
-    sides: listSides({ placed, variables: compared }).map(withBaseline),
+    arms: listArms({ placed, variables: compared }).map(withBaseline),
   }));
-  const contested = places.filter(
-    ({ sides }) =>
-      sides.length > 1 && statistic.lessIsBetter !== null && !haveDifferentStarts(sides),
+  const comparable = places.filter(
+    ({ arms }) => arms.length > 1 && statistic.lessIsBetter !== null && !haveDifferentStarts(arms),
   );
   // The steps of a single setting are described, whereas algorithms and combinations are ranked.
   const isRanked =
-    contested.length > 0 && (variables.length > 1 || variables[0].name === 'algorithm');
-  const rows = listSides(design);
-  const tests = contested.length > 0 ? question.tests : undefined;
-  const standings = (isRanked ? contested : [{ place: pooled, sides: rows }]).flatMap(
-    ({ place, sides }) => rankSides(sides, statistic, { place, per, tests }) ?? [],
+    comparable.length > 0 && (variables.length > 1 || variables[0].name === 'algorithm');
+  const rows = listArms(design);
+  const tests = comparable.length > 0 ? question.tests : undefined;
+  const standings = (isRanked ? comparable : [{ place: pooled, arms: rows }]).flatMap(
+    ({ place, arms }) => rankArms(arms, statistic, { place, per, tests }) ?? [],
   );
   const cases = describeCases(ofPlaces, isRanked ? places.length : 1);
   const main: Finding[] = isRanked
-    ? findLeadsWithPrice(standings, cases)
+    ? findLeadsAndTradeOff(standings, cases)
     : standings.map((one) => ({ kind: 'range', weight: 'answer', standings: one }));
   const effects = main.length === 0 ? [] : findEffect(design, main[0], question);
   const found = main.toSpliced(1, 0, ...effects);
@@ -135,8 +143,8 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
   return completeFindings(found, { statistic, rows, standings, cases });
 }
 
-function haveDifferentStarts(sides: readonly Side[]): boolean {
-  const drawn = samplesOf(sides).filter(hasOneRandomStart);
+function haveDifferentStarts(arms: readonly Arm[]): boolean {
+  const drawn = samplesOf(arms).filter(hasOneRandomStart);
   return drawn.some(({ seed }) => seed !== drawn[0].seed);
 }
 
@@ -148,8 +156,8 @@ function chooseStatistic(samples: readonly Sample[]): Statistic {
   return parseStatistic(preferredOutcome(samples, defaultOutcome(samples) as OutcomeName));
 }
 
-function describeReplicates(rows: Side[], statistic: Statistic, noun: string): Finding[] {
-  const standings = rankSides(rows, statistic);
+function describeReplicates(rows: Arm[], statistic: Statistic, noun: string): Finding[] {
+  const standings = rankArms(rows, statistic);
   const main: Finding[] = standings
     ? [{ kind: 'replicates', weight: 'answer', noun, standings }]
     : [];
@@ -170,7 +178,8 @@ function findManyGraphs({ variables }: Design): Variable | undefined {
 }
 
 /** Describes the cases that these variables tell apart. */
-export function describeCases(variables: readonly Variable[], count: number): Cases {
+export function describeCases(given: readonly Variable[], count: number): Cases {
+  const variables = withoutDerived(given);
   const [first, ...others] = variables;
   if (others.length === 0 && first?.name === 'graph')
     return { count, preposition: 'on', noun: 'graphs' };
@@ -203,12 +212,12 @@ function findEffect(design: Design, answer: Finding, { axis, per }: DesignQuesti
     const near = placed.filter(({ levels }) =>
       held.every(({ name }) => (levels[name] ?? anchor[name]) === anchor[name]),
     );
-    const sides = listSides({
+    const arms = listArms({
       placed: near,
       variables: variables.filter((other) => !held.includes(other)),
     });
     const place = `with ${nameText(anchor, held)}`;
-    return sides.length > 1 ? rankSides(sides, statistic, { place, per }) : null;
+    return arms.length > 1 ? rankArms(arms, statistic, { place, per }) : null;
   }
 
   const { compared, ofPlaces } = splitRoles(design, axis?.by ?? null);

@@ -1,7 +1,7 @@
 // What the headlines of all forms of answers must say, on stored rows.
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { captionOf, headlineOf, saidOf, summaryOf } from '../../answer.fixture.ts';
+import { captionOf, headlineOf, saidOf, summaryOf, warningsOf } from '../../answer.fixture.ts';
 import { judgeComparison } from '../../comparison.ts';
 import { compare } from '../../index.ts';
 import { members, sampleOf, timed } from '../../sample.fixture.ts';
@@ -100,13 +100,14 @@ test('a ranking of algorithms gives the leaders, their speed-up, their load and 
     global('central'),
     global('hubs'),
   ];
-  const [lead, price] = headlineOf(compare(samples));
+  const [lead] = headlineOf(compare(samples));
+  const [tradeOff] = warningsOf(compare(samples));
   assert.match(
     lead,
     /^On ring, central and hubs may each be the fastest: 12\.00 rounds, and the first is 3\.00 \(.*\) times as fast as default\.$/,
   );
   assert.match(
-    price,
+    tradeOff,
     /^With the leaders, the busiest node has 9\.0 exchanges per round \(3\.0 with default\), and each node must know the whole graph; without that knowledge, popular is fastest: 24\.00 rounds, 1\.50 \(/,
   );
 });
@@ -156,12 +157,12 @@ test('a great gap that may be chance comes with the repetitions that decide it',
     return { ...withLeaves(sample), planned: repetitions, runs: sample.runs.slice(0, repetitions) };
   };
   const gap = (repetitions) =>
-    summaryOf([leaving(0, 0, repetitions), leaving(0.1, 1, repetitions)]).headline[0];
+    summaryOf([leaving(0, 0, repetitions), leaving(0.1, 1, repetitions)]).text;
   assert.match(
     gap(5),
-    /is 0 % without loss and 100 % with loss 0\.1, which may be chance: about 10 repetitions would decide it\.$/,
+    /is 0 % without loss and 100 % with loss 0\.1, which may be chance: about 10 repetitions would decide it\./,
   );
-  assert.match(gap(10), /rises from 0 % without loss to 100 % with loss 0\.1\.$/);
+  assert.match(gap(10), /rises from 0 % without loss to 100 % with loss 0\.1\./);
 });
 
 test('a sweep over several settings gives the best row and the setting that matters most', () => {
@@ -180,12 +181,13 @@ test('a sweep over several settings gives the best row and the setting that matt
       headline[0],
       /^For both values of loss, probe interval 1s \(suspicion mult 2\) has the lowest/,
     );
-    assert.match(
-      headline[1],
-      /^Near the best row, probe interval matters most: 3\.\d+ s with probe interval 1s, but 7\.\d+ s with/,
-    );
-    assert.ok(countWords(headline) <= 50, headline.join(' '));
+    assert.is(headline[1], 'Near the best row, probe interval matters most.');
+    assert.ok(countWords(headline) <= 45, headline.join(' '));
   }
+  assert.match(
+    saidOf(compare(samples)),
+    /matters most: 3\.\d+ s with probe interval 1s, but 7\.\d+ s with/,
+  );
 });
 
 test('a single row is named by its protocol', () => {

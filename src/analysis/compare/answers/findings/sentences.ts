@@ -9,10 +9,12 @@ import {
   listText,
   PLAIN,
 } from '../../../answer/format.ts';
-import { levelText } from '../../distinguish/variables.ts';
+import { countWords } from '../../../answer/headline.ts';
+import { identifyRows, isShort, nameRows } from '../../distinguish/row-names.ts';
 import { estimate } from '../../estimate.ts';
 import { type DescribedSample, hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, type Statistic } from '../../statistic.ts';
+import { hasTrait } from '../../traits.ts';
 import {
   type Cases,
   type Conclusion,
@@ -20,31 +22,33 @@ import {
   type Failure,
   type Finding,
   type Lead,
-  type Price,
+  type TradeOff,
   type Traffic,
   type Unfinished,
 } from './finding.ts';
 import { listLeaders, MAX_LISTED } from './leads.ts';
 import {
+  type Arm,
   type Entry,
   estimateRepetitions,
-  GREAT_RATIO,
+  findMainFactor,
   isComplete,
   isSignificant,
+  LARGE_EFFECT_RATIO,
   ratioOf,
-  type Side,
   type SpeedUp,
   type Standings,
+  samplesOf,
   spreadOf,
 } from './standings.ts';
 
-/** A list of names or places that has more words than this is counted instead. */
-const MAX_LIST_WORDS = 14;
+/** A range of up to this many words keeps the names of its rows, even if no other sentence fits beside it. */
+const MAX_RANGE_WORDS = 30;
 
 /**
  * Words findings, one sentence each. A failure or a cost is a warning, which is printed even if the headline is full.
  *
- * @param samples the runs behind the answer, unless it generalizes beyond their start
+ * @param samples the runs whose start limits an answer about them
  */
 export function wordFindings(all: readonly Finding[], samples: readonly Sample[]): Conclusion[] {
   return all.map((finding) => {
@@ -52,15 +56,23 @@ export function wordFindings(all: readonly Finding[], samples: readonly Sample[]
     const isWarning =
       FAILURE_WEIGHTS.includes(weight) ||
       weight === 'cost' ||
-      kind === 'price' ||
+      kind === 'trade-off' ||
       kind === 'starts';
-    const scope = weight === 'answer' && kind !== 'unknown' ? describeScope(samples) : '';
     const statistic = statisticOf(finding);
-    const cost = 'cost' in finding && finding.cost ? `${describeTraffic(finding.cost)}; ` : '';
+    const cost = 'cost' in finding && finding.cost && `${describeTraffic(finding.cost)}; `;
+    const whole = describeFinding(finding);
+    const withCost = cost ? [cost + whole, cost + describeWorstCase(finding as Failure)] : [];
+    const clauses = [...withCost, whole, ...abridgeFinding(finding)];
+    const own = new Set(listStandings(finding).flatMap(({ arms }) => samplesOf(arms)));
+    const scoped = weight === 'answer' ? samples.filter((sample) => own.has(sample)) : [];
+    const [text, ...briefs] = withScope(clauses.map(capitalized), scoped);
     return {
       id: NOTE_IDS[kind] ?? (isWarning ? statistic!.subject : 'range'),
       level: isWarning ? 'warning' : 'finding',
-      text: msg`${capitalized(cost + describeFinding(finding))}${scope}.`,
+      text,
+      briefs,
+      // An objection already implies that no row has a value.
+      ...(kind === 'unknown' && { isEssential: false }),
       about: statistic?.name,
       weight,
     };
@@ -70,31 +82,55 @@ export function wordFindings(all: readonly Finding[], samples: readonly Sample[]
 const NOTE_IDS: Partial<Record<Finding['kind'], string>> = {
   lead: 'leader',
   traffic: 'bytes',
-  price: 'knowledge',
-  intact: 'delivery',
+  'trade-off': 'knowledge',
+  lossless: 'delivery',
   starts: 'trend',
 };
 
+const listStandings = (finding: Finding) =>
+  'standings' in finding ? [finding.standings].flat() : [];
+
 /** Returns the statistic that a finding is about. */
 function statisticOf(finding: Finding): Statistic | undefined {
-  if ('statistic' in finding) return finding.statistic;
-  return 'standings' in finding ? [finding.standings].flat()[0].statistic : undefined;
+  return 'statistic' in finding ? finding.statistic : listStandings(finding).at(0)?.statistic;
 }
 
 /**
- * Returns the clause that ends an answer if runs share one random draw of their start values or sources. Another draw
- * can have another winner, however small the p-value is.
+ * Ends the wordings of an answer. If its runs share one random draw of their start values or sources, each says so in a
+ * long and a short way. Another draw can have another winner, however small the p-value is.
  */
-export function describeScope(samples: readonly DescribedSample[]): Message {
+export function withScope(
+  clauses: readonly Message[],
+  samples: readonly DescribedSample[],
+): Message[] {
   const drawn = samples.filter(hasOneRandomStart);
-  if (drawn.length === 0) return '';
+  if (drawn.length === 0) return clauses.map((clause) => msg`${clause}.`);
   const varies = (read: (sample: DescribedSample) => unknown) => new Set(drawn.map(read)).size > 1;
   const units = [
     ...(varies(({ conditions }) => conditions.sha256) ? ['graph'] : []),
     ...(varies(({ seed }) => seed) ? ['seed'] : []),
   ];
-  const per = units.length > 0 ? ` per ${listText(units)}` : '';
-  return msg`; this rests on one random start${per} (${setting({ redraw: 'run' })} tries many)`;
+  const start = `one random start${units.length > 0 ? ` per ${listText(units)}` : ''}`;
+  const partly = drawn.length < samples.length ? 'partly ' : '';
+  return clauses.flatMap((clause) => [
+    msg`${clause}; this rests ${partly}on ${start} (${setting({ redraw: 'run' })} tries many).`,
+    msg`${clause}, ${partly}from ${start}.`,
+  ]);
+}
+
+/** Returns shorter clauses for a finding, which count what they have no room to name. */
+function abridgeFinding(finding: Finding): string[] {
+  if (finding.kind === 'range' && countWords([describeFinding(finding)]) > MAX_RANGE_WORDS)
+    return [within(finding.standings.place, summarizeRange(finding.standings))];
+  if (finding.kind === 'effect') return [`near the best row, ${finding.label} matters most`];
+  if (finding.kind !== 'lead') return [];
+  const { standings, cases } = finding;
+  const bare = describeLead(finding, { hasSpeedUp: false });
+  const counted = nameCases(standings, { ...cases, preposition: 'in', noun: 'cases' }, 0);
+  return [
+    within(nameCases(standings, cases), bare),
+    within(counted, describeLead(finding, { hasTie: false, hasSpeedUp: false, maxNames: 2 })),
+  ];
 }
 
 /** Returns a finding as a clause. It starts with a word of its own, because names must keep their case. */
@@ -107,16 +143,16 @@ function describeFinding(finding: Finding | Failure): string {
     case 'unfinished':
       return describeUnfinished(finding);
     case 'restarts': {
-      const [left, crashed] = [finding.standings, finding.crashes].map(worstOf);
+      const [left, crashed] = [finding.standings, finding.crashes].map(nameWorst);
       return `some peer took ${left.text} of the restarts for a failure ${left.phrase}, and all peers took ${state(crashed)}`;
     }
     case 'traffic':
       return describeTraffic(finding);
-    case 'price':
-      return describePrice(finding);
+    case 'trade-off':
+      return describeTradeOff(finding);
     case 'effect': {
       const { standings, label } = finding;
-      return `near the best row, ${label} matters most: ${standings.statistic.dimension === 'rounds' ? 'the rounds are ' : ''}${state(standings.ranked[0])}, but ${state(worstOf(standings))}`;
+      return `near the best row, ${label} matters most: ${standings.statistic.dimension === 'rounds' ? 'the rounds are ' : ''}${state(nameBest(standings))}, but ${state(nameWorst(standings))}`;
     }
     case 'replicates': {
       const { standings, noun } = finding;
@@ -124,24 +160,34 @@ function describeFinding(finding: Finding | Failure): string {
     }
     case 'starts':
       return 'the rows have different seeds and so different starts, which alone can make one faster';
-    case 'intact':
+    case 'lossless':
       return 'all deliver 100 %';
     case 'unknown':
       return `no row has a comparable value for the ${finding.statistic.noun}`;
   }
 }
 
-/** Like `describeFinding`, but leaves out how the other sides fared. */
+/** Like `describeFinding`, but leaves out how the other arms fared. */
 export function describeWorstCase(failure: Failure): string {
   if (failure.kind !== 'range') return describeFinding(failure);
-  return `the ${nameStatistic(failure.standings)} is ${state(worstOf(failure.standings))}`;
+  return `the ${nameStatistic(failure.standings)} is ${state(nameWorst(failure.standings))}`;
 }
 
 const within = (place: string, clause: string) => (place ? `${place}, ${clause}` : clause);
-const worstOf = ({ ranked }: Standings) => ranked.at(-1)!;
-const state = ({ text, phrase }: Entry) => `${text} ${phrase}`.trim();
-const isShort = (texts: readonly string[]) => texts.join(' ').split(' ').length <= MAX_LIST_WORDS;
+const isMeanDelay = (statistic: Statistic) =>
+  hasTrait(statistic, 'speed') && statistic.kind === 'mean' && statistic.dimension === 'time';
+const state = ({ text, phrase }: Pick<Entry, 'text' | 'phrase'>) => `${text} ${phrase}`.trim();
+const nameBest = (standings: Standings) => nameEquals(standings.ranked[0], standings);
+const nameWorst = (standings: Standings) => nameEquals(standings.ranked.at(-1)!, standings);
 const joinEnds = (texts: readonly string[]) => [...new Set([texts[0], texts.at(-1)])].join(' to ');
+
+/** Returns an entry's value with a phrase for all arms that have it. */
+function nameEquals(entry: Entry, { ranked, arms }: Standings) {
+  const equals = ranked.filter(({ amount }) => amount === entry.amount);
+  const text = equals.every((other) => other.text === entry.text) ? entry.text : entry.amount;
+  const isNamed = identifyRows(equals, arms) !== null;
+  return { value: entry.value, text, phrase: nameRows(equals, arms), equals, isNamed };
+}
 
 /** Formats the lowest and the highest value. */
 function formatEnds(entries: readonly Pick<Entry, 'value' | 'text'>[]): string {
@@ -158,36 +204,43 @@ export function nameAllCases({ count, preposition, noun }: Cases): string {
 }
 
 /** Names some of the cases: all together, one by one, or by their number. */
-function nameCases(some: readonly { readonly place: string }[], cases: Cases): string {
+function nameCases(
+  some: readonly { readonly place: string }[],
+  cases: Cases,
+  maxListed = MAX_LISTED,
+): string {
   const { count, preposition, noun } = cases;
   const places = some.map(({ place }) => place);
   if (count > 1 && some.length === count) return nameAllCases(cases);
-  if (some.length === 1 || (some.length <= MAX_LISTED && isShort(places)))
-    return places.join(' and ');
+  if (count === 1 || (some.length <= maxListed && isShort(places))) return places.join(' and ');
   return `${preposition} ${some.length} of ${count} ${noun}`;
 }
 
-/** @param isBrief whether to leave out that a tie has no significant difference */
-function describeLead(lead: Lead, isBrief = false): string {
+/** @param options what to leave out. `hasTie` says that a tie has no significant difference, which "may" implies. */
+function describeLead(
+  lead: Lead,
+  { hasTie = true, hasSpeedUp = true, maxNames = MAX_LISTED } = {},
+): string {
   const { names, standings, cases } = lead;
   const [{ statistic, ranked }] = standings;
   const neededRuns = Math.max(...new Set(standings.map((one) => one.neededRuns)));
   const noun = nameStatistic(standings[0]);
-  const facts = describeLeaders(lead);
+  const facts = describeLeaders(lead, hasSpeedUp);
   if (standings.every((one) => one.ranked.length === 1))
     return `only ${names[0]} has a comparable ${noun}${facts}`;
   const among = standings.every(isComplete) ? '' : 'among the rows with a comparable value, ';
-  const isSpeed = statistic.dimension === 'rounds' || statistic.name === 'mean_ms';
+  const isSpeed = statistic.dimension === 'rounds' || isMeanDelay(statistic);
   const best = `the ${statistic.lessIsBetter ? 'lowest' : 'highest'} ${noun}`;
   const is = isSpeed ? 'is fastest' : `has ${best}`;
   const who =
-    names.length <= MAX_LISTED && isShort(names)
+    names.length === 1 || (names.length <= maxNames && isShort(names))
       ? listText(names)
       : `${names[0]} and ${formatCount(names.length - 1, 'other row')}`;
   const each = `${among}${names.length > 1 ? 'each of ' : ''}${who} ${is}`;
   if (standings.some(({ leaders }) => leaders.length > names.length)) {
     const won = standings.filter(({ leaders }) => leaders.length === 1);
-    const alone = won.length > 0 ? `, and it leads alone ${nameCases(won, cases)}` : '';
+    const alone =
+      won.length > 0 && hasSpeedUp ? `, and it leads alone ${nameCases(won, cases)}` : '';
     return `${each} or is not significantly behind${facts}${alone}`;
   }
   if (neededRuns === Infinity) return `${each} in these runs${facts}`;
@@ -200,11 +253,11 @@ function describeLead(lead: Lead, isBrief = false): string {
   const doubt = isUntested
     ? 'but runs that are all alike allow no test'
     : 'with no significant difference';
-  const tie = names.length === ranked.length && !isBrief ? `, ${doubt}` : '';
+  const tie = names.length === ranked.length && hasTie ? `, ${doubt}` : '';
   return `${among}${who} may each ${isSpeed ? 'be the fastest' : `have ${best}`}${facts}${tie}`;
 }
 
-/** Whether the best side and a slower one each took the same rounds in all runs, which may be copies of one run. */
+/** Whether the best arm and a slower one each took the same rounds in all runs, which may be copies of one run. */
 function hasAlikeRivals({ statistic, ranked: [best, ...others] }: Standings): boolean {
   const isAlike = ({ samples }: Entry) => estimate(samples, statistic).isAlike;
   return (
@@ -215,16 +268,17 @@ function hasAlikeRivals({ statistic, ranked: [best, ...others] }: Standings): bo
 }
 
 /** Gives the values of the leaders after a colon and, if the baseline is behind them, the speed-up of the first. */
-function describeLeaders(lead: Lead): string {
+function describeLeaders(lead: Lead, hasSpeedUp: boolean): string {
   const { names, standings } = lead;
   const [{ statistic }] = standings;
   const leaders = listLeaders(lead);
   const ends = formatEnds(leaders);
-  const before = statistic.name === 'mean_ms' ? 'a mean time of ' : '';
+  const before = isMeanDelay(statistic) ? 'a mean time of ' : '';
   const values = ends && `${before}${ends}${statistic.dimension === 'rounds' ? ' rounds' : ''}`;
   const speedUps = leaders.flatMap(({ name, speedUp }) => (name === names[0] && speedUp) || []);
   const isAhead = standings.some((one) => !one.leaders.some(({ isBaseline }) => isBaseline));
   const speedUp =
+    hasSpeedUp &&
     speedUps.length === standings.length &&
     isAhead &&
     `${names.length > 1 ? `${values && 'and '}the first is ` : ''}${describeSpeedUps(speedUps)}`;
@@ -245,64 +299,60 @@ function describeSpeedUps(all: readonly SpeedUp[]): string {
 }
 
 function describeRange(standings: Standings): string {
-  const { statistic, per, sides, ranked, leaders, neededRuns } = standings;
-  const [best] = ranked;
-  const worst = worstOf(standings);
-  const equals = ranked.filter(({ value, text }) => value === best.value && text === best.text);
-  const where = nameSides(equals, sides);
-  if (statistic.name === 'false_deaths' && best.value === 0) {
-    const none = `${where || 'in these runs'}, no running node was declared dead`;
+  const { statistic, per, arms, ranked, leaders, neededRuns } = standings;
+  const best = nameBest(standings);
+  const worst = nameWorst(standings);
+  if (hasTrait(statistic, 'false deaths') && statistic.kind === 'rate' && best.value === 0) {
+    const none = `${best.phrase || 'in these runs'}, no running node was declared dead`;
     if (worst.value === 0) return none;
     if (isSignificant(standings))
       return `${none}, but ${worst.phrase}, ${worst.text} ${worst.value === 1 ? 'was' : 'were'} per ${per}`;
   }
   const noun = `the ${nameStatistic(standings)}`;
-  if (ranked.every(({ text }) => text === best.text))
-    return `${noun} is ${best.text} ${nameSides(ranked, sides)}`.trim();
+  if (best.equals.length === ranked.length) return `${noun} is ${state(best)}`;
+  if (!best.isNamed && !worst.isNamed) return summarizeRange(standings);
 
   const isPair = ranked.length === 2;
   const subject = isComplete(standings) || isPair ? noun : `where it is comparable, ${noun}`;
   const ends = isPair
     ? `is ${state(best)} and ${state(worst)}`
-    : `ranges from ${best.text} ${equals.length > 1 ? `(${where})` : where} to ${state(worst)}`;
+    : `ranges from ${state(best)} to ${state(worst)}`;
+  if (ranked.some(({ isLowerBound }) => isLowerBound)) return `${subject} ${ends}`;
   if (neededRuns > 0)
     return `in these ${statistic.kind === 'maximum' ? '' : 'few '}runs, ${subject} ${ends}`;
-  if (!isSignificant(standings)) return `${subject} ${ends}, ${describeDoubt(standings)}`;
-  if (equals.length > 1) return `${subject} is ${best.text} ${where}, but ${state(worst)}`;
+  if (!isSignificant(standings)) return `${subject} ${ends}, ${describeInsignificance(standings)}`;
+  if (best.equals.length > 1) return `${subject} is ${state(best)}, but ${state(worst)}`;
   const byName = new Map(ranked.map((entry) => [entry.name, entry]));
-  const steps = sides.flatMap(({ name }) => byName.get(name) ?? []);
+  const steps = arms.flatMap(({ name }) => byName.get(name) ?? []);
   const direction = findDirection(steps);
-  if (direction)
-    return `${subject} ${direction} from ${state(steps[0])} to ${state(steps.at(-1)!)}`;
+  if (direction) {
+    const [first, last] = steps[0] === ranked[0] ? [best, worst] : [worst, best];
+    return `${subject} ${direction} from ${state(first)} to ${state(last)}`;
+  }
   if (isPair) return `${subject} ${ends}`;
   const [good, bad] = statistic.lessIsBetter === false ? ['high', 'low'] : ['low', 'high'];
   const lead = `${subject} is ${good}est ${best.phrase}, at ${best.text}`;
   if (leaders.length === 1) return `${lead}, and ${bad}est ${worst.phrase}, at ${worst.text}`;
-  return `${lead}, but not significantly ${good}er than ${nameSides(leaders.slice(1), sides)}`;
+  return `${lead}, but not significantly ${good}er than ${nameRows(leaders.slice(1), arms)}`;
+}
+
+/** Gives a range without naming its rows. If they differ significantly, names the setting that matters most. */
+function summarizeRange(standings: Standings): string {
+  const where = isComplete(standings) ? 'in these runs' : 'where it is comparable';
+  const ends = formatEnds([nameBest(standings), nameWorst(standings)]);
+  const range = `${where}, the ${nameStatistic(standings)} is ${ends}`;
+  const factor = isSignificant(standings) && findMainFactor(standings);
+  if (factor) return `${range}, and ${factor.label} matters most`;
+  const isTie =
+    standings.ranked.length > 1 && standings.neededRuns === 0 && !isSignificant(standings);
+  return isTie ? `${range}, which may be chance` : range;
 }
 
 /** A great gap that the test cannot confirm must not read as a tie. */
-function describeDoubt(standings: Standings): string {
-  if (spreadOf(standings) < GREAT_RATIO) return 'with no significant difference';
+function describeInsignificance(standings: Standings): string {
+  if (spreadOf(standings) < LARGE_EFFECT_RATIO) return 'with no significant difference';
   const repetitions = estimateRepetitions(standings);
   return `which may be chance: ${repetitions === null ? 'only many more' : formatApproximateCount(repetitions)} repetitions would decide it`;
-}
-
-/** Names some of the sides: one by one if they are few, and else by a threshold or by their number. */
-function nameSides(some: readonly Side[], all: readonly Side[]): string {
-  const phrases = some.map(({ phrase }) => phrase);
-  if (some.length === 1 || (some.length === 2 && isShort(phrases))) return listText(phrases);
-  if (some.length === all.length)
-    return all.length === 2 ? 'in both cases' : `in all ${all.length} cases`;
-  const named = new Set(phrases);
-  const others = all.filter(({ phrase }) => !named.has(phrase));
-  for (const variable of all[0].position?.variables.filter(({ isNumeric }) => isNumeric) ?? []) {
-    const levelOf = ({ position }: Side) => Number(position!.levels[variable.name]);
-    const limit = Math.min(...others.map(levelOf));
-    const below = some.map(levelOf).filter((level) => level < limit);
-    if (2 * below.length > some.length) return `up to ${levelText(variable, Math.max(...below))}`;
-  }
-  return `in ${some.length} of ${all.length} cases`;
 }
 
 /** Returns the direction in which the value moves from step to step, or null if there is no single one. */
@@ -314,14 +364,19 @@ function findDirection(steps: readonly Entry[]): 'rises' | 'falls' | null {
   return changes.every((change) => change <= 0) ? 'falls' : null;
 }
 
-function describeUnfinished({ statistic, sides: [worst, ...others] }: Unfinished): string {
+function describeUnfinished({ statistic, lacking, arms }: Unfinished): string {
+  const [worst] = lacking;
   const { reason } = statistic.missing!;
   const runs = `${worst.unfinished} of ${formatCount(worst.runs, 'run')}`;
-  if (others.length === 0) return within(worst.phrase, `${runs} ${reason}`);
-  return `in ${others.length + 1} cases, runs ${reason}: at worst ${runs}, ${worst.phrase}`;
+  const equals = lacking.filter(
+    (arm) => arm.unfinished === worst.unfinished && arm.runs === worst.runs,
+  );
+  const where = nameRows(equals, arms);
+  if (equals.length === lacking.length) return within(where, `${runs} ${reason}`);
+  return `in ${lacking.length} cases, runs ${reason}: at worst ${runs}, ${where}`;
 }
 
-function describeTraffic({ statistic, pairs, cases, isIntact }: Traffic): string {
+function describeTraffic({ statistic, pairs, cases, isLossless }: Traffic): string {
   const [{ costly, cheap }] = pairs;
   const ratios = pairs.map((pair) => ratioOf(pair.costly, pair.cheap));
   const factor = formatEnds(
@@ -332,10 +387,10 @@ function describeTraffic({ statistic, pairs, cases, isIntact }: Traffic): string
     pairs.length < cases.count ? nameCases(pairs, cases) : '',
     `nodes send ${factor} times as many ${sent} ${costly.phrase} as ${cheap.phrase}`,
   );
-  return isIntact ? `all deliver 100 %, but ${clause}` : clause;
+  return isLossless ? `all deliver 100 %, but ${clause}` : clause;
 }
 
-function describePrice({ leaders, baselines, local }: Price): string {
+function describeTradeOff({ leaders, baselines, local }: TradeOff): string {
   const names = [...new Set(leaders.map(({ name }) => name))];
   const [knows, ...others] = new Set(leaders.map(({ samples }) => samples[0].knows));
   const against = baselines.length > 0 ? ` (${formatLoad(baselines)} ${baselines[0].phrase})` : '';
@@ -348,19 +403,19 @@ function describePrice({ leaders, baselines, local }: Price): string {
         ? 'nodes need no knowledge of the graph'
         : `each node must know ${knows}`),
   ].filter(Boolean);
-  const price =
+  const costs =
     facts.length > 0 &&
     `${names.length === 1 ? leaders[0].phrase : 'with the leaders'}, ${facts.join(', and ')}`;
   // The alternative lacks the whole graph, which is less to do without if the leaders need even more.
   const isOnlyGraph = knows === 'the whole graph' && others.length === 0;
   const alternative =
     local &&
-    `without ${isOnlyGraph ? 'that knowledge' : 'knowledge of the whole graph'}, ${within(local.cases.count > 1 ? nameCases(local.standings, local.cases) : '', describeLead(local, true))}`;
-  return [price, alternative].filter(Boolean).join('; ');
+    `without ${isOnlyGraph ? 'that knowledge' : 'knowledge of the whole graph'}, ${within(local.cases.count > 1 ? nameCases(local.standings, local.cases) : '', describeLead(local, { hasTie: false }))}`;
+  return [costs, alternative].filter(Boolean).join('; ');
 }
 
-function formatLoad(sides: readonly Side[]): string {
+function formatLoad(arms: readonly Arm[]): string {
   const statistic = { ...defaultStatistic(OUTCOME.max_load), decimals: 1 };
-  const loads = sides.flatMap(({ samples }) => estimate(samples, statistic).value ?? []);
+  const loads = arms.flatMap(({ samples }) => estimate(samples, statistic).value ?? []);
   return formatEnds(loads.map((value) => ({ value, text: formatValue(value, statistic) })));
 }

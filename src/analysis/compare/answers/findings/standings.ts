@@ -1,67 +1,65 @@
-/** Works out who wins: how the sides that ran under the same conditions stand on one statistic. */
+/** Works out who wins: how the arms that ran under the same conditions stand on one statistic. */
 import {
   type Interval,
   MIN_VALUES_FOR_INTERVAL,
+  mean,
   separateMeans,
 } from '../../../../base/statistics/index.ts';
 import { hasRollout, isSteady } from '../../../../simulation/evidence/faults.ts';
 import { hasOutcome } from '../../../../simulation/record/outcomes.ts';
 import { bonferroniLevel, differenceProbability } from '../../contrast.ts';
+import { type NamedRow, nameRow } from '../../distinguish/row-names.ts';
 import {
   type Design,
-  type Levels,
-  nameText,
   samplesIn,
   splitBy,
   type Variable,
-  withText,
+  withoutDerived,
 } from '../../distinguish/variables.ts';
-import { type Estimate, estimate, estimateText, eventsIn } from '../../estimate.ts';
+import { type Estimate, estimate, estimateCell, eventsIn } from '../../estimate.ts';
 import type { Sample } from '../../samples.ts';
 import { differs, minRunsForTest, type TestName } from '../../significance.ts';
 import type { Statistic } from '../../statistic.ts';
 import { findObjections } from '../../support/support.ts';
+import { hasTrait } from '../../traits.ts';
 
-/** How many times as fast as the baseline a side is. */
+/** How many times as fast as the baseline an arm is. */
 export interface SpeedUp {
   readonly baseline: string;
   readonly ratio: number;
   readonly interval: Interval | null;
-  /** For a side that covers several graphs, the lowest and the highest ratio on a single one. */
+  /** For an arm that covers several graphs, the lowest and the highest ratio on a single one. */
   readonly range?: Interval;
 }
 
-/** One of the things that are compared. */
-export interface Side {
-  /** The subject of a sentence, such as "flood". Empty if nothing varies. */
-  readonly name: string;
-  /** The phrase that follows the side's value, such as "with flood". Empty if nothing varies. */
-  readonly phrase: string;
+/** An arm of the experiment: one of the things that are compared. In a sweep, arms are in ascending order of their levels. */
+export interface Arm extends NamedRow {
   readonly samples: readonly Sample[];
-  /** Where the side lies in a sweep. Sides are in ascending order of their levels. */
-  readonly position?: { readonly levels: Levels; readonly variables: readonly Variable[] };
   readonly isBaseline?: boolean;
   readonly speedUp?: SpeedUp;
 }
 
-/** A side with its value of the statistic. */
-export interface Entry extends Side {
+/** An arm with its value of the statistic. */
+export interface Entry extends Arm {
   readonly value: number;
   /** The value as sentences give it. Empty if only the speed-up has a meaning. */
   readonly text: string;
+  /** The text without remarks, such as "97 % delivered". */
+  readonly amount: string;
+  readonly isLowerBound?: boolean;
 }
 
 /** What false alarms are counted by. */
 export type AlarmUnit = 'node and hour' | 'rollout' | 'run';
 
-/** How sides stand on a statistic. */
+/** How arms stand on a statistic. */
 export interface Standings {
-  /** The conditions that the sides share, such as "on karate". Empty if they need no name. */
+  /** The conditions that the arms share, such as "on karate". Empty if they need no name. */
   readonly place: string;
   readonly statistic: Statistic;
   readonly per: AlarmUnit;
-  readonly sides: readonly Side[];
-  /** The sides that have a comparable value, from best to worst. There is at least one. */
+  readonly arms: readonly Arm[];
+  /** The arms that have a comparable value, from best to worst. There is at least one. */
   readonly ranked: readonly Entry[];
   /** The entries that no other beats. Without a test, these are the entries that have the best value. */
   readonly leaders: readonly Entry[];
@@ -72,14 +70,14 @@ export interface Standings {
 }
 
 /** Values differ greatly if one is at least this multiple of the other. */
-export const GREAT_RATIO = 1.5;
+export const LARGE_EFFECT_RATIO = 1.5;
 /** With more entries, each is tested only against the best, because a large sweep cannot afford all pairs. */
 const MAX_PAIRED_ENTRIES = 30;
 
-/** Checks whether all sides have a comparable value. */
-export const isComplete = ({ ranked, sides }: Standings): boolean => ranked.length === sides.length;
+/** Checks whether all arms have a comparable value. */
+export const isComplete = ({ ranked, arms }: Standings): boolean => ranked.length === arms.length;
 
-/** Checks whether a test finds some side worse than the best. */
+/** Checks whether a test finds some arm worse than the best. */
 export const isSignificant = ({ ranked, leaders, neededRuns }: Standings): boolean =>
   neededRuns === 0 && leaders.length < ranked.length;
 
@@ -90,19 +88,16 @@ export const ratioOf = (entry: Entry, other: Entry): number =>
 /** Returns the ratio of the two extreme values. */
 export const spreadOf = ({ ranked }: Standings): number => ratioOf(ranked[0], ranked.at(-1)!);
 
-/** Returns the samples of all sides. */
-export const samplesOf = (sides: readonly Side[]): Sample[] =>
-  sides.flatMap(({ samples }) => samples);
+/** Returns the samples of all arms. */
+export const samplesOf = (arms: readonly Arm[]): Sample[] => arms.flatMap(({ samples }) => samples);
 
-/** Returns a side for each combination of the variables. */
-export function listSides({ placed, variables }: Pick<Design, 'placed' | 'variables'>): Side[] {
-  // Runs are paired by position, so all sides must list their graphs and seeds in the same order.
+/** Returns an arm for each combination of the variables. */
+export function listArms({ placed, variables }: Pick<Design, 'placed' | 'variables'>): Arm[] {
+  // Runs are paired by position, so all arms must list their graphs and seeds in the same order.
   const key = ({ conditions, seed }: Sample) => `${conditions.sha256} ${seed}`;
   return splitBy(placed, variables).map((split) => ({
-    name: nameText(split.levels, variables),
-    phrase: withText(split.levels, variables),
+    ...nameRow(split.levels, variables),
     samples: samplesIn(split).sort((a, b) => key(a).localeCompare(key(b), 'en')),
-    position: { levels: split.levels, variables },
   }));
 }
 
@@ -112,7 +107,7 @@ export function chooseAlarmUnit(samples: readonly Pick<Sample, 'faultSpec'>[]): 
   return samples.every(hasRollout) ? 'rollout' : 'run';
 }
 
-/** The options of `rankSides`. */
+/** The options of `rankArms`. */
 export interface RankOptions {
   readonly place?: string;
   /** Default: the unit that suits the faults. */
@@ -123,24 +118,26 @@ export interface RankOptions {
   readonly keepsDisputed?: boolean;
 }
 
-/** Ranks sides by a statistic. Returns null if no side has a value that supports a conclusion. */
-export function rankSides(
-  sides: readonly Side[],
+/** Ranks arms by a statistic. Returns null if no arm has a value that supports a conclusion. */
+export function rankArms(
+  arms: readonly Arm[],
   statistic: Statistic,
-  { place = '', per = chooseAlarmUnit(samplesOf(sides)), tests, keepsDisputed }: RankOptions = {},
+  { place = '', per = chooseAlarmUnit(samplesOf(arms)), tests, keepsDisputed }: RankOptions = {},
 ): Standings | null {
   const isCounted = statistic.kind === 'rate' && per !== 'node and hour';
-  const candidates = sides.map(({ samples }) => samples);
+  const candidates = arms.map(({ samples }) => samples);
   const objections = keepsDisputed ? [] : findObjections(candidates, statistic);
-  const entries = sides.flatMap((side, index) => {
-    const estimated = estimate(side.samples, statistic);
+  const entries = arms.flatMap((arm, index) => {
+    const estimated = estimate(arm.samples, statistic);
     const reason = objections[index]?.reason;
     // A long run dilutes a rate, but not a count.
     const isDisputed = reason !== undefined && !(isCounted && reason === 'diluted');
-    const isBound = estimated.isLowerBound && !keepsDisputed;
+    // A value that was still growing has no objection if it loses in any case.
+    const { isLowerBound } = estimated;
+    const isBound = isLowerBound && !keepsDisputed && !hasTrait(statistic, 'cumulative');
     if (estimated.value === null || isBound || isDisputed) return [];
     const value = isCounted ? estimated.events! / estimated.runs : estimated.value;
-    return { ...side, value, text: briefText({ ...estimated, value }, statistic) };
+    return { ...arm, value, isLowerBound, ...describeValue({ ...estimated, value }, statistic) };
   });
   if (entries.length === 0) return null;
   const sign = statistic.lessIsBetter === false ? -1 : 1;
@@ -152,31 +149,43 @@ export function rankSides(
   const neededRuns = ranked.every((entry) => countRuns(entry) >= minRuns) ? 0 : minRuns;
   const test = isCounted ? countsDiffer : differs;
   const beats = (entry: Entry, worse: Entry, cases = 1) =>
-    test(entry.samples, worse.samples, statistic, level / cases, tests);
-  return withLeaders({ place, statistic, per, sides, ranked, neededRuns, beats });
+    !entry.isLowerBound && test(entry.samples, worse.samples, statistic, level / cases, tests);
+  return withLeaders({ place, statistic, per, arms, ranked, neededRuns, beats });
 }
 
-/** Like `rankSides`, but also returns null if no run has recorded the outcome. */
-export function rankRecorded(...[sides, statistic, options]: Parameters<typeof rankSides>) {
+/** Like `rankArms`, but also returns null if no run has recorded the outcome. */
+export function rankRecorded(...[arms, statistic, options]: Parameters<typeof rankArms>) {
   const name = statistic.outcome as keyof Sample['runs'][number];
   const isRecorded = (sample: Sample) =>
     hasOutcome(sample, name) && sample.runs[0][name] !== undefined;
-  return samplesOf(sides).some(isRecorded) ? rankSides(sides, statistic, options) : null;
+  return samplesOf(arms).some(isRecorded) ? rankArms(arms, statistic, options) : null;
 }
 
 /** Completes standings with their leaders. */
 export function withLeaders(standings: Omit<Standings, 'leaders'>): Standings {
   const { ranked, neededRuns, beats } = standings;
-  const challengers = ranked.length > MAX_PAIRED_ENTRIES ? 1 : ranked.length;
-  const isUnbeaten = (entry: Entry, index: number) =>
+  const maxCompared = ranked.length > MAX_PAIRED_ENTRIES ? 1 : ranked.length;
+  const isUndominated = (entry: Entry, index: number) =>
     neededRuns > 0
       ? entry.value === ranked[0].value
-      : !ranked.slice(0, Math.min(index, challengers)).some((better) => beats(better, entry));
-  return { ...standings, leaders: ranked.filter(isUnbeaten) };
+      : !ranked.slice(0, Math.min(index, maxCompared)).some((better) => beats(better, entry));
+  return { ...standings, leaders: ranked.filter(isUndominated) };
 }
 
-const countRuns = ({ samples }: Side): number =>
+const countRuns = ({ samples }: Arm): number =>
   samples.reduce((sum, { runs }) => sum + runs.length, 0);
+
+/** Returns the variable with the largest main effect: the gap between the mean values of its levels. */
+export function findMainFactor({ ranked }: Standings): Variable | undefined {
+  function measureEffect({ name }: Variable): number {
+    const groups = Map.groupBy(ranked, ({ position }) => position?.levels[name]);
+    const means = Array.from(groups.values(), (group) => mean(group.map(({ value }) => value)));
+    return Math.max(...means) - Math.min(...means);
+  }
+  const variables = withoutDerived(ranked[0].position?.variables ?? []);
+  if (variables.length < 2) return undefined;
+  return variables.filter(measureEffect).sort((a, b) => measureEffect(b) - measureEffect(a))[0];
+}
 
 const MULTIPLES = [2, 3, 4, 6, 8, 12, 16, 24, 32];
 
@@ -199,13 +208,20 @@ export function estimateRepetitions({ ranked, beats }: Standings): number | null
   return multiple === undefined ? null : multiple * repetitions;
 }
 
-/** Formats an estimate without its interval, but with remarks such as "97 % delivered". */
-export function briefText(estimated: Estimate, statistic: Statistic): string {
-  const dimension = statistic.outcome === 'residue' ? 'share' : statistic.dimension;
+/** Formats an estimate without its interval. */
+export function describeValue(
+  estimated: Estimate,
+  statistic: Statistic,
+): Pick<Entry, 'text' | 'amount'> {
+  const dimension = hasTrait(statistic, 'missed share') ? 'share' : statistic.dimension;
   const delivered = statistic.subject === 'alarms' ? undefined : estimated.delivered;
   const bare = { interval: null, isAlike: false };
   const partial = estimated.partial && { ...estimated.partial, ...bare };
-  return estimateText({ ...estimated, ...bare, partial, delivered }, { ...statistic, dimension });
+  const { text, lines } = estimateCell(
+    { ...estimated, ...bare, partial, delivered },
+    { ...statistic, dimension },
+  );
+  return { text, amount: lines[0] };
 }
 
 /** Like `differs`, for the number of events per run (Welch's t-test). */

@@ -1,6 +1,7 @@
 /** Reads the findings of a ranking from its tables, so that the headline agrees with the ranks beside it. */
 import { MIN_VALUES_FOR_INTERVAL } from '../../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
+import { joinWithOr } from '../../../answer/format.ts';
 import { combinationKey } from '../../combination.ts';
 import { type ComparedGraph, differsInTable, rankedStatistic } from '../../compared-graph.ts';
 import { type ComparedSeries, differsOverGraphs } from '../../compared-series.ts';
@@ -12,12 +13,12 @@ import { reachOutcome } from '../../kinds/index.ts';
 import { defaultStatistic } from '../../statistic.ts';
 import { hasRumors } from '../../summarize.ts';
 import type { Cases, Conclusion } from './finding.ts';
-import { completeFindings, findLeadsWithPrice } from './list.ts';
+import { completeFindings, findLeadsAndTradeOff } from './list.ts';
 import { wordFindings } from './sentences.ts';
 import {
-  briefText,
-  rankSides,
-  type Side,
+  type Arm,
+  describeValue,
+  rankArms,
   type Standings,
   samplesOf,
   withLeaders,
@@ -26,14 +27,14 @@ import {
 /** Returns the conclusions about the tables of a ranking that have several rows. */
 export function concludeRanking(comparison: Comparison, names: Names): Conclusion[] {
   const { graphs } = comparison;
-  const contested = [...graphs.keys()].filter((index) => graphs[index].rows.length > 1);
-  if (contested.length === 0) return [];
-  const byIndex = new Map(contested.map((index) => [index, readTable(comparison, index, names)]));
+  const comparable = [...graphs.keys()].filter((index) => graphs[index].rows.length > 1);
+  if (comparable.length === 0) return [];
+  const byIndex = new Map(comparable.map((index) => [index, readTable(comparison, index, names)]));
   const tables = [...byIndex.values()].filter((table) => table !== null);
   const cases = describeTables(graphs);
   // A series with ranks speaks for its tables. Each of its graphs has its own start, so its test covers the starts too.
   const series = comparison.series.filter(({ rows }) => rows[0].ranks !== null);
-  const others = contested.filter((index) => !series.some((over) => over.graphs.includes(index)));
+  const others = comparable.filter((index) => !series.some((over) => over.graphs.includes(index)));
   const standings = [
     ...series.map((over) => readSeries(over, comparison, names)),
     ...others.flatMap((index) => byIndex.get(index) ?? []),
@@ -41,11 +42,11 @@ export function concludeRanking(comparison: Comparison, names: Names): Conclusio
   const count = series.length + others.length;
   const leadCases = series.length === 0 ? cases : { count, preposition: 'in', noun: 'cases' };
   const leads = [...Map.groupBy(standings, ({ statistic }) => statistic.name).values()].flatMap(
-    (same) => findLeadsWithPrice(same, leadCases),
+    (same) => findLeadsAndTradeOff(same, leadCases),
   );
   const rows = graphs.flatMap((graph, index) =>
-    listRows(graph, comparison, names).map((side) =>
-      graphs.length > 1 ? { ...side, phrase: `${side.phrase} on ${names.graphName(index)}` } : side,
+    listRows(graph, names).map((arm) =>
+      graphs.length > 1 ? { ...arm, phrase: `${arm.phrase} on ${names.graphName(index)}` } : arm,
     ),
   );
   const statistic = tables.at(0)?.statistic ?? rankedStatistic(graphs[0]);
@@ -64,10 +65,10 @@ function describeTables(graphs: readonly ComparedGraph[]): Cases {
     : { count, preposition: 'on', noun: 'graphs' };
 }
 
-function listRows({ rows }: ComparedGraph, { baseline }: Comparison, { rowName }: Names): Side[] {
+function listRows({ rows }: ComparedGraph, { nameRow }: Names): Arm[] {
+  const baseline = joinWithOr(rows.flatMap((row) => (row.isBaseline ? nameRow(row).name : [])));
   return rows.map((row) => ({
-    name: rowName(row),
-    phrase: `with ${rowName(row)}`,
+    ...nameRow(row),
     samples: [row.sample],
     isBaseline: row.isBaseline,
     ...(row.contrast && { speedUp: { ...row.contrast, baseline } }),
@@ -77,10 +78,10 @@ function listRows({ rows }: ComparedGraph, { baseline }: Comparison, { rowName }
 function readTable(comparison: Comparison, index: number, names: Names): Standings | null {
   const table = comparison.graphs[index];
   const place = `on ${names.graphName(index)}`;
-  const sides = listRows(table, comparison, names);
+  const arms = listRows(table, names);
   // If nodes can lose interest, rows have no ranks, and are compared by their reach.
   if (hasRumors(table))
-    return rankSides(sides, defaultStatistic(OUTCOME[reachOutcome(samplesOf(sides))]), { place });
+    return rankArms(arms, defaultStatistic(OUTCOME[reachOutcome(samplesOf(arms))]), { place });
   const statistic = rankedStatistic(table);
   const isTested = table.rows.some(({ ranks }) => ranks !== null);
   const ranked = table.rows.flatMap(({ estimates, objection, ranks, runs }, at) => {
@@ -90,7 +91,7 @@ function readTable(comparison: Comparison, index: number, names: Names): Standin
     const isCensored = statistic.missing?.policy === 'censored' && estimate?.partial;
     const isRanked = isTested ? ranks !== null : !objection && !isCensored && measured === runs;
     return isRanked && value !== null
-      ? { ...sides[at], value, text: briefText(estimate!, statistic) }
+      ? { ...arms[at], value, ...describeValue(estimate!, statistic) }
       : [];
   });
   if (ranked.length === 0) return null;
@@ -99,41 +100,42 @@ function readTable(comparison: Comparison, index: number, names: Names): Standin
     place,
     statistic,
     per: 'node and hour',
-    sides,
+    arms,
     ranked,
     neededRuns: isTested || ranked.length === 1 ? 0 : MIN_VALUES_FOR_INTERVAL,
     beats: ({ samples: [first] }, { samples: [other] }, cases = 1) =>
       differsInTable(first, other, OUTCOME[table.rankedBy], level / cases),
   };
   if (!isTested) return withLeaders(standings);
-  const fastest = samplesOf(table.fastest.map((at) => sides[at]));
+  const fastest = samplesOf(table.fastest.map((at) => arms[at]));
   return { ...standings, leaders: ranked.filter(({ samples }) => fastest.includes(samples[0])) };
 }
 
-function readSeries(
-  series: ComparedSeries,
-  { graphs, baseline }: Comparison,
-  names: Names,
-): Standings {
+function readSeries(series: ComparedSeries, { graphs }: Comparison, names: Names): Standings {
   const all = series.graphs.flatMap((index) => graphs[index].rows);
-  const sides = Array.from(Map.groupBy(all, combinationKey).values(), (rows): Side => {
-    const name = names.rowName({ ...rows[0], folder: undefined });
-    return { name, phrase: `with ${name}`, samples: rows.map(({ sample }) => sample) };
+  const arms = Array.from(Map.groupBy(all, combinationKey).values(), (rows): Arm => {
+    const { name, phrase } = names.nameRow({ ...rows[0], folder: undefined });
+    return { name, phrase, samples: rows.map(({ sample }) => sample) };
   });
+  const baseline = names.nameRow({
+    ...all.find(({ isBaseline }) => isBaseline)!,
+    folder: undefined,
+  }).name;
   const ranked = series.rows.map((row) => ({
-    ...sides.find(({ samples }) => combinationKey(samples[0]) === combinationKey(row))!,
+    ...arms.find(({ samples }) => combinationKey(samples[0]) === combinationKey(row))!,
     ...(!row.isBaseline && { speedUp: { ...row, baseline } }),
     isBaseline: row.isBaseline,
     value: 1 / row.ratio,
     text: '',
+    amount: '',
   }));
   const level = bonferroniLevel(series.comparisons);
-  const rowOf = ({ name }: Side) => series.rows[ranked.findIndex((entry) => entry.name === name)];
+  const rowOf = ({ name }: Arm) => series.rows[ranked.findIndex((entry) => entry.name === name)];
   return {
     place: `over ${names.seriesName(series)}`,
     statistic: rankedStatistic(graphs[series.graphs[0]]),
     per: 'node and hour',
-    sides: sides.map((side) => ranked.find(({ name }) => name === side.name) ?? side),
+    arms: arms.map((arm) => ranked.find(({ name }) => name === arm.name) ?? arm),
     ranked,
     leaders: ranked.filter((entry) => rowOf(entry).ranks!.first === 1),
     neededRuns: 0,

@@ -14,7 +14,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { curveTime } from '../../../../engine/events/measurements.ts';
-import { type Column, describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
+import { describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
 import type { Manifest } from '../../../../simulation/manifests/index.ts';
 import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
 import {
@@ -228,14 +228,15 @@ function createRunCells({ manifest }: StoredSimulation) {
   const leading = listLeadingColumns([manifest]);
   const tidy = tidyRuns([manifest]);
   const further = [...tidy.described, ...tidy.appended];
-  const columnNames = (columns: readonly Column[]) => columns.map(({ name }) => name);
+  const stored = description?.stored ?? leading;
+  const tidyNames = [...leading, ...further.map(({ name }) => name)];
   // Round-trip the row through CSV, so that numbers are formatted exactly as in the file.
-  const formatCells = (row: DescribedRow, columns: readonly Column[]) => {
-    const [cells] = csvRecords(runsCsvLine(row, [...leading, ...columnNames(columns)]));
+  const formatCells = (row: DescribedRow, names: readonly string[]) => {
+    const [cells] = csvRecords(runsCsvLine(row, names));
     return cells!.map(wellFormed);
   };
   return {
-    columns: [...leading, ...columnNames(tidy.described)].map(wellFormed),
+    columns: stored.map(wellFormed),
     tidyColumns: [
       ...leading.map((name) => ({ name })),
       ...further.map((column) => ({
@@ -246,8 +247,11 @@ function createRunCells({ manifest }: StoredSimulation) {
     cellsOf(row: PartialRunRow) {
       const { graph, execution } = row;
       return {
-        cells: formatCells({ ...row, ...description?.cellsOf(graph, execution) }, tidy.described),
-        tidyCells: formatCells({ ...tidyRow(row), ...tidy.cellsOf(0, graph, execution) }, further),
+        cells: formatCells({ ...row, ...description?.cellsOf(graph, execution) }, stored),
+        tidyCells: formatCells(
+          { ...tidyRow(row), ...tidy.cellsOf(0, graph, execution) },
+          tidyNames,
+        ),
       };
     },
   };
