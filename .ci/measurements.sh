@@ -93,12 +93,13 @@ suite_long-theory() {
   measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
 }
 
-suite long-audit long 21 '' 'verdicts on over 3,900 random requests, and how often many more runs contradict them'
+suite long-audit long 23 '' 'verdicts and headlines on over 4,700 random requests, and how often many more runs contradict them'
 suite_long-audit() {
   shown=yes lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 120
   shown=yes lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes,epidemics --requests 550 --coverage
   shown=yes lines 'how runs end' node e2e/audit/run.ts --relations bad-end,end-state,recount --requests 400
   shown=yes lines 'checks against limits' node e2e/audit/run.ts --relations matching --requests 150
+  shown=yes lines 'headlines' node e2e/audit/run.ts --relations named-rows,brief-headlines --requests 400
   shown=yes lines 'confidence' node e2e/audit/run.ts --relations confidence --requests 40
   shown=yes lines 'rankings over 20 seeds' node e2e/audit/run.ts --relations winners --requests 12
 }

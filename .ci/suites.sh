@@ -116,13 +116,14 @@ suite_theory() {
   check 'every mark of every figure of 30 random and 4 fixed studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite audit all 7 '' 'verdicts on 1,375 random requests, and rankings over 20 seeds: no pass without evidence or with a bad end, no opposite winners, and checks, outcomes and traces agree'
+suite audit all 7 '' 'verdicts and headlines on 1,495 random requests, and rankings over 20 seeds: no pass without evidence or with a bad end, no opposite winners, and checks, outcomes and traces agree'
 suite_audit() {
   # These get fewer requests, because each command with a custom protocol takes a second to start.
   lines 'protocols whose verdict is known' node e2e/audit/run.ts --relations silent,last-fault,reliable --requests 25
   lines 'built-in protocols' node e2e/audit/run.ts --relations agreement,rows,fixes,epidemics --requests 200 --coverage
   lines 'how runs end' node e2e/audit/run.ts --relations bad-end,end-state,recount --requests 150
   lines 'checks against limits' node e2e/audit/run.ts --relations matching --requests 50
+  lines 'headlines' node e2e/audit/run.ts --relations named-rows,brief-headlines --requests 60
   # Each request is 120 comparisons.
   lines 'rankings over 20 seeds' node e2e/audit/run.ts --relations winners --requests 3
 }

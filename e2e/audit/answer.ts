@@ -39,3 +39,13 @@ export type Run = Readonly<Partial<Record<string, number | null>>> & {
   readonly nodes: number;
   readonly duration_ms: number;
 };
+
+export interface Table {
+  readonly columns: readonly { id: string; label: string; type: string }[];
+  readonly rows: readonly (readonly { value: unknown; text: string }[])[];
+}
+
+export interface Answer {
+  readonly headline: readonly string[];
+  readonly tables: readonly Table[];
+}

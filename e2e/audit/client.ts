@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { shellWord } from '../../src/base/text/index.ts';
-import type { Candidate, Check, Row, Run, Verdict } from './answer.ts';
+import type { Answer, Candidate, Check, Row, Run, Verdict } from './answer.ts';
 import { type Request, toArguments } from './request.ts';
 
 /** The command line of a checkout. */
@@ -60,6 +60,9 @@ export function createClient(cli: Cli, folder: string) {
     async compare(request: Request): Promise<Candidate> {
       const { json } = await execute('compare', request, results());
       return json.choice.cases[0].candidates[0];
+    },
+    async answer(request: Request): Promise<Answer> {
+      return (await execute('compare', request, results())).json.answer;
     },
     /** Generates a graph, and returns its file. */
     async generate(args: readonly string[]): Promise<string> {

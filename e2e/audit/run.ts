@@ -8,6 +8,7 @@
  *   --coverage       fail if a setting, fault or protocol was in no accepted request
  *   --verbose        print every command and refusal
  */
+
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -22,6 +23,7 @@ import { confidence } from './relations/confidence.ts';
 import { endState } from './relations/end-state.ts';
 import { epidemics } from './relations/epidemics.ts';
 import { fixes } from './relations/fixes.ts';
+import { briefHeadlines, namedRows } from './relations/headlines.ts';
 import { lastFault } from './relations/last-fault.ts';
 import { matching } from './relations/matching.ts';
 import { recount } from './relations/recount.ts';
@@ -44,6 +46,8 @@ const FAST = {
   'end-state': endState,
   recount,
   epidemics,
+  'named-rows': namedRows,
+  'brief-headlines': briefHeadlines,
 };
 const RELATIONS: Readonly<Record<string, Relation>> = { ...FAST, confidence, winners };
 /** Ends the drawing if Gossip refuses nearly everything. */
