@@ -35,7 +35,7 @@ import {
 import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
-import { hasTrait, isPlainDelivery } from './traits.ts';
+import { hasTrait, isPlainDelivery } from './support/traits.ts';
 
 /** A value with its 95 % confidence interval. */
 export interface Mean {

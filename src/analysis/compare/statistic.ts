@@ -42,7 +42,7 @@ import { countExpected } from './pooled.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment, StatisticKind } from './support/claim.ts';
-import { hasTrait, type StatisticOutcome } from './traits.ts';
+import { hasTrait, type StatisticOutcome } from './support/traits.ts';
 
 /** An outcome together with the way it is summarized over runs. Plain JSON. */
 export interface Statistic {

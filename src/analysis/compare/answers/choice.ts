@@ -26,7 +26,7 @@ import { assumesNoOutliers } from '../choice/requirement.ts';
 import { variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell } from '../estimate.ts';
 import { isDetection, type Statistic } from '../statistic.ts';
-import { hasTrait, isPlainDelivery } from '../traits.ts';
+import { hasTrait, isPlainDelivery } from '../support/traits.ts';
 import {
   choiceObjections,
   concludeChoice,

@@ -10,7 +10,7 @@ import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
 import { estimateIn } from '../summarize.ts';
-import { hasTrait } from '../traits.ts';
+import { hasTrait } from '../support/traits.ts';
 import type { TimedOutcomeRow } from './columns.ts';
 
 type Rows = readonly TimedOutcomeRow[];

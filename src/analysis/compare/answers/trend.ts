@@ -12,7 +12,7 @@ import { extremeLevels, type Levels, levelText, variableColumn } from '../distin
 import { estimateCell } from '../estimate.ts';
 import type { Ratio } from '../significance.ts';
 import type { Statistic } from '../statistic.ts';
-import { hasTrait } from '../traits.ts';
+import { hasTrait } from '../support/traits.ts';
 import type { Degradation } from '../trend/robustness.ts';
 import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';

@@ -35,7 +35,7 @@ import {
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findMissingGraphs, findObjections } from '../support/support.ts';
-import { hasTrait } from '../traits.ts';
+import { hasTrait } from '../support/traits.ts';
 import {
   type Exposure,
   evaluateRequirement,

@@ -43,7 +43,7 @@ import type { Accepted, Objection } from '../support/claim.ts';
 import { isVacuous, observe } from '../support/observe.ts';
 import { findProvisos, type Proviso } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
-import { hasTrait } from '../traits.ts';
+import { hasTrait } from '../support/traits.ts';
 import { checkDeadline, describeExceeding, type Limit } from './deadline.ts';
 
 /** A limit that a user has asked for. */

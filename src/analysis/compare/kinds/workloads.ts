@@ -6,7 +6,7 @@ import type { Design } from '../distinguish/variables.ts';
 import { generalCaveats } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 import type { Statistic } from '../statistic.ts';
-import { hasTrait } from '../traits.ts';
+import { hasTrait } from '../support/traits.ts';
 
 /** Matches the settings that the workload sentences already mention. */
 export const WORKLOAD_SETTINGS = /^(peers|items|(item_interval|warm_up|max_duration|period)_ms)$/;

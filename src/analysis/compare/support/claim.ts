@@ -9,7 +9,7 @@ import type { Objection } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { Conditions } from '../conditions.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
-import type { StatisticOutcome } from '../traits.ts';
+import type { StatisticOutcome } from './traits.ts';
 
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Scenario {

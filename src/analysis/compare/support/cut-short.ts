@@ -37,7 +37,6 @@ import {
   readResolution,
 } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
-import { hasTrait } from '../traits.ts';
 import {
   type Claim,
   type Experiment,
@@ -47,6 +46,7 @@ import {
   type Problem,
 } from './claim.ts';
 import { observe } from './observe.ts';
+import { hasTrait } from './traits.ts';
 
 /**
  * The load counts only what nodes send while items are published. It is too low if a typical delivery takes more than

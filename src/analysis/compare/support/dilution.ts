@@ -16,8 +16,8 @@ import {
 } from '../../../simulation/evidence/timeline.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { poolsRuns } from '../pooled.ts';
-import { hasTrait } from '../traits.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
+import { hasTrait } from './traits.ts';
 
 /**
  * A run that publishes items for less than this share of its duration has a long idle tail. The default workload

@@ -13,8 +13,8 @@ import {
 } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
-import { hasTrait } from '../traits.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
+import { hasTrait } from './traits.ts';
 
 /** Whether rows show lost items. An update is the state of its source, so it is no loss if it goes with that state. */
 export function canForget(row: Pick<Experiment, 'timedKind'>): boolean {

@@ -7,8 +7,8 @@ import { faultWindows, readWorkload } from '../../../simulation/evidence/timelin
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import { countExpected, findFastest } from '../pooled.ts';
 import type { ComparedRun } from '../samples.ts';
-import { hasTrait } from '../traits.ts';
 import { type Claim, type Experiment, ITEM_SUBJECTS } from './claim.ts';
+import { hasTrait } from './traits.ts';
 
 /** Returns what the runs of an experiment have tested of a claim. */
 export function observe(experiment: Experiment, claim: Claim): Observation {

@@ -3,9 +3,9 @@ import { msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { hasTrait } from '../traits.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
+import { hasTrait } from './traits.ts';
 
 /**
  * Under overload, the queues at the last item are twice as long as midway, and in a steady state just as long. They

@@ -4,9 +4,9 @@ import { formatCount } from '../../../base/text/index.ts';
 import { isRemoval, readFaults } from '../../../simulation/evidence/faults.ts';
 import { faultWindows, readWorkload, windowName } from '../../../simulation/evidence/timeline.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
-import { hasTrait } from '../traits.ts';
 import { type Claim, type Experiment, findCounter } from './claim.ts';
 import { EXCESS_LOAD, exceedsUplink } from './queues.ts';
+import { hasTrait } from './traits.ts';
 
 /** A clause that names a property of the workload on which meeting a limit depends. An answer gives one per topic. */
 export interface Proviso {

@@ -15,7 +15,6 @@ import { kindOf } from '../kinds/index.ts';
 import { isDeliveryTime, lacksTimes } from '../pooled.ts';
 import { explainInapplicable, findUnmet } from '../protocol-descriptions.ts';
 import type { Statistic } from '../statistic.ts';
-import { hasTrait } from '../traits.ts';
 import {
   type Claim,
   checkEach,
@@ -28,6 +27,7 @@ import { countGrowing } from './cut-short.ts';
 import { activeShare } from './dilution.ts';
 import { observe } from './observe.ts';
 import { findMissingPayload } from './payload.ts';
+import { hasTrait } from './traits.ts';
 
 /** The checks of whether runs have measured the outcome at all. They precede those of the kind of simulation. */
 const COMMON_CHECKS: readonly SupportCheck[] = [

@@ -22,7 +22,7 @@ import { parseStatistic, type Statistic } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { hasTrait } from '../traits.ts';
+import { hasTrait } from '../support/traits.ts';
 
 /** The value of a statistic with a fault, divided by its value without the fault. */
 export interface Degradation extends Ratio {

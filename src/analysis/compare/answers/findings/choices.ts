@@ -26,7 +26,7 @@ import { type Estimate, estimateText } from '../../estimate.ts';
 import { kindOf } from '../../kinds/index.ts';
 import { defaultStatistic, explainUnrecorded, type Statistic } from '../../statistic.ts';
 import { objectionNotes } from '../../support/texts.ts';
-import { hasTrait } from '../../traits.ts';
+import { hasTrait } from '../../support/traits.ts';
 import { findFailures, LONG_EXCLUSION_MS } from './failures.ts';
 import { type Conclusion, type Failure, weigh } from './finding.ts';
 import { MAX_LISTED } from './leads.ts';

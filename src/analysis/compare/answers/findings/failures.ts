@@ -9,7 +9,7 @@ import { estimate } from '../../estimate.ts';
 import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
 import { defaultStatistic, type Statistic, valuesIn } from '../../statistic.ts';
 import { MISS_TOLERANCE } from '../../support/claim.ts';
-import { hasTrait } from '../../traits.ts';
+import { hasTrait } from '../../support/traits.ts';
 import { byWeight, type Failure, type Unfinished, type Weight } from './finding.ts';
 import {
   type Arm,

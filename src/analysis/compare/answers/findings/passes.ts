@@ -10,7 +10,7 @@ import { isUpper, isWithinLimit, type Requirement } from '../../choice/requireme
 import { estimate } from '../../estimate.ts';
 import type { Sample } from '../../samples.ts';
 import { defaultStatistic, valuesIn } from '../../statistic.ts';
-import { hasTrait } from '../../traits.ts';
+import { hasTrait } from '../../support/traits.ts';
 
 /** Gives the mean reach of candidates whose rumor can die out. Empty if there are none, or the question is about it. */
 export function describeReach(

@@ -14,7 +14,7 @@ import { identifyRows, isShort, nameRows } from '../../distinguish/row-names.ts'
 import { estimate } from '../../estimate.ts';
 import { type DescribedSample, hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, type Statistic } from '../../statistic.ts';
-import { hasTrait } from '../../traits.ts';
+import { hasTrait } from '../../support/traits.ts';
 import {
   type Cases,
   type Conclusion,

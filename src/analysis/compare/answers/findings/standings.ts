@@ -21,7 +21,7 @@ import type { Sample } from '../../samples.ts';
 import { differs, minRunsForTest, type TestName } from '../../significance.ts';
 import type { Statistic } from '../../statistic.ts';
 import { findObjections } from '../../support/support.ts';
-import { hasTrait } from '../../traits.ts';
+import { hasTrait } from '../../support/traits.ts';
 
 /** How many times as fast as the baseline an arm is. */
 export interface SpeedUp {
