@@ -2,7 +2,7 @@
 
 /** The room in a headline. Words are counted between spaces, so "95 %" is two. */
 export const MAX_HEADLINE_SENTENCES = 2;
-export const MAX_HEADLINE_WORDS = 45;
+const MAX_HEADLINE_WORDS = 45;
 
 /** A conclusion that may go into the headline. */
 export interface Candidate {
