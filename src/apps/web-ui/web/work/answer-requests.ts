@@ -1,12 +1,12 @@
-import { errorText, render } from '../../../../base/errors/index.ts';
-import { spellLabel } from '../labels.ts';
+import { errorText, type Message } from '../../../../base/errors/index.ts';
+
 /** A worker's partial or final result for a request. */
-export interface Progress<Found> {
+export interface Progress<Found, Text extends Message = string> {
   readonly found?: Found;
   /** Whether the worker has finished, so that no further updates will follow. */
   readonly isOver: boolean;
   /** The error message, if the work failed. */
-  readonly problem?: string;
+  readonly problem?: Text;
 }
 
 /**
@@ -17,12 +17,12 @@ export interface Progress<Found> {
 export function answerRequests<Request>(
   work: (request: Request, report: (found: unknown) => void) => unknown,
 ): void {
-  const post: (progress: Progress<unknown>) => void = (progress) => postMessage(progress);
+  const post: (progress: Progress<unknown, Message>) => void = (progress) => postMessage(progress);
   addEventListener('message', async ({ data }: MessageEvent<Request>) => {
     try {
       post({ found: await work(data, (found) => post({ found, isOver: false })), isOver: true });
     } catch (error) {
-      post({ problem: render(errorText(error), spellLabel), isOver: true });
+      post({ problem: errorText(error), isOver: true });
     }
   });
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Progress } from './answer-requests.ts';
-import { NO_WORKER } from './use-work.ts';
+import { NO_WORKER, spellProblem } from './use-work.ts';
 
 /**
  * Sends a series of short requests to one worker, which `useWork` would start again for each. Returns the latest request
@@ -14,10 +14,11 @@ export function useLatest<Request, Found>(
 ): Progress<Found> & { readonly request?: Request } {
   const worker = useRef<Worker>(null);
   const [waiting] = useState<Request[]>([]);
-  const [latest, setLatest] = useState<Progress<Found>>({ isOver: false });
+  const [latest, setLatest] = useState<Progress<Found> & { request?: Request }>({ isOver: false });
   useEffect(() => {
     const started = start();
-    started.onmessage = ({ data }) => setLatest({ ...data, request: waiting.shift() });
+    started.onmessage = ({ data }) =>
+      setLatest({ ...spellProblem<Found>(data), request: waiting.shift() });
     started.onerror = () => setLatest({ isOver: true, problem: NO_WORKER });
     worker.current = started;
     return () => started.terminate();

@@ -1,4 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
+import { type Message, render } from '../../../../base/errors/index.ts';
+import { spellLabel } from '../labels.ts';
 import type { Progress } from './answer-requests.ts';
 
 /** The debounce delay before work starts, in milliseconds. Moving a slider changes the requests rapidly. */
@@ -7,6 +9,14 @@ const DEBOUNCE_MS = 150;
 /** The problem of a worker whose script did not load. */
 export const NO_WORKER =
   'The simulator could not be started. The server may be unreachable, or it may have been updated since this page was loaded: reload the page.';
+
+/** Spells the settings in a worker's error. The page does that, so that no worker loads the labels of the form. */
+export function spellProblem<Found>({
+  problem,
+  ...rest
+}: Progress<Found, Message>): Progress<Found> {
+  return problem === undefined ? rest : { ...rest, problem: render(problem, spellLabel) };
+}
 
 /**
  * Runs each request in its own worker, and returns the progress of each. Never returns a stale result from an earlier
@@ -35,7 +45,7 @@ export function useWork<Found>(
       if (progress.isOver && progress.found !== undefined) cache?.set(key, progress.found);
       setChanges((changes) => changes + 1);
     };
-    worker.onmessage = ({ data }) => onProgress(data);
+    worker.onmessage = ({ data }) => onProgress(spellProblem(data));
     worker.onerror = () => onProgress({ isOver: true, problem: NO_WORKER });
     worker.postMessage(JSON.parse(key));
   }
