@@ -9,7 +9,7 @@ import { fitHeadline } from './headline.ts';
 
 /** The answer to one question about a set of runs. */
 export interface Answer {
-  /** At most two sentences and 45 words. Empty if the tables need no summary. */
+  /** At most two sentences and, as commands spell settings, 45 words. Empty if the tables need no summary. */
   readonly headline: readonly string[];
   readonly tables: readonly Table[];
   readonly notes: readonly Note[];
@@ -127,21 +127,23 @@ export function withBriefs(notes: readonly DraftNote[]): DraftNote[] {
  *
  * @param conclusions one sentence each, the most important first. Conclusions that do not fit in the headline become
  * notes.
+ * @param measured the spelling in which words are counted, so that all interfaces can give the same headline
  */
 export function createAnswer(
   conclusions: readonly DraftNote[],
   tables: readonly Table[],
   notes: readonly DraftNote[],
   spell: Spelling,
+  measured = spell,
 ): Answer {
+  const candidates = conclusions.filter(({ level }) => level !== 'explanation');
+  const wordingsOf = ({ text, briefs = [] }: DraftNote) => [text, ...briefs];
   const headline = fitHeadline(
-    conclusions
-      .filter(({ level }) => level !== 'explanation')
-      .map(({ text, briefs = [], isEssential }) => ({
-        wordings: [text, ...briefs].map((wording) => render(wording, spell)),
-        isEssential,
-      })),
-  );
+    candidates.map((note) => ({
+      wordings: wordingsOf(note).map((wording) => render(wording, measured)),
+      isEssential: note.isEssential,
+    })),
+  ).map((index, at) => render(wordingsOf(candidates[at])[index], spell));
   const rest = [...conclusions, ...notes].map(({ id, level, text }) => ({
     id,
     level,

@@ -17,8 +17,11 @@ export function countWords(sentences: readonly string[]): number {
   return sentences.join(' ').split(/\s+/).length;
 }
 
-/** Returns the headline that fits and loses least. Only names with many words can make the shortest one too long. */
-export function fitHeadline([first, second]: readonly Candidate[]): string[] {
+/**
+ * Returns the index of a wording for each sentence of the headline that fits and loses least. Only names with many words
+ * can make the shortest one too long.
+ */
+export function fitHeadline([first, second]: readonly Candidate[]): number[] {
   if (first === undefined) return [];
   const fits = (...wordings: Wording[]) =>
     countWords(wordings.map(({ text }) => text)) <= MAX_HEADLINE_WORDS;
@@ -30,10 +33,11 @@ export function fitHeadline([first, second]: readonly Candidate[]): string[] {
       closings.filter((closing) => fits(opening, closing)).map((closing) => [opening, closing]),
     )
     .sort(([a, b], [c, d]) => a.loss + b.loss - c.loss - d.loss);
-  return best.map(({ text }) => text);
+  return best.map(({ index }) => index);
 }
 
 interface Wording {
+  readonly index: number;
   readonly text: string;
   readonly loss: number;
 }
@@ -43,6 +47,6 @@ function rateWordings({ wordings }: Candidate): Wording[] {
   const lengths = wordings.map((text) => countWords([text]));
   return wordings.flatMap((text, at) => {
     const isShorter = lengths.slice(0, at).every((length) => length > lengths[at]);
-    return isShorter ? { text, loss: lengths[0] / lengths[at] } : [];
+    return isShorter ? { index: at, text, loss: lengths[0] / lengths[at] } : [];
   });
 }
