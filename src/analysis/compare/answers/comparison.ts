@@ -39,10 +39,19 @@ export function createComparisonAnswers(comparison: Comparison | null, spell: Sp
 
 /** Returns the answer of a comparison whose runs are either all round-based or all timed. */
 export function createComparisonAnswer(comparison: Comparison, spell: Spelling): Answer {
+  return joinAnswer(comparison, spell, comparison.choice && choiceParts(comparison.choice));
+}
+
+/** Like `createComparisonAnswer`, but takes the parts of the choice, so that a bundle without choices is smaller. */
+export function joinAnswer(
+  comparison: Comparison,
+  spell: Spelling,
+  ofChoice?: AnswerParts,
+): Answer {
   const { graphs, choice, trend, isRanked, excluded = [] } = comparison;
   const names = createNames(comparison);
   const questions = [
-    choice && choiceParts(choice),
+    ofChoice,
     trend && trendParts(trend),
     isRanked
       ? rankingParts(comparison, names)

@@ -2,7 +2,7 @@
 import { type Cell, listNoteTexts } from '../../../../../analysis/answer/answer.ts';
 import { formatValue, listText } from '../../../../../analysis/answer/format.ts';
 import { outcomeColumn } from '../../../../../analysis/compare/answers/columns.ts';
-import { createComparisonAnswer } from '../../../../../analysis/compare/answers/comparison.ts';
+import { joinAnswer } from '../../../../../analysis/compare/answers/comparison.ts';
 import { rowsIn } from '../../../../../analysis/compare/answers/ranking.ts';
 import { type Comparison, compare } from '../../../../../analysis/compare/comparison.ts';
 import { bonferroniLevel } from '../../../../../analysis/compare/contrast.ts';
@@ -44,7 +44,7 @@ export function analyzeTrial({ trial, samples }: TrialRuns): Findings {
   const labels = new Map(samples.map(({ folder }, at) => [folder, trial.sides[at].label]));
   const ranked = samples.filter((_, at) => !trial.sides[at].isUnranked);
   // The page has no controls for most settings, but it shows the commands.
-  const answer = createComparisonAnswer(withLabels(compare(ranked), labels), spellFlag);
+  const answer = joinAnswer(withLabels(compare(ranked), labels), spellFlag);
   const sentences = [...answer.headline, ...listNoteTexts(answer, 'finding')];
   const fitting = answer.headline.join(' ').length > MAX_HEADLINE_LENGTH ? 1 : 2;
   const plain = describeBacklog(trial, rows) ?? describeChange({ trial, samples }, rows);
