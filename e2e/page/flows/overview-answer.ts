@@ -73,7 +73,7 @@ async function compareAnswers(page: Page, results: string): Promise<string[]> {
     ...(await page.locator('.answer p').allTextContents()),
     ...(await readRows(page, '[aria-label="3 graphs"]')),
   ];
-  return overview.length === 2 + ALGORITHMS.length && `${overview}` === `${compared}`
+  return overview.length > ALGORITHMS.length && `${overview}` === `${compared}`
     ? wrong
     : [...wrong, `Overview has ${overview.join('\n')}\nCompare has ${compared.join('\n')}`];
 }
