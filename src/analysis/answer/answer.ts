@@ -122,25 +122,31 @@ export function withBriefs(notes: readonly DraftNote[]): DraftNote[] {
   return notes.slice(0, 1).map((note) => ({ ...note, briefs }));
 }
 
+/** A setting and its value count as a word each, however they are spelled, so that all interfaces give one headline. */
+const spellForCount: Spelling = (named) =>
+  typeof named === 'string'
+    ? 'setting'
+    : Object.values(named)
+        .map((value) => (value === true ? 'setting' : 'setting value'))
+        .join(' ');
+
 /**
  * Creates an answer whose sentences name settings as `spell` does.
  *
  * @param conclusions one sentence each, the most important first. Conclusions that do not fit in the headline become
  * notes.
- * @param measured the spelling in which words are counted, so that all interfaces can give the same headline
  */
 export function createAnswer(
   conclusions: readonly DraftNote[],
   tables: readonly Table[],
   notes: readonly DraftNote[],
   spell: Spelling,
-  measured = spell,
 ): Answer {
   const candidates = conclusions.filter(({ level }) => level !== 'explanation');
   const wordingsOf = ({ text, briefs = [] }: DraftNote) => [text, ...briefs];
   const headline = fitHeadline(
     candidates.map((note) => ({
-      wordings: wordingsOf(note).map((wording) => render(wording, measured)),
+      wordings: wordingsOf(note).map((wording) => render(wording, spellForCount)),
       isEssential: note.isEssential,
     })),
   ).map((index, at) => render(wordingsOf(candidates[at])[index], spell));

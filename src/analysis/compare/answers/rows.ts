@@ -1,7 +1,6 @@
 /** The notes and tables that all answers have in common, regardless of the question. */
 import type { Spelling } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import {
   type Answer,
   type ColumnSpec,
@@ -101,7 +100,7 @@ export function assembleAnswer(
     isEssential: isEssential(conclusion),
     ...conclusion,
   }));
-  return createAnswer(ordered, tables, notes, spell, spellFlag);
+  return createAnswer(ordered, tables, notes, spell);
 }
 
 /** Marks the columns of the deciding statistics. Each brings those on the same subject along, as a mean does its quantiles. */
