@@ -16,8 +16,7 @@ import {
 import { formatValue, textCell } from '../answer/format.ts';
 import { rankingObjections, rankingTables, rowsIn } from '../compare/answers/ranking.ts';
 import { ROUNDS_WORDING, warnOfDisconnection } from '../compare/answers/rounds.ts';
-import type { ComparedRow } from '../compare/compared-graph.ts';
-import { rankedStatistic } from '../compare/compared-graph.ts';
+import { type ComparedRow, rankedStatistic } from '../compare/compared-graph.ts';
 import { type Comparison, compareByRounds } from '../compare/comparison.ts';
 import { createNames } from '../compare/distinguish/names.ts';
 import { countStoppedAtLimit } from '../compare/ends.ts';

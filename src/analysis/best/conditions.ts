@@ -3,7 +3,7 @@
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { TIMED_ONLY_FAULTS } from '../../model/faults/fault-spec.ts';
+import { findTimedOnlyFault } from '../../model/faults/fault-spec.ts';
 import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS } from '../../model/settings.ts';
@@ -46,9 +46,7 @@ export async function completeConditions(
     throw refuse(
       msg`the search chooses algorithms, parameters and runs itself, for agreement in rounds: remove ${setting(other)}`,
     );
-  const timed = TIMED_ONLY_FAULTS.find(
-    (path) => path.reduce((fields, name) => toRecord(fields)[name], given.faults) !== undefined,
-  );
+  const timed = findTimedOnlyFault(given.faults);
   if (timed !== undefined)
     throw refuse(
       msg`the search is in rounds, but this fault needs a timed simulation: remove ${setting(`faults.${timed[0]}`)}`,

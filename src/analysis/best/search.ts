@@ -86,7 +86,8 @@ export async function searchBest(
     plan: { ...plan, maxRounds: limit },
   }));
   const [baseline] = entrants;
-  const usualCost = costOf(basePlan, mean(listRounds(pilot)));
+  const usualRounds = mean(listRounds(pilot));
+  const usualCost = costOf(basePlan, usualRounds);
   const budget = options.effort * Math.max(BUDGET, 4 * entrants.length * usualCost);
 
   let spent = 0;
@@ -94,7 +95,7 @@ export async function searchBest(
     spent += costOf(plan, rounds);
     options.onProgress?.(Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original)));
   });
-  const rules = createRules(trials, baseline, mean(listRounds(pilot)));
+  const rules = createRules(trials, baseline, usualRounds);
   const blind = entrants.filter((entrant) => rules.level(entrant) <= 0);
   const original = entrants.filter(({ plan: { algorithm } }) =>
     isIncludedInAll(algorithm.name, false),

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { toRecord } from '../../base/schema/record.ts';
 import { describePart, type PartTexts } from '../setting-parts.ts';
 import {
   address,
@@ -343,6 +344,13 @@ export const TIMED_ONLY_FAULTS = [
   ['partition', 'datagrams'],
   ['partition', 'peers'],
 ] as const;
+
+/** Returns the first of `TIMED_ONLY_FAULTS` that a `faults` field sets. The field need not be validated. */
+export function findTimedOnlyFault(faults: unknown): readonly string[] | undefined {
+  return TIMED_ONLY_FAULTS.find(
+    (path) => path.reduce((fields, name) => toRecord(fields)[name], faults) !== undefined,
+  );
+}
 
 /** The parsed `faults` field. */
 export type FaultSpec = z.infer<typeof faultSpec>;

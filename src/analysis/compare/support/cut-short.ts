@@ -86,9 +86,9 @@ export function countGrowing(experiment: Experiment, claim: Claim): number {
 
 function findGrowing(experiment: Experiment, claim: Claim): Problem | null {
   const count = countGrowing(experiment, claim);
+  if (count === 0 || claim.above !== undefined) return null;
   // `findBadEnd` has better advice for a pass.
-  const isBadEnd = claim.isPass && findBadEnd(observe(experiment, claim));
-  if (count === 0 || claim.above !== undefined || isBadEnd) return null;
+  if (claim.isPass && findBadEnd(observe(experiment, claim))) return null;
   return {
     problem: `${count} of ${formatCount(experiment.runs.length, 'run')} ended split, so ${claim.outcome} was still growing`,
     fix: msg`use the outcome ended_split, or raise ${setting('duration')} if the views can still heal`,

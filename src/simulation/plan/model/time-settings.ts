@@ -4,7 +4,6 @@
  */
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
-import { toRecord } from '../../../base/schema/record.ts';
 import {
   amountText,
   durationText,
@@ -13,7 +12,7 @@ import {
   sizeInBytes,
 } from '../../../base/schema/units.ts';
 import { checkFault, hasNewAddress, listFaults } from '../../../model/faults/fault-list.ts';
-import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
+import { findTimedOnlyFault } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
 import { isProgram } from '../../../model/protocols/program-context.ts';
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
@@ -147,9 +146,8 @@ function describeInapplicableSetting(
  * Also rejects timed-only faults in a round-based simulation.
  */
 export function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
-  for (const path of mode === 'rounds' ? TIMED_ONLY_FAULTS : []) {
-    if (path.reduce<unknown>((fields, name) => toRecord(fields)[name], faults) === undefined)
-      continue;
+  const path = mode === 'rounds' ? findTimedOnlyFault(faults) : undefined;
+  if (path !== undefined) {
     const field = `faults.${path.join('.')}`;
     // One flag sets all fields of a fault, so the field's name alone would rule out the whole fault.
     const kind = path.length > 1 ? `: this kind of ${path[0]}` : '';

@@ -62,7 +62,7 @@ export function wordFindings(all: readonly Finding[], samples: readonly Sample[]
     const cost = 'cost' in finding && finding.cost && `${describeTraffic(finding.cost)}; `;
     const whole = describeFinding(finding);
     const withCost = cost ? [cost + whole, cost + describeWorstCase(finding as Failure)] : [];
-    const clauses = [...withCost, whole, ...abridgeFinding(finding)];
+    const clauses = [...withCost, whole, ...abridgeFinding(finding, whole)];
     const own = new Set(listStandings(finding).flatMap(({ arms }) => samplesOf(arms)));
     const scoped = weight === 'answer' ? samples.filter((sample) => own.has(sample)) : [];
     const [text, ...briefs] = withScope(clauses.map(capitalized), scoped);
@@ -118,9 +118,9 @@ export function withScope(
   ]);
 }
 
-/** Returns shorter clauses for a finding, which count what they have no room to name. */
-function abridgeFinding(finding: Finding): string[] {
-  if (finding.kind === 'range' && countWords([describeFinding(finding)]) > MAX_RANGE_WORDS)
+/** Returns shorter clauses than `whole` for a finding, which count what they have no room to name. */
+function abridgeFinding(finding: Finding, whole: string): string[] {
+  if (finding.kind === 'range' && countWords([whole]) > MAX_RANGE_WORDS)
     return [within(finding.standings.place, summarizeRange(finding.standings))];
   if (finding.kind === 'effect') return [`near the best row, ${finding.label} matters most`];
   if (finding.kind !== 'lead') return [];
