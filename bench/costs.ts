@@ -1,10 +1,12 @@
 /** Measures the parts of running over sockets: a call, a message on an open stream, and an exchange over TCP. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { wordsOfHash } from '../src/base/random/seeds.ts';
 import { startProcesses } from '../src/cluster/processes/processes.ts';
 import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
-import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
+import { contentHash } from '../src/graph/content-hash.ts';
 import { graphFromEdges } from '../src/graph/csr.ts';
 import type { HostConfiguration } from '../src/model/index.ts';
 import { readCpuTime } from '../testing/process-figures.ts';

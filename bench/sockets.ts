@@ -1,9 +1,11 @@
 /** Measures hosts that exchange over TCP: `npm run bench -- --sockets`. */
+
 import { readFileSync } from 'node:fs';
+import { wordsOfHash } from '../src/base/random/seeds.ts';
 import { startProcesses } from '../src/cluster/processes/processes.ts';
 import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
 import { createHost, type Host } from '../src/engine/index.ts';
-import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
+import { contentHash } from '../src/graph/content-hash.ts';
 import type { Graph } from '../src/graph/graph.ts';
 import type { HostConfiguration } from '../src/model/index.ts';
 import { readResources } from '../src/simulation/requests/index.ts';

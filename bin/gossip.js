@@ -28,10 +28,11 @@ Or run "npm run package" in a checkout and install the resulting tarball, which 
   else import('#cli');
 }
 
-/** Without a node's variables, `gossip node` starts a host, which needs V8's full speed. */
+/** Without a node's variables, `gossip node` starts a host, which needs V8's full speed. The rule is the command's. */
 function isNodeService() {
   if (process.argv[2] !== 'node') return false;
-  return 'NEIGHBORS' in process.env || process.argv.some((word) => word.startsWith('--variables'));
+  const variables = process.argv.find((word) => word.startsWith('--variables'));
+  return (variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
 }
 
 /**

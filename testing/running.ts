@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
+import { wordsOfHash } from '../src/base/random/seeds.ts';
 import { configureRequest } from '../src/cluster/host/converters/setup-message.ts';
 import type { RemoteProcess } from '../src/cluster/processes/remote-process.ts';
 import { createHost } from '../src/engine/index.ts';
-import { contentHash, wordsOfHash } from '../src/graph/content-hash.ts';
+import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import type { HostConfiguration } from '../src/model/index.ts';
 

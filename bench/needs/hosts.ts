@@ -1,9 +1,11 @@
 /** Measures the memory of a host process, which holds the whole graph and runs some of its nodes. Linux only. */
+
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { wordsOfHash } from '../../src/base/random/seeds.ts';
 import { configureRequest } from '../../src/cluster/host/converters/setup-message.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
-import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
+import { contentHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';
 import { hostBytes } from '../../src/simulation/estimate/pods.ts';
 import { concurrentRunsFor } from '../../src/simulation/plan/sharing.ts';

@@ -1,6 +1,7 @@
+import { wordsOfHash } from '../../src/base/random/seeds.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { createRemoteHosts } from '../../src/cluster/processes/remote-host.ts';
-import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
+import { contentHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';
 import type { SimulationSizes } from '../../src/simulation/estimate/index.ts';
 import { configureSeconds, runOnHosts, type Work } from '../../src/simulation/estimate/work.ts';

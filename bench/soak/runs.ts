@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
+import { wordsOfHash } from '../../src/base/random/seeds.ts';
+import { contentHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration } from '../../src/model/index.ts';
 import {
   createExecutor,

@@ -2,6 +2,7 @@
  * Checks the picks and intervals of `best` against many more runs, and prints the table of docs/project/validation.md:
  * `node e2e/statistics/best.ts [seeds, 20]`. No constant of the search was chosen on these graphs.
  */
+
 import { listCandidates } from '../../src/analysis/best/candidates.ts';
 import { listEntrants } from '../../src/analysis/best/search.ts';
 import { edgeList } from '../../src/apps/cli/command.fixture.ts';
@@ -9,7 +10,7 @@ import { best, readGraph } from '../../src/apps/library/index.ts';
 import { planCall } from '../../src/apps/library/simulate-with.ts';
 import { mean } from '../../src/base/statistics/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
-import { createStrategies } from '../../src/model/strategies/algorithms.ts';
+import { createStrategies } from '../../src/model/strategies/with-protocols.ts';
 import { createMeasurer, simulateRows } from '../../src/simulation/index.ts';
 import { exitCode, report } from '../../testing/report.ts';
 

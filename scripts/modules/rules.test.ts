@@ -68,6 +68,15 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/engine/read.ts → src/graph/measures/index.ts → fs',
   ],
   [
+    'a node service loads only its core',
+    {
+      'src/cluster/node-service/main.ts':
+        "import './node.ts';\nimport type {} from '../../graph/graph.ts';",
+      'src/cluster/node-service/node.ts': "import('../../engine/index.ts');",
+    },
+    'src/cluster/node-service/node.ts → src/engine/index.ts',
+  ],
+  [
     'built-in protocols import only gossip/protocols',
     { 'src/model/protocols/builtin/wide.ts': "import '../../../graph/graph.ts';" },
     'src/model/protocols/builtin/wide.ts → src/graph/graph.ts',

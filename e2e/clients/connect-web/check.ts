@@ -2,17 +2,19 @@
 // `gossip node` with a token, started by COMMAND (default: node bin/gossip.js), while a runner drives it. They must see the
 // same as in memory. A page without the token must see the refusal, and a page of an origin that is not allowed nothing.
 // It also runs the example of docs/reference/grpc.md, and has the pages watch a live run. Needs Chromium on PATH.
+
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Browser } from 'playwright-core';
+import { wordsOfHash } from '../../../src/base/random/seeds.ts';
 import { createHostClient, type HostClient } from '../../../src/cluster/host/client/index.ts';
 import { configureRequest } from '../../../src/cluster/host/converters/setup-message.ts';
 import { FLOODED, liveDriverOf, liveFlood } from '../../../src/cluster/host/server/live.fixture.ts';
 import { type Processes, startProcesses } from '../../../src/cluster/processes/processes.ts';
 import { createHost, type Host } from '../../../src/engine/index.ts';
-import { contentHash, wordsOfHash } from '../../../src/graph/content-hash.ts';
+import { contentHash } from '../../../src/graph/content-hash.ts';
 import type { HostConfiguration } from '../../../src/model/index.ts';
 import { readResources } from '../../../src/simulation/requests/index.ts';
 import { launchChromium } from '../../../testing/chromium.ts';

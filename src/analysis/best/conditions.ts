@@ -1,6 +1,7 @@
 /** The conditions under which `gossip best` searches: one graph, and one value of each setting. */
 
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { drawSeed } from '../../base/random/seeds.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { findTimedOnlyFault } from '../../model/faults/fault-spec.ts';
@@ -9,7 +10,6 @@ import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { hasRandomStart } from '../../simulation/networks/start.ts';
-import { drawSeed } from '../../simulation/plan/draw-seed.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { CONDITIONS } from './public.ts';
 

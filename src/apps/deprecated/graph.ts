@@ -1,6 +1,10 @@
 /** The deprecated module `gossip/graph`, kept for programs that were written against earlier releases. */
 
 export {
+  /** @deprecated Internal to gossip; there is no replacement. */
+  wordsOfHash,
+} from '../../base/random/seeds.ts';
+export {
   /** @deprecated Read `offsets` and `neighbors` of the graph. */
   adjacencyLines,
   /** @deprecated Read `offsets` and `neighbors` of the graph. */
@@ -31,8 +35,6 @@ export {
   contentHash,
   /** @deprecated Internal to gossip; there is no replacement. */
   sourceHash,
-  /** @deprecated Internal to gossip; there is no replacement. */
-  wordsOfHash,
 } from '../../graph/content-hash.ts';
 export {
   /** @deprecated Use `graph.offsets[node + 1] - graph.offsets[node]`. */

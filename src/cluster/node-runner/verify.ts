@@ -1,11 +1,13 @@
 /** The manifest promises the runs of the plan, so node services must have everything that determines these runs. */
+
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import { excerpt, quoted } from '../../base/text/index.ts';
 import { numberOf, reverseEdges } from '../../graph/index.ts';
-import { createChoice, type HostConfiguration } from '../../model/index.ts';
+import type { HostConfiguration } from '../../model/index.ts';
 import { createBehavior } from '../../model/node/behavior.ts';
 import { computeRunStart } from '../../model/node/progress.ts';
+import { createChoice } from '../../model/partners/choice.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import type { RunSetup } from '../../simulation/run/executors/executor.ts';
 import type { ConnectedNode } from '../node-service/client.ts';

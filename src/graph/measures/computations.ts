@@ -1,6 +1,7 @@
 import { deriveStreamKey, Purpose } from '../../base/random/index.ts';
+import { wordsOfHash } from '../../base/random/seeds.ts';
 import { components } from '../components.ts';
-import { contentHash, wordsOfHash } from '../content-hash.ts';
+import { contentHash } from '../content-hash.ts';
 import { degreeOf, type Graph } from '../graph.ts';
 import type { SumOptions } from './betweenness/betweenness-sum.ts';
 import { cachedMeasures } from './cache/cache.ts';

@@ -5,7 +5,8 @@ import { chiSquareZ, LIMIT } from '../../engine/testing/chi-square.ts';
 import { complete, ring, star } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
 import { finalValue, spread } from './aggregate.ts';
-import { RANDOM_START_MAXIMUM, type Start, startValues } from './start.ts';
+import { RANDOM_START_MAXIMUM } from './defaults.ts';
+import { type Start, startValues } from './start.ts';
 
 const KEY = deriveKey([1]);
 

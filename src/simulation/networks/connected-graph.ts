@@ -2,9 +2,10 @@
 
 import { copyError, GossipError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { deriveKey, Purpose } from '../../base/random/index.ts';
+import { wordsOfHash } from '../../base/random/seeds.ts';
 import { excerpt } from '../../base/text/index.ts';
 import type { Components } from '../../graph/components.ts';
-import { contentHash, wordsOfHash } from '../../graph/content-hash.ts';
+import { contentHash } from '../../graph/content-hash.ts';
 import { connect } from '../../graph/generators/connect.ts';
 import {
   components,

@@ -1,4 +1,5 @@
 /** Plans a simulation on one graph: the connected component to run on, the start values, the network and the faults. */
+
 import {
   inputError,
   type Message,
@@ -7,8 +8,9 @@ import {
   setting,
   withErrorPlace,
 } from '../../base/errors/index.ts';
+import { wordsOfHash } from '../../base/random/seeds.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
+import { contentHash, sourceHash } from '../../graph/content-hash.ts';
 import { degreeOf } from '../../graph/graph.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import type { UsedAttributes } from '../../graph/source.ts';

@@ -9,9 +9,10 @@ import { needs } from '../../base/needs.fixture.ts';
 import { importCode } from '../../base/plugins/files.ts';
 import { registryOfValues } from '../../base/plugins/registry.ts';
 import { readSources } from '../../base/plugins/sources.ts';
-import { createStrategies, STRATEGY } from '../../model/strategies/algorithms.ts';
+import { STRATEGY } from '../../model/strategies/algorithms.ts';
 import { createKnowledgeLookup, knowledge } from '../../model/strategies/describe-strategy.ts';
 import type { Learning, Measure } from '../../model/strategies/strategy.ts';
+import { createStrategies } from '../../model/strategies/with-protocols.ts';
 import { openStrategies } from './index.ts';
 
 const GOOD = `export default {

@@ -1,6 +1,7 @@
 import type { Place } from '../../base/errors/index.ts';
 import { UNCOMPILED } from '../../base/schema/index.ts';
-import { DEFAULT_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import { DEFAULT_REPETITIONS } from '../../model/node/defaults.ts';
+import { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { DeploymentSpec } from './deployment.ts';
 
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { Command } from 'commander';
 import { GossipError, inputError, spellError } from '../../../base/errors/index.ts';
+import { drawSeed } from '../../../base/random/seeds.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { contentHash } from '../../../graph/content-hash.ts';
 import { isGraphFile } from '../../../graph/formats/index.ts';
@@ -24,7 +25,7 @@ import {
   validateGraphName,
 } from '../../../simulation/generate/graphs.ts';
 import type { GivenParameters } from '../../../simulation/generate/parameter-sets.ts';
-import { drawSeed, summarizeReadGraphs } from '../../../simulation/plan/index.ts';
+import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { isYaml, readResources } from '../../../simulation/requests/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { createChoiceOption, integerFlag, MEASURES_FLAG } from '../flags/flags.ts';

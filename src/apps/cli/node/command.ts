@@ -2,7 +2,6 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { inputError, render } from '../../../base/errors/index.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
-import { serveHost } from '../../../cluster/host/server/serve-host.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
 import type { ServedNodes, ServeOptions } from '../../../cluster/node-service/index.ts';
 import { findNearMisses } from '../../../cluster/node-service/warnings.ts';
@@ -80,6 +79,7 @@ export function nodeCommand(done: (code: number) => void): Command {
     .addOption(new Option('--large-heap', 'prefer speed to a small heap').hideHelp())
     .examples('gossip node --variables nodes/node-0.env');
   return serverOptions(command).action(async (flags: NodeFlags) => {
+    // bin/gossip.js has the same rule.
     const isNodeService =
       (flags.variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
     if (!isNodeService) explainMissingNeighbors();
@@ -201,6 +201,7 @@ async function host(flags: NodeFlags): Promise<Server> {
   guardToken({ token, addresses: [{ host }], credentials }, flags, (text) =>
     jsonLog(render(text, spellFlag)),
   );
+  const { serveHost } = await import('../../../cluster/host/server/serve-host.ts');
   return serveHost({
     port: port ?? HOST_PORT,
     peerPort: peerPort ?? HOST_PEER_PORT,

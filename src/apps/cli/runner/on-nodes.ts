@@ -24,7 +24,7 @@ import { DEFAULT_PORT } from '../../../cluster/node-service/variables.ts';
 import type { Endpoint } from '../../../cluster/transport/endpoint.ts';
 import { pickReading, READING_FIELDS } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { DEFAULT_REPETITIONS } from '../../../model/settings.ts';
+import { DEFAULT_REPETITIONS } from '../../../model/node/defaults.ts';
 import { timestamp } from '../../../simulation/manifests/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { requireOneGraph } from '../../../simulation/plan/node-services.ts';

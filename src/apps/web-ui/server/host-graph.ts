@@ -5,7 +5,8 @@ import {
   type GraphPicture,
   GraphPictureSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
+import { wordsOfHash } from '../../../base/random/seeds.ts';
+import { contentHash } from '../../../graph/content-hash.ts';
 import { type Graph, graphFromEdges } from '../../../graph/index.ts';
 import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { WorkOnGraph } from './stored/graph-analyzer.ts';

@@ -1,6 +1,6 @@
 import type { HostConfiguration } from '../../../model/configuration.ts';
+import { RANDOM_START_MAXIMUM } from '../../../model/node/defaults.ts';
 import { computeRunStart } from '../../../model/node/progress.ts';
-import { RANDOM_START_MAXIMUM } from '../../../model/node/start.ts';
 
 /** The encoded start values of a run. */
 export interface CodedStart {

@@ -1,4 +1,3 @@
-import { PLANNED_ROUNDS } from '../../../graph/measures/timetable.ts';
 import type { Strategy } from '../strategy.ts';
 import overdueReach from './overdue_reach.ts';
 
@@ -13,7 +12,8 @@ export default {
   weigh(view, parameters, out) {
     overdueReach.weigh(view, parameters, out);
     const { degree, measures, node } = view;
-    if (node.round > PLANNED_ROUNDS) return;
+    // Each round is one bit of an int32, and a longer shift would wrap around.
+    if (node.round > 32) return;
     for (let k = 0; k < degree; k++) {
       if (measures.plannedRounds[k] & (1 << (node.round - 1))) out[k] = PLANNED;
     }

@@ -2,8 +2,8 @@ import { basename } from 'node:path';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { createStrategies } from '../../../../model/strategies/algorithms.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
+import { createStrategies } from '../../../../model/strategies/with-protocols.ts';
 import { createInterruptibleSetup, type RunSetup } from '../../../../simulation/index.ts';
 import {
   findBetweennessSample,

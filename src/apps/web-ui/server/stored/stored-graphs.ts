@@ -5,8 +5,9 @@ import {
   type StoredSimulation,
   summarizedGraph,
 } from '../../../../analysis/results/index.ts';
+import { wordsOfHash } from '../../../../base/random/seeds.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { contentHash, sourceHash, wordsOfHash } from '../../../../graph/content-hash.ts';
+import { contentHash, sourceHash } from '../../../../graph/content-hash.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { checkGraphExists } from './find.ts';

@@ -1,5 +1,5 @@
 import { errorText, type Message, msg } from '../../../../base/errors/index.ts';
-import { drawSeed } from '../../../../simulation/plan/index.ts';
+import { drawSeed } from '../../../../base/random/seeds.ts';
 import type { Cluster, Job } from '../../api/index.ts';
 import { firstQueued } from '../decide/queue.ts';
 import { createPodLosses } from '../diagnose/losses.ts';
