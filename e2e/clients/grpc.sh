@@ -2,7 +2,8 @@
 # e2e/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
 # from the published proto. grpcurl also plays a round of gossip.v1, which grpcio reads through reflection. Then it runs
-# mixed-nodes.ts. It tests `deno serve` with the same handlers and runs connections.ts, if Deno is installed.
+# mixed-nodes.ts. If Deno is installed, it tests `deno serve` with the same handlers, and runs connections.ts and
+# rejections.ts.
 # It installs the clients into a separate folder, and exits with 1 if anything fails.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -150,4 +151,5 @@ if command -v deno >/dev/null; then
   wait $! || failed "deno serve left with $?: $(cat "$work/serve.log")"
   echo 'ok    deno serve exited with 0'
   node e2e/clients/connections.ts "$work/venv/bin/python" "$grpcurl"
+  node e2e/clients/rejections.ts "$work/venv/bin/python"
 fi
