@@ -4,7 +4,6 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossipWith } from '../../src/apps/cli/command.fixture.ts';
-import { listenOn } from '../../src/cluster/http/listen.ts';
 import {
   NODE,
   runnerOf,
@@ -12,6 +11,7 @@ import {
   testInTime,
   withPeer,
 } from '../../src/cluster/node-service/served-node.fixture.ts';
+import { listenOn } from '../../src/cluster/transport/listening.ts';
 
 const HERE = ['--host', '127.0.0.1', '--port', '0', '--peer-port', '0'];
 

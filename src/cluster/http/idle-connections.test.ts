@@ -4,8 +4,8 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { listenOn } from '../transport/listening.ts';
 import { type IdleConnections, keepIdleConnections } from './idle-connections.ts';
-import { listenOn } from './listen.ts';
 import { serveOnePort } from './one-port.ts';
 import { servePages } from './serve-pages.ts';
 

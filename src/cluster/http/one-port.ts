@@ -4,10 +4,11 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Message } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
+import { type Listening, listenOn } from '../transport/listening.ts';
 import { patchDenoHttp2 } from './deno-http2.ts';
+import { endRequestWithResponse } from './early-response.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
-import { type Listening, listenOn } from './listen.ts';
 import { answerUnlessReset } from './reset-streams.ts';
 import { silentConnections } from './silent-connections.ts';
 
@@ -81,9 +82,7 @@ export async function serveOnePort(
         // writer that is waiting for that event would hang forever.
         response.emit('drain');
       });
-      // Read and discard the rest of the request after responding, because a caller that gets an early response may
-      // keep sending. Deno would otherwise leave that data unread, and the caller would hang.
-      if (request.httpVersionMajor === 1) response.on('finish', () => request.resume());
+      endRequestWithResponse(request, response);
       handler(request, response);
     };
     http1Server.on('request', counted);

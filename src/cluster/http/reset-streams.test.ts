@@ -3,9 +3,9 @@ import { connect, createServer as createTcpServer } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { listenOn } from '../transport/listening.ts';
 import { patchDenoHttp2 } from './deno-http2.ts';
 import { FLAG, FRAME, frame, GREETING, packed } from './http2-frames.fixture.ts';
-import { listenOn } from './listen.ts';
 import { answerUnlessReset, limitResetGarbage } from './reset-streams.ts';
 
 /** NO_ERROR, INTERNAL_ERROR and CANCEL, each of which ends a stream in another way. */

@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage } from 'node:http';
 import { setting } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
+import { type Listening, listenOn } from '../transport/listening.ts';
 import { catchingErrors } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
-import { type Listening, listenOn } from './listen.ts';
 import { type Page, textPage } from './pages.ts';
 
 /** A running server started by `servePages`. */

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../http/index.ts';
+import { listenOn } from '../transport/listening.ts';
 import { timedTest } from '../transport/within.fixture.ts';
 import { readNodeOptions } from './environment.ts';
 import { createHttpTransport, EXCHANGE_PATH, postWithFetch } from './http.ts';

@@ -1,7 +1,7 @@
 import { connect, createServer } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../http/index.ts';
+import { listenOn } from '../transport/listening.ts';
 import { timedTest } from '../transport/within.fixture.ts';
 import { createHttpTransport, postWithFetch } from './http.ts';
 import { createNodePlatform } from './node-platform.ts';

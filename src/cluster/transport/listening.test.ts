@@ -1,9 +1,9 @@
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type ListenOptions, type Server } from 'node:net';
+import { connect, createServer, type ListenOptions, type Server } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
-import { ANY_ADDRESS, bind } from './listening.ts';
+import { ANY_ADDRESS, listenOn } from './listening.ts';
 
 /** Returns a server that fails on IPv6 addresses as it does if the kernel has no IPv6. */
 function createServerWithoutIPv6(): Server {
@@ -20,8 +20,7 @@ function createServerWithoutIPv6(): Server {
 
 /** Listens on all addresses, and connects to these. */
 async function reach(server: Server, hosts: readonly string[]): Promise<string[]> {
-  await bind(server, { host: ANY_ADDRESS, port: 0 });
-  const { port } = server.address() as AddressInfo;
+  const port = await listenOn(server, { host: ANY_ADDRESS, port: 0 }, '');
   const reached = hosts.map(async (host) => {
     const socket = connect({ host, port });
     await once(socket, 'connect');
@@ -42,8 +41,58 @@ test('a server on all addresses accepts IPv4 if the kernel has no IPv6', async (
 
 test('a server on one IPv6 address does not fall back to all of IPv4', async () => {
   const server = createServerWithoutIPv6();
-  const code = await bind(server, { host: '::1', port: 0 }).catch(({ code }) => code);
+  const code = await listenOn(server, { host: '::1', port: 0 }, '').catch(
+    ({ cause }) => cause.code,
+  );
   assert.equal([code, server.listening], ['EAFNOSUPPORT', false]);
 });
+
+async function refusal(host: string | undefined, port: number, server = createServer()) {
+  try {
+    await listenOn(server, { host, port }, '--port');
+  } catch (error) {
+    return (error as Error).message;
+  }
+  server.close();
+  return 'listens';
+}
+
+test('reports a port in use', async () => {
+  const server = createServer();
+  const port = await listenOn(server, { host: '127.0.0.1', port: 0 }, '--port');
+  assert.match(
+    await refusal('127.0.0.1', port),
+    /^cannot listen on 127\.0\.0\.1, port \d+: the port is in use; .* \(--port\)$/,
+  );
+  server.close();
+});
+
+test('reports an address of another machine', async () => {
+  assert.match(await refusal('192.0.2.1', 0), /does not belong to this machine; .* \("host"\)$/);
+});
+
+const DENIALS = [
+  ['linux', 90, /ports below 1024 need a privilege/],
+  ['linux', 50051, /a security policy of this machine denies the port/],
+  ['win32', 90, /Windows has reserved the port/],
+  ['win32', 50051, /Windows has reserved the port.*excludedportrange/],
+];
+
+for (const [value, port, cause] of DENIALS) {
+  test(`names the cause and the flag if ${value} denies port ${port}`, async () => {
+    const server = createServer();
+    const platform = Object.getOwnPropertyDescriptor(process, 'platform');
+    server.listen = () => {
+      queueMicrotask(() => server.emit('error', Object.assign(new Error(), { code: 'EACCES' })));
+      return server;
+    };
+    Object.defineProperty(process, 'platform', { value, configurable: true });
+    const message = await refusal(undefined, port, server).finally(() =>
+      Object.defineProperty(process, 'platform', platform),
+    );
+    assert.match(message, cause);
+    assert.match(message, /\(--port\)$/);
+  });
+}
 
 test.run();

@@ -1,17 +1,45 @@
 import { once } from 'node:events';
 import { createServer, type ListenOptions, type Server } from 'node:net';
-import { type GossipError, inputError } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { type Address, formatAddress } from './address.ts';
 
 /** All addresses of a machine: those of IPv6 and IPv4, or only the latter if the kernel has no IPv6. */
 export const ANY_ADDRESS = '::';
+
+/** The address and port to listen on. */
+export interface Listening {
+  /** An address or a host name. Defaults to all addresses of this machine. */
+  readonly host?: string;
+  /** 0 selects a free port. */
+  readonly port: number;
+}
+
+/**
+ * Starts listening, and returns the port.
+ *
+ * @param portSetting the flag or variable that sets the port, for messages
+ * @param hostSetting the same for the address
+ * @throws GossipError `input` if the address does not belong to this machine, is in use, or requires a privilege
+ */
+export async function listenOn(
+  server: Server,
+  { host, port }: Listening,
+  portSetting: Message,
+  hostSetting = setting('host'),
+): Promise<number> {
+  await bind(server, { port, host, backlog: 4096 }).catch((error) => {
+    throw inputError(listenProblem(error, host, port, portSetting, hostSetting), { cause: error });
+  });
+  const address = server.address();
+  return address !== null && typeof address === 'object' ? address.port : port;
+}
 
 /**
  * Makes a server listen. Without a host, or with `ANY_ADDRESS`, it accepts both address families.
  *
  * @throws the error of the system
  */
-export async function bind(server: Server, options: ListenOptions): Promise<void> {
+async function bind(server: Server, options: ListenOptions): Promise<void> {
   try {
     await once(server.listen(options), 'listening');
   } catch (error) {
@@ -21,17 +49,49 @@ export async function bind(server: Server, options: ListenOptions): Promise<void
   }
 }
 
+function listenProblem(
+  error: NodeJS.ErrnoException,
+  host: string | undefined,
+  port: number,
+  portSetting: Message,
+  hostSetting: Message,
+): Message {
+  const where = host === undefined ? `port ${port}` : `${host}, port ${port}`;
+  switch (error.code) {
+    case 'EADDRINUSE':
+      return msg`cannot listen on ${where}: the port is in use; stop the other process, or choose another port (${portSetting})`;
+    case 'EACCES':
+    case 'EPERM':
+      return msg`cannot listen on ${where}: ${explainDenial(port)} (${portSetting})`;
+    case 'EADDRNOTAVAIL':
+    case 'EINVAL': // Deno's code for the same error
+      return msg`cannot listen on ${where}: the address does not belong to this machine; choose one of this machine's addresses, or 0.0.0.0 or :: for all (${hostSetting})`;
+    case 'ENOTFOUND':
+      return msg`cannot listen on ${where}: the name does not resolve; choose one of this machine's addresses (${hostSetting})`;
+    default:
+      return `cannot listen on ${where}: ${error.message}`;
+  }
+}
+
+/** Says why the system denies a port, and what to do. */
+function explainDenial(port: number): string {
+  // Windows has no privileged ports. Hyper-V, WSL and Docker Desktop reserve ranges above 49151, often with 50051.
+  if (process.platform === 'win32')
+    return 'Windows has reserved the port, or another program holds it; choose a port that "netsh interface ipv4 show excludedportrange protocol=tcp" does not list';
+  if (port > 0 && port < 1024)
+    return 'ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); grant the privilege, or choose port 1024 or higher';
+  return 'a security policy of this machine denies the port; allow it, or choose another port';
+}
+
 /**
  * Starts listening for peers, without a connection handler. `createTcp` attaches the handler later. That way, a host
  * can report its port before it has loaded the transport code.
  *
  * @throws GossipError `input` if it cannot listen on the address
  */
-export async function listenForPeers({ host, port }: Address): Promise<Server> {
+export async function listenForPeers(address: Address): Promise<Server> {
   const server = createServer();
-  await bind(server, { host, port, backlog: 1024 }).catch((error) => {
-    throw bindError(formatAddress({ host, port }), error);
-  });
+  await listenOn(server, address, setting('peerPort'));
   // Ignore errors of individual connections, because their peers retry.
   return server.on('error', () => {});
 }
@@ -40,22 +100,6 @@ export async function listenForPeers({ host, port }: Address): Promise<Server> {
 export function reachableAddress(server: Server): string {
   const { address, port } = server.address() as { address: string; port: number };
   return formatAddress({ host: reachable(address), port });
-}
-
-const ADDRESS_NOT_LOCAL =
-  'this machine does not have this address: use 0.0.0.0 or :: to listen on all of its addresses';
-
-const HINTS: Record<string, string> = {
-  EADDRINUSE: 'the port is in use: stop the program that uses it, or choose another port',
-  EACCES: 'ports below 1024 require root or CAP_NET_BIND_SERVICE: choose a higher port',
-  EADDRNOTAVAIL: ADDRESS_NOT_LOCAL,
-  EINVAL: ADDRESS_NOT_LOCAL, // Deno's code for EADDRNOTAVAIL
-  ENOTFOUND: 'the name does not resolve: use an address of this machine',
-};
-
-function bindError(address: string, error: NodeJS.ErrnoException): GossipError {
-  const hint = HINTS[error.code ?? ''] ?? error.message;
-  return inputError(`cannot listen on ${address}: ${hint}`, { cause: error });
 }
 
 /** Replaces the wildcard addresses 0.0.0.0 and ::, to which clients cannot connect, with the loopback address. */

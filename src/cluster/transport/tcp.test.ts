@@ -51,14 +51,14 @@ tcpTest('reports a port that is in use', async (create) => {
   const { message } = await listenError(create, host, port);
   assert.is(
     message,
-    `cannot listen on ${address}: the port is in use: stop the program that uses it, or choose another port`,
+    `cannot listen on ${host}, port ${port}: the port is in use; stop the other process, or choose another port ("peerPort")`,
   );
 });
 
 tcpTest('reports an address of another machine and an unknown name', async (create) => {
   assert.match(
     (await listenError(create, '192.0.2.1', 0)).message,
-    /192\.0\.2\.1:0: this machine does not have/,
+    /192\.0\.2\.1, port 0: the address does not belong to this machine/,
   );
   assert.match(
     (await listenError(create, 'no-such-host.invalid', 0)).message,

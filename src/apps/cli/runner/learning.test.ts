@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../../../cluster/http/index.ts';
+import { listenOn } from '../../../cluster/transport/listening.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
 import { createNodeService, readNodeOptions } from '../../server-library/service.ts';
 import { gossip, inFolder } from '../command.fixture.ts';

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../../../cluster/http/index.ts';
 import { withRing } from '../../../cluster/node-runner/nodes.fixture.ts';
 import { serveNode } from '../../../cluster/node-service/index.ts';
 import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
+import { listenOn } from '../../../cluster/transport/listening.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import {

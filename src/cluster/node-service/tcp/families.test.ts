@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
-import { listenOn } from '../../http/listen.ts';
+import { listenOn } from '../../transport/listening.ts';
 import { createTcpClient } from './client.ts';
 import { createTcpServer } from './server.ts';
 

@@ -1,6 +1,7 @@
 import { lookup } from 'node:dns/promises';
-import { listenOn, throttleLog } from '../../http/index.ts';
+import { throttleLog } from '../../http/index.ts';
 import { isLoopback } from '../../transport/address.ts';
+import { listenOn } from '../../transport/listening.ts';
 import type { NodeSettings } from '../settings.ts';
 import { EXCHANGE_DEADLINE, type PeerTransport } from '../transport.ts';
 import type { SocketBudget } from './budget.ts';

@@ -4,43 +4,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
 import { testInTime } from '../node-service/served-node.fixture.ts';
-import { listenOn } from './listen.ts';
+import { listenOn } from '../transport/listening.ts';
 import { throttleLog } from './log.ts';
 import { silentConnections } from './silent-connections.ts';
-
-async function refusal(host: string | undefined, port: number, server = createServer()) {
-  try {
-    await listenOn(server, { host, port }, '--port');
-  } catch (error) {
-    return (error as Error).message;
-  }
-  server.close();
-  return 'listens';
-}
-
-testInTime('listen: reports a port in use', async () => {
-  const server = createServer();
-  const port = await listenOn(server, { host: '127.0.0.1', port: 0 }, '--port');
-  assert.match(
-    await refusal('127.0.0.1', port),
-    /^cannot listen on 127\.0\.0\.1, port \d+: the port is in use; .* \(--port\)$/,
-  );
-  server.close();
-});
-
-testInTime('listen: reports an address of another machine', async () => {
-  assert.match(await refusal('192.0.2.1', 0), /does not belong to this machine; .* \("host"\)$/);
-});
-
-testInTime('listen: reports a missing privilege', async () => {
-  const server = createServer();
-  server.listen = (() => {
-    const error = Object.assign(new Error('listen EACCES'), { code: 'EACCES' });
-    queueMicrotask(() => server.emit('error', error));
-    return server;
-  }) as typeof server.listen;
-  assert.match(await refusal(undefined, 90, server), /^cannot listen on port 90: .* privilege/);
-});
 
 /** Opens connections one after the other. Each sends its text, or nothing. */
 async function connections(port: number, texts: readonly string[]) {
