@@ -33,6 +33,15 @@ test("a runner and a host of one simulation recognize each other's roles", async
   assert.not(hasPeerRole(caller, 'host'));
 });
 
+test('a file with two authorities trusts both, as a gradual renewal needs', async () => {
+  const sets = await Promise.all([makeCertificates(tomorrow), makeCertificates(tomorrow)]);
+  const ca = sets.map(({ host }) => host.ca).join('');
+  for (const { host } of sets) {
+    for (const { runner } of sets)
+      assert.ok(hasPeerRole(await meet({ ...host, ca }, { ...runner, ca }), 'runner'));
+  }
+});
+
 test('a host recognizes no role without a certificate of its authority', async () => {
   const [{ host }, { runner: stranger }] = await Promise.all([
     makeCertificates(tomorrow),

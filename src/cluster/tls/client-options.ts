@@ -1,6 +1,11 @@
 import { checkServerIdentity, getCACertificates, type PeerCertificate } from 'node:tls';
 import type { Endpoint } from '../transport/endpoint.ts';
-import { type ClientCredentials, type Credentials, ROLE_NAMES } from './credentials.ts';
+import {
+  type ClientCredentials,
+  type Credentials,
+  type Renewable,
+  ROLE_NAMES,
+} from './credentials.ts';
 
 /** Options for `tls.connect`. */
 export interface ClientTlsOptions extends Partial<Credentials> {
@@ -16,8 +21,9 @@ export interface ClientTlsOptions extends Partial<Credentials> {
  */
 export function createClientTlsOptions(
   { host, url }: Endpoint,
-  credentials?: ClientCredentials,
+  own?: Renewable<ClientCredentials>,
 ): ClientTlsOptions {
+  const credentials = own?.current?.() ?? own;
   // The option `servername` would check the role too, but HTTP/2 would then also use that name in its requests.
   const checkRole = (_: string, certificate: PeerCertificate): Error | undefined =>
     checkServerIdentity(ROLE_NAMES.host, certificate);

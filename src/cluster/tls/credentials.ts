@@ -10,6 +10,27 @@ export interface Credentials {
   readonly ca?: string;
 }
 
+/** Credentials whose files may be renewed while a server runs. Their other fields keep the first set. */
+export type Renewable<C> = C & {
+  /** Returns the current set. It is the same object until the next renewal. */
+  readonly current?: () => C;
+};
+
+/** Returns a function that gives what `derive` makes of the current credentials. It derives again after a renewal. */
+export function followRenewals<C extends object, T>(
+  credentials: Renewable<C>,
+  derive: (credentials: C) => T,
+): () => T {
+  let last = credentials.current?.() ?? credentials;
+  let derived = derive(last);
+  return () => {
+    const current = credentials.current?.() ?? credentials;
+    if (current !== last) derived = derive(current);
+    last = current;
+    return derived;
+  };
+}
+
 /** The certificate authorities that a client trusts, and its certificate if it has one. */
 export type ClientCredentials = Partial<Credentials> & { readonly ca: string };
 

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { createServer, type TLSSocket } from 'node:tls';
-import type { Credentials } from './credentials.ts';
+import { type Credentials, followRenewals, type Renewable } from './credentials.ts';
 
 /** Maximum duration of a handshake, in milliseconds. */
 const DEADLINE = 10_000;
@@ -27,32 +27,37 @@ export interface Handshakes {
  * @param protocols the supported ALPN protocols in order of preference; empty for none
  */
 export function createHandshakes(
-  credentials: Credentials,
+  credentials: Renewable<Credentials>,
   protocols: readonly string[],
   onSecure: (socket: TLSSocket) => void,
 ): Handshakes {
   const waiting = new Map<string, Socket>();
-  const server = createServer({
-    ...credentials,
-    ...(protocols.length > 0 && { ALPNProtocols: [...protocols] }),
-    requestCert: credentials.ca !== undefined,
-    rejectUnauthorized: false,
-    handshakeTimeout: DEADLINE,
-  });
-  server.on('tlsClientError', (_, socket) => socket.destroy());
-  server.on('secureConnection', (socket) => {
+  const server = followRenewals(credentials, (current) =>
+    createServer({
+      ...current,
+      ...(protocols.length > 0 && { ALPNProtocols: [...protocols] }),
+      requestCert: current.ca !== undefined,
+      rejectUnauthorized: false,
+      handshakeTimeout: DEADLINE,
+    })
+      .on('tlsClientError', (_, socket) => socket.destroy())
+      .on('secureConnection', finish),
+  );
+
+  function finish(socket: TLSSocket): void {
     waiting.delete(toConnectionKey(socket));
     // Node 22 reports a forged certificate only now, also on a socket that `onSecure` has closed.
     socket.on('error', () => {});
     onSecure(socket);
-  });
+  }
+
   return {
     add(socket) {
       const name = toConnectionKey(socket);
       waiting.set(name, socket);
       socket.on('close', () => waiting.delete(name));
       if (waiting.size > MAX_HANDSHAKES) waiting.values().next().value!.destroy();
-      server.emit('connection', socket);
+      server().emit('connection', socket);
     },
     close() {
       for (const socket of waiting.values()) socket.destroy();

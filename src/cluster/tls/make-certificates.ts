@@ -34,7 +34,8 @@ export async function makeCertificates(
   const authorityKeys = await createKeys();
   const authority = await X509CertificateGenerator.createSelfSigned({
     ...validity,
-    name: 'CN=Gossip authority',
+    // OpenSSL finds an issuer by its name, and one file may trust two authorities during a renewal.
+    name: `CN=Gossip authority ${crypto.randomUUID()}`,
     keys: authorityKeys,
     signingAlgorithm: ALGORITHM,
     extensions: [

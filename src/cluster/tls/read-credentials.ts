@@ -25,18 +25,29 @@ export function readCredentials(files: CredentialFiles): Promise<Credentials>;
  * certificate, or the certificate is not currently valid
  */
 export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
-  const [cert, key, ca] = await Promise.all([
-    readCredentialFile(setting('tlsCert'), files.tlsCert),
-    readCredentialFile(setting('tlsKey'), files.tlsKey),
-    files.tlsCa === undefined ? undefined : readAuthority(files.tlsCa),
-  ]);
-  const certificate = parseCertificate(setting('tlsCert'), files.tlsCert, cert);
-  if (!certificate.checkPrivateKey(parsePrivateKey(files.tlsKey, key))) {
+  const { tlsCert, tlsKey, tlsCa } = files;
+  const credentials = {
+    cert: await readCredentialFile(setting('tlsCert'), tlsCert),
+    key: await readCredentialFile(setting('tlsKey'), tlsKey),
+    ...(tlsCa !== undefined && { ca: await readCredentialFile(setting('tlsCa'), tlsCa) }),
+  };
+  checkCredentials(files, credentials);
+  return credentials;
+}
+
+/** Checks the texts of credential files. Throws as `readCredentials` does. */
+export function checkCredentials(
+  { tlsCert = '', tlsKey = '', tlsCa = '' }: Partial<CredentialFiles>,
+  { cert, key = '', ca }: Partial<Credentials>,
+): void {
+  if (ca !== undefined) parseCertificate(setting('tlsCa'), tlsCa, ca);
+  if (cert === undefined) return;
+  const certificate = parseCertificate(setting('tlsCert'), tlsCert, cert);
+  if (!certificate.checkPrivateKey(parsePrivateKey(tlsKey, key))) {
     throw inputError(
-      msg`${setting('tlsKey')} ${files.tlsKey} is not the key of ${files.tlsCert}: pass a certificate and its matching key`,
+      msg`${setting('tlsKey')} ${tlsKey} is not the key of ${tlsCert}: pass a certificate and its matching key`,
     );
   }
-  return ca === undefined ? { cert, key } : { cert, key, ca };
 }
 
 /** Reads the credentials of a server for which TLS and `tlsCa` are optional. Throws as `readCredentials` does. */
@@ -56,7 +67,7 @@ export async function readServerCredentials({
 /** Reads the certificates of trusted authorities from a PEM file. Throws as `readCredentials` does. */
 export async function readAuthority(file: string): Promise<string> {
   const ca = await readCredentialFile(setting('tlsCa'), file);
-  parseCertificate(setting('tlsCa'), file, ca);
+  checkCredentials({ tlsCa: file }, { ca });
   return ca;
 }
 
@@ -82,9 +93,7 @@ function parseCertificate(flag: Message, file: string, text: string): X509Certif
   const { validFrom, validTo } = certificate;
   const now = Date.now();
   if (now > Date.parse(validTo)) {
-    throw inputError(
-      msg`${flag} ${file} expired at ${validTo}: create a new certificate, and restart this command`,
-    );
+    throw inputError(msg`${flag} ${file} expired at ${validTo}: create a new certificate`);
   }
   if (now < Date.parse(validFrom)) {
     throw inputError(

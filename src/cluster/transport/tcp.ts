@@ -1,6 +1,6 @@
 import { connect, Server, type Socket } from 'node:net';
 import { connect as connectEncrypted, createSecureContext } from 'node:tls';
-import { type Credentials, hasPeerRole, ROLE_NAMES } from '../tls/credentials.ts';
+import { type Credentials, followRenewals, hasPeerRole, ROLE_NAMES } from '../tls/credentials.ts';
 import { createHandshakes } from '../tls/handshakes.ts';
 import { type Address, parseAddress } from './address.ts';
 import { createIncoming, type Incoming, type IncomingLimits, LIMITS } from './incoming.ts';
@@ -198,8 +198,9 @@ function asError(thrown: unknown): TransportError {
  */
 function openerFor(credentials?: Credentials): (address: Address) => Socket {
   if (credentials === undefined) return connect;
-  const secureContext = createSecureContext(credentials);
-  return (address) => connectEncrypted({ ...address, secureContext, servername: ROLE_NAMES.host });
+  const context = followRenewals(credentials, createSecureContext);
+  return (address) =>
+    connectEncrypted({ ...address, secureContext: context(), servername: ROLE_NAMES.host });
 }
 
 /**

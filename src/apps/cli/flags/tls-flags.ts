@@ -1,8 +1,14 @@
 import type { Command } from 'commander';
-import { inputError, type Message } from '../../../base/errors/index.ts';
-import type { ClientCredentials, Credentials } from '../../../cluster/tls/credentials.ts';
+import { inputError, type Message, render } from '../../../base/errors/index.ts';
+import { jsonLog } from '../../../cluster/http/log.ts';
+import type {
+  ClientCredentials,
+  Credentials,
+  Renewable,
+} from '../../../cluster/tls/credentials.ts';
 import { isLoopback } from '../../../cluster/transport/address.ts';
 import { type Endpoint, usesTls } from '../../../cluster/transport/endpoint.ts';
+import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 
 /** The TLS flags of a command, as commander parses them. */
 export interface TlsFlags {
@@ -59,6 +65,16 @@ export async function loadClientCredentials(
   if (tlsCa === undefined || (tlsCert ?? tlsKey) !== undefined) return loadCredentials(flags);
   const { readAuthority } = await import('../../../cluster/tls/read-credentials.ts');
   return { ca: await readAuthority(tlsCa) };
+}
+
+/** Makes the credentials of a server follow the files of its flags, and logs each renewal. */
+export async function keepRenewed<C extends Partial<Credentials>>(
+  credentials: C | undefined,
+  flags: TlsFlags,
+): Promise<Renewable<C> | undefined> {
+  if (credentials === undefined) return undefined;
+  const { renewFromFiles } = await import('../../../cluster/tls/renewal.ts');
+  return renewFromFiles(credentials, flags, (text) => jsonLog(render(text, spellFlag)));
 }
 
 /** An authentication token, and the network addresses that it is sent to or received on. */

@@ -20,6 +20,7 @@ import {
 import { DEFAULT_RESULTS, integerFlag, listFlag } from '../flags/flags.ts';
 import {
   guardToken,
+  keepRenewed,
   loadClientCredentials,
   type TlsFlags,
   tlsOptions,
@@ -120,7 +121,8 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
   const token = allowStart ? readToken('--allow-start') : null;
   const stepToken = flags.allowStep && process.env.GOSSIP_TOKEN ? readToken('--allow-step') : null;
-  const credentials = await readServerCredentials({ ...flags, tlsCa: undefined });
+  const certificate = await readServerCredentials({ ...flags, tlsCa: undefined });
+  const credentials = await keepRenewed(certificate, flags);
   guardToken(
     { token: token ?? stepToken ?? '', addresses: [{ host }], credentials },
     flags,
@@ -181,7 +183,7 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
   const credentials = tlsCa === undefined ? undefined : await loadClientCredentials(flags);
   const addresses = hosts.map(parseEndpoint);
   guardToken({ token, variable: 'GOSSIP_HOSTS_TOKEN', addresses, credentials }, flags, notice);
-  return { token, credentials };
+  return { token, credentials: await keepRenewed(credentials, flags) };
 }
 
 /**
