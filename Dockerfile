@@ -16,11 +16,14 @@ RUN GOSSIP_COMMIT=$REVISION node build.ts && mv dist /gossip && install -d -o no
 FROM --platform=$TARGETPLATFORM $BASE AS system
 
 # Copies only what Gossip needs from the system: Node, its shared libraries, and the lists of users and groups.
+# Their licenses come too, unless the base has been stripped of its documentation, as in tests without a registry.
 FROM --platform=$BUILDPLATFORM $BASE AS image
 COPY --from=system / /system
 RUN mkdir /image && cd /system && cp --parents -d lib*/ld-linux-* /image && \
     cp --parents -L usr/local/bin/node etc/passwd etc/group lib/*-linux-gnu/ld-linux-* \
       $(ldd /usr/local/bin/node | sed -n 's|^\t\(lib[^ ]*\) .*|lib/*-linux-gnu/\1|p') /image && \
+    { [ ! -d usr/share/doc ] || cp --parents -rL usr/local/LICENSE usr/share/common-licenses \
+      usr/share/doc/libc6/copyright usr/share/doc/gcc-*-base/copyright /image; } && \
     cd /image && mkdir -p -m 1777 tmp && install -d -o node -g 0 -m 775 home/node
 COPY --from=build /gossip /image/gossip
 # Fills V8's compile cache, which makes commands start faster. The cache applies only to this user and this Node, and is

@@ -7,9 +7,10 @@
  * Files that the program opens by path (src/base/runtime/program-files.ts) have the same paths in dist/ as in the
  * checkout.
  */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, globSync } from 'node:fs';
-import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,6 +19,7 @@ import { build as buildWebUi } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scripts/library.ts';
 import { copyManual } from './scripts/manual.ts';
+import { collectLicenses } from './src/apps/licenses/collect.ts';
 import { BUILTIN_FOLDER, findBuiltinNames } from './src/simulation/plugins/builtin-folder.ts';
 
 const DIST = 'dist';
@@ -64,24 +66,26 @@ const lazyBuiltins: Plugin = {
 };
 
 /**
- * Puts the code of `gossip run` into one chunk instead of a hundred. esbuild has no option for this: it creates a chunk
- * for each set of dynamic imports that share code. This plugin therefore makes every dynamic import depend on the code
- * of `gossip run`.
+ * Puts the code that a module imports into one chunk instead of dozens. esbuild has no option for this: it creates a
+ * chunk for each set of dynamic imports that share code. This plugin therefore makes every dynamic import depend on that
+ * module.
  */
-const oneChunkForRun: Plugin = {
-  name: 'one-chunk-for-run',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) =>
-      kind === 'dynamic-import'
-        ? { path: relative('.', join(resolveDir, path)).replaceAll(sep, '/'), namespace: 'lazy' }
-        : null,
-    );
-    onLoad({ filter: /.*/, namespace: 'lazy' }, ({ path }) => ({
-      contents: `import './src/apps/cli/run/command.ts'; export * from './${path}';`,
-      resolveDir: '.',
-    }));
-  },
-};
+function oneChunkFor(module: string): Plugin {
+  return {
+    name: 'one-chunk',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) =>
+        kind === 'dynamic-import'
+          ? { path: relative('.', join(resolveDir, path)).replaceAll(sep, '/'), namespace: 'lazy' }
+          : null,
+      );
+      onLoad({ filter: /.*/, namespace: 'lazy' }, ({ path }) => ({
+        contents: `import './${module}'; export * from './${path}';`,
+        resolveDir: '.',
+      }));
+    },
+  };
+}
 
 /** Selects the browser build of unicode-properties' data, because the Node build reads it from a file at run time. */
 const inlineUnicodeData: Plugin = {
@@ -123,13 +127,13 @@ await rm(DIST, { recursive: true, force: true });
 // Bundles have only the strategies of the generated list, so update it.
 await import('./scripts/strategies.ts');
 
-const hostModules = await bundle([HOST]);
+const hostModules = await bundle([HOST], oneChunkFor('src/apps/cli/node/command.ts'));
 if (hostModules.some((path) => path.includes('/@kubernetes/'))) {
   throw new Error('gossip node must not import the Kubernetes client, which is slow to load');
 }
 // Each group is bundled separately, because every further entry point splits shared code into more files to load.
 const modules = [
-  ...(await bundle([CLI], oneChunkForRun)),
+  ...(await bundle([CLI], oneChunkFor('src/apps/cli/run/command.ts'))),
   ...hostModules,
   ...(await bundle(['src/base/runtime/program-files.ts', ...globSync('src/**/*.worker.ts')])),
   // The CLI has its own copy of the strategies. These files exist for the public field LoadedStrategy.file.
@@ -145,7 +149,7 @@ for (const path of external ? ASSETS : [...ASSETS, ...RESVG_FILES]) {
 copyManual(DIST, ASSETS);
 await writeFile(join(DIST, 'COMMIT'), `${findCommit()}\n`);
 await writeFile(join(DIST, 'package.json'), `${JSON.stringify(createManifest(), null, 2)}\n`);
-await writeFile(join(DIST, 'LICENSES'), await collectLicenses(modules));
+await writeFile(join(DIST, 'LICENSES'), collectLicenses(modules));
 
 /** Bundles entry points for Node and Deno, and returns the paths of the bundled modules. */
 async function bundle(entryPoints: string[], ...plugins: Plugin[]): Promise<string[]> {
@@ -221,19 +225,4 @@ function createManifest(): object {
       ? { dependencies }
       : { dependencies: { [RESVG]: dependencies[RESVG] }, bundleDependencies: [RESVG] }),
   };
-}
-
-/** Returns the license texts of the packages that these files belong to. Most licenses require shipping their text. */
-async function collectLicenses(files: readonly string[]): Promise<string> {
-  const folders = files.map((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? '');
-  const texts: string[] = [];
-  for (const folder of [...new Set(folders)].filter(Boolean).sort()) {
-    const { name, version, license } = JSON.parse(await readFile(`${folder}/package.json`, 'utf8'));
-    texts.push(`${name} ${version} (${license})\n`);
-    for (const file of await readdir(folder)) {
-      if (/^(licen[cs]e|notice)/i.test(file))
-        texts.push(await readFile(`${folder}/${file}`, 'utf8'));
-    }
-  }
-  return texts.join('\n');
 }

@@ -1,10 +1,12 @@
 import { defineConfig } from 'vite';
+import { writeLicenses } from '../../../licenses/plugin.ts';
 
 /**
  * Builds the web UI for `gossip page export`, which inlines it into a single HTML file. The build writes the code to
  * dist/offline.js and the styles to dist/offline.css.
  */
 export default defineConfig({
+  plugins: [writeLicenses()],
   root: import.meta.dirname,
   build: {
     outDir: '../dist',
@@ -16,7 +18,6 @@ export default defineConfig({
     // Inline all assets, because an exported page is a single file and cannot load assets by URL.
     assetsInlineLimit: () => true,
     modulePreload: false,
-    license: { fileName: 'offline.licenses.md' },
     cssCodeSplit: false,
     chunkSizeWarningLimit: 2000,
     rolldownOptions: {

@@ -7,7 +7,6 @@ export default mergeConfig(
   defineConfig({
     root: import.meta.dirname,
     build: {
-      license: { fileName: 'playground.licenses.md' },
       rolldownOptions: {
         input: `${import.meta.dirname}/main.tsx`,
         output: { entryFileNames: 'playground.js', assetFileNames: 'playground[extname]' },
