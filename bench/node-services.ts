@@ -9,6 +9,7 @@ import { startMinio } from '../testing/minio.ts';
 import { type Program, startNodeGraph } from '../testing/node-graph.ts';
 import { readCpuTime, readPeakMemory } from '../testing/process-figures.ts';
 import { measureGnutella, measureKarate } from './local-nodes.ts';
+import { measureStart } from './node-start.ts';
 import { measureWatching } from './watched-nodes.ts';
 
 const ROOT = join(import.meta.dirname!, '..');
@@ -60,6 +61,7 @@ export const NODE_SERVICE_ROWS: Readonly<Record<string, (checkout: string) => Pr
     measureWatching(checkout, { graph: 'examples/karate.yaml', from: 100, runs: 400 }),
   '1000-nodes-watched': (checkout) =>
     measureWatching(checkout, { graph: 'examples/gnutella.yaml', from: 3, runs: 9 }),
+  start: measureStart,
   calls: (checkout) => measureCalls(onNode(checkout)),
   'calls-deno': (checkout) => measureCalls(onDeno(checkout)),
   'calls-connect': (checkout) => measureCalls(onNode(checkout), 'http://'),

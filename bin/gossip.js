@@ -41,6 +41,9 @@ function isNodeService() {
  * folder for each set of flags. Deno ignores the flags.
  */
 function preferLittleMemory() {
+  // With other flags, V8 would reject the code that Node has precompiled for its modules.
+  for (const name of ['child_process', 'crypto', 'dns/promises', 'fs/promises', 'https'])
+    process.getBuiltinModule(`node:${name}`);
   const v8 = process.getBuiltinModule('node:v8');
   v8.setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=20 --no-turbofan');
 }

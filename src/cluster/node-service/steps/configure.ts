@@ -3,6 +3,7 @@ import type { ConfigureNodeRequest } from '../../../base/gen/gossip/v1/node_pb.t
 import type { IsAbandoned } from '../controller.ts';
 import type { OpenedNode } from '../open-node.ts';
 import { findProblems } from '../settings.ts';
+import { throwAsStatus } from './statuses.ts';
 
 const MAX_RUNNER_ID_LENGTH = 100;
 /** Keeps the number of a repetition within the uint32 of `NodeState`. */
@@ -29,9 +30,8 @@ export async function configureNode(
   if (skippedRuns > MAX_SKIPPED_RUNS)
     problems.push(`skippedRuns is ${skippedRuns}: it must be at most ${MAX_SKIPPED_RUNS}`);
   if (problems.length > 0) throw new ConnectError(problems[0], Code.InvalidArgument);
-  await controller.configure(
-    { ...simulation, runnerId, skippedRuns, isUniform, value },
-    isAbandoned,
-  );
+  await controller
+    .configure({ ...simulation, runnerId, skippedRuns, isUniform, value }, isAbandoned)
+    .catch(throwAsStatus);
   return {};
 }

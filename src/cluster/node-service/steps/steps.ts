@@ -11,6 +11,7 @@ import {
 } from '../../../base/gen/gossip/v1/node_pb.ts';
 import type { IsAbandoned } from '../controller.ts';
 import type { OpenedNode } from '../open-node.ts';
+import { throwAsStatus } from './statuses.ts';
 
 /** The unary method of each step. All have an empty request. */
 export const STEP_METHODS: ReadonlyMap<DescMethodUnary, Step> = new Map<DescMethodUnary, Step>([
@@ -23,7 +24,7 @@ export const STEP_METHODS: ReadonlyMap<DescMethodUnary, Step> = new Map<DescMeth
 /** The number of values of its history that a node shows when it is inspected. */
 const MAX_SHOWN_VALUES = 100;
 
-/** Takes a step, and returns its response, which has the fields of the unary one. Throws the errors of `NodeController`. */
+/** Takes a step, and returns its response, which has the fields of the unary one. Throws ConnectError. */
 export async function takeStep(
   opened: OpenedNode,
   step: Step,
@@ -34,10 +35,10 @@ export async function takeStep(
     case Step.UNSPECIFIED:
       return {};
     case Step.RESET:
-      await controller.reset(isAbandoned);
+      await controller.reset(isAbandoned).catch(throwAsStatus);
       return {};
     case Step.GOSSIP: {
-      const reply = await controller.gossip(isAbandoned);
+      const reply = await controller.gossip(isAbandoned).catch(throwAsStatus);
       if (reply === null) return {};
       return {
         exchange: {

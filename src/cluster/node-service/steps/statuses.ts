@@ -1,0 +1,7 @@
+import { Code, ConnectError } from '@connectrpc/connect';
+import { CallError } from '../controller.ts';
+
+/** Throws an error of the controller again as a ConnectError, which reaches the caller with its status. */
+export function throwAsStatus(error: unknown): never {
+  throw error instanceof CallError ? new ConnectError(error.message, Code[error.status]) : error;
+}
