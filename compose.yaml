@@ -2,6 +2,7 @@
 #   docker compose up                 starts everything; the web UI is at http://localhost:8080
 #   docker compose run --rm runner    simulates again
 #   docker compose down               removes the containers; with --volumes, also the results
+# If a port is taken or reserved, set GOSSIP_WEB_PORT, GOSSIP_NODE_PORT or GOSSIP_MINIO_PORT, in your shell or in .env.
 # For your own graph, change its edges, the node services, --hosts and the runner's depends_on.
 name: gossip
 
@@ -48,7 +49,7 @@ services:
   a:
     <<: *node
     environment: { <<: *variables, HOSTNAME: a, NEIGHBORS: 'b,c' }
-    ports: ['127.0.0.1:50051:50051']
+    ports: ['127.0.0.1:${GOSSIP_NODE_PORT:-50051}:50051']
   b:
     <<: *node
     environment: { <<: *variables, HOSTNAME: b, NEIGHBORS: 'a,c' }
@@ -78,9 +79,9 @@ services:
 
   web:
     <<: *gossip
-    command: [serve, *hosts, --allow-step, --results=s3://simulations, --host=0.0.0.0, --public-url=http://localhost:8080]
+    command: [serve, *hosts, --allow-step, --results=s3://simulations, --host=0.0.0.0, '--public-url=http://localhost:${GOSSIP_WEB_PORT:-8080}']
     environment: *storage
-    ports: ['127.0.0.1:8080:8080']
+    ports: ['127.0.0.1:${GOSSIP_WEB_PORT:-8080}:8080']
     depends_on:
       minio: *healthy
     healthcheck:
@@ -88,11 +89,13 @@ services:
       test: [CMD, node, -e, "fetch('http://127.0.0.1:8080/healthz').then(r=>process.exit(r.ok?0:1))"]
 
   minio:
+    # For trials only: this MinIO is no longer maintained, and has known vulnerabilities. For results that matter, use a
+    # maintained S3 server, such as Garage (docs/operate/storage.md).
     # The first start compiles MinIO, which takes minutes. To use an existing image instead, set MINIO_IMAGE.
     extends: { file: deploy/minio/images.yaml, service: '${MINIO_IMAGE:+pre}built' }
     command: [server, /data, --quiet]
     environment: { MINIO_ROOT_USER: *user, MINIO_ROOT_PASSWORD: *password, MINIO_BROWSER: 'off' }
-    ports: ['127.0.0.1:9000:9000']
+    ports: ['127.0.0.1:${GOSSIP_MINIO_PORT:-9000}:9000']
     volumes: ['results:/data']
     healthcheck:
       <<: *health

@@ -1,4 +1,6 @@
 # MinIO, built from its Go module, because its vendor's images may be unavailable. The context is this folder.
+# For trials only: this version is no longer maintained, and lets anyone who knows an access key write objects
+# (GO-2026-5284, GO-2026-5437). For results that matter, use a maintained S3 server, such as Garage.
 ARG BASE=docker.io/library/golang:1.26-bookworm
 
 # Go compiles for other platforms, so none has to be emulated.

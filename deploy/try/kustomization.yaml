@@ -1,4 +1,6 @@
 # Everything to try Gossip: the operator, and a MinIO that keeps the results until its pod is deleted.
+# This MinIO is for trials only: it is no longer maintained, and has known vulnerabilities. For results that matter, use
+# deploy/production with a maintained S3 server, such as Garage.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gossip

@@ -29,6 +29,14 @@ function listContainers() {
   return lines.map((line) => JSON.parse(line));
 }
 
+function listPorts(): string[] {
+  return listContainers()
+    .flatMap(({ Publishers }) => Publishers ?? [])
+    .filter(({ PublishedPort }) => PublishedPort !== 0)
+    .map(({ URL, PublishedPort }) => `${URL}:${PublishedPort}`)
+    .sort();
+}
+
 const graph = join(temporaryFolder(), 'example');
 writeFileSync(graph, file.configs.example.content);
 const inMemory = gossip('run', graph, '--seed', '1', '--results', temporaryFolder());
@@ -97,15 +105,24 @@ async function checkOtherImage(): Promise<string[]> {
   return minio.image === image && !minio.build && !minio.pull_policy ? [] : [JSON.stringify(minio)];
 }
 
+async function checkOtherPorts(): Promise<string[]> {
+  Object.assign(env, { GOSSIP_WEB_PORT: 8090, GOSSIP_NODE_PORT: 8091, GOSSIP_MINIO_PORT: 8092 });
+  compose('down', '--volumes');
+  compose('up', '--wait', 'web', 'a');
+  assert.deepEqual(listPorts(), ['127.0.0.1:8090', '127.0.0.1:8091', '127.0.0.1:8092']);
+  // The web UI refuses pages of any origin but that of --public-url.
+  const reply = await fetch('http://localhost:8090/', {
+    headers: { origin: 'http://localhost:8090' },
+  });
+  assert.match(compose('logs', 'web'), /Gossip is at http:\/\/localhost:8090/);
+  return reply.ok ? [] : [await reply.text()];
+}
+
 try {
   await check('up prints the answer of a simulation in memory', up);
   await check('up again', up);
   await check('the ports are on 127.0.0.1, and grpcurl calls a node', async () => {
-    const ports = listContainers()
-      .flatMap(({ Publishers }) => Publishers ?? [])
-      .filter(({ PublishedPort }) => PublishedPort !== 0)
-      .map(({ URL, PublishedPort }) => `${URL}:${PublishedPort}`);
-    assert.deepEqual(ports.sort(), ['127.0.0.1:50051', '127.0.0.1:8080', '127.0.0.1:9000']);
+    assert.deepEqual(listPorts(), ['127.0.0.1:50051', '127.0.0.1:8080', '127.0.0.1:9000']);
     const grpcurl = process.env.GRPCURL!;
     const reply = output(grpcurl, '-plaintext', 'localhost:50051', 'gossip.Gossip/History');
     return JSON.parse(reply).valueEntries.length > 1 ? [] : [reply];
@@ -131,6 +148,7 @@ try {
   );
   await check("MinIO reads and writes a volume of the vendor's last image", checkOldVolume);
   await check('MINIO_IMAGE selects an image, which no build overwrites', checkOtherImage);
+  await check('variables move the ports, which stay on 127.0.0.1', checkOtherPorts);
 } finally {
   compose('down', '--volumes');
 }

@@ -342,4 +342,14 @@ test('a line that could be misread is refused', async () => {
   }
 });
 
+test('a large Compose file gets a notice of its memory, and about one health check per second', async () => {
+  const configure = (nodes) => gossip('configure', '--nodes', nodes, '--project-name', 'test');
+  const small = await configure('10');
+  const large = await configure('200');
+  assert.not.match(small.stderr, 'memory');
+  assert.match(large.stderr, /200 containers .* about 15 GiB of memory: .* --nodes-per-host/);
+  const intervals = [small, large].map(({ stdout }) => /interval: (.*)/.exec(stdout)[1]);
+  assert.equal(intervals, ['60s', '200s']);
+});
+
 test.run();

@@ -19,7 +19,7 @@ import { TOPICS } from '../help/topics.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
 import { writeTexts } from '../terminal/write-texts.ts';
-import { formatCompose, WEB_PORT, warnOfSharedProject } from './compose.ts';
+import { formatCompose, WEB_PORT, warnOfSharedProject, warnOfSize } from './compose.ts';
 import { writeFolder } from './folder.ts';
 import {
   describeNodes,
@@ -168,11 +168,12 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   }
   const origin = await measureGraph(plan, graph);
   const resources = formatResources(planned);
+  const { nodeCount } = graph.source.graph;
   if (format === 'compose') {
     await writeTexts(output, [await formatCompose(origin, resources, flags)]);
+    warnOfSize(nodeCount);
     return warnOfSharedProject(output, flags.projectName);
   }
-  const { nodeCount } = graph.source.graph;
   const nodes = describeNodes(
     origin,
     hostNames === undefined

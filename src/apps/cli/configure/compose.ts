@@ -6,6 +6,8 @@ import { createNodeVariables } from '../../../cluster/node-runner/node-variables
 import { formatAddress } from '../../../cluster/transport/address.ts';
 import { labelOf } from '../../../graph/index.ts';
 import type { LoadedStrategy } from '../../../model/strategies/index.ts';
+import { NODE_SERVICE } from '../../../simulation/estimate/costs.ts';
+import { bytesText, countText } from '../../../simulation/estimate/format.ts';
 import type { MeasuredPlanGraph } from '../../../simulation/run/executors/executor.ts';
 import { PORTABLE_VARIABLES } from '../../../simulation/storage/minio-settings.ts';
 import { notice } from '../terminal/print.ts';
@@ -20,6 +22,8 @@ const STRATEGIES = '/code/strategies';
 const HOME = '/home/node';
 /** The project of the checkout's compose.yaml, whose volume is also called `results`. */
 const EXAMPLE_PROJECT = 'gossip';
+/** The containers of this many nodes need about 4 GB. */
+const MAX_ORDINARY_NODES = 50;
 
 /** What a user can choose about the file. */
 export interface ComposeOptions {
@@ -61,7 +65,7 @@ export async function formatCompose(
       command: ['node'],
       labels: { 'io.gossip.label': escapeDollars(labelOf(graph.source.graph, node)) },
       environment,
-      healthcheck: createHealthCheck(port),
+      healthcheck: createHealthCheck(port, addresses.length),
       ...(node === 0 && { ports: [`127.0.0.1:${firstPort ? firstPort + 1 : port}:${port}`] }),
     };
     return [host, service];
@@ -96,6 +100,14 @@ export async function formatCompose(
     ),
   };
   return formatHeader(url, results !== undefined) + formatYaml(file);
+}
+
+/** Warns if a container for each node needs much of a typical machine's memory. */
+export function warnOfSize(nodeCount: number): void {
+  if (nodeCount <= MAX_ORDINARY_NODES) return;
+  notice(
+    `the ${countText(nodeCount)} containers of the nodes need about ${bytesText(nodeCount * NODE_SERVICE.podBytes)} of memory: to pack many nodes into each process, use gossip run with --deployment node-services and --nodes-per-host, or --format kubernetes with --nodes-per-host`,
+  );
 }
 
 /**
@@ -152,8 +164,18 @@ async function readCode({
   }));
 }
 
-function createHealthCheck(port: number): object {
+/**
+ * Each check starts Node, so checks are rare: at most about one per second in the whole file. Docker checks a starting
+ * container every 5 s regardless, and podman checks it once, so that check waits for the node. `start_interval` would
+ * make Compose refuse podman 4.
+ */
+function createHealthCheck(port: number, nodeCount: number): object {
   // The image has no shell or curl. The script has no spaces, at which podman 4 would split it.
-  const script = `http.get('http://127.0.0.1:${port}/healthz',r=>process.exit(+(r.statusCode!==200)))`;
-  return { test: ['CMD', 'node', '-e', script], interval: '10s', start_period: '10m' };
+  const call = `http.get('http://127.0.0.1:${port}/healthz',r=>process.exit(+(r.statusCode!==200)))`;
+  return {
+    test: ['CMD', 'node', '-e', `(f=()=>${call}.on('error',()=>setTimeout(f,500)))()`],
+    interval: `${Math.max(60, nodeCount)}s`,
+    timeout: '2m',
+    start_period: '10m',
+  };
 }
