@@ -9,7 +9,7 @@ export async function keep(...args: string[]) {
   const { child, ended } = startGossip('run', ...args, ...flags);
   let printed = '';
   child.stderr!.on('data', (text) => (printed += text));
-  const pattern = /cat (\S+)\).*--hosts '(.*)'.*step the nodes at (\S+)\n/s;
+  const pattern = /cat (\S+)\).*cat (\S+)\).*step the nodes at (\S+)\n/s;
   for (; !pattern.test(printed); await sleep(50)) {
     if (child.exitCode !== null) throw new Error(`gossip run has ended: ${printed}`);
   }
@@ -17,7 +17,7 @@ export async function keep(...args: string[]) {
   return {
     url,
     pid: child.pid!,
-    addresses: addresses.split(','),
+    addresses: readFileSync(addresses, 'utf8').split(','),
     /** The token of the nodes. */
     token: readFileSync(file, 'utf8'),
     async stop() {

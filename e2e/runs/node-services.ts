@@ -234,8 +234,8 @@ await check(
 
 await check('StopApplication stops one node, and a process ends with its last', async () => {
   const run = start(PATH, ['--keep', '10min', '--nodes-per-host', '3']);
-  const printed = await run.until((text) => /--hosts '.*'/.test(text));
-  const [, file, addresses] = /cat (\S+)\).*--hosts '(.*?)'/s.exec(printed);
+  const printed = await run.until((text) => /--hosts .*\n/.test(text));
+  const [, file, addresses] = /cat (\S+)\).*cat (\S+)\)/s.exec(printed);
   const pids = childrenOf(run.child.pid);
   const headers = {
     'content-type': 'application/json',
@@ -243,16 +243,30 @@ await check('StopApplication stops one node, and a process ends with its last', 
   };
   try {
     assert.equal(pids.length, 1);
-    for (const address of addresses.split(',')) {
+    for (const address of readFileSync(addresses, 'utf8').split(',')) {
       await sleep(500);
       const url = `http://${address}/gossip.Gossip/StopApplication`;
       assert((await fetch(url, { method: 'POST', headers, body: '{}' })).ok);
     }
     await gone(pids);
+    await run.until((text) => /other nodes are down: their process exited with code 0/.test(text));
   } finally {
     run.child.kill('SIGHUP');
   }
   await run.ended;
   return [];
+});
+
+await check('--keep says when a node dies, and nothing of the nodes that it stops', async () => {
+  const run = start(PATH, ['--keep', '10min']);
+  try {
+    await run.until((text) => text.includes('step the nodes at'));
+    process.kill(childrenOf(run.child.pid)[0], 'SIGKILL');
+    await run.until((text) => /node ".*" is down: its process was killed by SIGKILL/.test(text));
+  } finally {
+    run.child.kill('SIGTERM');
+  }
+  const { stderr } = await run.ended;
+  return stderr.match(/ down: /g).length === 1 ? [] : [stderr];
 });
 process.exitCode = exitCode();

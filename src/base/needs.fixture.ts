@@ -12,6 +12,8 @@ const SYSTEMS: Readonly<Record<string, boolean>> = {
   IPv6: Object.values(networkInterfaces()).some((all) =>
     all?.some(({ address }) => address === '::1'),
   ),
+  // Flags of Node and V8.
+  Node: !('Deno' in globalThis),
   // Modules run only on these runtimes.
   'Node 24': 'Deno' in globalThis || Number.parseInt(process.versions.node, 10) >= 24,
 };

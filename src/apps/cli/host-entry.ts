@@ -2,10 +2,8 @@
  * The entry point of `gossip host` and `gossip node`, which bin/gossip.js imports as `#host`. Hundreds of these
  * processes may start at once, so it is bundled without the other commands.
  */
-import { hostCommand, nodeCommand } from './node/command.ts';
+import { hostCommand, loadNodeCommand } from './node/command.ts';
 import { runProcess } from './process.ts';
 import { runProgram } from './program.ts';
 
-runProcess((args) =>
-  runProgram({ node: async () => nodeCommand, host: async () => hostCommand }, args),
-);
+runProcess((args) => runProgram({ node: loadNodeCommand, host: async () => hostCommand }, args));

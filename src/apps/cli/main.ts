@@ -18,7 +18,7 @@ export const COMMANDS: Commands = {
   serve: async () => (await import('./serve/command.ts')).serveCommand,
   page: async () => (await import('./page/command.ts')).pageCommand,
   configure: async () => (await import('./configure/command.ts')).configureCommand,
-  node: async () => (await import('./node/command.ts')).nodeCommand,
+  node: async () => (await import('./node/command.ts')).loadNodeCommand(),
   host: async () => (await import('./node/command.ts')).hostCommand,
   runner: async () => (await import('./runner/command.ts')).runnerCommand,
   inspect: async () => (await import('./inspect/command.ts')).inspectCommand,
@@ -50,6 +50,11 @@ export async function main(args: readonly string[]): Promise<number> {
 async function formatHelp(word: string): Promise<string | null> {
   const { formatAbout, formatPages } = await import('./help/manual.ts');
   if (word === 'about') return formatAbout();
+  if (word === 'node-service') {
+    const { formatNodeHelp } = await import('./node/help.ts');
+    const createNodeCommand = await COMMANDS.node();
+    return `${formatNodeHelp(createNodeCommand(() => {}))}\n\n${formatPages(word)}`;
+  }
   if (!isTopic(word)) return formatPages(word);
   const createRunCommand = await COMMANDS.run();
   const runCommand = createRunCommand(() => {});

@@ -15,10 +15,13 @@ interface AccessOptions {
  * Returns the commands with which users look at kept node services: one node with grpcurl, and all in the web UI. The
  * token appears in no output and in no list of processes.
  *
+ * @param first the address of the first node
+ * @param listAddresses a command that prints the addresses of all nodes, separated by commas
  * @param readToken a command that prints the token
  */
 export function listAccessCommands(
-  addresses: readonly string[],
+  first: string,
+  listAddresses: string,
   readToken: string,
   { isPowerShell, keys, serveArguments = [] }: AccessOptions,
 ): string[] {
@@ -30,9 +33,9 @@ export function listAccessCommands(
     : '';
   return [
     `${isPowerShell ? '$env:' : 'export '}GOSSIP_HOSTS_TOKEN="$(${readToken})"`,
-    `grpcurl ${grpcurlFlags} -expand-headers -H '${TOKEN_HEADER}: \${GOSSIP_HOSTS_TOKEN}' ${addresses[0]} gossip.Gossip/History`,
+    `grpcurl ${grpcurlFlags} -expand-headers -H '${TOKEN_HEADER}: \${GOSSIP_HOSTS_TOKEN}' ${first} gossip.Gossip/History`,
     [
-      `gossip serve --hosts '${addresses.join()}'${serveFlags}`,
+      `gossip serve --hosts "$(${listAddresses})"${serveFlags}`,
       ...serveArguments.map(shellWord),
     ].join(' '),
   ];

@@ -1,6 +1,8 @@
 import { dirname } from 'node:path';
 import pLimit from 'p-limit';
-import { msg, setting, withErrorPlace } from '../../base/errors/index.ts';
+import { type Message, msg, setting, withErrorPlace } from '../../base/errors/index.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
+import { labelOf } from '../../graph/index.ts';
 import { MAX_BUSY_PROCESSES, type Packing } from '../../simulation/estimate/packing.ts';
 import { describeNodeServices } from '../../simulation/plan/node-services.ts';
 import type { MeasuredPlanGraph } from '../../simulation/run/executors/executor.ts';
@@ -21,6 +23,8 @@ export interface LocalNodes extends NodeProvider {
     readonly token: string;
     readonly origin: MeasuredPlanGraph;
   };
+  /** Reports each process of the current nodes when it has ended, with its nodes and the cause. */
+  onExit(report: (text: Message) => void): void;
   /** Says how many nodes in how many processes it has provided. */
   describe(): string;
 }
@@ -109,6 +113,17 @@ export function createLocalNodes(
       return nodes;
     },
     close,
+    onExit(report) {
+      const { graph } = latest!.graph.source;
+      const labels = nodes.map((_, node) => quoted(labelOf(graph, node)));
+      for (const [index, [first, ...others]] of groupByHost(labels, nodesPerHost).entries()) {
+        const which =
+          others.length === 0
+            ? `node ${first} is down: its`
+            : `node ${first} and ${formatCount(others.length, 'other node')} are down: their`;
+        void started!.children[index].ended.then((how) => report(msg`${which} process ${how}`));
+      }
+    },
     describe: () => describeNodeServices(nodeCounts, nodesPerHost, 'process'),
     current: () => ({ nodes, token: started!.token, origin: latest! }),
   };

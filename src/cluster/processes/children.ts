@@ -46,6 +46,8 @@ interface Child extends Ports {
   readonly pid: number;
   /** Describes how it ended, or returns null while it is running. */
   fate(): Message | null;
+  /** Resolves to the same once it has ended. */
+  readonly ended: Promise<Message>;
   /** Writes a line to its standard input, and waits until it prints its ports again. It fails as a start does. */
   tell(line: string): Promise<unknown>;
 }
@@ -126,7 +128,7 @@ function monitorChild(
   child: ChildProcess,
   { command, advice }: ChildKind,
   deadline: number,
-): Pick<Child, 'fate' | 'tell'> & { readonly ports: Promise<Ports> } {
+): Pick<Child, 'fate' | 'ended' | 'tell'> & { readonly ports: Promise<Ports> } {
   let pending: PromiseWithResolvers<Ports>;
   const fail = (what: Message) =>
     pending.reject(new GossipError('failed', msg`a ${command} process ${what}`));
@@ -140,7 +142,12 @@ function monitorChild(
     describeExit = () => describeTermination(code, signal, stderr, advice);
   });
   // Fail on 'close' rather than 'exit', because only then has all of the process's output been read.
-  child.once('close', (code, signal) => fail(describeTermination(code, signal, stderr, advice)));
+  const ended = new Promise<Message>((resolve) =>
+    child.once('close', (code, signal) =>
+      resolve(describeTermination(code, signal, stderr, advice)),
+    ),
+  );
+  void ended.then(fail);
   // A process that did not start may have no streams.
   child.stderr?.on('data', (text) => {
     stderr = (stderr + text).slice(-STDERR_TAIL_LENGTH);
@@ -180,6 +187,7 @@ function monitorChild(
   return {
     ports: waitForPorts(),
     fate: () => describeExit(),
+    ended,
     tell(line) {
       child.stdin!.write(`${line}\n`);
       return waitForPorts();

@@ -1,13 +1,16 @@
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { parseEnv } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
+import { readNodeOptions } from '../../../cluster/node-service/environment.ts';
 import { startNode } from '../../../cluster/node-service/served-node.fixture.ts';
+import { NODE_VARIABLES } from '../../../cluster/node-service/variables.ts';
 import { formatAddress, parseAddress } from '../../../cluster/transport/address.ts';
 import { within } from '../../../cluster/transport/within.fixture.ts';
-import { gossip, gossipWith, inFolder, startGossip } from '../command.fixture.ts';
+import { commandLine, gossip, gossipWith, inFolder, startGossip } from '../command.fixture.ts';
 
 /** Starts a host as a child process with open standard input. `stop` calls its method Stop. */
 async function startHost() {
@@ -125,5 +128,37 @@ test('--variables: names near misses in the file and in the environment', () =>
     );
     assert.match(stderr, /REQUIRE_TOKN is ignored.*NODE_VAL is ignored/s);
   }));
+
+for (const words of [
+  ['node', '--help'],
+  ['help', 'node-service'],
+]) {
+  test(`gossip ${words.join(' ')} lists every variable, and two nodes that name each other`, async () => {
+    const { stdout } = await gossip(...words);
+    for (const name of Object.keys(NODE_VARIABLES.shape)) assert.match(stdout, `\n  ${name}\n`);
+    const [a, b] = [...stdout.matchAll(/^ {2}(HOSTNAME=.*) gossip node$/gm)].map(([, line]) =>
+      readNodeOptions(parseEnv(line.replaceAll(' ', '\n'))),
+    );
+    assert.equal(a.neighbors, [`${b.name}=127.0.0.1:${b.peerPort}`]);
+    assert.equal(b.neighbors, [`${a.name}=127.0.0.1:${a.peerPort}`]);
+    assert.match(stdout, `--hosts 127.0.0.1:${a.port},127.0.0.1:${b.port}`);
+  });
+}
+
+needs(test, 'Node')('the program saves memory exactly if the command starts a node service', () => {
+  const spy = `process.getBuiltinModule('v8').setFlagsFromString = () => process.exit(7)`;
+  const { ALGORITHM, NEIGHBORS, ...others } = process.env;
+  const savesMemory = (variables, ...flags) => {
+    const [program, args] = commandLine('node', ...flags, '--help');
+    const env = { ...others, ...variables };
+    return (
+      spawnSync(program, [`--import=data:text/javascript,${spy}`, ...args], { env }).status === 7
+    );
+  };
+  assert.ok(savesMemory({ ALGORITHM: 'default' }));
+  assert.ok(savesMemory({ NEIGHBORS: 'b' }));
+  assert.ok(savesMemory({}, '--variables=a.env'));
+  assert.not(savesMemory({}));
+});
 
 test.run();

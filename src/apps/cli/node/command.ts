@@ -17,7 +17,13 @@ import {
   STRATEGIES_FLAG,
 } from '../flags/code-folders.ts';
 import { integerFlag } from '../flags/flags.ts';
-import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from '../flags/tls-flags.ts';
+import {
+  guardToken,
+  keepRenewed,
+  loadCredentials,
+  type TlsFlags,
+  tlsOptions,
+} from '../flags/tls-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { spellInPod } from '../runner/spelling.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
@@ -65,11 +71,11 @@ export function hostCommand(done: (code: number) => void): Command {
 }
 
 /** Creates the command `gossip node`. Without a node's variables, it starts a host, as released programs expect. */
-export function nodeCommand(done: (code: number) => void): Command {
+function nodeCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('node')
     .summary('start a node service')
     .description(
-      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph (see gossip help node-service).\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
+      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph. For all of them and an example with two nodes, see the end of --help, or gossip help node-service.\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
     )
     .option(
       '--variables <file>',
@@ -85,6 +91,15 @@ export function nodeCommand(done: (code: number) => void): Command {
     if (!isNodeService) explainMissingNeighbors();
     done(await serve(isNodeService ? nodeService : host, flags));
   });
+}
+
+/** Loads what the help of `gossip node` needs, which would slow down the start of hosts, and returns that command. */
+export async function loadNodeCommand(): Promise<typeof nodeCommand> {
+  const { formatNodeHelp } = await import('./help.ts');
+  return (done) =>
+    nodeCommand(done).addHelpText('after', ({ command }) =>
+      command.args.includes('-h') ? '' : `\n${formatNodeHelp(command)}`,
+    );
 }
 
 function explainMissingNeighbors(): void {
@@ -165,7 +180,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
   }
   const { readNodeOptions, serveNodes } = await import('../../../cluster/node-service/index.ts');
   const { readServerCredentials } = await import('../../../cluster/tls/read-credentials.ts');
-  const credentials = await readServerCredentials(flags);
+  const credentials = await keepRenewed(await readServerCredentials(flags), flags);
   const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
   const ignored = given.map(({ variable }) => variable);
   const overrides = Object.fromEntries(given.map(({ key, option }) => [option, flags[key]]));
@@ -192,7 +207,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
 async function host(flags: NodeFlags): Promise<Server> {
   const { port, peerPort, host = '127.0.0.1', allowOrigin = [] } = flags;
   const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
-  const credentials = await loadCredentials(flags);
+  const credentials = await keepRenewed(await loadCredentials(flags), flags);
   if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
     throw inputError(
       `everyone who can reach ${host} could control this host: require authentication with GOSSIP_TOKEN or with TLS (--tls-cert, --tls-key and --tls-ca), or allow open access with --no-token`,

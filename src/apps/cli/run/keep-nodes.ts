@@ -19,7 +19,7 @@ interface KeepSettings {
   readonly serveArguments: readonly string[];
 }
 
-/** Says how to reach the nodes, and waits for a duration. Returns the exit code. */
+/** Says how to reach the nodes, and reports those that end during a duration. Returns the exit code. */
 export async function keepNodes(
   provider: LocalNodes,
   { duration, ui, serveArguments }: KeepSettings,
@@ -36,26 +36,35 @@ export async function keepNodes(
   // Closing the terminal should also remove the token.
   const hangUp = (): boolean => process.emit('SIGTERM', 'SIGTERM');
   process.on('SIGHUP', hangUp);
+  let isKeeping = true;
   try {
-    const file = join(folder, 'token');
-    await writeFile(file, token, { mode: 0o600 });
+    const save = async (name: string, text: string): Promise<string> => {
+      await writeFile(join(folder, name), text, { mode: 0o600 });
+      return `cat ${shellWord(join(folder, name))}`;
+    };
+    const addresses = nodes.map(({ address }) => address);
+    const commands = listAccessCommands(
+      addresses[0],
+      await save('addresses', addresses.join()),
+      await save('token', token),
+      { isPowerShell: usesWindowsShell(), serveArguments },
+    );
     notice(
       `the ${formatCount(nodes.length, 'node service')} of ${origin.plan.name} on ${origin.graph.source.name} stay up for ${duration}, or until you press Ctrl-C. To call them from another terminal, run:`,
     );
-    const addresses = nodes.map(({ address }) => address);
-    for (const command of listAccessCommands(addresses, `cat ${shellWord(file)}`, {
-      isPowerShell: usesWindowsShell(),
-      serveArguments,
-    }))
-      console.error(`  ${command}`);
+    for (const command of commands) console.error(`  ${command}`);
     if (ui !== null) {
       ui.allowSteps(provider);
-      // This comes last, because the addresses of many nodes fill the screen.
       notice(`step the nodes at ${ui.url}`);
     }
+    provider.onExit((text) => {
+      // Ctrl-C also reaches the nodes.
+      if (isKeeping && !signal.aborted) notice(text);
+    });
     await sleep(microseconds(duration) / 1000, undefined, { signal });
     return 0;
   } finally {
+    isKeeping = false;
     process.off('SIGHUP', hangUp);
     await rm(folder, { recursive: true, force: true });
   }

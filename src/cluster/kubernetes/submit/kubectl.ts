@@ -19,7 +19,7 @@ export function deleteCommand(
 
 /** The local port that leads to the first node. */
 const FIRST_FORWARDED_PORT = 18101;
-/** Each node may need a process of kubectl, and its address must fit into the Simulation's status. */
+/** Each node may need a process of kubectl. */
 const MAX_FORWARDED_NODES = 100;
 
 /** Returns the commands, for a POSIX shell, that reach the kept node services of a Simulation's last graph. */
@@ -49,10 +49,8 @@ export function listPodAccessCommands(
       : `$(for j in $(seq 0 ${perPod - 1}); do echo $((${FIRST_FORWARDED_PORT} + ${perPod} * i + j)):$((${port} + j)); done)`;
   const chosen = context === undefined ? [] : ['--context', context];
   const kubectl = ['kubectl', '-n', simulation.namespace, ...chosen].map(shellWord).join(' ');
-  const addresses = Array.from(
-    { length: count },
-    (_, node) => `127.0.0.1:${FIRST_FORWARDED_PORT + node}`,
-  );
+  const first = `127.0.0.1:${FIRST_FORWARDED_PORT}`;
+  const listAddresses = `seq -f 127.0.0.1:%g ${FIRST_FORWARDED_PORT} ${FIRST_FORWARDED_PORT + count - 1} | paste -sd, -`;
   const readSecret = (key: string): string =>
     `${kubectl} get secret ${secret} -o go-template='{{index .data "${key}" | base64decode}}'`;
   const saveKeys = [
@@ -69,9 +67,9 @@ export function listPodAccessCommands(
     `  pod=$(${kubectl} get pod -o name --field-selector status.phase=Running -l ${JOB_NAME}=${hosts},${JOB_INDEX}=$i)`,
     `  ${kubectl} port-forward $pod ${forwards} >/dev/null &`,
     'done',
-    `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null ${isEncrypted ? '--insecure https' : 'http'}://${addresses[0]}/healthz`,
+    `curl -fs --retry 30 --retry-delay 1 --retry-connrefused -o /dev/null ${isEncrypted ? '--insecure https' : 'http'}://${first}/healthz`,
     ...(isEncrypted ? saveKeys : []),
-    ...listAccessCommands(addresses, readSecret('token'), {
+    ...listAccessCommands(first, listAddresses, readSecret('token'), {
       keys: isEncrypted ? '"$keys"' : undefined,
       serveArguments,
     }),

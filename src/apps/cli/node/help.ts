@@ -1,0 +1,24 @@
+/** The help on running node services by hand. */
+import type { Command } from 'commander';
+import { NODE_VARIABLES } from '../../../cluster/node-service/variables.ts';
+import { createHelp } from '../help/documented-command.ts';
+
+const EXAMPLE = `Two nodes on this machine, and a runner. Run each command in its own terminal:
+  HOSTNAME=a NEIGHBORS=b=127.0.0.1:9102 GRPC_PORT=8101 PEER_PORT=9101 gossip node
+  HOSTNAME=b NEIGHBORS=a=127.0.0.1:9101 GRPC_PORT=8102 PEER_PORT=9102 gossip node
+  echo a b >pair.txt; gossip runner pair.txt --hosts 127.0.0.1:8101,127.0.0.1:8102
+In PowerShell, set each variable first, as in $env:HOSTNAME = 'a'.`;
+
+/** Formats an example and the variables of a node, for the width of a command's help. */
+export function formatNodeHelp(command: Command): string {
+  const variables = Object.entries(NODE_VARIABLES.shape).map(
+    ([name, { description = '' }]) => [name, description.replaceAll('`', '')] as const,
+  );
+  const help = createHelp(command);
+  // The long names of measures would leave no room for the descriptions beside them.
+  const wrap = (text: string): string => help.boxWrap(text, (help.helpWidth ?? 80) - 6);
+  const entries = variables.map(
+    ([name, text]) => `  ${name}\n${wrap(text).replace(/^/gm, ' '.repeat(6))}`,
+  );
+  return [EXAMPLE, '', 'Variables:', ...entries].join('\n');
+}
