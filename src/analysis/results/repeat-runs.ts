@@ -121,13 +121,21 @@ async function createComparer(
           ).catch(asInputError)
         : await execute(host === setup.host ? setup : { ...setup, host }, run.run);
       if (outcome instanceof GossipError) return outcome;
-      const difference = await compare(run, graph, recorded, outcome);
-      if (difference === null)
-        return compareRow(record, rowOfRecord(createRunRecord(recorded, run.run, outcome)));
-      firstFound ??= difference;
+      for (const stored of listStoredForms(outcome, plan)) {
+        const difference = await compare(run, graph, recorded, stored);
+        if (difference === null)
+          return compareRow(record, rowOfRecord(createRunRecord(recorded, run.run, stored)));
+        firstFound ??= difference;
+      }
     }
     return firstFound;
   };
+}
+
+/** Returns a run, and the same run without `traffic` if a runner may have left that out because a host was too old. */
+function listStoredForms(outcome: CompletedRun, { addedOutcomes }: SimulationPlan): CompletedRun[] {
+  if (!('counts' in outcome && addedOutcomes?.includes('traffic'))) return [outcome];
+  return [outcome, { ...outcome, counts: { ...outcome.counts, rumors: 0 } }];
 }
 
 /** Compares the stored last run of a simulation with a repetition of it. Returns the first difference, or null. */

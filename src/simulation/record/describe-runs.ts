@@ -13,7 +13,14 @@ import { connectionOf, type Manifest } from '../manifests/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { listRunOutcomes, type OutcomesOrigin } from './create-record.ts';
-import { hasOutcome, isPooled, OUTCOME, UNRESERVED } from './outcomes.ts';
+import {
+  hasOutcome,
+  isPooled,
+  LATER_OUTCOMES,
+  OUTCOME,
+  type RunOutcome,
+  UNRESERVED,
+} from './outcomes.ts';
 import { HISTOGRAM_COLUMN } from './timed-outcomes.ts';
 
 /** A column of a table of runs. */
@@ -28,6 +35,8 @@ export type Cells = Readonly<Record<string, Cell>>;
 /** The columns that describe a simulation's runs, in addition to the columns in each run's stored row. */
 export interface RunsDescription {
   readonly columns: readonly Column[];
+  /** The outcomes that follow all other columns. */
+  readonly last: readonly Column[];
   /** The names of all columns of the simulation's runs.csv. */
   readonly stored: readonly string[];
   /** Returns the cells that all runs of an execution (1-based) on the named graph share. */
@@ -186,11 +195,14 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     .map(([name]) => name);
   const outcomes = listRunOutcomes(manifest);
   // Released tables and exports of a disconnected graph keep the positions of their columns.
-  const last =
-    manifest.format !== 1 && manifest.addedOutcomes?.includes('reached') ? ['reached'] : [];
+  const hasAddedReached = manifest.format !== 1 && manifest.addedOutcomes?.includes('reached');
+  const goesLast = (outcome: RunOutcome): boolean =>
+    LATER_OUTCOMES.includes(outcome) || (outcome.name === 'reached' && hasAddedReached === true);
+  const toColumn = ({ name, type }: RunOutcome): Column => ({ name, type });
+  const last = outcomes.filter(goesLast).map(toColumn);
   const counted = outcomes
-    .filter(({ name }) => !RUN_COLUMNS.includes(name) && !last.includes(name))
-    .map(({ name, type }): Column => ({ name, type }));
+    .filter((outcome) => !RUN_COLUMNS.includes(outcome.name) && !goesLast(outcome))
+    .map(toColumn);
   if (outcomes.some(isPooled)) counted.push({ name: HISTOGRAM_COLUMN, type: 'text' });
   const settings = [...describeSettings(spec), ...describeSchedule(spec)];
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
@@ -226,7 +238,8 @@ export function describeRuns(manifest: Manifest): RunsDescription {
 
   return {
     columns,
-    stored: [...listLeadingColumns([manifest]), ...columns.map(({ name }) => name), ...last],
+    last,
+    stored: [...listLeadingColumns([manifest]), ...[...columns, ...last].map(({ name }) => name)],
     cellsOf(graph, execution) {
       const key = `${execution} ${graph}`;
       const before = known.get(key);

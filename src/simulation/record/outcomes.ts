@@ -286,7 +286,7 @@ const TABLE = {
     isAddedTo: ({ start, aggregate, interest, beta }) =>
       start === 'source' && aggregate !== 'mean' && (interest ?? beta) === undefined,
     existsWith: msg`${setting({ start: 'source' })}, except with ${setting({ aggregate: 'mean' })}`,
-    // A rumor that spread without such a message ran on hosts of an earlier version, which do not count them.
+    // A rumor that spread without such a message ran on a host of an earlier version, which does not count them.
     of: ({ counts, tLast, nodes }) =>
       counts.rumors === 0 && tLast > 0 ? null : counts.rumors / nodes,
     isNullable: true,
@@ -468,6 +468,18 @@ export function listAddedOutcomes(
   );
   return added.length === 0 ? undefined : added.map(({ name }) => name);
 }
+
+const listAfter = (outcomes: readonly RunOutcome[], last: OutcomeName): readonly RunOutcome[] =>
+  outcomes.slice(outcomes.findIndex(({ name }) => name === last) + 1);
+
+/**
+ * The outcomes whose columns end a table of runs: all that are declared after these two. Earlier ones stand before the
+ * settings, where a further column would move those of released tables.
+ */
+export const LATER_OUTCOMES: readonly RunOutcome[] = [
+  ...listAfter(OUTCOMES, 'mean_error'),
+  ...listAfter(TIMED_OUTCOME_LIST, 'queued_at_last'),
+];
 
 const EPIDEMIC_OUTCOMES: readonly string[] = ['final_size', 'peak'] satisfies OutcomeName[];
 const ADDED = TIMED_OUTCOME_LIST.filter(({ isAdded }) => isAdded);

@@ -25,7 +25,7 @@ import {
   mergeColumns,
   SCHEDULE_COLUMN,
 } from './describe-runs.ts';
-import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
+import { isTimedRow, LATER_OUTCOMES, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
 import { HISTOGRAM_COLUMN } from './timed-outcomes.ts';
 
 /**
@@ -197,12 +197,18 @@ export function tidyRuns(
       .flatMap((manifest) => (manifest ? listRunOutcomes(manifest) : []))
       .map(({ name }) => name),
   ).add(HISTOGRAM_COLUMN);
+  const listImplied = (isLater: boolean): Column[] =>
+    IMPLIED.filter((outcome) => hasRounds && LATER_OUTCOMES.includes(outcome) === isLater).map(
+      ({ name, type }) => ({ name, type }),
+    );
   const appended = mergeColumns([
-    hasRounds ? IMPLIED.map(({ name, type }) => ({ name, type })) : [],
+    listImplied(false),
     ...manifests.flatMap((manifest, index) => [
       inferColumns(settings[index]),
       ...(manifest?.graphs ?? []).map((graph) => inferColumns(originCellsFor(graph))),
     ]),
+    listImplied(true),
+    ...descriptions.map((description) => description?.last ?? []),
   ]).filter(({ name }) => !taken.has(name));
   /** Caches the last result. Rows arrive in order, so consecutive rows usually have the same cells. */
   let last = { key: '', cells: {} as Cells };

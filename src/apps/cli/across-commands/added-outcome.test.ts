@@ -33,6 +33,7 @@ slow(test)('a new outcome reaches the table, requirements, the report and CSV', 
     assert.match(choice, 'gossipsub meets tail_ms<=1000');
     assert.match(readFileSync(report, 'utf8'), 'time from the median delivery to the last');
     const [head, line] = ask('results --format csv', folder).split('\n');
+    assert.match(head, /,tail_ms$/);
     const cell = (name: string) => Number(line.split(',')[head.split(',').indexOf(name)]);
     assert.ok(Math.abs(cell('tail_ms') - (cell('max_ms') - cell('p50_ms'))) < 1e-3);
   }),

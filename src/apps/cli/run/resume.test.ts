@@ -1,9 +1,9 @@
-import { rmSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
-import { filesBelow, gossip, inFolder, KARATE, startGossip } from '../command.fixture.ts';
+import { filesBelow, gossip, inFolder, KARATE, startGossip, wordsOf } from '../command.fixture.ts';
 
 const ALGORITHMS = ['--algorithm', 'default,default_memory'];
 const RUN = [
@@ -105,13 +105,30 @@ test('--resume rejects a simulation with another name, spec, graph or seed', () 
       assert.is(code, 2);
       assert.match(
         stderr,
-        /\(1 stored simulation with the same name has a different spec, different graphs or a different seed\)/,
+        /\(a stored simulation with the same name has a different spec, different graphs or a different seed/,
       );
     }
     const { code, stderr } = await gossip(...args, '--resume', '--from', 'manifest.json');
     assert.is(code, 2);
     assert.match(stderr, /--resume cannot be combined with --from/);
     assert.equal(results(folder), before);
+  }));
+
+test('if a table now reads differently, the refusal names a --from that finishes the stored runs', () =>
+  inFolder({ 'ms.csv': 'site,a,b\na,1,20\nb,20,1\n' }, async (folder) => {
+    const stored = join(folder, 'results');
+    const table = join(folder, 'ms.csv');
+    const flags = '--nodes 8 --protocol flood --items 1 --repetitions 3 --seed 1'.split(' ');
+    const args = ['run', ...flags, '--latency', table, '--results', stored];
+    await gossip(...args);
+    const complete = results(stored);
+    remove(stored, /runs\.csv$|_run\.json$|\.jsonl$/);
+    assert.not.equal(results(stored), complete);
+    writeFileSync(table, 'site,a,b\na,1,10\nb,10,1\n');
+    const { stderr } = await gossip(...args, '--resume');
+    const finished = await gossip(...wordsOf(/gossip (run --from .*)/.exec(stderr)[1]));
+    assert.is(finished.code, 0, finished.stderr);
+    assert.equal(results(stored), complete);
   }));
 
 slow(test)('two processes can run the same simulation at once and write the same files', () =>

@@ -1,4 +1,5 @@
 import { inputError, type Message } from '../../../base/errors/index.ts';
+import { shellWord } from '../../../base/text/index.ts';
 import {
   findEarlierPlan,
   findStartedRequests,
@@ -97,16 +98,16 @@ function planWith(
 
 /**
  * Finds the stored simulations that this request could resume, and returns the seed and measurement id of each as
- * `starts`. `others` counts the stored simulations that have the same name but do not match the request.
+ * `starts`. `others` has the folders of the stored simulations that have the same name but do not match the request.
  */
 async function findStarts(
   request: SimulationRequest,
   command: readonly SimulationRequest[],
   storage: Storage,
-): Promise<{ starts: Start[]; others: number }> {
+): Promise<{ starts: Start[]; others: string[] }> {
   const { name } = request.plan;
   const starts: Start[] = [];
-  let others = 0;
+  const others: string[] = [];
   for await (const folder of storage.folders(`${name}-`)) {
     if (!/^[0-9a-f]{8}$/.test(folder.slice(name.length + 1))) continue;
     const bytes = await storage.get(manifestKey(folder));
@@ -120,7 +121,7 @@ async function findStarts(
     const recorded = plan && findEarlierPlan({ ...request, plan }, manifest, command);
     if (plan?.folder === folder) starts.push(start!);
     else if (recorded?.folder === folder) starts.push({ ...start!, earlier: recorded });
-    else others++;
+    else others.push(folder);
   }
   const current = starts.filter(({ earlier }) => earlier === undefined);
   return { starts: current.length > 0 ? current : starts, others };
@@ -143,16 +144,19 @@ function formatNames(requests: readonly SimulationRequest[]): string {
 
 function createNotFoundError(
   requests: readonly SimulationRequest[],
-  begun: readonly { others: number }[],
+  begun: readonly { others: readonly string[] }[],
   storage: Storage,
 ): Error {
   const names = formatNames(requests);
-  const others = begun.reduce((sum, { others }) => sum + others, 0);
-  const hint =
-    others === 0
-      ? ''
-      : ` (${others} stored ${others === 1 ? 'simulation with the same name has' : 'simulations with the same name have'} a different spec, different graphs or a different seed)`;
+  const others = begun.flatMap(({ others }) => others);
+  const problem = `--resume: ${storage.describe()} has no stored results of ${names} to resume`;
+  if (others.length === 0) return inputError(`${problem}; run the command without --resume`);
+  const which =
+    others.length === 1
+      ? 'a stored simulation with the same name has'
+      : `${others.length} stored simulations with the same name have`;
+  const manifest = shellWord(`${storage.describe()}/${manifestKey(others[0])}`);
   return inputError(
-    `--resume: ${storage.describe()} has no stored results of ${names} to resume${hint}; run the command without --resume`,
+    `${problem} (${which} a different spec, different graphs or a different seed, or an earlier version read a file differently); run the command without --resume, or finish a stored one as it began, such as with gossip run --from ${manifest} --results ${shellWord(storage.describe())}`,
   );
 }
