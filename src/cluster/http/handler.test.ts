@@ -108,7 +108,7 @@ test('a failure after the start of a response ends the connection, not the proce
   }
 });
 
-test('a request without a Host header, as in HTTP/1.0, does not end the process', async () => {
+test('a request without a valid Host header, as in HTTP/1.0, is answered', async () => {
   await withNode({}, {}, async ({ port }, url) => {
     await logged(async () => {
       for (const head of ['HTTP/1.0', 'HTTP/1.1\r\nHost: a b', 'HTTP/1.1\r\nHost: [']) {
@@ -116,7 +116,7 @@ test('a request without a Host header, as in HTTP/1.0, does not end the process'
         await once(socket, 'connect');
         const more = 'Content-Type: application/json\r\nContent-Length: 2\r\nConnection: close';
         socket.write(`POST /gossip.Gossip/CurrentValue ${head}\r\n${more}\r\n\r\n{}`);
-        assert.match(await text(socket), /^HTTP\/1\.1 [45]00 /, head);
+        assert.match(await text(socket), /^HTTP\/1\.1 200 .*\{"value":50\}$/s, head);
       }
     });
     assert.is((await fetch(`${url}/healthz`)).status, 200);

@@ -11,6 +11,7 @@ import { clientOf, PROTOCOLS, withHosts } from '../../host/server/host.fixture.t
 import type { Credentials } from '../../tls/credentials.ts';
 import { makeCertificates } from '../../tls/make-certificates.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
+import { FRAME, frame } from '../http2-frames.fixture.ts';
 import { serveOnePort } from '../one-port.ts';
 import { openSilentCalls } from '../silent-calls.fixture.ts';
 import { createGate } from './gate.ts';
@@ -74,8 +75,14 @@ for (const token of ['', TOKEN]) {
         async ([host]) => {
           const sockets = openSilentCalls(host.port, CONFIGURE, 5000);
           try {
-            const closed = () => sockets.filter(({ destroyed }) => destroyed).length;
-            while (closed() < sockets.length / 2) {
+            // Without a token, the calls wait until they are evicted. With one, they are refused and reset.
+            const reset = frame(FRAME.reset, 0, 1, Buffer.alloc(4));
+            const ended = new Set();
+            for (const socket of sockets) {
+              socket.on('close', () => ended.add(socket));
+              socket.on('data', (data) => data.includes(reset) && ended.add(socket));
+            }
+            while (ended.size < sockets.length / 2) {
               assert.is((await clientOf(host, token).describe({})).nodeCount, 0);
               await sleep(10);
             }
