@@ -38,7 +38,7 @@ export function frameSvg({ scene, values, coloring, caption }: Drawing, at: numb
   return svg(
     FRAME.width,
     FRAME.height,
-    `${scene.nodes(values[round], coloring.colorsAt(at))}
+    `${scene.nodes(values[round], coloring.colorsAt(at), coloring.final)}
 ${text(left, 36, 26, TEXT_COLOR, formatFrameTitle(at, values.length - 1))}
 ${text(left + width, 36, 16, TEXT_COLOR, holding, 'end')}
 ${text(left, 60, fitFontSize(caption, 15, width), SECONDARY_TEXT_COLOR, caption)}

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, generate, ring, star } from '../../graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../../graph/index.ts';
-import { bounds, type GraphLayout, layOut } from './layout.ts';
+import { bounds, type GraphLayout, layOut, startLayout } from './layout.ts';
 
 /** Four complete graphs of ten nodes each, connected as a ring. Nodes 10 i to 10 i + 9 are the i-th graph. */
 function cliques(): { graph: Graph; communities: number[] } {
@@ -37,11 +37,9 @@ test('a layout is reproducible, finite, and wider than high', () => {
 test('lays out a single node, a single edge, and a graph without edges', () => {
   const none = new Uint32Array();
   for (const graph of [graphFromEdges(1, none, none), graphFromEdges(5, none, none), complete(2)]) {
-    for (const isAiry of [false, true]) {
-      const { x, y } = layOut(graph, null, isAiry);
-      assert.ok([...x, ...y].every(Number.isFinite));
-      assert.is(new Set(x).size, graph.nodeCount);
-    }
+    const { x, y } = layOut(graph);
+    assert.ok([...x, ...y].every(Number.isFinite));
+    assert.is(new Set(x).size, graph.nodeCount);
   }
 });
 
@@ -60,16 +58,27 @@ test('separates communities', () => {
   assert.ok(between > within / 4, `${within} within, ${between} between`);
 });
 
-test('nodes of an airy layout keep their distance', () => {
+test('nodes keep their distance', () => {
   for (const nodeCount of [20, 60, 150]) {
     const parameters = { nodeCount, newEdges: 1 };
     const { graph } = generate({ family: 'barabasi-albert', parameters, seed: 1, connect: 'none' });
-    const layout = layOut(graph, null, true);
+    const layout = layOut(graph);
     const [width, height] = [layout.x, layout.y].map(bounds).map(([least, most]) => most - least);
     const side = Math.sqrt((width * height) / nodeCount);
     for (let a = 0; a < nodeCount; a++) {
       for (let b = 0; b < a; b++) assert.ok(distance(layout, a, b) > 0.4 * side, `${a} and ${b}`);
     }
+  }
+});
+
+test('a graph has one layout, with any labels, and also step by step', () => {
+  for (const nodeCount of [34, 400]) {
+    const parameters = { nodeCount, newEdges: 2 };
+    const { graph } = generate({ family: 'barabasi-albert', parameters, seed: 1, connect: 'none' });
+    const labels = Array.from({ length: nodeCount }, (_, node) => `node ${node}`);
+    const settling = startLayout({ ...graph, labels }, null);
+    while (settling.step()) settling.layout();
+    assert.equal(settling.layout(), layOut(graph));
   }
 });
 

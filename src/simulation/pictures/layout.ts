@@ -1,6 +1,8 @@
 /// <reference path="./forceatlas2.d.ts" />
 import iterate from 'graphology-layout-forceatlas2/iterate.js';
+import { deriveStreamKey, Purpose, sequence } from '../../base/random/index.ts';
 import type { Graph } from '../../graph/index.ts';
+import { communities as findCommunities } from '../../graph/measures/louvain.ts';
 
 /** Coordinates of the nodes in arbitrary units; x grows to the right, y downwards. */
 export interface GraphLayout {
@@ -12,14 +14,20 @@ export interface GraphLayout {
  * In graphs with more nodes than this, the repulsion between distant nodes is approximated (Barnes-Hut) instead of
  * computed exactly.
  */
-const MAX_EXACT_FORCE_NODES = 1000;
+const MAX_EXACT_FORCE_NODES = 500;
 /**
  * Graphs with up to this many nodes count as small. The layout of a small graph gets more iterations. Its nodes are
- * drawn so large that they could overlap, so a spacious layout (`isSpacious`) also pushes the nodes apart.
+ * drawn so large that they could overlap, so it also pushes them apart.
  */
 const SMALL_GRAPH_NODES = 300;
-/** The number of final iterations in which a spacious layout (`isSpacious`) prevents nodes from overlapping. */
+/** The number of final iterations in which the nodes of a small graph are kept from overlapping. */
 const SPACING_ITERATIONS = 100;
+/** Larger graphs start without communities, whose detection would delay the first picture. */
+const MAX_GROUPED_NODES = 20_000;
+/** The iteration that decides the orientation of a large graph, so that it does not turn while someone watches. */
+const ORIENTING_ITERATION = 6;
+/** The weight of an edge within a community. Other edges have 1. */
+const COMMUNITY_PULL = 1.5;
 /** Angle between consecutive nodes of a spiral that fills a disk evenly. */
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
@@ -27,20 +35,14 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
  * Computes a layout with ForceAtlas2 (M. Jacomy et al.: ForceAtlas2, a continuous graph layout algorithm for handy
  * network visualization, PLoS ONE 9(6), 2014). It is a pure function of the graph and the communities. Nodes start in a
  * spiral, or in one spiral per community. Edges within a community attract more strongly, which separates the
- * communities.
+ * communities. A tall layout is transposed, because pictures are in landscape format.
  *
- * @param isSpacious whether to give communities and nodes more space, for pictures that are large enough to label nodes
+ * @param communities by default, those that a fixed seed detects, so that a graph looks the same everywhere
  */
-export function layOut(
-  graph: Graph,
-  communities: ArrayLike<number> | null,
-  isSpacious = false,
-): GraphLayout {
-  const settling = startLayout(graph, communities, isSpacious);
+export function layOut(graph: Graph, communities: ArrayLike<number> | null = null): GraphLayout {
+  const settling = startLayout(graph, communities);
   while (settling.step());
-  const { x, y } = settling.layout();
-  // Pictures are in landscape format, so transpose a tall layout.
-  return isTall({ x, y }) ? { x: y, y: x } : { x, y };
+  return settling.layout();
 }
 
 /** A layout in progress. */
@@ -57,20 +59,18 @@ const PER_EDGE = 3;
 
 /**
  * Starts computing the same layout as `layOut`, but lets the caller run one iteration at a time. `first` optionally
- * overrides the initial positions.
+ * overrides the initial positions, whose orientation it keeps.
  */
 export function startLayout(
   graph: Graph,
   communities: ArrayLike<number> | null,
-  isSpacious = false,
   first: GraphLayout | null = null,
 ): LayoutInProgress {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
-  const of = (node: number) => communities?.[node] ?? 0;
+  const groups = communities ?? detectCommunities(graph);
+  const of = (node: number) => groups?.[node] ?? 0;
   const start = first ?? createInitialLayout(nodeCount, of);
-  // Larger graphs have more edges between communities, so edges within a community need a stronger pull.
-  const defaultPull = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
-  const pull = communities === null ? 1 : isSpacious ? 1.5 : defaultPull;
+  const pull = groups === null ? 1 : COMMUNITY_PULL;
   // The entries of each node are: x, y, force in x, force in y, previous force in x, previous force in y, mass,
   // convergence, size, and whether the node is fixed.
   const nodes = new Float32Array(PER_NODE * nodeCount);
@@ -93,34 +93,52 @@ export function startLayout(
   }
   const settings = {
     linLogMode: false,
-    outboundAttractionDistribution: isSpacious,
+    outboundAttractionDistribution: true,
     adjustSizes: false,
     edgeWeightInfluence: 1,
     scalingRatio: 10,
-    strongGravityMode: isSpacious,
-    gravity: isSpacious ? 0.05 : 1,
+    strongGravityMode: true,
+    gravity: 0.05,
     slowDown: 1 + Math.log(nodeCount),
-    barnesHutOptimize: nodeCount > (isSpacious ? MAX_EXACT_FORCE_NODES / 2 : MAX_EXACT_FORCE_NODES),
+    barnesHutOptimize: nodeCount > MAX_EXACT_FORCE_NODES,
     barnesHutTheta: 1,
   };
-  let left = countIterations(nodeCount);
-  const layout = () => ({
+  const iterations = countIterations(nodeCount);
+  const isSmall = nodeCount <= SMALL_GRAPH_NODES;
+  let done = 0;
+  let isTransposed = false;
+  const read = (): GraphLayout => ({
     x: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node]),
     y: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node + 1]),
   });
   return {
     step() {
-      if (isSpacious && nodeCount <= SMALL_GRAPH_NODES && left === SPACING_ITERATIONS) {
-        const radius = radiusIn(layout());
+      if (isSmall && done === iterations - SPACING_ITERATIONS) {
+        const radius = radiusIn(read());
         for (let node = 0; node < nodeCount; node++) nodes[PER_NODE * node + 8] = radius;
         settings.adjustSizes = true;
       }
       iterate(settings, nodes, edges);
-      left--;
-      return left > 0;
+      done++;
+      if (first === null && (isSmall || done === ORIENTING_ITERATION))
+        isTransposed = isTall(read());
+      return done < iterations;
     },
-    layout,
+    layout() {
+      const { x, y } = read();
+      return isTransposed ? { x: y, y: x } : { x, y };
+    },
   };
+}
+
+function detectCommunities(graph: Graph): ArrayLike<number> | null {
+  if (graph.nodeCount > MAX_GROUPED_NODES) return null;
+  // The graph's hash would also depend on labels, which not every view knows.
+  const graphWords = [graph.nodeCount, graph.edgeCount];
+  return findCommunities(
+    graph,
+    sequence(deriveStreamKey({ seed: 0, graphWords }, Purpose.community)),
+  );
 }
 
 /** Returns the node radius at which all nodes together cover about a sixth of the layout's area. */

@@ -1,5 +1,7 @@
+import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { deriveKey, sequence } from '../../base/random/index.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { graphFromEdges } from '../../graph/index.ts';
@@ -7,6 +9,7 @@ import { FRAME, GRAPH_BOX } from './frame.ts';
 import { shortenName } from './names.ts';
 import { placeNodes } from './nodes.ts';
 import { openRenderer } from './render.ts';
+import { createScene } from './scene.ts';
 import { svg } from './svg.ts';
 
 const renderer = await openRenderer();
@@ -64,6 +67,62 @@ test('a graph without labels shows its numbers, and a large graph only dots', ()
   assert.match(small.draw(0, 15, [0, 0, 0]), '>15<');
   const large = placeNodes(renderer, ring(51), null, GRAPH_BOX);
   assert.not.match(large.names + large.draw(0, 15, [0, 0, 0]), '<text');
+});
+
+/** Graphs of 30 to 300 nodes in 2 to 8 communities, which are anything from sparse to complete. */
+const GROUPED = fc.record({
+  nodeCount: fc.integer({ min: 30, max: 300 }),
+  groups: fc.integer({ min: 2, max: 8 }),
+  inside: fc.constantFrom(0.1, 0.3, 1),
+  between: fc.constantFrom(0, 0.001, 0.02),
+  hasAreas: fc.boolean(),
+  seed: fc.nat(),
+});
+
+function createGrouped({ nodeCount, groups, inside, between, seed }) {
+  const communities = Array.from({ length: nodeCount }, (_, node) => node % groups);
+  const draw = sequence(deriveKey([seed]));
+  const ends = [[], []];
+  for (let node = 0; node < nodeCount; node++) {
+    for (let other = 0; other < node; other++) {
+      if (draw() >= (communities[node] === communities[other] ? inside : between)) continue;
+      ends[0].push(node);
+      ends[1].push(other);
+    }
+  }
+  const graph = graphFromEdges(nodeCount, ...ends.map((nodes) => Uint32Array.from(nodes)));
+  return { graph, communities };
+}
+
+test('on graphs with communities, no node covers another or leaves the box, and dots keep their size', () => {
+  const { left, top, width, height } = GRAPH_BOX;
+  const property = fc.property(GROUPED, (drawn) => {
+    const { graph, communities } = createGrouped(drawn);
+    const { points, draw } = placeNodes(
+      renderer,
+      graph,
+      drawn.hasAreas ? communities : null,
+      GRAPH_BOX,
+    );
+    const radius = Number(/ rx?="([\d.]+)"/.exec(draw(0, 0, [0, 0, 0]))[1]);
+    // This was the radius of style 2.
+    assert.ok(radius + 0.05 >= Math.min(9, 0.16 * Math.sqrt((width * height) / graph.nodeCount)));
+    for (const [node, { x, y }] of points.entries()) {
+      assert.ok(Math.min(x - left, y - top, left + width - x, top + height - y) >= radius);
+      for (const other of points.slice(0, node))
+        assert.ok(Math.hypot(other.x - x, other.y - y) >= 2 * radius);
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: process.env.GOSSIP_RUNS === 'full' ? 300 : 15 });
+});
+
+test('the holders of the final value are drawn last', () => {
+  const graph = ring(51);
+  const placed = placeNodes(renderer, graph, null, GRAPH_BOX);
+  const values = Array.from({ length: 51 }, (_, node) => (node === 7 ? 0 : 1));
+  const colors = values.map((value) => [value, 0, 0]);
+  const elements = createScene(graph, null, placed).nodes(values, colors, 0);
+  assert.ok(elements.endsWith(placed.draw(7, 0, colors[7])));
 });
 
 test('a long name keeps both ends, and whole characters', () => {

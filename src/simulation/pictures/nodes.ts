@@ -5,7 +5,7 @@ import { formatValue } from './film.ts';
 import { bounds, type GraphLayout, layOut } from './layout.ts';
 import { measureNames, shortenName } from './names.ts';
 import type { Renderer } from './render.ts';
-import { type Footprint, separate } from './separate.ts';
+import { type Footprint, pushDiscs, pushRectangles, separate } from './separate.ts';
 import { type Box, CHARACTER_WIDTH, fitFontSize, round, TEXT_COLOR, text } from './svg.ts';
 
 /** The nodes of a graph at their places in a picture. */
@@ -33,6 +33,10 @@ const NAME_LENGTHS = [28, 20, 14, 10, 7, 4];
 /** If nodes and names covered more of the picture, they would hide the edges and the shape of the graph. */
 const MAX_COVERED_SHARE = 0.5;
 const GAP = 4;
+/** The least distance between the centers of dots, in radii. It leaves room for their outlines, and to see edges. */
+const DOT_SPACING = 2.6;
+/** How much more one axis of a layout may be stretched than the other. */
+const MAX_STRETCH = 1.6;
 
 /** Places the nodes of a graph in a box. */
 export function placeNodes(
@@ -42,7 +46,7 @@ export function placeNodes(
   box: Box,
 ): PlacedNodes {
   const isSmall = graph.nodeCount <= MAX_LABELED_NODES;
-  const layout = layOut(graph, communities, isSmall);
+  const layout = layOut(graph, communities);
   const labeled = isSmall ? placeLabeled(renderer, graph, layout, box) : null;
   return labeled ?? placeDots(layout, box, communities !== null);
 }
@@ -60,7 +64,7 @@ function placeLabeled(
   // All runs share the places, so each node has room for a long value.
   const maxWidth = 4.2 * size;
   const inner = inset(box, areaRadius - maxWidth / 2 + 1, areaRadius - radius + 1);
-  const start = fit(layout, inset(box, areaRadius, areaRadius), 1.6);
+  const start = fit(layout, inset(box, areaRadius, areaRadius));
   const fullNames = start.map((_, node) => graph.labels?.[node] ?? `${numberOf(graph, node)}`);
   for (const length of NAME_LENGTHS) {
     const shortNames = fullNames.map((name) => shortenName(name, length));
@@ -73,7 +77,7 @@ function placeLabeled(
     }));
     const covered = footprints.reduce((sum, { width, height }) => sum + width * height, 0);
     if (covered > MAX_COVERED_SHARE * box.width * box.height) continue;
-    if (!separate(footprints, inner)) continue;
+    if (!separate(footprints, inner, pushRectangles)) continue;
     const points = footprints.map(({ x, y }, node) => ({
       x: round(x),
       y: round(y - names[node].height / 2),
@@ -102,7 +106,14 @@ function placeDots(layout: GraphLayout, box: Box, hasAreas: boolean): PlacedNode
   const radius = round(Math.min(9, Math.max(2, room * 0.16)));
   const areaRadius = Math.min(3 * radius, room * 0.55);
   const margin = (hasAreas ? areaRadius : radius) + 1;
-  const points = fit(layout, inset(box, margin, margin), 1);
+  const size = DOT_SPACING * radius;
+  const dots = fit(layout, inset(box, margin, margin)).map((point) => ({
+    ...point,
+    width: size,
+    height: size,
+  }));
+  separate(dots, inset(box, margin - size / 2, margin - size / 2), pushDiscs);
+  const points = dots.map(({ x, y }) => ({ x: round(x), y: round(y) }));
   return {
     points,
     areaRadius,
@@ -122,14 +133,14 @@ function inset({ left, top, width, height }: Box, x: number, y: number): Box {
   return { left: left + x, top: top + y, width: width - 2 * x, height: height - 2 * y };
 }
 
-/** Scales a layout to fill a box. One axis is stretched up to `maxStretch` times as much as the other. */
-function fit(layout: GraphLayout, box: Box, maxStretch: number): Point[] {
+/** Scales a layout to fill a box. */
+function fit(layout: GraphLayout, box: Box): Point[] {
   const [left, right] = bounds(layout.x);
   const [top, bottom] = bounds(layout.y);
   const fullX = box.width / (right - left || 1);
   const fullY = box.height / (bottom - top || 1);
-  const scaleX = Math.min(fullX, maxStretch * fullY);
-  const scaleY = Math.min(fullY, maxStretch * fullX);
+  const scaleX = Math.min(fullX, MAX_STRETCH * fullY);
+  const scaleY = Math.min(fullY, MAX_STRETCH * fullX);
   return Array.from(layout.x, (x, node) => ({
     x: round(box.left + box.width / 2 + (x - (left + right) / 2) * scaleX),
     y: round(box.top + box.height / 2 + (layout.y[node] - (top + bottom) / 2) * scaleY),

@@ -40,8 +40,8 @@ test('draws nodes over the edges, in their colors', () => {
 });
 
 test('a frame between two rounds has the numbers of the nearer one', () => {
-  assert.match(frameSvg(drawing, 0.4), />10<.*>20<.*>30<.*>1 of 3 nodes with the minimum</s);
-  assert.match(frameSvg(drawing, 0.6), />10<.*>10<.*>20<.*>2 of 3 nodes with the minimum</s);
+  assert.match(frameSvg(drawing, 0.4), />20<.*>30<.*>10<.*>1 of 3 nodes with the minimum</s);
+  assert.match(frameSvg(drawing, 0.6), />20<.*>10<.*>10<.*>2 of 3 nodes with the minimum</s);
 });
 
 test('draws outlines of communities, with their number in the legend', () => {

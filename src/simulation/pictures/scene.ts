@@ -14,8 +14,8 @@ export interface Scene {
   readonly communities: number | null;
   /** Whether the nodes show their names and values. */
   readonly isLabeled: boolean;
-  /** Returns the nodes as SVG elements. */
-  nodes(values: ArrayLike<number>, colors: readonly Color[]): string;
+  /** Returns the nodes as SVG elements. Those with the final value are on top. */
+  nodes(values: ArrayLike<number>, colors: readonly Color[], final: number): string;
 }
 
 /** Draws a graph. `communities` holds each node's community, or is null to hide communities. */
@@ -30,8 +30,11 @@ export function createScene(
     communities: communities === null ? null : new Set(Array.from(communities)).size,
     ground: `${areas}${drawEdges(graph, points)}${placed.names}`,
     isLabeled: placed.names !== '',
-    nodes: (values, colors) =>
-      colors.map((color, node) => placed.draw(node, values[node], color)).join(''),
+    nodes: (values, colors, final) =>
+      [...colors.keys()]
+        .sort((a, b) => Number(values[a] === final) - Number(values[b] === final))
+        .map((node) => placed.draw(node, values[node], colors[node]))
+        .join(''),
   };
 }
 

@@ -12,10 +12,12 @@ const PANEL_SCALE = 0.6;
 /** The zoom that gives about 300 pixels per inch when the sheet spans the width of a printed page. */
 const ZOOM = 1.5;
 const MARGIN = 24;
-const GAP = 20;
+const GAP = 28;
+/** The space between a graph and the frame that sets it off from the next, in pixels. */
+const PADDING = 5;
 const HEADER = 52;
-const TITLE = 32;
-const FOOTER = 60;
+const TITLE = 34;
+const FOOTER = 66;
 
 /** Draws at most six evenly spaced rounds of a run side by side, including the first and the last. Returns a PNG file. */
 export function drawSheet(
@@ -44,8 +46,9 @@ export function drawSheet(
     const holding = describeHolding(coloring, coloring.holding(round), values[round].length);
     content.push(
       text(left, top + 20, 15, TEXT_COLOR, `${formatFrameTitle(round, rounds)} · ${holding}`),
+      `<rect x="${left - PADDING}" y="${top + TITLE - PADDING}" width="${panel.width + 2 * PADDING}" height="${panel.height - TITLE + 2 * PADDING}" rx="6" fill="none" stroke="#ddd"/>`,
       `<g transform="translate(${left} ${top + TITLE}) scale(${PANEL_SCALE}) translate(${-GRAPH_BOX.left} ${-GRAPH_BOX.top})">`,
-      `<g clip-path="url(#panel)"><use href="#ground"/></g>${scene.nodes(values[round], coloring.colorsAt(round))}</g>`,
+      `<g clip-path="url(#panel)"><use href="#ground"/></g>${scene.nodes(values[round], coloring.colorsAt(round), coloring.final)}</g>`,
     );
   }
   return renderer.png(svg(width, height, content.join('\n')), ZOOM);

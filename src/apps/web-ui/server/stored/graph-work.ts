@@ -1,8 +1,6 @@
 import { inputError } from '../../../../base/errors/index.ts';
-import { deriveStreamKey, Purpose } from '../../../../base/random/index.ts';
 import type { Graph } from '../../../../graph/index.ts';
 import {
-  cachedMeasures,
   estimateBetweennessSeconds,
   type GraphMeasures,
   type MeasureName,
@@ -61,9 +59,8 @@ export async function doGraphWork(
 ): Promise<GraphWorkResult> {
   const { graph, name, words, wanted, seed, sample } = work;
   if (wanted === 'layout') {
-    const key = deriveStreamKey({ seed: 0, graphWords: words }, Purpose.community);
     const { layOut } = await import('../../../../simulation/pictures/layout.ts');
-    return { layout: layOut(graph, cachedMeasures(graph).communities(key), true) };
+    return { layout: layOut(graph) };
   }
   if (wanted === 'measures') {
     const isLarge = graph.nodeCount + graph.neighbors.length > LARGE_GRAPH_SIZE;

@@ -1,11 +1,5 @@
-import { deriveStreamKey, Purpose, sequence } from '../../../../../base/random/index.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
-import { communities } from '../../../../../graph/measures/louvain.ts';
-import {
-  type GraphLayout,
-  isTall,
-  startLayout,
-} from '../../../../../simulation/pictures/layout.ts';
+import { type GraphLayout, startLayout } from '../../../../../simulation/pictures/layout.ts';
 
 /** A graph to lay out, given as an edge list. */
 export interface LayoutRequest {
@@ -26,10 +20,7 @@ export interface LayoutStep {
 
 /** The interval between intermediate layouts sent for display, in milliseconds. */
 const UPDATE_INTERVAL_MS = 120;
-/**
- * In a graph with more nodes than this, intermediate layouts are sent less often, because drawing each one takes
- * longer. Community detection is also skipped for such a graph, so that the layout starts immediately.
- */
+/** In a graph with more nodes than this, intermediate layouts are sent less often, because drawing each takes longer. */
 const MANY_NODES = 20_000;
 
 const scope = globalThis as unknown as {
@@ -51,26 +42,15 @@ scope.onmessage = ({ data }) => {
 /** Computes a layout, and sends intermediate positions while it converges. */
 async function layOut({ nodes, sources, targets, rough }: LayoutRequest): Promise<void> {
   const graph = graphFromEdges(nodes, sources, targets);
-  // These communities are used only to separate clusters in the layout, so a fixed seed is enough. They may differ from
-  // the communities in a simulation, which are detected with the simulation's seed.
-  const key = deriveStreamKey({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
-  const found = nodes > MANY_NODES ? null : communities(graph, sequence(key));
-  const settling = startLayout(graph, found, true, rough);
-  let isTransposed: boolean | null = rough === null ? null : false;
+  const settling = startLayout(graph, null, rough);
   const send = (isOver: boolean) => {
-    const layout = settling.layout();
-    // Decide only once whether to swap the axes, so that the picture does not flip while the layout converges.
-    if (isTransposed === null && (isOver || steps > 5)) isTransposed = isTall(layout);
-    const { x, y } = layout;
-    scope.postMessage({ ...(isTransposed ? { x: y, y: x } : { x, y }), isOver });
+    scope.postMessage({ ...settling.layout(), isOver });
     isShown = false;
   };
-  let steps = 0;
   if (rough === null) send(false);
   let last = performance.now();
   const pause = nodes > MANY_NODES ? 20 * UPDATE_INTERVAL_MS : UPDATE_INTERVAL_MS;
   while (settling.step()) {
-    steps++;
     if (performance.now() - last < pause) continue;
     // Yield to the event loop to receive the `shown` message for the previous step.
     await new Promise((resolve) => setTimeout(resolve, 0));
