@@ -110,14 +110,16 @@ export function LineChart(props: LineChartProps) {
     >
       <div class="plot" ref={box} {...ariaProps} />
       <ul class="legend">
-        <li class="quiet">{stepText}</li>
+        <li class="quiet">{stepText}:</li>
         {lines.map((line, index) => (
           <li key={index}>
             <span
               class={line.dashed ? 'swatch dashed' : 'swatch'}
               style={{ borderColor: line.color }}
             />
-            {shorten(line.label)} <b>{valueAt(line, round) || '–'}</b>
+            {/* The title names a single line, whose label could be read as part of its value. */}
+            {lines.length > 1 && `${shorten(line.label)}: `}
+            <b>{valueAt(line, round) || '–'}</b>
           </li>
         ))}
       </ul>

@@ -1,14 +1,15 @@
 import type Sigma from 'sigma';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { hasNode } from '../../replay/affected.ts';
-import { type GraphTheme, nodeColor } from './colors.ts';
+import type { GraphTheme } from './colors.ts';
 import { drawCuts, listCuts } from './cuts.ts';
 import type { DiscStyle } from './disc-program.ts';
 import { drawFlashes, FLASH_MS, type Flash } from './flashes.ts';
 import { computeDegrees, type NodePositions } from './geometry.ts';
 import { drawHulls, type Hulls } from './hulls.ts';
-import { drawNames, type NamedDisc, shortName } from './names.ts';
-import { drawMarks, locateNode, type Marks, RING_GAP } from './overlay.ts';
+import { listNamedDiscs } from './named-nodes.ts';
+import { drawNames } from './names.ts';
+import { drawMarks, locateNode, type Marks } from './overlay.ts';
+import { drawPicks } from './picks.ts';
 
 /**
  * The 2D canvas layers around the nodes. Community areas, cut edges and flashes are drawn below the nodes; names,
@@ -20,6 +21,8 @@ interface Drawings {
   /** Redraws only the layers that depend on the current colors and fault states of the nodes. */
   repaint(): void;
   drawMarks(): void;
+  /** Redraws the layers that depend on the selected node. */
+  drawSelection(): void;
   /** Lights edges for a moment, in place of those that are lit. */
   flash(flashes: readonly Flash[]): void;
   /** Shows the area of each community, given the community of each node. Null hides the areas. */
@@ -34,24 +37,21 @@ interface DrawingState {
   readonly marks: Marks;
   readonly theme: () => GraphTheme;
   readonly textOf: (node: number) => string;
-  readonly labelsAll: boolean;
   /** The height at the bottom that names leave to the legend, in pixels. */
   readonly footroom: number;
 }
-
-/** Node names are shown only if at most this many nodes are in the viewport. */
-const MAX_NAMED = 400;
 
 /** Creates the 2D canvas layers of a graph. */
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
-  { style, marks, theme, textOf, labelsAll, footroom }: DrawingState,
+  { style, marks, theme, textOf, footroom }: DrawingState,
 ): Drawings {
   const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
   const lit = createLayer(renderer, 'flashes', { afterLayer: 'partition' });
-  const names = createLayer(renderer, 'names', { afterLayer: 'hoverNodes' });
+  const picked = createLayer(renderer, 'picks', { afterLayer: 'hoverNodes' });
+  const names = createLayer(renderer, 'names', { afterLayer: 'picks' });
   const above = createLayer(renderer, 'marks', { afterLayer: 'names' });
   // Sort the nodes by descending degree. Names are placed in this order, so the best-connected nodes are labeled first
   // if space is short.
@@ -61,7 +61,6 @@ export function createDrawings(
   let hulls: Hulls | null = null;
   let communities: ArrayLike<number> | null = null;
   let areNamesShown = false;
-  let named: ReadonlySet<number> = new Set();
   let flashes: readonly Flash[] = [];
   let flashTimer: ReturnType<typeof setTimeout> | undefined;
   let cutOff: Uint8Array | undefined;
@@ -69,30 +68,13 @@ export function createDrawings(
 
   const place = (node: number) => locateNode(renderer, node);
 
-  /** Returns the nodes in the viewport, or an empty list if there are too many to label. */
-  function namedDiscs(): NamedDisc[] {
-    const { width, height } = renderer.getDimensions();
-    const visible: NamedDisc[] = [];
-    const marked = [marks.selected, marks.exchange?.initiator, marks.exchange?.partner];
-    for (const node of order) {
-      const data = renderer.getNodeDisplayData(String(node))!;
-      const { x, y } = renderer.framedGraphToViewport(data);
-      if (x < 0 || y < 0 || x > width || y > height) continue;
-      if (visible.length === MAX_NAMED) return [];
-      const name = labelsAll ? textOf(node) : shortName(picture.names[node] ?? `${node}`);
-      const isBeside = labelsAll || hasNode(style.paint.affected?.down, node);
-      const color = isBeside ? null : nodeColor(style.colors, style.paint, node);
-      const radius = renderer.scaleSize(data.size);
-      const { radius: halo } = place(node);
-      const disc = { node, x, y, radius, reach: halo, name, color };
-      if (marked.includes(node)) visible.unshift({ ...disc, reach: halo + RING_GAP });
-      else visible.push(disc);
-    }
-    return visible;
+  function drawPicked(): void {
+    const { selected, picks } = marks;
+    picked.draw(picks && ((context) => drawPicks(context, selected!, picks, theme(), place)));
   }
 
   function writeNames(): void {
-    const discs = namedDiscs();
+    const discs = listNamedDiscs(renderer, picture.names, order, marks, style);
     const { width, height } = renderer.getDimensions();
     const size = { width, height: Math.max(0, height - footroom) };
     areNamesShown = discs.length > 0;
@@ -100,11 +82,7 @@ export function createDrawings(
     const arrow = exchange
       ? ([place(exchange.initiator), place(exchange.partner)] as const)
       : undefined;
-    const write = (context: CanvasRenderingContext2D): void => {
-      named = drawNames(context, discs, size, theme(), arrow);
-    };
-    named = new Set();
-    names.draw(areNamesShown ? write : null);
+    names.draw(areNamesShown ? (context) => drawNames(context, discs, size, theme(), arrow) : null);
   }
 
   function drawLit(): void {
@@ -146,11 +124,10 @@ export function createDrawings(
 
   function drawAbove(): void {
     const isEmpty = Object.values(marks).every((mark) => mark === null);
-    const labelOf = (node: number) => (labelsAll && named.has(node) ? null : textOf(node));
     above.draw(
       isEmpty
         ? null
-        : (context) => drawMarks(context, renderer, marks, theme(), style.colors, labelOf),
+        : (context) => drawMarks(context, renderer, marks, theme(), style.colors, textOf),
     );
   }
 
@@ -159,6 +136,7 @@ export function createDrawings(
       drawAreas();
       drawPartition();
       drawLit();
+      drawPicked();
       writeNames();
       drawAbove();
     },
@@ -169,6 +147,10 @@ export function createDrawings(
       if (areNamesShown) writeNames();
     },
     drawMarks: drawAbove,
+    drawSelection() {
+      drawPicked();
+      writeNames();
+    },
     flash,
     showCommunities(next) {
       if (next === communities) return;

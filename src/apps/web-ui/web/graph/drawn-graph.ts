@@ -56,8 +56,6 @@ export interface DrawnGraphOptions {
   readonly picked: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. */
   readonly textOf: (node: number) => string;
-  /** Whether all nodes have their labels in place of their names. */
-  readonly labelsAll: boolean;
 }
 
 /** A graph with at most this many nodes is legible without zooming in. */
@@ -72,7 +70,7 @@ export function drawGraph(
   element: HTMLElement,
   picture: GraphPicture,
   paint: Paint,
-  { picked, textOf, labelsAll, headroom }: DrawnGraphOptions,
+  { picked, textOf, headroom }: DrawnGraphOptions,
 ): DrawnGraph {
   let theme = resolveGraphTheme();
   const style: DiscStyle = { paint, colors: theme.nodes, ground: theme.ground };
@@ -82,6 +80,7 @@ export function drawGraph(
     exchange: null,
     hovered: null,
     flight: null,
+    picks: null,
   };
   let places: NodePositions = { x: picture.x, y: picture.y };
   let radii = computeRadii(picture.x.length, null, areaOf(element));
@@ -102,7 +101,6 @@ export function drawGraph(
     marks,
     theme: () => theme,
     textOf,
-    labelsAll,
     footroom: headroom > 0 ? FOOTROOM : 0,
   });
   // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be
@@ -115,6 +113,7 @@ export function drawGraph(
       discs.repaint();
       drawings.repaint();
     },
+    selection: drawings.drawSelection,
     marks: drawings.drawMarks,
   });
 
@@ -152,7 +151,7 @@ export function drawGraph(
     },
     mark(changes) {
       // Names make way for the rings of marked nodes.
-      if ('selected' in changes) drawSoon('nodes');
+      if ('selected' in changes) drawSoon('selection');
       Object.assign(marks, changes);
       drawSoon('marks');
     },
@@ -205,17 +204,16 @@ export function drawGraph(
 }
 
 /** Redraws at the next frame only the layers that changed, because drawing each layer is slow without a GPU. */
-function createFrameScheduler(draw: Record<'nodes' | 'marks', () => void>) {
-  const isDirty = { nodes: false, marks: false };
+function createFrameScheduler<Layer extends string>(draw: Record<Layer, () => void>) {
+  const dirty = new Set<Layer>();
   let frameId = 0;
   return {
-    drawSoon(layer: keyof typeof draw): void {
-      isDirty[layer] = true;
+    drawSoon(layer: Layer): void {
+      dirty.add(layer);
       frameId ||= requestAnimationFrame(() => {
         frameId = 0;
-        if (isDirty.nodes) draw.nodes();
-        if (isDirty.marks) draw.marks();
-        isDirty.nodes = isDirty.marks = false;
+        for (const changed of dirty) draw[changed]();
+        dirty.clear();
       });
     },
     cancelFrame: () => cancelAnimationFrame(frameId),

@@ -34,8 +34,8 @@ const VISIBLE_FRACTION = 0.3;
 const MAX_DRAWN_EXCHANGES = 800;
 
 /**
- * Draws each exchange as two messages that pass each other on the edge between its nodes. `positionOf` returns the
- * position of a node in pixels.
+ * Draws each exchange as a request from the initiator to its partner, and then a reply. In a round that takes effect at
+ * once, they pass each other. `positionOf` returns the position of a node in pixels.
  */
 export function drawFlight(
   context: CanvasRenderingContext2D,
@@ -56,7 +56,6 @@ export function drawFlight(
     if (passed <= 0 || passed >= 1) continue;
     const from = positionOf(initiators[index]);
     const to = positionOf(partners[index]);
-    const part = passed * passed * (3 - 2 * passed);
     const carries = [initiatorsBefore[index] === final, partnersBefore[index] === final];
     const fate = exchanges.fates?.[index] ?? 0;
     if (carries[0] !== carries[1] && fate === 0) {
@@ -71,6 +70,9 @@ export function drawFlight(
       // A lost request gets no reply.
       if (side === 1 && fate === REQUEST_LOST) continue;
       const isLost = fate === (side === 0 ? REQUEST_LOST : REPLY_LOST);
+      const own = isAtOnce ? passed : 2 * passed - side;
+      if (own <= 0 || (own >= 1 && !isLost)) continue;
+      const part = own >= 1 ? 1 : own * own * (3 - 2 * own);
       const way = isLost ? Math.min(0.5, part) : part;
       const along = side === 0 ? way : 1 - way;
       const x = from.x + (to.x - from.x) * along;

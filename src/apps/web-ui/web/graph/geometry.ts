@@ -59,6 +59,13 @@ export function computeDegrees(
   return degrees;
 }
 
+/** A node in the viewport, in pixels. */
+export interface Disc {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+}
+
 /** A point of a drawn graph, in the units of its nodes' coordinates. */
 interface GraphPoint {
   readonly x: number;

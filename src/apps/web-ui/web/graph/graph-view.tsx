@@ -10,6 +10,7 @@ import type { Flight } from './flight.ts';
 import { LARGE_GRAPH, type NodePositions } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Paint } from './paint.ts';
+import type { NeighborPick } from './picks.ts';
 import { drawStill } from './still.ts';
 
 export interface GraphViewProps {
@@ -42,8 +43,8 @@ export interface GraphViewProps {
   readonly onSelect?: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. Defaults to the node's name. */
   readonly textOf?: (node: number) => string;
-  /** Whether all nodes have their labels in place of their names. These are read again when `paint` changes. */
-  readonly labelsAll?: boolean;
+  /** How the selected node rates its neighbors. The rest of the graph then fades. */
+  readonly picks?: readonly NeighborPick[] | null;
   /** The node to move the camera to. The camera moves each time a new object is passed. */
   readonly centerOn?: { readonly node: number } | null;
   /** Graphs that are given the same link object pan and zoom together. */
@@ -54,6 +55,7 @@ export interface GraphViewProps {
 export function GraphView(props: GraphViewProps) {
   const { picture, paint, label, sizes = null, communities = null, link } = props;
   const { selected = null, flashes = null, exchange = null, flight = null, places = null } = props;
+  const picks = selected === null ? null : (props.picks ?? null);
   const box = useRef<HTMLDivElement>(null);
   // Holds the latest props, so that the drawing's event handlers never call stale callbacks.
   const latest = useRef(props);
@@ -78,7 +80,6 @@ export function GraphView(props: GraphViewProps) {
         try {
           current = drawGraph(element, picture, latest.current.paint, {
             headroom: latest.current.headroom ?? 0,
-            labelsAll: latest.current.labelsAll ?? false,
             picked: (node) => latest.current.onSelect?.(node),
             textOf: (node) =>
               latest.current.textOf?.(node) ?? shortName(picture.names[node] ?? `${node}`),
@@ -110,8 +111,8 @@ export function GraphView(props: GraphViewProps) {
     node === null || node === undefined ? '' : props.textOf?.(node),
   );
   useLayoutEffect(
-    () => drawn?.mark({ selected, exchange }),
-    [drawn, selected, exchange?.initiator, exchange?.partner, ...texts],
+    () => drawn?.mark({ selected, exchange, picks }),
+    [drawn, selected, picks, exchange?.initiator, exchange?.partner, ...texts],
   );
   useLayoutEffect(() => drawn?.mark({ flight }), [drawn, flight]);
   useLayoutEffect(() => drawn?.flash(flashes ?? []), [drawn, flashes]);

@@ -19,6 +19,8 @@ export interface ValueLegendProps {
   readonly affected?: Affected;
   /** Whether a rumor's colors stand for susceptible, active and stopped nodes. */
   readonly hasStates?: boolean;
+  /** What the width of edges shows, if they have different widths. */
+  readonly widths?: string;
 }
 
 /** The legend of a drawn graph: the colors of nodes and areas. */
@@ -59,6 +61,11 @@ export function ValueLegend(props: ValueLegendProps) {
       {Boolean(props.affected?.cutOff.length) && (
         <span>
           <span class="dot cut-off" /> cut off
+        </span>
+      )}
+      {props.widths && (
+        <span>
+          <span class="wedge" /> {props.widths}
         </span>
       )}
       {communities !== null && <span>areas: {communities} communities</span>}

@@ -4,7 +4,6 @@ import { type GraphTheme, rgb } from './colors.ts';
 
 /** A node that is visible in the viewport. */
 export interface NamedDisc extends Coordinates {
-  readonly node: number;
   readonly name: string;
   /** The radius of the node, in pixels. */
   readonly radius: number;
@@ -15,6 +14,7 @@ export interface NamedDisc extends Coordinates {
    * the node.
    */
   readonly color: Color | null;
+  readonly opacity: number;
 }
 
 /** The cell size of the occupancy grid that keeps names from overlapping, in pixels. */
@@ -36,7 +36,6 @@ const SIDES = [
  *
  * @param discs the visible nodes, most important first
  * @param arrow the ends of an arrow that names must keep clear of, if there is one
- * @returns the nodes whose names were drawn
  */
 export function drawNames(
   context: CanvasRenderingContext2D,
@@ -44,7 +43,7 @@ export function drawNames(
   { width, height }: { readonly width: number; readonly height: number },
   { text, ground }: GraphTheme,
   arrow?: readonly [Coordinates, Coordinates],
-): Set<number> {
+): void {
   const columns = Math.ceil(width / CELL) + 1;
   const taken = new Uint8Array(columns * (Math.ceil(height / CELL) + 1));
   /**
@@ -81,8 +80,8 @@ export function drawNames(
     return true;
   }
 
-  /** Draws the name on the first free side of a node. Returns whether there was one. */
-  function writeBeside({ x, y, reach, name }: NamedDisc): boolean {
+  /** Draws the name on the first free side of a node, if there is one. */
+  function writeBeside({ x, y, reach, name }: NamedDisc): void {
     context.font = `${FONT_SIZE}px ${family}`;
     const halfWidth = context.measureText(name).width / 2;
     const halfHeight = FONT_SIZE / 2;
@@ -103,13 +102,15 @@ export function drawNames(
       context.strokeText(name, middleX, middleY);
       context.fillStyle = rgb(text);
       context.fillText(name, middleX, middleY);
-      return true;
+      return;
     }
-    return false;
   }
 
-  const named = discs.filter((disc) => writeInside(disc) || writeBeside(disc));
-  return new Set(named.map(({ node }) => node));
+  for (const disc of discs) {
+    context.globalAlpha = disc.opacity;
+    if (!writeInside(disc)) writeBeside(disc);
+  }
+  context.globalAlpha = 1;
 }
 
 /** Lists points on a line, about a cell apart. */

@@ -2,7 +2,9 @@ import type Sigma from 'sigma';
 import type { Coordinates } from 'sigma/types';
 import { type GraphTheme, type NodeColors, rgb } from './colors.ts';
 import { drawFlight, type Flight } from './flight.ts';
+import type { Disc } from './geometry.ts';
 import { getFontFamily } from './names.ts';
+import type { NeighborPick } from './picks.ts';
 
 /** The highlights above the nodes of a drawn graph. */
 export interface Marks {
@@ -10,19 +12,21 @@ export interface Marks {
   exchange: { readonly initiator: number; readonly partner: number } | null;
   hovered: number | null;
   flight: Flight | null;
+  /** How the selected node rates its neighbors. With these, the rest of the graph fades. */
+  picks: readonly NeighborPick[] | null;
 }
 
 /** The distance from the highlight of the selected node to its ring, in pixels. */
 export const RING_GAP = 5;
 
-/** Draws the highlights; `labelOf` returns the label of a highlighted node, or null if it needs none. */
+/** Draws the highlights; `labelOf` returns the label of a highlighted node. */
 export function drawMarks(
   context: CanvasRenderingContext2D,
   renderer: Sigma,
   { selected, exchange, hovered, flight }: Marks,
   theme: GraphTheme,
   colors: NodeColors,
-  labelOf: (node: number) => string | null,
+  labelOf: (node: number) => string,
 ): void {
   const place = (node: number) => locateNode(renderer, node);
   if (flight !== null) {
@@ -41,9 +45,7 @@ export function drawMarks(
     drawCircle(context, at, at.radius + RING_GAP, 2, rgb(theme.text));
   }
   for (const node of new Set([exchange?.initiator, exchange?.partner, selected, hovered])) {
-    if (node === null || node === undefined) continue;
-    const label = labelOf(node);
-    if (label !== null) drawLabel(context, place(node), label, theme);
+    if (node !== null && node !== undefined) drawLabel(context, place(node), labelOf(node), theme);
   }
 }
 
@@ -51,10 +53,6 @@ export function drawMarks(
 function typicalNodeSize(renderer: Sigma): number {
   const node = Math.floor(renderer.getGraph().order / 2);
   return renderer.getNodeDisplayData(String(node))?.size ?? 1;
-}
-
-interface Disc extends Coordinates {
-  readonly radius: number;
 }
 
 /** Returns a node's position in the viewport and the radius of its highlight, in pixels. */

@@ -54,7 +54,7 @@ export function HostsScreen({ picture, history, problems, params, children }: Ho
     <Screen
       picture={picture}
       track={shown.isMean ? withoutTolerance(track, history) : track}
-      subtitle="on hosts"
+      details={[`${count(names.length)} on real hosts`]}
       communities={picture.communities}
       selected={selected}
       panel={panel}

@@ -39,9 +39,11 @@ const Nodes: PageView = ({ params }) => {
   return (
     <>
       <h1>Nodes</h1>
-      <p class="quiet">
+      <p class="quiet" role="status">
+        {problems.length === 0 && 'Connecting to the servers… '}
         The graph appears when node services answer, or when a runner starts a run on hosts.
       </p>
+      {problems.length === 0 && <progress aria-label="Connecting" />}
       <Problems problems={problems} />
     </>
   );

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasNode } from '../../../replay/affected.ts';
 import { JUST_NOW } from '../../graph/paint.ts';
-import { listNeighbors, listProblems, toTrack } from './node-states.ts';
+import { listNeighbors, listProblems, toPicks, toTrack } from './node-states.ts';
 
 /** A report of the nodes a, b, c and so on. Each has its history, and fields that differ from the defaults. */
 function report(...states) {
@@ -80,6 +80,31 @@ test('the nodes cannot agree only if the nodes between them are known to be down
   assert.match(listProblems(path('b', { down: true })).join(), 'cannot all agree');
   assert.equal(listProblems(path('b')), []);
   assert.equal(listProblems(path('unseen', { down: true })), []);
+});
+
+test('edges show chances, or weights if the node picks the highest', () => {
+  const drawn = [
+    { node: 1, chance: 0.8, weight: 4 },
+    { node: 2, chance: 0.2, weight: 1 },
+    { node: 3, chance: 0, weight: 0 },
+    { node: -1, chance: 0, weight: 0 },
+  ];
+  assert.equal(
+    toPicks(drawn).map(({ node, share, isPossible }) => [node, share, isPossible]),
+    [
+      [1, 1, true],
+      [2, 0.25, true],
+      [3, 0, false],
+    ],
+  );
+  const highest = [
+    { node: 1, chance: 1, weight: 6, isNext: true },
+    { node: 2, chance: 0, weight: 3, isNext: false },
+  ];
+  assert.equal(toPicks(highest), [
+    { node: 1, share: 1, isPossible: true, text: 'next' },
+    { node: 2, share: 0.5, isPossible: false, text: '' },
+  ]);
 });
 
 test.run();

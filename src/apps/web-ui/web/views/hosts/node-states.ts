@@ -14,7 +14,8 @@ import type { Flash } from '../../graph/flashes.ts';
 import { computeBounds } from '../../graph/geometry.ts';
 import { shortName } from '../../graph/names.ts';
 import { computePaint } from '../../graph/paint.ts';
-import { readWeight } from '../run/panel/nodes.ts';
+import type { NeighborPick } from '../../graph/picks.ts';
+import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 
 /** The latest report of node services, which has at least one node, and the one before. */
@@ -23,8 +24,12 @@ export interface Services {
   readonly before: WatchedNodes | null;
 }
 
-/** Returns what the stage draws. The minimum and its share are those of the nodes that answer. */
-export function toTrack({ report, before }: Services): StageTrack {
+/**
+ * Returns what the stage draws. The minimum and its share are those of the nodes that answer.
+ *
+ * @param within follows the round in the text, if the values are those of a moment during it
+ */
+export function toTrack({ report, before }: Services, within = ''): StageTrack {
   const { nodes, isDown, addresses } = report;
   const earlier = new Map(before?.addresses.map((address, node) => [address, before.nodes[node]]));
   const previous = addresses.map((address) => earlier.get(address));
@@ -59,11 +64,12 @@ export function toTrack({ report, before }: Services): StageTrack {
       spread: maximum - minimum,
     },
     counted: up.length,
+    noun: 'hold the minimum',
     holds: `holds the minimum, ${minimum}`,
     text: describeNodes(
       report,
       up,
-      `${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
+      `${within}: ${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
     ),
     flashes,
     exchange,
@@ -71,7 +77,8 @@ export function toTrack({ report, before }: Services): StageTrack {
   };
 }
 
-function isSameRun(a: NodeState, b: NodeState): boolean {
+/** Whether two states of nodes belong to the same run. */
+export function isSameRun(a: NodeState, b: NodeState): boolean {
   return a.execution === b.execution && a.repetition === b.repetition && a.runnerId === b.runnerId;
 }
 
@@ -102,7 +109,7 @@ function describeNodes(
   const down = nodes.length - up.length;
   const unknown = addressCount - nodes.length;
   const parts = [
-    up.length === 0 ? 'no node answers' : `${describePosition(up)}: ${holdingText}`,
+    up.length === 0 ? 'no node answers' : `${describePosition(up)}${holdingText}`,
     down > 0 && `${count(down)} down`,
     unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a known node`,
   ];
@@ -158,4 +165,19 @@ export function listNeighbors({ nodes, isDown }: WatchedNodes, of: number): Neig
     return { name, node, ...readWeight(neighbor), chance: chances[slot], note };
   });
   return rows.sort((a, b) => b.chance - a.chance || b.weight - a.weight);
+}
+
+/** Converts the rows of a node's table to its edges. Their widths show chances, or weights if it draws nothing. */
+export function toPicks(rows: readonly Neighbor[]): NeighborPick[] {
+  const sizeOf = ({ isNext, chance, weight }: Neighbor): number =>
+    isNext === undefined ? chance : weight;
+  const [, greatest] = computeBounds(rows.map(sizeOf));
+  return rows
+    .filter(({ node }) => node !== -1)
+    .map((row) => ({
+      node: row.node,
+      share: sizeOf(row) === greatest ? 1 : sizeOf(row) / greatest,
+      isPossible: row.isNext ?? row.chance > 0,
+      text: row.isNext === undefined ? percent(row.chance) : row.isNext ? 'next' : '',
+    }));
 }

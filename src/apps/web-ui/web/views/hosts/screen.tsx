@@ -11,13 +11,13 @@ import { NodeSearch } from '../run/panel/node-search.tsx';
 import { Panel } from '../run/panel/panel.tsx';
 import type { PanelState } from '../run/panel/use-panel.ts';
 import { ValueTable } from '../run/panel/value-table.tsx';
-import { Stage, type StageTrack } from '../run/stage/stage.tsx';
+import { Stage, type StageProps, type StageTrack } from '../run/stage/stage.tsx';
 
-interface ScreenProps {
+interface ScreenProps extends Pick<StageProps, 'picks' | 'widths'> {
   readonly picture: GraphPicture;
   readonly track: StageTrack;
   /** What follows "Nodes" in the heading. */
-  readonly subtitle: string;
+  readonly details: readonly string[];
   /** The table's heading for the nodes that hold `track.shown.final`. */
   readonly heldName?: string;
   /** The community of each node, to show as areas. */
@@ -55,10 +55,11 @@ export function Screen(props: ScreenProps) {
             onSelect={panel.select}
             centerOn={panel.found}
             textOf={textOf}
-            labelsAll
+            picks={props.picks}
+            widths={props.widths}
           >
             <h1>
-              <TitleLine title={{ subject: 'Nodes', details: [props.subtitle] }} />
+              <TitleLine title={{ subject: 'Nodes', details: props.details }} />
             </h1>
           </Stage>
         </div>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
+import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { picksHighest } from '../../../../../cluster/node-service/state.ts';
@@ -15,10 +16,11 @@ import {
   listProblems,
   type Neighbor,
   type Services,
-  toTrack,
+  toPicks,
 } from './node-states.ts';
 import { Screen } from './screen.tsx';
 import { StepControls } from './step-controls.tsx';
+import { useTurns } from './turns.ts';
 import { useSteps } from './use-steps.ts';
 
 interface ServicesScreenProps {
@@ -40,13 +42,21 @@ export function ServicesScreen({ services, problems, params, children }: Service
     const address = node === null ? null : addresses[node];
     goTo(linkWith('hosts', params, { address }), { replace: true });
   });
-  const track = useMemo(() => toTrack(services), [services]);
-  const steps = useSteps(report);
+  const { track, isPlaying } = useTurns(services);
+  // The details of a node follow once the round has played.
+  const shown = isPlaying ? services.before! : report;
+  const picks = useMemo(
+    () => (selected === null ? null : toPicks(listNeighbors(shown, selected))),
+    [shown, selected],
+  );
+  const steps = useSteps(shown);
   return (
     <Screen
       picture={graph!}
       track={track}
-      subtitle={describeAlgorithms(nodes)}
+      details={[formatCount(nodes.length, 'real server'), describeAlgorithms(nodes)]}
+      picks={picks}
+      widths={selected === null ? undefined : nameWidths(nodes[selected])}
       heldName="Minimum"
       selected={selected}
       panel={panel}
@@ -73,11 +83,15 @@ export function ServicesScreen({ services, problems, params, children }: Service
             </button>
           }
         >
-          <NodeDetails report={report} node={selected} onSelect={panel.select} />
+          <NodeDetails report={shown} node={selected} onSelect={panel.select} />
         </NodeSection>
       )}
     </Screen>
   );
+}
+
+function nameWidths({ neighbors }: NodeState): string {
+  return picksHighest(neighbors) ? 'weight' : 'chance of being picked';
 }
 
 interface NodeDetailsProps {

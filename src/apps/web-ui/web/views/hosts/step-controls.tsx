@@ -6,11 +6,12 @@ import type { Steps } from './use-steps.ts';
 export function StepControls({ steps }: { steps: Steps }) {
   const { readOnlyReason, isAllowed, isPlaying, take } = steps;
   if (readOnlyReason !== '') return <p class="quiet">Read-only: {readOnlyReason}.</p>;
+  const playText = steps.isSettled ? 'Reset and play' : 'Play until all agree';
   return (
     <fieldset class="step-controls">
       <legend class="unseen">Step the nodes</legend>
       <button type="button" class="main" disabled={!isAllowed} onClick={steps.togglePlay}>
-        <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Pause' : 'Play until all agree'}
+        <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Pause' : playText}
       </button>
       <button
         type="button"

@@ -16,13 +16,12 @@ export interface StageTrack
   readonly counted?: number;
   /** The legend's text for the nodes that hold `shown.final`, or null if they are not marked. */
   readonly holds?: string | null;
+  /** What the large percentage counts. The default follows from `shown`. */
+  readonly noun?: string;
 }
 
 export interface StageProps
-  extends Pick<
-    GraphViewProps,
-    'sizes' | 'onSelect' | 'centerOn' | 'places' | 'textOf' | 'labelsAll'
-  > {
+  extends Pick<GraphViewProps, 'sizes' | 'onSelect' | 'centerOn' | 'places' | 'textOf' | 'picks'> {
   readonly picture: GraphPicture;
   readonly track: StageTrack;
   /** The heading and any content that accompanies it. */
@@ -31,6 +30,8 @@ export interface StageProps
   readonly selected: number | null;
   /** Synchronizes pan and zoom with another stage. */
   readonly link?: CameraLink;
+  /** What the widths of `picks` show. */
+  readonly widths?: string;
 }
 
 /** The height of the text above the graph, in pixels. */
@@ -38,7 +39,7 @@ const HEADROOM = 110;
 
 /** Shows the graph at one moment of a run, below a header that reports the run's progress. */
 export function Stage(props: StageProps) {
-  const { picture, track, children, communities, ...view } = props;
+  const { picture, track, children, communities, widths, ...view } = props;
   const { shown, exchange, flight, flashes, text } = track;
   const { values, paint, scale, final, isMean, holding, spread } = shown;
   return (
@@ -60,14 +61,8 @@ export function Stage(props: StageProps) {
       <div class="stage-head">
         {children}
         <p class="share" aria-hidden="true">
-          {isMean ? (
-            <>
-              {shortNumber(spread)} <small>spread</small>
-            </>
-          ) : (
-            shareText(holding, track.counted ?? values.length)
-          )}
-          {paint.active !== undefined && <small> reached</small>}
+          {isMean ? shortNumber(spread) : shareText(holding, track.counted ?? values.length)}{' '}
+          <small>{track.noun ?? nameFigure(shown)}</small>
         </p>
         <p class="moment" aria-hidden="true">
           <b>{text}</b>{' '}
@@ -81,11 +76,18 @@ export function Stage(props: StageProps) {
         isMean={isMean}
         isRumor={paint.isRumor}
         affected={paint.affected}
+        widths={widths}
         hasStates={paint.active !== undefined}
         communities={communities && new Set(Array.from(communities)).size}
       />
     </section>
   );
+}
+
+function nameFigure({ isMean, paint }: Track['shown']): string {
+  if (isMean) return 'spread';
+  if (paint.active !== undefined) return 'reached';
+  return paint.isRumor ? 'know the rumor' : 'hold the final value';
 }
 
 /**
