@@ -45,6 +45,11 @@ export function epidemicOf({ algorithm, fields }: Titled): string {
   return !hasParameters && ('beta' in fields || 'gamma' in fields) ? (fields.protocol ?? '') : '';
 }
 
+/** Returns the verb for a run that was not cut off. A rumor whose nodes can stop ends whether or not they agree. */
+export function endVerbOf(simulation: Titled): 'converged' | 'ended' {
+  return epidemicOf(simulation) !== '' || 'interest' in simulation.fields ? 'ended' : 'converged';
+}
+
 /** Returns the protocol that a simulation is named after, which is timed or an epidemic, or else an empty string. */
 export function leadingProtocolOf(simulation: Titled): string {
   return timedProtocolOf(simulation) || epidemicOf(simulation);

@@ -24,6 +24,10 @@ export default defineConfig({
       },
     },
   ],
+  resolve: {
+    // The playground as one file contains its workers. Here, the Content-Security-Policy needs them as files.
+    alias: [{ find: /\?worker&inline$/, replacement: '?worker' }],
+  },
   root: import.meta.dirname,
   // Relative paths work behind a proxy with any path prefix.
   base: './',
@@ -50,6 +54,9 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 300,
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'shared', test: SHARED }] } } },
+    rolldownOptions: {
+      input: ['index', 'playground'].map((name) => `${import.meta.dirname}/${name}.html`),
+      output: { codeSplitting: { groups: [{ name: 'shared', test: SHARED }] } },
+    },
   },
 });

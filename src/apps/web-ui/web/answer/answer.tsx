@@ -7,7 +7,7 @@ import {
   numericColumns,
   type Table,
 } from '../../../../analysis/answer/answer.ts';
-import { arrangeTable, explainTables, sortTables } from '../../../../analysis/answer/arrange.ts';
+import { arrangeTable, explainTables } from '../../../../analysis/answer/arrange.ts';
 import { humanizeText } from '../simulation-titles.ts';
 import { Scroll } from '../table.tsx';
 import { splitClaim } from './claim.ts';
@@ -23,42 +23,23 @@ const MAX_UNSCROLLED_ROWS = 40;
 /** A text with more characters than this wraps before its table has to scroll. */
 const MAX_UNWRAPPED_LENGTH = 18;
 
-/** Shows an answer: its headline, its main table, and the notes that could change a decision. The rest is folded. */
-export function AnswerView({ answer }: { answer: Answer }) {
+/** Shows the notes of an answer that could change a decision. The rest is folded. */
+export function AnswerNotes({ answer }: { answer: Answer }) {
   const warnings = listNoteTexts(answer, 'warning');
   return (
-    <>
-      <section class="answer" aria-label="Answer">
-        <Headline answer={answer} />
-      </section>
-      <div class="answer-tables">
-        <AnswerTable table={sortTables(answer)[0]} />
-        {warnings.length > 0 && (
-          <ul aria-label="Warnings">
-            {warnings.map((text) => (
-              <li key={text}>{text}</li>
-            ))}
-          </ul>
-        )}
-        <p class="quiet small">{listNoteTexts(answer, 'context').join(' ')}</p>
-        <details class="quiet small">
-          <summary>Settings, definitions and methods</summary>
-          {[...listNoteTexts(answer, 'finding'), ...explainTables(answer)].join(' ')}
-        </details>
-      </div>
-    </>
-  );
-}
-
-/** Shows the tables that `AnswerView` leaves out. There can be dozens, so they go below the figures. */
-export function FurtherTables({ answer }: { answer: Answer }) {
-  return (
-    <div class="answer-tables">
-      {sortTables(answer)
-        .slice(1)
-        .map((table, index) => (
-          <AnswerTable key={index} table={table} />
-        ))}
+    <div class="answer-notes">
+      {warnings.length > 0 && (
+        <ul aria-label="Warnings">
+          {warnings.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+      <p class="quiet small">{listNoteTexts(answer, 'context').join(' ')}</p>
+      <details class="quiet small">
+        <summary>Settings, definitions and methods</summary>
+        {[...listNoteTexts(answer, 'finding'), ...explainTables(answer)].join(' ')}
+      </details>
     </div>
   );
 }
@@ -80,12 +61,13 @@ export function Headline({ answer }: { answer: Answer }) {
   );
 }
 
-function AnswerTable({ table: given }: { table: Table }) {
+/** Shows a table of an answer, with its title. */
+export function AnswerTable({ table: given }: { table: Table }) {
   const table = arrangeTable(given);
   const title = humanizeText(table.title) || 'Outcomes';
   const isNumber = numericColumns(table);
   return (
-    <div>
+    <div class="answer-tables">
       <h2>{title}</h2>
       <Scroll label={title} isTall={table.rows.length > MAX_UNSCROLLED_ROWS}>
         <table class={table.transposed && 'transposed'}>

@@ -11,11 +11,6 @@ export interface AnswerRow extends DotRow {
 
 const SUBJECT = /^(protocol|algorithm)$/;
 
-/** Returns the color of a dot, which highlights the rows that may have the first rank. */
-function dotColor(bestRank: unknown): string {
-  return bestRank === 1 ? 'var(--accent)' : 'var(--text)';
-}
-
 /** The columns that say how much of the work a time covers, with the words that follow their values. */
 const SHARES = new Map([
   ['delivered', 'delivered'],
@@ -85,12 +80,14 @@ function toDotRow(
     .filter(({ id, value }) => id === 'speed_up' && value !== null)
     .map((cell) => (isBaseline(cell) ? 'baseline' : `${decimal(Number(cell.value))}× as fast`));
   const { value, interval, lines } = cells[index];
+  const isLeader = named.find(({ id }) => id === 'rank')?.value === 1;
   return {
     subject: `${named.find(({ id }) => SUBJECT.test(id))?.value ?? ''}`,
     label: humanizeText([...names, place].filter(Boolean).join(' · ')),
     value: typeof value === 'number' ? value : undefined,
     interval,
-    color: dotColor(named.find(({ id }) => id === 'rank')?.value),
+    isLeader,
+    color: isLeader ? 'var(--accent)' : 'var(--text)',
     text: lines[0],
     // The second line of a cell is its interval, which the bar shows.
     remark: [...lines.slice(interval ? 2 : 1), ...shares, ...speedUps].join(', '),

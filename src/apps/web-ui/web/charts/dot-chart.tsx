@@ -1,3 +1,4 @@
+import { MANY_ROWS } from '../../../../analysis/answer/arrange.ts';
 import './dot-chart.css';
 import { ALL_EQUAL_TEXT, capitalized, isZeroWidth } from '../../../../analysis/answer/format.ts';
 import { decimal } from '../format.ts';
@@ -27,12 +28,15 @@ export function DotChart({ rows, label, heads, format, startsAtZero = false }: D
   const axis =
     heads && capitalized(heads.axis) + (hasBars ? `, with ${heads.bars ?? '95 % interval'}` : '');
   return (
-    <table class="ranking">
+    <table class={rows.length > MANY_ROWS ? 'ranking dense' : 'ranking'}>
       <caption class={heads && 'unseen'}>{label}</caption>
       {heads && (
         <thead>
           <tr>
-            <th scope="col">{heads.name}</th>
+            <th scope="col">
+              {heads.name}
+              {rows.some(({ isLeader }) => isLeader) && ' (bold: may rank first)'}
+            </th>
             <th scope="col" class="track">
               {axis}
             </th>
@@ -49,7 +53,7 @@ export function DotChart({ rows, label, heads, format, startsAtZero = false }: D
       )}
       <tbody>
         {rows.map((row) => (
-          <tr key={row.label}>
+          <tr key={row.label} class={row.isLeader ? 'leader' : ''}>
             <th scope="row">
               <a href={row.link}>
                 <bdi>{row.label}</bdi>

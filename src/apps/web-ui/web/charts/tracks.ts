@@ -11,6 +11,8 @@ export interface DotRow {
   readonly value: number | undefined;
   readonly interval: Interval | undefined;
   readonly color: string;
+  /** Whether the row may have the first rank. */
+  readonly isLeader?: boolean;
   /** The value for reading, and a text beside it, which may be empty. */
   readonly text: string;
   readonly remark: string;

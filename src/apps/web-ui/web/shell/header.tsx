@@ -25,6 +25,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
             {title}
           </a>
         ))}
+        {state !== 'none' && <a href="playground.html">Playground</a>}
       </nav>
       <div class="aside">
         {server !== undefined && (

@@ -63,13 +63,10 @@ export function ExecutionList({
   }
 
   return (
-    <>
-      <h2>Watch the runs</h2>
-      <Scroll label="Compared executions">
-        <table class="executions">
-          <VirtualRows rows={executions} columns={2} row={row} />
-        </table>
-      </Scroll>
-    </>
+    <Scroll label="Compared executions">
+      <table class="executions">
+        <VirtualRows rows={executions} columns={2} row={row} />
+      </table>
+    </Scroll>
   );
 }

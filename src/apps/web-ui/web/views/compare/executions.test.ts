@@ -38,6 +38,13 @@ test('all contestants show the same run, and link to the round shown', () => {
   assert.is(new Set(shown.map(({ color }) => color)).size, 2);
 });
 
+test('an epidemic ends, but a strategy with a parameter beta converges', () => {
+  const fields = { protocol: 'sir', beta: '0.2' };
+  const [epidemic, strategy] = ALL.map((compared) => ({ ...compared, fields }));
+  assert.match(standingsText(toShownExecutions([epidemic], 1), 9), /: ended after 5 rounds$/);
+  assert.match(standingsText(toShownExecutions([strategy], 1), 9), /: converged after 3 rounds$/);
+});
+
 test('an unfinished run has no last round', () => {
   const [first] = toShownExecutions(ALL, 7);
   assert.is(first.last, null);
@@ -48,7 +55,7 @@ test.run();
 
 test('each run stops at its last round', () => {
   const texts = (round: number) =>
-    [5, 3, 1].map((last) => standingText(standingAt(round, last, true)));
+    [5, 3, 1].map((last) => standingText(standingAt(round, last, 'converged')));
   assert.equal(texts(0), ['round 0', 'round 0', 'round 0']);
   assert.equal(texts(2), ['round 2', 'round 2', 'converged after 1 round']);
   assert.equal(texts(3), ['round 3', 'converged after 3 rounds', 'converged after 1 round']);
@@ -57,12 +64,12 @@ test('each run stops at its last round', () => {
     'converged after 3 rounds',
     'converged after 1 round',
   ]);
-  assert.is(standingAt(9, 5, true).round, 5);
+  assert.is(standingAt(9, 5, 'converged').round, 5);
 });
 
 test('distinguishes runs that did not converge from runs with an unknown end', () => {
-  assert.is(standingText(standingAt(7, 4, false)), 'not converged after 4 rounds');
-  assert.is(standingText(standingAt(7, null, false)), 'round 7');
+  assert.is(standingText(standingAt(7, 4, 'not converged')), 'not converged after 4 rounds');
+  assert.is(standingText(standingAt(7, null, '')), 'round 7');
 });
 
 test('playback ends with the longest run', () => {

@@ -2,6 +2,7 @@ import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.t
 import { formatCount } from '../../../../../base/text/index.ts';
 import type { HistoryPlace } from '../../calls/history.ts';
 import { seriesStyle } from '../../charts/colors.ts';
+import { endVerbOf } from '../../simulation-titles.ts';
 import { selectedParam, watchLink } from '../simulations/selection.ts';
 import { createExecutionLabels, findRunResult } from './words.ts';
 
@@ -30,8 +31,9 @@ export function toShownExecutions(all: readonly Compared[], run: number): ShownE
     const { folder = '', graph = '', execution = 1 } = compared.contestant ?? {};
     const ended = findRunResult(compared, run);
     const place = { folder, graph, execution, run };
+    const verb = endVerbOf(compared);
     const standing = (round: number) =>
-      standingAt(round, ended?.last ?? null, ended?.converged ?? false);
+      standingAt(round, ended?.last ?? null, `${ended?.converged ? '' : 'not '}${verb}`);
     return {
       compared,
       key: selectedParam(place),
@@ -56,22 +58,20 @@ interface Standing {
   readonly round: number;
   /** The run's last round, or null if it is unknown. */
   readonly last: number | null;
-  /** Whether all nodes agreed at the end. */
-  readonly converged: boolean;
+  /** How the run ended, such as "converged". */
+  readonly ending: string;
 }
 
-/** Returns the state of a run after a round. `last` and `converged` come from the run's `Compared` message. */
-export function standingAt(round: number, last: number | null, converged: boolean): Standing {
-  return { round: last === null ? round : Math.min(round, last), last, converged };
+/** Returns the state of a run after a round. */
+export function standingAt(round: number, last: number | null, ending: string): Standing {
+  return { round: last === null ? round : Math.min(round, last), last, ending };
 }
 
 /** Describes the state of a run. */
-export function standingText({ round, last, converged }: Standing): string {
-  if (last === null) return `round ${round}`;
-  if (round < last) return `round ${round}`;
-  return converged
-    ? `converged after ${formatCount(last, 'round')}`
-    : `not converged after ${formatCount(last, 'round')}`;
+export function standingText({ round, last, ending }: Standing): string {
+  return last === null || round < last
+    ? `round ${round}`
+    : `${ending} after ${formatCount(last, 'round')}`;
 }
 
 /** Returns the last round of the longest run, or 0 if no run's length is known. */

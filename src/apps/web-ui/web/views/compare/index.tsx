@@ -1,23 +1,14 @@
 import './compare.css';
-import { useMemo, useRef } from 'preact/hooks';
-import type { Answer } from '../../../../../analysis/answer/answer.ts';
-import { AnswerView, FurtherTables } from '../../answer/answer.tsx';
-import { useClient } from '../../calls/client.ts';
+import { useRef, useState } from 'preact/hooks';
 import { useCall } from '../../calls/use-request.ts';
-import { CsvButton } from '../../charts/download-button.tsx';
 import { Name } from '../../name.tsx';
 import { type PageView, placeLink } from '../../place.ts';
-import { formatSubject } from '../../simulation-titles.ts';
-import { runsCsv } from '../simulations/runs-csv.ts';
-import { MAX_RANKED, parseSelections } from '../simulations/selection.ts';
-import { ExecutionList } from './execution-list.tsx';
+import { parseSelections } from '../simulations/selection.ts';
+import { Answered } from './answered.tsx';
 import { QuestionChoices } from './question.tsx';
-import { Report, ReportFigures, type ReportProps, ServerFigure } from './report.tsx';
 import { changeWith, hasQuestion, parseRequest } from './request.ts';
 import { Requirements } from './requirements.tsx';
-import { RunByRun } from './run-by-run.tsx';
 import { Suggestions } from './suggestions.tsx';
-import { listDistinctGraphs } from './words.ts';
 
 /** Compares any simulations. `parseRequest` describes its URL parameters; `run` and `round` select a moment. */
 const Compare: PageView = ({ params }) => {
@@ -30,6 +21,8 @@ const Compare: PageView = ({ params }) => {
   const isKept = last.current.list === list.join('\n') || (isPending && list.length > 0);
   const response = isKept ? last.current.value : undefined;
   const change = changeWith(params);
+  // A link with a question shows what it asks.
+  const [isAsking, setAsking] = useState(hasQuestion(request));
   return (
     <div class="compare" aria-busy={isPending}>
       <div class="row between">
@@ -40,10 +33,15 @@ const Compare: PageView = ({ params }) => {
         <Suggestions list={list} />
       </div>
       {response !== undefined && (
-        <>
+        <details
+          class="questions"
+          open={isAsking}
+          onToggle={(event) => setAsking(event.currentTarget.open)}
+        >
+          <summary>Ask another question</summary>
           <QuestionChoices asked={request} response={response} onChange={change} />
           <Requirements asked={request} outcomes={response.outcomes} onChange={change} />
-        </>
+        </details>
       )}
       {error !== undefined && (
         <div class="notice">
@@ -64,51 +62,6 @@ const Compare: PageView = ({ params }) => {
     </div>
   );
 };
-
-interface AnsweredProps extends ReportProps {
-  readonly params: URLSearchParams;
-}
-
-function Answered({ request, response, params }: AnsweredProps) {
-  const client = useClient();
-  const { executions, figures } = response;
-  const answers = useMemo(
-    (): Answer[] => response.answers.map((text) => JSON.parse(text)),
-    [response],
-  );
-  const names = new Set([...listDistinctGraphs(executions), ...executions.map(formatSubject)]);
-  const title = `compare-${[...names].slice(0, 4).join('-')}`;
-  const places = request.contestants.map((place) =>
-    place.graph ? place : { ...place, execution: 0 },
-  );
-  const isRanked = executions.length <= MAX_RANKED && !executions.some(({ isTimed }) => isTimed);
-  return (
-    <>
-      {answers.map((answer, index) => (
-        <AnswerView key={index} answer={answer} />
-      ))}
-      <p class="row">
-        <Report title={title} request={request} />
-        <CsvButton
-          label="Download all runs as CSV"
-          title={`${title}-runs`}
-          fetchText={() => runsCsv(client, places)}
-        />
-      </p>
-      {figures.map((figure) => (
-        <ServerFigure key={figure.title} figure={figure} />
-      ))}
-      {isRanked && !hasQuestion(request) && (
-        <RunByRun executions={executions} params={params} title={title} />
-      )}
-      {answers.map((answer, index) => (
-        <FurtherTables key={index} answer={answer} />
-      ))}
-      <ReportFigures key={JSON.stringify(request)} request={request} response={response} />
-      <ExecutionList executions={executions} params={params} />
-    </>
-  );
-}
 
 /** Lets the user remove the selections that make a comparison fail. */
 function Selections({ list, onChange }: { list: string[]; onChange: (kept: string[]) => void }) {

@@ -43,7 +43,7 @@ export function ReportFigures({
   if (!server?.hasReports) return null;
   return (
     <details
-      class="report-figures"
+      class="report-figures folded"
       open={isOpen}
       onToggle={(event) => setOpen(event.currentTarget.open)}
     >

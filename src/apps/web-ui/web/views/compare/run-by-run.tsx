@@ -2,7 +2,6 @@ import { memo } from 'preact/compat';
 import { useMemo } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { Compared } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { Ranking } from '../../answer/ranking.tsx';
 import { useHistories } from '../../calls/history.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { Distribution } from '../../charts/distribution.tsx';
@@ -23,7 +22,7 @@ import {
   toShownExecutions,
 } from './executions.ts';
 import { Pictures } from './pictures.tsx';
-import { distributionRow, pairingText } from './words.ts';
+import { distributionRow } from './words.ts';
 
 /** An upper bound for runs and rounds in URLs. */
 const MAX_NUMBER = 1e9;
@@ -35,9 +34,11 @@ interface RunByRunProps {
   readonly params: URLSearchParams;
   /** The prefix of the names of downloaded files. */
   readonly title: string;
+  /** The outcome that the answer is about. */
+  readonly outcome: string;
 }
 
-/** Ranks executions in rounds, shows the rounds of each run, and plays one run of each execution side by side. */
+/** Shows the rounds of each run if the answer is about them, and plays one run of each execution side by side. */
 export function RunByRun(props: RunByRunProps) {
   // Only the first few executions get a picture, and the default strategy should be among them.
   const candidates = props.executions
@@ -50,7 +51,7 @@ export function RunByRun(props: RunByRunProps) {
   return <Runs {...props} executions={value.contestants} />;
 }
 
-function Runs({ executions, params, title }: RunByRunProps) {
+function Runs({ executions, params, title, outcome }: RunByRunProps) {
   const run = parseIntegerParam(params.get('run'), 1, MAX_NUMBER, executions[0].runs[0] ?? 1);
   const all = useMemo(() => toShownExecutions(executions, run), [executions, run]);
   const histories = useHistories(all.map(({ place }) => place));
@@ -71,16 +72,11 @@ function Runs({ executions, params, title }: RunByRunProps) {
       }),
     [all, curve, ...histories],
   );
-  const pairing = pairingText(executions);
   const choose = (name: 'run' | 'curve') => (value: string | number) =>
     goTo(linkWith('compare', params, { [name]: `${value}` }), { replace: name === 'curve' });
   return (
     <>
-      {pairing !== null && <p class="notice">{pairing}</p>}
-      <div class="evidence">
-        <Ranking executions={executions} />
-        <RunsChart all={all} run={run} title={title} />
-      </div>
+      {outcome === 'num_rounds' && <RunsChart all={all} run={run} title={title} />}
       <section aria-labelledby="run-by-run">
         <h2 id="run-by-run">One run of each, side by side</h2>
         <div class="clock">

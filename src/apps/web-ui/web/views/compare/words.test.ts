@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import { createExecutionLabels, findRunResult, holdingText, pairingText } from './words.ts';
+import { createExecutionLabels, findRunResult, holdingText } from './words.ts';
 
 interface Given {
   algorithm?: string;
@@ -11,7 +11,6 @@ interface Given {
   folder?: string;
   graph?: string;
   execution?: number;
-  unpaired?: string;
   fields?: Record<string, string>;
 }
 
@@ -20,7 +19,6 @@ function contestant({ folder = 'a-1', graph = 'karate', execution = 1, ...given 
     algorithm: 'default',
     parameters: '',
     name: 'a',
-    unpaired: '',
     fields: {},
     ...given,
     contestant: { $typeName: 'gossip.v1.Contestant' as const, folder, graph, execution },
@@ -82,18 +80,6 @@ test('labels are as short as uniqueness allows', () => {
     'Default strategy · a-1',
     'Default strategy · a-1, execution 2',
   ]);
-});
-
-test('warns about several graphs and about executions that cannot be compared', () => {
-  assert.is(pairingText([contestant({}), contestant({ folder: 'b-1' })]), null);
-  assert.match(
-    pairingText([contestant({}), contestant({ graph: 'ring' })])!,
-    /2 graphs.* on the same graph/,
-  );
-  assert.match(
-    pairingText([contestant({}), contestant({ unpaired: 'seed' })])!,
-    /^1 of 2 executions/,
-  );
 });
 
 test('finds a run by its number even if other runs are missing', () => {

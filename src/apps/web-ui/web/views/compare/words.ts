@@ -37,19 +37,6 @@ export function listDistinctGraphs(all: readonly Pick<Compared, 'contestant'>[])
   return [...new Set(all.map(({ contestant }) => contestant?.graph ?? ''))];
 }
 
-/** Returns a notice if some executions cannot be compared with the baseline, and null otherwise. */
-export function pairingText(
-  all: readonly Pick<Compared, 'contestant' | 'unpaired'>[],
-): string | null {
-  const graphs = listDistinctGraphs(all);
-  if (graphs.length > 1) {
-    return `These executions use ${graphs.length} graphs. Ranks and speed-ups compare only executions on the same graph.`;
-  }
-  const unpaired = all.filter((execution) => execution.unpaired !== '').length;
-  if (unpaired === 0) return null;
-  return `${unpaired} of ${all.length} executions cannot be compared with the baseline.`;
-}
-
 /** Returns the result of the run with this number, or null if that run has not finished. */
 export function findRunResult(
   { runs, rounds, converged }: Pick<Compared, 'runs' | 'rounds' | 'converged'>,

@@ -75,7 +75,7 @@ export default function Detail(props: DetailProps) {
         </Suspense>
       )}
       {graph !== '' && (
-        <Runs folder={folder} graph={graph} execution={execution} isTimed={isTimed} />
+        <Runs simulation={simulation} folder={folder} graph={graph} execution={execution} />
       )}
       <p class="row">
         {hasManifest && !isWithoutGraph && graphs.length > 0 && (

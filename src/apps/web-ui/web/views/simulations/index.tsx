@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import { MANY_ROWS } from '../../../../../analysis/answer/arrange.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
@@ -49,6 +50,15 @@ const Simulations: PageView = ({ params }) => {
     .flatMap(({ folder, finished }) => (finished > 0 ? folder : []))
     .sort();
   const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
+  // Whoever has many simulations comes to find one, so the search goes above the answers, and replaces them.
+  const isLong = simulations.length > MANY_ROWS;
+  const search = (
+    <Filter
+      params={params}
+      facets={findFacets(simulations)}
+      found={isComplete ? countText : `${countText}, loading more…`}
+    />
+  );
   return (
     <div class="overview">
       <h1 class="unseen">Overview</h1>
@@ -61,15 +71,12 @@ const Simulations: PageView = ({ params }) => {
       )}
       <Problems problems={problems} />
       {isEmpty && <Welcome />}
-      {isComplete && <Answers groups={groups} />}
+      {isLong && search}
+      {isComplete && !(isLong && filter !== '') && <Answers groups={groups} />}
       {simulations.length > 0 && (
         <section class="stored" aria-labelledby="stored">
           <h2 id="stored">Simulations</h2>
-          <Filter
-            params={params}
-            facets={findFacets(simulations)}
-            found={isComplete ? countText : `${countText}, loading more…`}
-          />
+          {!isLong && search}
           {foldersWithRuns.length > 1 && foldersWithRuns.length <= MAX_SELECTED && (
             <p>
               <a href={placeLink('compare', { with: foldersWithRuns })}>

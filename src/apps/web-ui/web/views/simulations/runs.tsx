@@ -1,5 +1,5 @@
 import { NOT_REACHED } from '../../../../../analysis/answer/format.ts';
-import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import type { Run, Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
@@ -7,6 +7,7 @@ import { useClient } from '../../calls/client.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { count, decimal } from '../../format.ts';
+import { endVerbOf } from '../../simulation-titles.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { isNotReached, listShownOutcomes } from '../time/outcomes.ts';
 import { fetchAllRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
@@ -36,8 +37,13 @@ function formatCell(run: Run, outcome: RunOutcome): string {
   return max === 1 ? String(value) : decimal(value);
 }
 
+interface RunsProps extends RunsPlace {
+  readonly simulation: Simulation;
+}
+
 /** The runs of one execution on one graph, with links to each run. */
-export function Runs({ folder, graph, execution, isTimed }: RunsPlace & { isTimed: boolean }) {
+export function Runs({ simulation, folder, graph, execution }: RunsProps) {
+  const { isTimed } = simulation;
   const client = useClient();
   const place = { folder, graph, execution };
   const { value: runs, error } = useRequest(
@@ -72,7 +78,7 @@ export function Runs({ folder, graph, execution, isTimed }: RunsPlace & { isTime
           <thead>
             <tr>
               <Heads names={columns} isNumber />
-              <Heads names={['Converged']} />
+              <Heads names={[endVerbOf(simulation) === 'ended' ? 'Ended' : 'Converged']} />
             </tr>
           </thead>
           <VirtualRows
