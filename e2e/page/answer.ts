@@ -1,18 +1,25 @@
 /** Checks the view Compare against the output of `gossip compare`. */
 import { readFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { type Answer, headText } from '../../src/analysis/answer/answer.ts';
 import { arrangeTable, sortTables } from '../../src/analysis/answer/arrange.ts';
 import { normalizeText } from './normalize-text.ts';
 import { gossip } from './stage.ts';
+
+/** Opens the details that have this summary, unless they are open. */
+export async function openFold(summary: Locator): Promise<void> {
+  if ((await summary.locator('..').getAttribute('open')) === null) await summary.click();
+}
 
 /** Returns how the headline and the tables of the page differ from those of `gossip compare` with these arguments. */
 export async function answerDiffers(page: Page, ...args: string[]): Promise<string[]> {
   const { answer }: { answer: Answer } = JSON.parse(
     await gossip('compare', ...args, '--format', 'json'),
   );
-  await page.locator('.compare[aria-busy=false] .answer-tables').first().waitFor();
+  await page.locator('.compare[aria-busy=false] .answer').first().waitFor();
+  for (const fold of await page.getByText(/^(Show all columns|More tables)$/).all())
+    await openFold(fold);
   const sentences = await page.getByRole('region', { name: 'Answer' }).locator('p').allInnerTexts();
   const rows = await page.locator('.answer-tables tr').allInnerTexts();
   const shown = [...sentences.slice(0, answer.headline.length), ...rows];

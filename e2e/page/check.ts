@@ -26,12 +26,14 @@ import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
 import { highestPicks, hostNodes, nodeServices } from './flows/node-services.ts';
 import { overviewAnswer } from './flows/overview-answer.ts';
+import { edgeWidths, oneClick } from './flows/picks.ts';
 import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
+import { servedPlayground } from './flows/served-playground.ts';
 import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
 import {
@@ -76,6 +78,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'node services: the Nodes view follows their values and weights, and says which has stopped':
     nodeServices,
   'highest picks: nodes and replays show whom a timetable calls, and no probability': highestPicks,
+  'one click: from the URL of --keep, the value spreads exchange by exchange': oneClick,
+  'edge widths: they follow the table of the selected node': edgeWidths,
   'nodes on hosts: the Nodes view shows the rounds of a runner': hostNodes,
   'stepping: the URL of --keep steps nine nodes, also without one that is killed': stepKept,
   'stepping: fetch handlers, for visitors with the token': stepFetchHandlers,
@@ -97,6 +101,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'waiting: views say that they are loading, and long names fit': waiting,
   'restart: the page says that the server is away, and goes on by itself': restart,
   'first view: under 180 kB, from this server alone, under a strict policy': firstView,
+  'served playground: it is linked, and plays under the same policy': servedPlayground,
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,

@@ -28,7 +28,7 @@ export async function resetAndPlay(page: Page): Promise<void> {
   await clickStep(page, 'Reset nodes');
   await showsMoment(page, 'round 0:');
   await clickStep(page, 'Play until all agree');
-  await page.getByRole('button', { name: 'Play until all agree' }).waitFor();
+  await page.getByRole('button', { name: 'Reset and play' }).waitFor();
 }
 
 /**

@@ -11,13 +11,18 @@ import { serve } from './served.ts';
 import { gossip } from './stage.ts';
 import { openTab } from './tab.ts';
 
+/** The time between two frames of a round, in milliseconds. */
+const FRAME_MS = 50;
+
 /** Steps ten node services, each a process, from their start values to agreement. */
 async function filmNodes(browser: Browser): Promise<Uint8Array> {
   const flags = '--algorithm default_memory --repetitions 5'.split(' ');
   const kept = await keep('examples/networks/kite.txt', ...flags, '--results', temporaryFolder());
   try {
     const { page } = await openTab(browser, kept.url, { width: 1040, height: 700 });
-    await selectNode(page, 'Heather');
+    await page.clock.install();
+    await selectNode(page, 'Diane');
+    const says = async (text: RegExp) => text.test(await page.locator('.moment').innerText());
     await page.locator('.storage').evaluate((folder) => folder.remove());
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     const shots: [png: Uint8Array, delay: number][] = [];
@@ -25,11 +30,14 @@ async function filmNodes(browser: Browser): Promise<Uint8Array> {
     await clickStep(page, 'Reset nodes');
     await showsMoment(page, 'round 0:');
     await shoot(1500);
-    for (let round = 1; (await page.locator('.share').innerText()) !== '100 %'; round++) {
+    // Screenshots are slower than the messages, so the film sets the page's clock.
+    await page.clock.pauseAt(Date.now() + 1000);
+    for (let round = 1; !(await says(/round \d+: 10 of 10/)); round++) {
       await clickStep(page, 'One round');
-      await showsMoment(page, `round ${round}:`);
-      await shoot(600);
-      await page.locator('.sigma-flashes.empty').waitFor({ state: 'attached' });
+      while (!(await says(new RegExp(`round ${round}:`)))) {
+        await page.clock.runFor(FRAME_MS);
+        if (await says(/exchange/)) await shoot(1.5 * FRAME_MS);
+      }
       await shoot(900);
     }
     await shoot(2000);

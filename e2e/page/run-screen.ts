@@ -45,7 +45,7 @@ export function said(page: Page): Promise<Said> {
     const cells = [...document.querySelectorAll('details.values tbody td.number')];
     const lines = [...document.querySelectorAll('.curve .legend li')].map((line) => {
       const value = line.querySelector('b')?.textContent ?? '';
-      const label = (line.textContent ?? '').replace(value, '').trim();
+      const label = (line.textContent ?? '').replace(`: ${value}`, '').trim();
       return [label, value] as const;
     });
     return {

@@ -32,7 +32,9 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       const showsRow = (name: string) => page.getByRole('row', { name, exact: true }).waitFor();
       for (const { name } of PATH) await page.getByRole('rowheader', { name }).waitFor();
       const showsBob = (row: string) => showsRow(`bob ${row}`);
-      await page.getByRole('heading', { name: 'Nodes · default_memory' }).waitFor();
+      await page
+        .getByRole('heading', { name: 'Nodes · 3 real servers · default_memory' })
+        .waitFor();
       await page
         .getByText('Read-only: to step the nodes, run gossip serve with --allow-step')
         .waitFor();

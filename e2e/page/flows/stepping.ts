@@ -47,7 +47,7 @@ export async function stepKept(stage: Stage): Promise<string[]> {
       await clickStep(page, 'Gossip');
       await showsMoment(page, /Dmitri asked (Bashir|Chloe|Elif)/);
       await clickStep(page, 'One round');
-      await page.locator('.sigma-flashes:not(.empty)').waitFor();
+      await showsMoment(page, /run 6, round 1, exchange \d of 9:/);
       await showsMoment(page, 'run 6, round 1:');
       wrong.push(...(await auditPage(tab, 'nodes-9')), ...(await findClipped(tab)));
       await resetAndPlay(page);
@@ -87,7 +87,7 @@ function visitWithoutToken(stage: Stage, printedUrl: string, nodeToken: string):
     const { page } = tab;
     await selectNode(page, 'Dmitri');
     const wrong = await auditPage(tab, 'nodes-without-token');
-    for (const name of ['Gossip', 'One round', 'Reset nodes', 'Play until all agree']) {
+    for (const name of ['Gossip', 'One round', 'Reset nodes', 'Reset and play']) {
       if (await page.getByRole('button', { name, exact: true }).isEnabled())
         wrong.push(`"${name}" is enabled without a token`);
     }

@@ -120,6 +120,7 @@ async function perform(
       await compare.click();
       wrong.push(...(await differs(page)), ...(await auditPage(tab, `${name}-compare`)));
 
+      await page.getByText('Ask another question').click();
       await page.getByRole('combobox', { name: 'Find the cheapest setting' }).selectOption(outcome);
       await page.getByRole('textbox', { name: 'at most' }).fill(time);
       await page.keyboard.press('Enter');

@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { answerDiffers, downloadReport } from '../answer.ts';
+import { answerDiffers, downloadReport, openFold } from '../answer.ts';
 import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
@@ -73,6 +73,7 @@ async function opens(page: Page, results: string): Promise<string[]> {
 const CHOSEN = ['--outcome', 'messages:median', '--by', 'fan_out'];
 
 async function chooses(page: Page, results: string): Promise<string[]> {
+  await openFold(page.getByText('Ask another question'));
   await page.getByRole('combobox', { name: 'Outcome' }).selectOption('messages');
   await page.getByRole('combobox', { name: 'Over runs' }).selectOption('median');
   await page.getByRole('combobox', { name: 'Against' }).selectOption('fan-out');
