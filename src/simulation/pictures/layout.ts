@@ -153,7 +153,7 @@ function countIterations(nodeCount: number): number {
 }
 
 /** Returns whether a layout is taller than it is wide. */
-export function isTall({ x, y }: GraphLayout): boolean {
+function isTall({ x, y }: GraphLayout): boolean {
   return extent(y) > extent(x);
 }
 
