@@ -7,7 +7,7 @@ import { clickStep, selectNode, showsMoment } from '../nodes-screen.ts';
 import { inTab, type Stage } from '../stage.ts';
 
 export async function oneClick(stage: Stage): Promise<string[]> {
-  const flags = ['--seed', '1', '--repetitions', '1', '--results', join(stage.folder, 'one-click')];
+  const flags = ['--repetitions', '1', '--results', join(stage.folder, 'one-click')];
   const kept = await keep('examples/networks/kite.txt', ...flags);
   return inTab(stage, kept.url, async ({ page }) => {
     await page.getByRole('heading', { name: '10 real servers' }).waitFor();
@@ -31,7 +31,7 @@ export async function oneClick(stage: Stage): Promise<string[]> {
 export async function edgeWidths(stage: Stage): Promise<string[]> {
   const wrong: string[] = [];
   for (const algorithm of ['community_probabilities', 'overdue_reach']) {
-    const flags = ['--algorithm', algorithm, '--seed', '1', '--repetitions', '1'];
+    const flags = ['--algorithm', algorithm, '--repetitions', '1'];
     const results = join(stage.folder, `widths-${algorithm}`);
     const kept = await keep('examples/karate.yaml', ...flags, '--results', results);
     const problems = await inTab(stage, kept.url, async (tab) => {

@@ -39,7 +39,6 @@ export async function trend(stage: Stage): Promise<string[]> {
         await page.getByText(/push-pull \(fan-out 3\) is fastest/).waitFor();
         const wrong = await auditPage(tab, 'sweep');
         wrong.push(...(await opens(page, results)));
-        await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
         wrong.push(...(await auditPage(tab, 'trend')), ...(await chooses(page, results)));
         // Released links name the route `trend`.
         await page.goto(page.url().replace('#/compare', '#/trend'));
@@ -66,7 +65,7 @@ export async function trend(stage: Stage): Promise<string[]> {
 
 async function opens(page: Page, results: string): Promise<string[]> {
   await page.getByRole('link', { name: 'Open the comparison' }).click();
-  await page.getByRole('heading', { name: 'Mean rounds by loss' }).waitFor();
+  await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
   return answerDiffers(page, results);
 }
 
@@ -77,7 +76,7 @@ async function chooses(page: Page, results: string): Promise<string[]> {
   await page.getByRole('combobox', { name: 'Outcome' }).selectOption('messages');
   await page.getByRole('combobox', { name: 'Over runs' }).selectOption('median');
   await page.getByRole('combobox', { name: 'Against' }).selectOption('fan-out');
-  await page.getByRole('heading', { name: 'Median messages by fan-out' }).waitFor();
+  await page.getByRole('img', { name: 'Median messages by fan-out' }).waitFor();
   return answerDiffers(page, results, ...CHOSEN);
 }
 

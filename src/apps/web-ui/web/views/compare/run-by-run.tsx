@@ -76,7 +76,7 @@ function Runs({ executions, params, title, outcome }: RunByRunProps) {
     goTo(linkWith('compare', params, { [name]: `${value}` }), { replace: name === 'curve' });
   return (
     <>
-      {outcome === 'num_rounds' && <RunsChart all={all} run={run} title={title} />}
+      {outcome === 'rounds' && <RunsChart all={all} run={run} title={title} />}
       <section aria-labelledby="run-by-run">
         <h2 id="run-by-run">One run of each, side by side</h2>
         <div class="clock">
