@@ -1,9 +1,9 @@
-import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
 import { readEdges, readNodes } from './json/items.ts';
-import { ENDS, findLists, findUsedLists } from './json/lists.ts';
+import { ENDS, findLists, findUsedLists, withColumns } from './json/lists.ts';
 import { parseJson } from './json/parse.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';
@@ -119,10 +119,7 @@ function collectLists(
     lists = findLists(json, file);
   }
   if (lists === null) return null;
-  if (reading.columns !== undefined)
-    into.warn(
-      msg`${setting({ columns: reading.columns })} has no effect: this file is not a table.`,
-    );
+  lists = withColumns(lists, into);
   const { isArc, weight, ends = ENDS } = lists;
   const toBytes = (node: unknown) => NODE_BYTES + FIELD_BYTES * Object.keys(toRecord(node)).length;
   checkMemory(file, lists.nodes?.reduce((sum: number, node) => sum + toBytes(node), bytes) ?? 0);

@@ -1,8 +1,10 @@
 /** Finds the lists of nodes and edges in the JSON of the programs that Gossip knows. */
-import { inputError } from '../../../base/errors/index.ts';
-import { toRecord, type UnknownRecord } from '../../../base/schema/record.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
+import { isRecord, toRecord, type UnknownRecord } from '../../../base/schema/record.ts';
+import type { Collector } from '../collector.ts';
 import { findNamedEndpoints } from '../lists/names.ts';
 import { isNumeric } from '../numeric-attributes.ts';
+import { quotedList } from '../tables/cells.ts';
 
 /** The default names of an edge's endpoint fields. */
 export const ENDS = ['source', 'target'] as const;
@@ -137,6 +139,35 @@ function inferEndpointFields(list: unknown): Pick<Lists, 'ends'> {
   const names = Object.keys(toRecord(toRecord(list)[0]));
   const ends = findNamedEndpoints([{ cells: names }]);
   return ends === null ? {} : { ends: [names[ends[0]], names[ends[1]]] };
+}
+
+/**
+ * Lets the option `columns` choose the fields that hold the ends of edges. The order of fields is arbitrary, so
+ * numbers do not overrule fields that were recognized.
+ *
+ * @throws GossipError `input` if neither the option nor the format finds the ends
+ */
+export function withColumns(lists: Lists, { file, reading, warn }: Collector): Lists {
+  const { columns = [], isEarlier } = reading;
+  const { edges, field, format, ends = ENDS } = lists;
+  const fields = isRecord(edges[0]) ? Object.keys(edges[0]) : [];
+  const isKnown = fields.length < 2 || ends.some((end) => fields.includes(end));
+  const chosen = columns.map((column) =>
+    isKnown || fields.includes(`${column}`) ? `${column}` : fields[Number(column) - 1],
+  );
+  if (chosen.length === 2 && chosen.every((name) => fields.includes(name)) && !isEarlier) {
+    const [source, target] = chosen;
+    const named = `${format}, fields ${quotedList(chosen, ' and ')}`;
+    return { ...lists, format: named, ends: [source, target] };
+  }
+  if (!isKnown)
+    throw inputError(
+      msg`the edges have the fields ${quotedList(fields)}, but no "source" and "target": name the two that hold their ends, as in ${setting({ columns: fields.slice(0, 2) })}`,
+      { place: { file, field } },
+    );
+  if (columns.length > 0)
+    warn(msg`${setting({ columns })} has no effect: it must name two fields of the edges.`);
+  return lists;
 }
 
 function toEdge([source, target, more]: readonly unknown[]): UnknownRecord {

@@ -110,7 +110,8 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
     throw error(
       msg`${called}. If each line has a person followed by the contacts of that person, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
     );
-  if (overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
+  const isStated = ends.every((end) => /^(source|target)$/i.test(names[end]));
+  if (!isStated && overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
     warn(
       msg`the wrong columns may have been read as nodes, because other columns have more values in common with each other. ${ifNodes(overlapping)}.`,
     );
@@ -138,6 +139,7 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
   if (hasTimestamps && (overlapping.length > 0 ? overlapping.join() === '1,2' : isLinked))
     return [1, 2];
+  const later = findLaterPair(edges, width);
   if (overlapping.some((column) => column > 1)) {
     const columns = overlapping.map((column) => column + 1);
     const ifTimes = msg`. If column 1 is a timestamp, use ${setting({ columns: [2, 3] })}`;
@@ -150,6 +152,10 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
         msg`${words}. If the nodes are in the first two columns, use ${setting({ columns: [1, 2] })}`,
       );
     warn(msg`the file has no header, so columns 1 and 2 were read as the nodes, but ${words}.`);
+  } else if (later !== undefined) {
+    warn(
+      msg`the file has no header, so columns 1 and 2 were read as the nodes, but columns ${later} and ${later + 1} look more like nodes. If they are, use ${setting({ columns: [later, later + 1] })}.`,
+    );
   } else if (isText || isIndex || hasTimestamps) {
     warn(
       msg`the file has no header, so columns 1 and 2 were read as the nodes. Select other columns with ${setting('columns')}.`,
@@ -182,6 +188,32 @@ function findOverlappingColumns(edges: readonly SampleRow[], columns: readonly n
     pairs.filter((pair) => pair.some((candidate) => best.includes(candidate))).flat(),
   );
   return candidates.filter((candidate) => found.has(candidate)).map(({ column }) => column);
+}
+
+/**
+ * Returns the 1-based number of the first of two adjacent columns that look more like nodes than the first two, as in a
+ * list of contacts that begins with a step number. Its first rows have too few values in common for
+ * `findOverlappingColumns`. Numbers of steps and of people overlap, so it is loops and repeats that give a step away.
+ */
+function findLaterPair(edges: readonly SampleRow[], width: number): number | undefined {
+  const describePair = (column: number) => {
+    const pairs = edges.map(({ cells }) => cells.slice(column, column + 2));
+    const [x, y] = [0, 1].map((side) => new Set(pairs.map((pair) => pair[side])));
+    const loops = pairs.filter(([a, b]) => a === b).length;
+    return {
+      loops,
+      repeats: pairs.length - new Set(pairs.map(String)).size,
+      common: x.intersection(y).size / x.union(y).size,
+      isBalanced: x.size < 2 * y.size && y.size < 2 * x.size && ![...x, ...y].some(isFraction),
+    };
+  };
+  const first = describePair(0);
+  const isFlawed = first.common === 0 || first.loops + first.repeats > edges.length / 20;
+  if (first.isBalanced || !isFlawed) return undefined;
+  return [2, 3, 4].slice(0, width - 2).find((number) => {
+    const { isBalanced, loops, common } = describePair(number - 1);
+    return isBalanced && loops === 0 && common > 0.05;
+  });
 }
 
 /**

@@ -8,8 +8,15 @@ import { copyTree, createBranch, isBranch, isNull, keysOf, type Tree, use } from
 import { NODE_LIST } from './unused.ts';
 import { nameItems, refersToItself, type Unwrapped } from './unwrap.ts';
 
-/** Returns the table, with the entries that were taken for metadata by their key, but that are linked to the others. */
-export function restoreEntries({ table, skipped }: Unwrapped): Tree {
+/**
+ * Returns the table, with the entries that were taken for metadata by their key, but that are linked to the others.
+ *
+ * @param areNodes whether the entries are those of a node table, where it suffices to have only the others' fields
+ */
+export function restoreEntries({ table, skipped }: Unwrapped, areNodes = false): Tree {
+  const fields = new Set(areNodes ? table.children.flatMap(keysOf) : []);
+  const isAlike = (entry: Tree) =>
+    entry.children.length > 0 && keysOf(entry).every((key) => fields.has(key));
   const keys = new Set(keysOf(table));
   const isMatrix = refersToItself(table);
   const namesIn = ({ kind, children }: Tree) =>
@@ -20,7 +27,8 @@ export function restoreEntries({ table, skipped }: Unwrapped): Tree {
     table.children.some((entry) => mentions(entry, (name) => name === field.key)) ||
     (isMatrix && mentions(field, (name) => keys.has(name)));
   const restored = skipped.filter(
-    (field) => field.kind === table.children.find(isBranch)?.kind && isLinked(field),
+    (field) =>
+      field.kind === table.children.find(isBranch)?.kind && (isLinked(field) || isAlike(field)),
   );
   return restored.length > 0
     ? copyTree(table, { children: [...table.children, ...restored] })
@@ -68,6 +76,20 @@ export function warnOfStrayRecords({ kind, children }: Tree, warn: (text: string
   warn(
     `read ${quotedList(strays.map(({ key }) => key))} (line ${strays[0].line}) among the nodes, although no other node has the same fields. Remove what is not a node.`,
   );
+}
+
+/** Warns of the entries that were taken for metadata, but that have some of the fields of the nodes. */
+export function warnOfSkippedRecords(
+  { table, skipped }: Unwrapped,
+  warn: (text: string) => void,
+): void {
+  const fields = new Set(table.children.flatMap(keysOf));
+  for (const entry of skipped) {
+    if (table.children.includes(entry) || !keysOf(entry).some((key) => fields.has(key))) continue;
+    warn(
+      `left out ${quoted(entry.key)} (line ${entry.line}). If it is a node, give it only fields that other nodes have, or rename it.`,
+    );
+  }
 }
 
 /** Returns every name that the entries of a table have, as their key or in a field. */

@@ -7,7 +7,12 @@ import { findNamedEndpoints } from '../lists/names.ts';
 import { LATITUDE } from '../position-names.ts';
 import { type Columns, isNumber, MAX_COLUMNS, quotedList } from '../tables/cells.ts';
 import type { HeaderTest } from '../tables/table.ts';
-import { nameMatrixCells, restoreEntries, warnOfStrayRecords } from './irregular.ts';
+import {
+  nameMatrixCells,
+  restoreEntries,
+  warnOfSkippedRecords,
+  warnOfStrayRecords,
+} from './irregular.ts';
 import { findPeerLists, listDirectPeers, listSamples, type PeerList } from './peers.ts';
 import { type Fields, flattenRecord, toCells } from './records.ts';
 import { convertLists } from './row-lists.ts';
@@ -59,7 +64,7 @@ export function convertToColumns(
 ): Columns & { readonly title: string } {
   const { file } = tree;
   const unwrapped = unwrapTable(tree, shape.wrapper);
-  const whole = { ...unwrapped, table: restoreEntries(unwrapped) };
+  const whole = { ...unwrapped, table: restoreEntries(unwrapped, shape.rows === 'nodes') };
   const {
     columns,
     lines,
@@ -67,7 +72,10 @@ export function convertToColumns(
   } = shape.rows === 'pairs'
     ? convertPairs(file, whole, shape, warn)
     : convertRows(file, whole, shape);
-  if (shape.rows === 'nodes') warnOfStrayRecords(whole.table, warn);
+  if (shape.rows === 'nodes') {
+    warnOfStrayRecords(whole.table, warn);
+    warnOfSkippedRecords(whole, warn);
+  }
   if (columns.length === 0) throw inputError('the table is empty', { place: file });
   const account = createAccount(describeRead(columns, shape));
   account.inspect(tree.root);
