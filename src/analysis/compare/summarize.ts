@@ -1,5 +1,7 @@
 /** Estimates all outcomes of a set of runs, and maps the estimates to the fields of the JSON output. */
 import { type Interval, MIN_VALUES_FOR_INTERVAL, median } from '../../base/statistics/index.ts';
+import type { Aggregate } from '../../model/index.ts';
+import { rumorValue } from '../../model/node/start.ts';
 import { readEnding } from '../../simulation/evidence/ending.ts';
 import {
   hasOutcome,
@@ -11,7 +13,12 @@ import {
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { type Estimate, estimate, measuredPart } from './estimate.ts';
 import { kindOf } from './kinds/index.ts';
-import { findOutbreaks, type Outbreaks } from './kinds/outbreaks.ts';
+import {
+  findOutbreaks,
+  findSourceDown,
+  type Outbreaks,
+  type SourceDown,
+} from './kinds/outbreaks.ts';
 import { countUnpublished, type Unpublished } from './pooled.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from './statistic.ts';
@@ -92,6 +99,8 @@ export interface RunsSummary {
   readonly rumor?: RumorSummary;
   /** Set only if the runs of an epidemic fall into two groups. */
   readonly outbreaks?: Outbreaks;
+  /** Set only if the sources of an epidemic went down in some runs. */
+  readonly sourceDown?: SourceDown;
   /**
    * The mean time, in rounds, until all nodes hold the final value. Set only if nodes have their own clocks. Null if a
    * run never reached that state.
@@ -197,7 +206,11 @@ function summarizeOutcomes(
     roundMeans;
   if (traffic && !residue) outcomes.traffic = traffic;
   // Runs on several graphs could form groups just because the graphs differ.
-  const outbreaks = num_rounds && experiments.length === 1 && findOutbreaks(runs);
+  const isOneGraph = num_rounds && experiments.length === 1;
+  const outbreaks = isOneGraph && findOutbreaks(runs);
+  const sourceDown =
+    isOneGraph &&
+    findSourceDown(runs, rumorValue((experiments[0].settings.aggregate ?? 'minimum') as Aggregate));
   const unpublished = countUnpublished(experiments);
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
   const split = experiments
@@ -226,6 +239,7 @@ function summarizeOutcomes(
       },
     }),
     ...(outbreaks && { outbreaks }),
+    ...(sourceDown && { sourceDown }),
     ...(reached && { reached: reached.mean! }),
     ...(time100 && { time: time100.mean }),
     ...(unpublished && { unpublished }),

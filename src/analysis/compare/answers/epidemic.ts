@@ -5,7 +5,7 @@ import { about, type DraftNote, findings, warnings, withBriefs } from '../../ans
 import { EMPTY_CELL, percentText, textCell } from '../../answer/format.ts';
 import { nameAmong } from '../distinguish/row-names.ts';
 import { includedClause } from '../ends.ts';
-import type { OutbreakGroup } from '../kinds/outbreaks.ts';
+import type { OutbreakGroup, Outbreaks, SourceDown } from '../kinds/outbreaks.ts';
 import { defaultStatistic } from '../statistic.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 import { type Conclusion, weigh } from './findings/finding.ts';
@@ -41,7 +41,7 @@ export function describeEpidemic(
   place: string,
   name: string,
 ): Conclusion[] | null {
-  const { outbreaks, runs, estimates, meanRounds: rounds } = row;
+  const { outbreaks, sourceDown, runs, estimates, meanRounds: rounds } = row;
   const size = estimates.final_size?.value ?? null;
   const peak = estimates.peak?.value ?? null;
   if (rounds === null || size === null || peak === null) return null;
@@ -49,19 +49,60 @@ export function describeEpidemic(
     ...weigh('answer', about('final_size', withBriefs(findings(id, ...withScope(clauses, [row]))))),
     ...weigh('detail', about('final_size', findings(id, detail))),
   ];
+  const describeLarge = ({ large }: Outbreaks) =>
+    `On average, a large outbreak ${describeCourse(large)}.`;
+  if (sourceDown !== undefined) {
+    const { others, outbreaks: groups } = sourceDown;
+    const down = `On ${place}, ${describeSourceDown(sourceDown, row)}`;
+    if (others === undefined) return conclude('source-down', [down], false);
+    const rest = groups
+      ? `the other runs of ${name} fall into two groups: ${describeGroups(groups, row)}`
+      : `in the other runs, ${name} on average reaches ${describeSize(others.finalSize, row)}`;
+    const course = groups
+      ? describeLarge(groups)
+      : `In these other runs, it on average ${describeCourse(others)}.`;
+    return conclude('source-down', [`${down}; ${rest}`], course);
+  }
   if (outbreaks === undefined) {
     const reach = `On ${place}, ${name}${runs > 1 ? ' on average' : ''} reaches ${describeSize(size, row)}`;
     const whole = `${reach}, ${describeCourse({ peak, rounds })}${includedClause([row])}`;
     return conclude('reach', [whole, reach], describeScatter(row));
   }
-  const { small, large } = outbreaks;
-  const groups = `On ${place}, the runs of ${name} fall into two groups: ${large.runs.toLocaleString('en-US')} of ${formatCount(runs, 'run')} reach ${describeSize(large.finalSize, row)} on average, and the others ${describeSize(small.finalSize, row)}`;
-  return conclude('outbreaks', [groups], `On average, a large outbreak ${describeCourse(large)}.`);
+  const groups = `On ${place}, the runs of ${name} fall into two groups: ${describeGroups(outbreaks, row)}`;
+  return conclude('outbreaks', [groups], describeLarge(outbreaks));
+}
+
+function describeGroups({ small, large }: Outbreaks, row: OutcomeRow): string {
+  return `${large.runs.toLocaleString('en-US')} of ${formatCount(small.runs + large.runs, 'run')} reach ${describeSize(large.finalSize, row)} on average, and the others ${describeSize(small.finalSize, row)}`;
+}
+
+function describeSourceDown({ runs, sources }: SourceDown, row: OutcomeRow): string {
+  return `in ${runs.toLocaleString('en-US')} of ${formatCount(row.runs, 'run')}, ${sources === 1 ? 'the source' : 'all sources'} went down before telling anybody`;
+}
+
+/** Warns that means include runs whose sources went down, and counts them for the row with the largest share. */
+export function warnOfSourceDown(rows: readonly OutcomeRow[]): DraftNote[] {
+  const hit = rows.filter(({ sourceDown }) => sourceDown);
+  if (hit.length === 0) return [];
+  const shareOf = ({ sourceDown, runs }: OutcomeRow) => sourceDown!.runs / runs;
+  const row = hit.reduce((a, b) => (shareOf(b) > shareOf(a) ? b : a));
+  const mixed = `Means include runs without a source${rows.length > 1 ? ` in ${hit.length} of ${rows.length} cases` : ''}`;
+  const where = rows.length > 1 ? `${nameAmong([row], rows)}, ` : '';
+  return withBriefs(
+    warnings(
+      'source-down',
+      `${mixed}: ${where}${describeSourceDown(row.sourceDown!, row)}.`,
+      `${mixed}.`,
+    ),
+  );
 }
 
 /** Warns that means mix two groups of runs, and gives both for the row with the largest outbreaks. */
 export function warnOfOutbreaks(rows: readonly OutcomeRow[]): DraftNote[] {
-  const split = rows.flatMap((row) => (row.outbreaks ? { row, ...row.outbreaks } : []));
+  const split = rows.flatMap((row) => {
+    const { outbreaks } = row.sourceDown ?? row;
+    return outbreaks ? { row, ...outbreaks } : [];
+  });
   if (split.length === 0) return [];
   const { row, small, large } = split.reduce((a, b) =>
     b.large.finalSize > a.large.finalSize ? b : a,
@@ -71,7 +112,7 @@ export function warnOfOutbreaks(rows: readonly OutcomeRow[]): DraftNote[] {
   return withBriefs(
     warnings(
       'outbreaks',
-      `${mixed}: ${where}${percentText(large.runs / row.runs)} of the runs reach ${formatMean(large.finalSize, 'node')} on average, and the others ${formatMean(small.finalSize, 'node')}.`,
+      `${mixed}: ${where}${percentText(large.runs / row.runs)} of the runs reach ${formatMean(large.finalSize, 'node')} on average, and ${row.sourceDown ? 'the others with a source' : 'the others'} ${formatMean(small.finalSize, 'node')}.`,
       `${mixed}.`,
     ),
   );

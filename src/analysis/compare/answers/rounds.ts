@@ -49,7 +49,12 @@ import {
   outcomeColumn,
   outcomeColumns,
 } from './columns.ts';
-import { describeEpidemic, outbreakColumns, warnOfOutbreaks } from './epidemic.ts';
+import {
+  describeEpidemic,
+  outbreakColumns,
+  warnOfOutbreaks,
+  warnOfSourceDown,
+} from './epidemic.ts';
 import { weigh } from './findings/finding.ts';
 import type { Wording } from './wording.ts';
 
@@ -205,7 +210,11 @@ export const ROUNDS_WORDING: Wording = {
       share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
     return weigh('answer', findings('rounds', `On ${place}, ${result}${reach}.`));
   },
-  restrictions: (rows) => [...warnOfDisconnection(rows), ...warnOfOutbreaks(rows)],
+  restrictions: (rows) => [
+    ...warnOfDisconnection(rows),
+    ...warnOfSourceDown(rows),
+    ...warnOfOutbreaks(rows),
+  ],
   caveats: (rows) =>
     warnings(
       'wrong-mean',
@@ -226,6 +235,10 @@ export const ROUNDS_WORDING: Wording = {
       ...limitHints(rows.map((row) => ({ ...row.conditions.fields, ...row }))),
     ),
     ...context('end', ...describeNonDefaultEnds(rows.map(endOf))),
+    ...context(
+      'undirected',
+      rows.some(isEpidemicRow) && 'Edges are undirected: each carries the rumor both ways.',
+    ),
     ...randomStarts(rows),
     ...(statistics.some(({ dimension }) => dimension === 'rounds') ? sharedStarts(rows) : []),
     ...explanations(

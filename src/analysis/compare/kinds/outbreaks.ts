@@ -21,6 +21,17 @@ export interface Outbreaks {
   readonly large: OutbreakGroup;
 }
 
+/** The runs whose sources went down before they had told anybody. They say nothing about how the rumor spreads. */
+export interface SourceDown {
+  readonly runs: number;
+  /** The number of sources in each run. */
+  readonly sources: number;
+  /** The other runs, if there are any. */
+  readonly others?: OutbreakGroup;
+  /** Set only if the other runs fall into two groups. */
+  readonly outbreaks?: Outbreaks;
+}
+
 /** The cells of a run that decide its group. */
 export type OutbreakRun = Pick<ComparedRun, 'converged' | 'final_size' | 'peak' | 'num_rounds'>;
 
@@ -45,6 +56,27 @@ export function findOutbreaks(runs: readonly OutbreakRun[]): Outbreaks | null {
   const isDistant = large.finalSize - small.finalSize >= Math.max(MIN_DISTANCE, small.finalSize);
   const isApart = hasGap(sizes, split) || hasValley(sizes, small.finalSize, large.finalSize);
   return isDistant && isApart ? { threshold: sizes[split], small, large } : null;
+}
+
+/**
+ * Finds the runs in which the rumor reached no further node, and the nodes that were up at the end agreed that there is
+ * none. Returns null if there is no such run.
+ *
+ * @param rumor the value of a node that has the rumor
+ */
+export function findSourceDown(runs: readonly ComparedRun[], rumor: number): SourceDown | null {
+  const isDown = (run: ComparedRun) =>
+    run.final_size !== undefined && run.useful === 0 && run.value === 1 - rumor;
+  const down = runs.filter(isDown);
+  if (down.length === 0) return null;
+  const others = runs.filter((run) => !isDown(run));
+  const outbreaks = findOutbreaks(others);
+  return {
+    runs: down.length,
+    sources: down[0].final_size!,
+    ...(others.length > 0 && { others: summarizeGroup(others) }),
+    ...(outbreaks && { outbreaks }),
+  };
 }
 
 /** Returns the index that splits ascending sizes with the largest variance between the parts; 0 if all are equal. */
