@@ -141,6 +141,11 @@ export function edgeCountOf({ graph, isComplete }: GraphSource): number {
   return isComplete ? (graph.nodeCount * (graph.nodeCount - 1)) / 2 : graph.edgeCount;
 }
 
+/** Whether some edge has a weight other than 1. */
+export function hasWeights({ listedEdges }: GraphSource): boolean {
+  return listedEdges?.attributes.get('weight')?.some((weight) => weight !== 1) ?? false;
+}
+
 /** The names of the numeric attributes of nodes and of edges that a Simulation uses. */
 export type UsedAttributes = Pick<GraphSource, 'usedAttributes' | 'usedEdgeAttributes'>;
 

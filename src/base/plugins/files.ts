@@ -18,6 +18,7 @@ import {
   type PluginSource,
   type Registry,
 } from './registry.ts';
+import { explainMissing, SCRIPT_EXTENSIONS } from './skipped-files.ts';
 import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
 
 /**
@@ -48,7 +49,8 @@ export function openRegistry<Code extends object>(
       },
     });
   }
-  return createRegistry(kind, custom, fileOfBuiltin);
+  const files = listFiles(kind, directories);
+  return createRegistry(kind, custom, fileOfBuiltin, (name) => explainMissing(kind, files, name));
 }
 
 /** Throws if a folder has another module of this name. Unused modules may share a name, because scripts may read them. */
@@ -62,50 +64,64 @@ function rejectSecondModule(name: string, file: string, directories: readonly st
  * searched, a directory that is listed twice is searched once, and no file is executed.
  *
  * A plugin file is a .ts, .js or .mjs file whose base name is a valid plugin name. Other files, such as `Shared.ts`,
- * `x.test.ts` and `x.d.ts`, are ignored rather than rejected, because plugins may import them. For a kind with
+ * `x.test.ts` and `x.d.ts`, are skipped rather than rejected, because plugins may import them. For a kind with
  * `fromWasm`, a .wasm file is a plugin too, unless a script or a built-in plugin has its name.
  *
  * @throws GossipError if a directory cannot be read, or if the name of a file is already in use or reserved
  */
 export function findPluginFiles(
-  { noun, builtin, replaceable, isName, whyReserved, fromWasm }: PluginKind<unknown>,
+  kind: PluginKind<unknown>,
   directories: readonly string[],
 ): Map<string, string> {
+  const { noun, builtin, replaceable, isName, whyReserved, fromWasm } = kind;
   const files = new Map<string, string>();
   const modules = new Map<string, string>();
-  for (const directory of new Set(directories.map((path) => resolve(path)))) {
-    for (const entry of listDirectory(directory, noun)) {
-      const { name: base, ext } = parse(entry);
-      const file = join(directory, entry);
-      const isModule = isModuleFile(file) && fromWasm !== undefined && isName(base);
-      if (isModule && !Object.hasOwn(builtin, base) && isFile(file)) modules.set(base, file);
-      if (!['.ts', '.js', '.mjs'].includes(ext) || !isFile(file)) continue;
-      const reserved = whyReserved?.(base);
-      if (reserved) throw inputError(`${file}: ${reserved}`);
-      if (!isName(base)) continue;
-      if (Object.hasOwn(builtin, base) && !replaceable?.includes(base)) {
-        throw inputError(`${file}: ${base} is a built-in ${noun}; give the file another name`);
-      }
-      const other = files.get(base);
-      if (other !== undefined) {
-        throw inputError(
-          `${file} and ${other} have the same base name, "${base}"; rename one of the files`,
-        );
-      }
-      files.set(base, file);
+  for (const file of listFiles(kind, directories)) {
+    const { name: base, ext } = parse(file);
+    const isModule = isModuleFile(file) && fromWasm !== undefined && isName(base);
+    if (isModule && !Object.hasOwn(builtin, base)) modules.set(base, file);
+    if (!SCRIPT_EXTENSIONS.includes(ext)) continue;
+    const reserved = whyReserved?.(base);
+    if (reserved) throw inputError(`${file}: ${reserved}`);
+    if (!isName(base)) continue;
+    if (Object.hasOwn(builtin, base) && !replaceable?.includes(base)) {
+      throw inputError(`${file}: ${base} is a built-in ${noun}; give the file another name`);
     }
+    const other = files.get(base);
+    if (other !== undefined) {
+      throw inputError(
+        `${file} and ${other} have the same base name, "${base}"; rename one of the files`,
+      );
+    }
+    files.set(base, file);
   }
   return new Map([...new Map([...modules, ...files])].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/**
+ * Returns the absolute paths of all files directly in these plugin folders.
+ *
+ * @throws GossipError `input` if a folder cannot be read
+ */
+export function listFiles({ noun }: PluginKind<unknown>, directories: readonly string[]): string[] {
+  return [...new Set(directories.map((path) => resolve(path)))].flatMap((directory) =>
+    listDirectory(directory, noun)
+      .map((entry) => join(directory, entry))
+      .filter(isFile),
+  );
 }
 
 function listDirectory(directory: string, noun: string): string[] {
   try {
     return readdirSync(directory).sort();
   } catch (cause) {
-    throw inputError(
-      `the ${noun} directory ${directory} cannot be read: ${(cause as Error).message}`,
-      { cause },
-    );
+    const { code, message } = cause as NodeJS.ErrnoException;
+    const { dir, name } = parse(directory);
+    let problem = `cannot be read: ${message}`;
+    if (code === 'ENOENT') problem = 'does not exist: check the path, or create the folder';
+    if (isFile(directory))
+      problem = `is a file: give its folder, ${dir}, and then refer to the ${noun} by its name, ${name}`;
+    throw inputError(`the ${noun} directory ${directory} ${problem}`, { cause });
   }
 }
 
@@ -178,6 +194,8 @@ export async function loadPluginFile<Code>(
  */
 export function describeThrown(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
+  if ((thrown as NodeJS.ErrnoException).code === 'ERR_UNSUPPORTED_NODE_MODULES_TYPE_STRIPPING')
+    return 'TypeScript does not run under node_modules: copy the folder out of there, or compile its files to .js';
   const line = /^\S.*:(\d+)$/m.exec((thrown.stack ?? '').split('\n', 1)[0])?.[1];
   const message = stripVTControlCharacters(thrown.message);
   const named = message.includes('Error') ? message : `${thrown.name}: ${message}`;

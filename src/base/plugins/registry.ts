@@ -94,6 +94,8 @@ export interface Registry<Loaded> {
   names(): string[];
   /** Checks whether a name refers to custom code, without executing the code. */
   isCustom(name: string): boolean;
+  /** Says why the file that an unknown name refers to is not loaded. Returns null if there is no such file. */
+  explainMissing?(name: string): string | null;
   /**
    * Returns the file of the named plugin, without executing it.
    *
@@ -115,11 +117,13 @@ export interface Registry<Loaded> {
  * Creates a registry with the built-in plugins of a kind and the given custom plugins.
  *
  * @param fileOfBuiltin returns the `Plugin.file` of a built-in plugin. Defaults to the plugin's name
+ * @param explainMissing see `Registry`
  */
 export function createRegistry<Code extends object>(
   { noun, builtin, givesWay, meant, unsupported }: PluginKind<Code, BuiltinCode<Code>>,
   custom: ReadonlyMap<string, PluginSource<Code>> = new Map(),
   fileOfBuiltin = (name: string) => name,
+  explainMissing?: Registry<unknown>['explainMissing'],
 ): Registry<Plugin<Code>> {
   const customNames = [...custom.keys()];
   const isHidden = (name: string) =>
@@ -137,15 +141,19 @@ export function createRegistry<Code extends object>(
     if (names.includes(name)) return;
     const reason = unsupported?.get(name.toLowerCase());
     if (reason !== undefined) throw inputError(`the ${noun} ${name} is not supported: ${reason}`);
+    const unknown = `unknown ${noun} ${JSON.stringify(name.slice(0, 100))}`;
+    const why = explainMissing?.(name);
+    if (why) throw inputError(`${unknown}: ${why}`);
     const hint = meant?.get(name.toLowerCase());
     throw inputError(
-      `unknown ${noun} ${JSON.stringify(name.slice(0, 100))}${hint ? `; did you mean ${hint}?` : suggestion(name, names)} Available: ${names.join(', ')}`,
+      `${unknown}${hint ? `; did you mean ${hint}?` : suggestion(name, names)} Available: ${names.join(', ')}`,
     );
   }
 
   return {
     names: () => [...names],
     isCustom: (name) => custom.has(name),
+    explainMissing,
     fileOf(name) {
       rejectUnknown(name);
       return custom.get(name)?.file ?? fileOfBuiltin(name);

@@ -81,7 +81,7 @@ interface Near {
  */
 async function parseNear(text: string, directory?: string): Promise<Near> {
   const [name, value, ...more] = text.split('=');
-  const known = knownMeasures(directory);
+  const known = knownMeasures(directory, [name]);
   const [measure] = parseMeasureNames(setting('near'), [name], known);
   if (value?.trim() && Number.isFinite(Number(value)) && more.length === 0)
     return { measure, value: Number(value), by: await loadMeasures(known, [measure]) };

@@ -1,7 +1,6 @@
 import { type Message, msg, setting, withEntry } from '../../base/errors/index.ts';
 import { microseconds, sizeInBytes } from '../../base/schema/units.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
@@ -9,15 +8,12 @@ import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, SETTINGS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
-import { parseForm } from '../networks/latency/form.ts';
-import { REGION } from '../networks/latency/regions.ts';
 import { hasRandomStart } from '../networks/start.ts';
-import { findUploadAttribute } from '../networks/uploads.ts';
 import { faultTimes } from './model/fault-times.ts';
 import { resolveProtocolDefaults } from './model/workload.ts';
 
 /** The parts of a plan that its notices depend on. */
-interface Planned {
+export interface Planned {
   readonly name: string;
   readonly spec: SimulationSpec;
   /** The spec before it was planned. */
@@ -46,12 +42,7 @@ export function collectNotices(plan: Planned): Message[] {
     ...repeatedExecutions(plan),
     ...defaultFavorNotice(plan),
   ];
-  return [
-    ...unusedOrder(plan),
-    ...unusedEdges(plan),
-    ...unusedAttributes(plan),
-    ...specNotices.map((text) => msg`${plan.name}: ${text}`),
-  ];
+  return [...unusedOrder(plan), ...specNotices.map((text) => msg`${plan.name}: ${text}`)];
 }
 
 /**
@@ -146,40 +137,6 @@ function unusedOrder({ graphs, spec }: Planned): Message[] {
   return [
     msg`${formatGraphNames(numbered)}: ${setting('orderNodes')} has no effect: the node labels are integers, so nodes take turns in ascending order`,
   ];
-}
-
-function unusedEdges({ graphs, protocol }: Planned): Message[] {
-  const listed = graphs.filter(({ source }) => source.graph.edgeCount > 0);
-  if (listed.length === 0 || !isMembership(protocol.protocol)) return [];
-  return [
-    `${formatGraphNames(listed)}: ${protocol.name} ignores the edges of the graph, because in this protocol nodes find their peers themselves`,
-  ];
-}
-
-/** Returns notices about node attributes that describe the network but that a timed simulation does not use. */
-function unusedAttributes({ graphs, spec }: Planned): Message[] {
-  if (!isTimed(spec)) return [];
-  const { kind } = parseForm(spec);
-  const inTable = (pattern: RegExp) =>
-    graphs.some(({ source }) => source.nodeTable?.columns.some((name) => pattern.test(name)));
-  const withUploads = graphs.filter(({ source }) => findUploadAttribute(source) !== undefined);
-  const places = [
-    inTable(REGION) && 'regions',
-    [LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST].some(inTable) && 'distance',
-  ].filter(Boolean);
-  return [
-    spec.upload !== 'nodes' &&
-      withUploads.length > 0 &&
-      msg`${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)!} is not used; to use it as each node's upload rate, set ${setting({ upload: 'nodes' })}`,
-    kind === undefined &&
-      places.length > 0 &&
-      msg`the node table has node locations, but the latency ${spec.latency!} ignores them; to use the locations, set ${setting({ latency: places[0] })}`,
-    kind === 'regions' &&
-      spec.nodes !== undefined &&
-      spec.nodeTable !== undefined &&
-      !(inTable(REGION) || spec.regions?.byName) &&
-      'the node table has no column named "region", so the nodes are divided evenly among the regions, in row order',
-  ].filter((notice) => notice !== false);
 }
 
 /** Names the first few graphs, and counts the others. */

@@ -18,3 +18,8 @@ export async function readTables(
     nodeTables: await readNodeTables(lists.nodeTable, files),
   };
 }
+
+/** Returns the values of a request that may be the paths of tables. */
+export function listTableFiles({ lists }: Request): string[] {
+  return [lists.latency, lists.nodeTable].flat().filter((value) => typeof value === 'string');
+}

@@ -46,15 +46,23 @@ export interface NamedBytes {
  * is a file or a folder. A folder's files are read in name order, without recursion, and its tables of latencies are skipped.
  *
  * @param reading applies to all graph files, but not to resources
+ * @param tableFiles the files that other settings name. In a folder with other graphs, they are not read as graphs
  * @throws GossipError `input` with the file, line and field; the errors of further files are in `others`
  */
 export async function readResources(
   paths: readonly string[],
   reading: Reading = {},
+  tableFiles: readonly string[] = [],
 ): Promise<Resources> {
   const found = createEmptyContents();
   const errors: GossipError[] = [];
-  for (const file of await findFiles(paths, found.warnings)) {
+  const files = await findFiles(paths, found.warnings);
+  const named = new Set(tableFiles.map((file) => resolve(file)));
+  const isTable = (file: string) => named.has(resolve(file)) && !paths.includes(file);
+  const isBesideGraph = (file: string) =>
+    found.graphs.some((graph) => dirname(graph.file) === dirname(file));
+  for (const file of files.toSorted((a, b) => Number(isTable(a)) - Number(isTable(b)))) {
+    if (isTable(file) && (errors.length > 0 || isBesideGraph(file))) continue;
     await collectErrors(errors, () => readInputFile(file, readChunks(file), found, reading));
     if (errors.length > MAX_ERRORS) break;
   }

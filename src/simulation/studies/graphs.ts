@@ -20,10 +20,12 @@ import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
 /**
  * Reads and generates the graphs of a study. Paths are relative to the folder of the study.
  *
+ * @param tables the result of `listTableFiles`
  * @param errors receives an error for each graph that cannot be loaded; such graphs are omitted from the result
  */
 export async function loadStudyGraphs(
   { file, spec }: Omit<Study, 'name'>,
+  tables: readonly string[],
   locate: Locate,
   errors: GossipError[],
   notice: (text: Message) => void,
@@ -40,7 +42,9 @@ export async function loadStudyGraphs(
   for (const [index, { generate, ...entry }] of spec.graphs.entries()) {
     await attempt(['graphs', index, ...(generate ? ['generate'] : [])], async () =>
       all.push(
-        ...(await (generate ? generateGraphs(generate) : read(entry, dirname(file), notice))),
+        ...(await (generate
+          ? generateGraphs(generate)
+          : read(entry, tables, dirname(file), notice))),
       ),
     );
   }
@@ -55,12 +59,14 @@ export async function loadStudyGraphs(
 /** Reads the graphs of a file or folder, and adds the communities and start values that the study specifies. */
 async function read(
   { file = '', communities, values, ...fields }: StudyGraphs,
+  tables: readonly string[],
   folder: string,
   notice: (text: Message) => void,
 ): Promise<readonly GraphSource[]> {
   const { graphs, simulations, warnings } = await readResources(
     [pathFrom(folder, file)],
     pickReading(fields),
+    [...tables, communities ?? [], values ?? []].flat().map((path) => pathFrom(folder, path)),
   );
   for (const warning of warnings) notice(render(warning, spellYaml));
   if (simulations.length > 0) {

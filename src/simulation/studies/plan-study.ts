@@ -30,6 +30,7 @@ import {
 } from '../plan/index.ts';
 import { plainSimulation, type Request, readTables } from '../requests/index.ts';
 import { describeList } from '../requests/list-values.ts';
+import { listTableFiles } from '../requests/read-tables.ts';
 import { cachedEigenvector } from '../run/measures.ts';
 import { loadStudyGraphs, pathFrom } from './graphs.ts';
 import {
@@ -81,7 +82,10 @@ export async function planStudy(read: StudyFile, context: StudyContext): Promise
   const errors: GossipError[] = [];
   const spec = await collectErrors(errors, () => parseStudySpec(read));
   const request = await collectErrors(errors, () => parseStudyRequest(read, spec));
-  const graphs = spec ? await loadStudyGraphs({ file, spec }, read.locate, errors, notice) : [];
+  const tables = request ? listTableFiles(request) : [];
+  const graphs = spec
+    ? await loadStudyGraphs({ file, spec }, tables, read.locate, errors, notice)
+    : [];
   const names = strategies.names();
   await checkEach(
     read,

@@ -1,5 +1,10 @@
 import type { Strategies } from '../../../model/strategies/index.ts';
-import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
+import {
+  openProtocols,
+  openStrategies,
+  reportSkippedCode,
+} from '../../../simulation/plugins/index.ts';
+import { notice } from '../terminal/print.ts';
 import { type CodeFlags, codeFolders } from './code-folders.ts';
 
 /**
@@ -9,4 +14,9 @@ import { type CodeFlags, codeFolders } from './code-folders.ts';
 export function openCustomCode(flags: CodeFlags): Strategies {
   const { strategies, protocols, programs } = codeFolders(flags);
   return openStrategies(strategies, openProtocols(protocols, programs));
+}
+
+/** Prints a notice for each file in the folders of custom code that is skipped, perhaps against the user's intent. */
+export function printSkippedCode(flags: CodeFlags): void {
+  for (const text of reportSkippedCode(codeFolders(flags))) notice(text);
 }

@@ -18,6 +18,7 @@ import {
   parseMeasureNames,
   roundTo,
 } from '../../../graph/measures/index.ts';
+import { hasWeights } from '../../../graph/source.ts';
 import { WRITERS } from '../../../graph/writers.ts';
 import { announceBetweenness } from '../../../simulation/index.ts';
 import { connectionText, prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
@@ -108,6 +109,8 @@ export function measureCommand(): Command {
     const { graphs: read, warnings } = await readResources(paths, pickReading(flags));
     printRead(summarizeReadGraphs(read));
     for (const warning of warnings) notice(warning);
+    for (const { name } of read.filter(hasWeights))
+      notice(`${name}: the weights of its edges are not used; measures treat all edges alike`);
     const graphs = read.map((source) => connected(source, flags));
     if (graphs.length === 0) throw inputError(`there is no graph in ${paths.join(', ')}`);
     if (needsExactBetweenness(flags)) {
@@ -151,7 +154,7 @@ async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags
   const { output } = flags;
   const defaultFormat = process.stdout.isTTY && output === undefined ? 'table' : 'json';
   const texts = FORMATS[flags.format ?? defaultFormat];
-  const known = knownMeasures(flags.measures);
+  const known = knownMeasures(flags.measures, flags.only, notice);
   const measures = await loadMeasures(known, chosenMeasures(flags, known));
   async function* measured(): AsyncGenerator<MeasuredGraph> {
     for (const { name, graph } of graphs)
@@ -237,7 +240,7 @@ async function* csv(graphs: AsyncIterable<MeasuredGraph>): AsyncGenerator<string
  * does.
  */
 async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
-  const known = knownMeasures(flags.measures);
+  const known = knownMeasures(flags.measures, flags.only, notice);
   const wanted = await loadMeasures(known, chosenMeasures(flags, known));
   const texts = async function* () {
     for (const source of graphs) {

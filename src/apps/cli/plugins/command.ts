@@ -4,10 +4,17 @@
  */
 
 import type { Command } from 'commander';
-import { CHECK_TIMEOUT_SECONDS } from '../../../base/plugins/index.ts';
+import { listFiles } from '../../../base/plugins/files.ts';
+import { CHECK_TIMEOUT_SECONDS, type PluginKind } from '../../../base/plugins/index.ts';
+import { explainSkipped, reportSkipped } from '../../../base/plugins/skipped-files.ts';
 import { priorPartnerFactor } from '../../../model/strategies/algorithms.ts';
 import { parseAlgorithmName } from '../../../model/strategies/index.ts';
-import { checkProtocolFile, checkStrategyFile } from '../../../simulation/plugins/index.ts';
+import {
+  checkProtocolFile,
+  checkStrategyFile,
+  PROTOCOL_FILE,
+} from '../../../simulation/plugins/index.ts';
+import { STRATEGY_FILE } from '../../../simulation/plugins/strategy-files.ts';
 import {
   type CodeFlags,
   codeFolders,
@@ -34,7 +41,8 @@ import {
  * as `--format json` prints it.
  */
 interface PluginCommand<Row> {
-  readonly name: string;
+  readonly name: keyof Omit<CodeFlags, 'programs'>;
+  readonly kind: PluginKind<unknown>;
   readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
   readonly folderFlag: readonly [flags: string, description: string];
   list(flags: CodeFlags): Promise<Row[]>;
@@ -67,6 +75,7 @@ Both have the parameter ${describeStrategyParameter(['priorPartnerFactor', prior
 export function strategiesCommand(done: (code: number) => void): Command {
   return createCommand(done, {
     name: 'strategies',
+    kind: STRATEGY_FILE,
     help: {
       command: 'list all algorithms, or check a custom strategy',
       list: 'list all algorithms with their parameters, and show how much each node must know about the graph',
@@ -107,6 +116,7 @@ const TIMED_WIDTH = 96;
 export function protocolsCommand(done: (code: number) => void): Command {
   return createCommand(done, {
     name: 'protocols',
+    kind: PROTOCOL_FILE,
     help: {
       command: 'list all protocols, or check a custom one',
       list: 'list all protocols: exchange protocols with the aggregates and flags that they support, and timed protocols with their parameters and presets',
@@ -167,7 +177,7 @@ function timedLines(timed: NonNullable<ProtocolRow['timed']>): string[] {
 
 function createCommand<Row>(
   done: (code: number) => void,
-  { name, help, folderFlag, list, tables, check }: PluginCommand<Row>,
+  { name, kind, help, folderFlag, list, tables, check }: PluginCommand<Row>,
 ): Command {
   const command = new DocumentedCommand(name)
     .description(help.command)
@@ -181,6 +191,8 @@ function createCommand<Row>(
     )
     .action(async (flags: CodeFlags & { readonly format: string }) => {
       const rows = await list(flags);
+      for (const text of reportSkipped(kind, listFiles(kind, codeFolders(flags)[name])))
+        notice(text);
       if (flags.format === 'json') return console.log(JSON.stringify(rows, null, 2));
       for (const { columns, cellsOf, note } of tables) {
         const body = rows.map(cellsOf).filter((cells) => cells !== null);
@@ -198,7 +210,10 @@ function createCommand<Row>(
       const findings = await check(file);
       for (const { line } of findings) console.log(`${file}: ${line}`);
       const isGood = findings.every(({ isHarmless }) => isHarmless);
-      if (isGood) console.log(`${file}: no problems found`);
+      const skipped = explainSkipped(kind, file);
+      if (isGood)
+        console.log(`${file}: no problems found${skipped === null ? '' : ' in its code'}`);
+      if (skipped !== null) notice(`with --${name}, ${skipped}`);
       done(isGood ? 0 : 1);
     });
   return command;

@@ -77,7 +77,7 @@ export async function writeRuns(
     simulations.push(withoutCommunities(found));
   }
   const { storage } = location;
-  const known = knownMeasures(flags.measures);
+  const known = knownMeasures(flags.measures, flags.withMeasures, notice);
   const names = parseMeasureNames('--with-measures', flags.withMeasures ?? [], known);
   const manifests = simulations.map(({ manifest }) => manifest);
   const tidy = format === 'table' ? undefined : tidyRuns(manifests, names, format === 'json');

@@ -23,6 +23,7 @@ import {
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { planResources } from '../../../simulation/plan/plan-resources.ts';
+import { reportSkippedCode } from '../../../simulation/plugins/index.ts';
 import type { Problem } from '../../../simulation/requests/expand.ts';
 import {
   isYaml,
@@ -34,7 +35,9 @@ import {
   readTables,
   startWithValues,
 } from '../../../simulation/requests/index.ts';
+import { listTableFiles } from '../../../simulation/requests/read-tables.ts';
 import { cachedEigenvector } from '../../../simulation/run/measures.ts';
+import { codeFolders } from '../flags/code-folders.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -77,14 +80,18 @@ export async function openPlanner(
       source: parseSources(flags, graphs),
     });
   // Report invalid values before reading the graphs, which may be large.
-  parse([]);
+  const tableFiles = [
+    ...listTableFiles(parse([])),
+    flags.communities ?? [],
+    flags.values ?? [],
+  ].flat();
   if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
     throw inputError(
       `no graphs were given: pass files or folders, such as ${locateProgramFile('examples/karate.yaml')}, or a number of nodes, such as --nodes 200`,
     );
   }
   const strategies = openCustomCode(flags);
-  const resources = await readResources(paths, pickReading(flags));
+  const resources = await readResources(paths, pickReading(flags), tableFiles);
   const warn = withoutRepeats(notice);
   let tables: Awaited<ReturnType<typeof readTables>> | undefined;
   let isFirst = true;
@@ -109,7 +116,10 @@ export async function openPlanner(
       isFirst = false;
       for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) warn(warning);
     }
-    return checkPlanning(planning, flags);
+    const planned = checkPlanning(planning, flags);
+    // An error about an unknown name has explained its file already.
+    for (const text of reportSkippedCode(codeFolders(flags))) warn(text);
+    return planned;
   };
 }
 

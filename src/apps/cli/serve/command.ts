@@ -18,6 +18,7 @@ import {
   STRATEGIES_FLAG,
 } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS, integerFlag, listFlag } from '../flags/flags.ts';
+import { printSkippedCode } from '../flags/named-code.ts';
 import {
   guardToken,
   keepRenewed,
@@ -137,6 +138,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
       `--results ${results} is the folder of a single simulation: use its parent folder, ${shellPath(place.storage.describe())}`,
     );
   }
+  printSkippedCode(flags);
   const server = await serveSimulations({
     storage: place.storage,
     results,

@@ -9,7 +9,7 @@ import { type PlannedStudy, planStudy } from '../../../simulation/studies/plan-s
 import { readStudy, type StudyFile } from '../../../simulation/studies/spec.ts';
 import { checkAnswerable, checkQuestion } from '../compare/question.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
-import { openCustomCode } from '../flags/named-code.ts';
+import { openCustomCode, printSkippedCode } from '../flags/named-code.ts';
 import { splitProgramPaths } from '../flags/program-paths.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { spellStudy } from './spelling.ts';
@@ -24,6 +24,7 @@ export async function openStudy(
   flags: CodeFlags & { readonly explain?: boolean },
 ): Promise<PlannedStudy> {
   const { read, strategies } = openStudyCode(await readStudy(file), flags);
+  printSkippedCode(flags);
   return planStudy(read, {
     strategies,
     spell: spellStudy,

@@ -1,11 +1,13 @@
 import * as z from 'zod';
 import { inputError, type Message, msg } from '../../../base/errors/index.ts';
+import { listFiles } from '../../../base/plugins/files.ts';
 import {
   describeThrown,
   findPluginFiles,
   loadPluginFile,
   type PluginKind,
 } from '../../../base/plugins/index.ts';
+import { explainMissing, reportSkipped } from '../../../base/plugins/skipped-files.ts';
 import { withDefaultSignals } from '../../../base/runtime/index.ts';
 import { nearest } from '../../../base/text/index.ts';
 import { exactly, missing } from '../finding.ts';
@@ -55,11 +57,25 @@ const MEASURE: PluginKind<CustomMeasure, Measure> = {
  * Returns the built-in measures, followed by the custom measures in a folder. Each custom measure is named after its
  * file.
  *
- * @throws GossipError `input` if the folder cannot be read, or a file's name is already in use
+ * @param wanted the names that the user has asked for
+ * @param warn receives a notice for each file that seems meant as a measure, but is not loaded
+ * @throws GossipError `input` if the folder cannot be read, a file's name is already in use, or a wanted name refers to
+ * a file that is not loaded
  */
-export function knownMeasures(directory?: string): KnownMeasures {
+export function knownMeasures(
+  directory?: string,
+  wanted: readonly string[] = [],
+  warn: (text: string) => void = () => {},
+): KnownMeasures {
   if (directory === undefined) return MEASURES;
-  return { ...MEASURES, ...Object.fromEntries(findPluginFiles(MEASURE, [directory])) };
+  const known = { ...MEASURES, ...Object.fromEntries(findPluginFiles(MEASURE, [directory])) };
+  const files = listFiles(MEASURE, [directory]);
+  for (const name of wanted.filter((name) => !Object.hasOwn(known, name))) {
+    const why = explainMissing(MEASURE, files, name);
+    if (why !== null) throw inputError(`unknown measure ${JSON.stringify(name)}: ${why}`);
+  }
+  for (const text of reportSkipped(MEASURE, files)) warn(text);
+  return known;
 }
 
 /**

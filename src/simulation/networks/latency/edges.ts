@@ -15,6 +15,7 @@ import {
 } from '../../../graph/formats/latency-names.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX, latenciesByEntry } from '../../../graph/listed-edges.ts';
+import { edgeCountOf } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { MAX_LATENCY_MS } from '../../../model/time/regions.ts';
 import type { Latency } from '../../../model/time/settings.ts';
@@ -74,13 +75,18 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
  * Returns the name that an edge attribute has in the file. For example, `weight: rtt_ms` copies the attribute `rtt_ms`
  * to `weight`.
  */
-function findOriginalName({ listedEdges }: GraphSource, name: string): string {
+function findOriginalName(source: GraphSource, name: string): string {
+  if (name !== 'weight') return name;
+  const names = [...(source.listedEdges?.attributes.keys() ?? [])];
+  return findLatencyNames(names.filter((other) => isCopyOfWeights(source, other)))[0] ?? name;
+}
+
+/** Whether an edge attribute has the same values as the attribute `weight`. */
+export function isCopyOfWeights({ listedEdges }: GraphSource, name: string): boolean {
   const weights = listedEdges?.attributes.get('weight');
-  if (name !== 'weight' || weights === undefined) return name;
-  const copies = [...listedEdges!.attributes].filter(([, values]) =>
-    values.every((value, edge) => Object.is(value, weights[edge])),
-  );
-  return findLatencyNames(copies.map(([other]) => other))[0] ?? name;
+  const values = listedEdges?.attributes.get(name);
+  if (weights === undefined || values === undefined) return false;
+  return values.every((value, edge) => Object.is(value, weights[edge]));
 }
 
 /**
@@ -245,12 +251,10 @@ function suggestOtherAttributes(source: GraphSource): Message {
     : msg`${has}: if ${quoted(likely)} is the latency, use ${settingFor(likely)}`;
 }
 
-/**
- * Returns a warning if the edges of a graph have latencies, for a timed simulation that does not use them.
- *
- * @param canUse whether the simulation could use them
- */
-export function warnOfUnusedLatencies(source: GraphSource, canUse: boolean): Message[] {
+/** Returns the edge attribute that the file presents as latencies, if there is one, and the setting that reads it. */
+export function findOfferedLatencies(
+  source: GraphSource,
+): { readonly name: string; readonly setting: Message } | undefined {
   const { title = '', cellUnits, converted } = source;
   const names = listNumericAttributes(source);
   const plain = WEIGHTS.find((name) => names.includes(name));
@@ -260,13 +264,16 @@ export function warnOfUnusedLatencies(source: GraphSource, canUse: boolean): Mes
     (cellUnits?.has(name) || (name === plain && (isDescribed || converted?.has(name))));
   const named = findLatencyNames(names);
   const [name] = named.length > 0 ? named : names.filter(isTime);
-  if (name === undefined) return [];
+  if (name === undefined) return undefined;
   const isDefault =
     plain === undefined ? named.length === 1 : findOriginalName(source, plain) === name;
-  const fix = canUse
-    ? msg`To use them, set ${isDefault ? setting({ latency: 'edges' }) : settingFor(name)}`
-    : msg`With this protocol, ${setting({ latency: 'edges' })} needs an edge between every two nodes`;
-  return [msg`${source.name}: the latencies on its edges (${quoted(name)}) are not used. ${fix}.`];
+  return { name, setting: isDefault ? setting({ latency: 'edges' }) : settingFor(name) };
+}
+
+/** Whether a graph has an edge between every two nodes. */
+export function hasAllPairs(source: GraphSource): boolean {
+  const { nodeCount } = source.graph;
+  return edgeCountOf(source) >= (nodeCount * (nodeCount - 1)) / 2;
 }
 
 /** Returns warnings about unused edge attributes that users may expect to have an effect. */

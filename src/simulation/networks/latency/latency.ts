@@ -8,14 +8,14 @@ import { fieldError, inputError, type Message, msg, setting } from '../../../bas
 import { quoted } from '../../../base/text/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
-import { edgeCountOf, type UsedAttributes } from '../../../graph/source.ts';
+import type { UsedAttributes } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
 import type { SimulatedGraph } from '../connected-graph.ts';
 import { refuseAddedEdges } from '../edge-attributes.ts';
 import { distanceLatency, listCoordinateAttributes } from './coordinates.ts';
-import { edgeLatency, findEdgeAttribute, warnOfUnusedLatencies, withEdgeMeaning } from './edges.ts';
+import { edgeLatency, findEdgeAttribute, hasAllPairs, withEdgeMeaning } from './edges.ts';
 import { parseForm, parseRange } from './form.ts';
 import { findPlacement, regionLatency, withRegions } from './regions.ts';
 
@@ -84,9 +84,8 @@ export function planLatency(
   const { source } = simulated;
   const { latency = '', regions } = spec;
   const { kind } = parseForm(spec);
-  const pairs = (source.graph.nodeCount * (source.graph.nodeCount - 1)) / 2;
-  const lacksPairs = needsAllPairs && edgeCountOf(source) < pairs;
-  if (kind === 'edges' && lacksPairs) {
+  if (kind === 'edges' && needsAllPairs && !hasAllPairs(source)) {
+    const pairs = (source.graph.nodeCount * (source.graph.nodeCount - 1)) / 2;
     throw inputError(
       msg`${setting({ latency })} gives only ${source.graph.edgeCount} of the ${pairs} pairs of nodes in ${source.name} a latency, but the nodes of ${spec.protocol!} find their peers themselves: list every pair, or use a latency such as ${setting({ latency: '10ms..150ms' })} or ${setting({ latency: 'regions' })}`,
       { field: 'spec.latency' },
@@ -96,7 +95,6 @@ export function planLatency(
     refuseAddedEdges(simulated, msg`${setting({ latency })} needs a latency on each edge`);
     return edgeLatency(spec, source, warnings);
   }
-  warnings.push(...warnOfUnusedLatencies(source, !lacksPairs));
   if (kind === 'distance')
     return { latency: distanceLatency(source, spec.nodes === undefined, warnings) };
   if (kind === 'regions' && regions !== undefined) return regionLatency(source, regions);
