@@ -58,6 +58,26 @@ test('an outcome that is not a time gets no speed-ups', () => {
   );
 });
 
+test('a quantile has a chart, and only times have leaders', () => {
+  const samples = [
+    sampleOf(
+      'default',
+      ROUNDS.map((rounds) => 2 * rounds),
+    ),
+    sampleOf('fast', ROUNDS),
+  ];
+  const request = create(GetAnswerRequestSchema, { question: { outcome: 'rounds:median' } });
+  const response = answerMessage(samples, request, spellLabel);
+  const { heads, rows } = chartAnswer(JSON.parse(response.answers[0]), response);
+  assert.equal([heads.value, rows.map(({ value }) => value)], ['median', [5, 10]]);
+  assert.equal(
+    chartOf([2]).rows.map(({ isLeader }) => isLeader),
+    [true, false],
+  );
+  const outcomes = [{ name: 'rounds', label: 'load', unit: 'exchanges' }];
+  assert.not.ok(chartOf([2], { outcomes }).rows.some(({ isLeader }) => isLeader));
+});
+
 test('there is no chart of an outcome that the runs do not have', () => {
   assert.is(chartOf([2], { outcomes: [] }), null);
 });

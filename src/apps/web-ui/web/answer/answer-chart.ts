@@ -13,7 +13,7 @@ export interface AnswerChart {
 
 type Choices = Pick<GetAnswerResponse, 'question' | 'outcomes'>;
 
-/** A speed-up is a ratio of times, so it says nothing about outcomes in other units. */
+/** Ranks and speed-ups compare times, so they say nothing about outcomes in other units. */
 const TIME_UNITS = ['rounds', 'ms'];
 
 /**
@@ -24,18 +24,18 @@ export function chartAnswer(answer: Answer, choices: Choices): AnswerChart | nul
   const tables = sortTables(answer);
   const outcome = findOutcome(tables, choices);
   if (outcome === undefined) return null;
-  const { name, label, unit, isPooled } = outcome;
+  const { name, label, unit, isPooled, statistic } = outcome;
   const isTime = TIME_UNITS.includes(unit);
   if (isTime && isOverGraphs(tables[0])) return chartSpeedUps(tables.filter(isOverGraphs));
   const shown = tables.map((table) =>
-    selectColumns(table, ({ id }) => isTime || id !== 'speed_up'),
+    selectColumns(table, ({ id }) => isTime || !['speed_up', 'rank'].includes(id)),
   );
   return {
-    rows: listDotRows(shown, name, choices.question!.by),
+    rows: listDotRows(shown, statistic ? `${name}:${statistic}` : name, choices.question!.by),
     heads: {
       name: nameRows(tables[0]),
       axis: label === unit ? label : `${label} (${unit})`,
-      value: isPooled ? 'All runs' : 'Mean',
+      value: statistic ?? (isPooled ? 'All runs' : 'Mean'),
       remark: 'Remark',
     },
   };
@@ -43,7 +43,11 @@ export function chartAnswer(answer: Answer, choices: Choices): AnswerChart | nul
 
 /** Returns the outcome in question, unless the headline is about another, such as the reach of a rumor that dies out. */
 function findOutcome([{ deciding = [] }]: readonly Table[], { question, outcomes }: Choices) {
-  const find = (id: string) => outcomes.find(({ name }) => name === id);
+  const find = (id: string) => {
+    const [name, statistic]: (string | undefined)[] = id.split(':');
+    const outcome = outcomes.find((candidate) => candidate.name === name);
+    return outcome && { ...outcome, statistic };
+  };
   const other = deciding.includes(question!.outcome) ? undefined : deciding.find(find);
   return find(other ?? question!.outcome);
 }

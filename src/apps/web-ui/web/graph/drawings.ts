@@ -7,7 +7,7 @@ import { drawFlashes, FLASH_MS, type Flash } from './flashes.ts';
 import { computeDegrees, type NodePositions } from './geometry.ts';
 import { drawHulls, type Hulls } from './hulls.ts';
 import { listNamedDiscs } from './named-nodes.ts';
-import { drawNames } from './names.ts';
+import { drawNames, type Room } from './names.ts';
 import { drawMarks, locateNode, type Marks } from './overlay.ts';
 import { drawPicks } from './picks.ts';
 
@@ -61,6 +61,7 @@ export function createDrawings(
   let hulls: Hulls | null = null;
   let communities: ArrayLike<number> | null = null;
   let areNamesShown = false;
+  let pickTexts: readonly Room[] = [];
   let flashes: readonly Flash[] = [];
   let flashTimer: ReturnType<typeof setTimeout> | undefined;
   let cutOff: Uint8Array | undefined;
@@ -70,7 +71,13 @@ export function createDrawings(
 
   function drawPicked(): void {
     const { selected, picks } = marks;
-    picked.draw(picks && ((context) => drawPicks(context, selected!, picks, theme(), place)));
+    pickTexts = [];
+    picked.draw(
+      picks &&
+        ((context) => {
+          pickTexts = drawPicks(context, selected!, picks, theme(), place);
+        }),
+    );
   }
 
   function writeNames(): void {
@@ -82,7 +89,11 @@ export function createDrawings(
     const arrow = exchange
       ? ([place(exchange.initiator), place(exchange.partner)] as const)
       : undefined;
-    names.draw(areNamesShown ? (context) => drawNames(context, discs, size, theme(), arrow) : null);
+    names.draw(
+      areNamesShown
+        ? (context) => drawNames(context, discs, size, theme(), pickTexts, arrow)
+        : null,
+    );
   }
 
   function drawLit(): void {

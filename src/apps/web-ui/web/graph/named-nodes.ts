@@ -24,7 +24,8 @@ export function listNamedDiscs(
   const all = visible.length <= MAX_NAMED ? visible : [];
   const nodes = new Set([
     ...all.filter((node) => marked.includes(node)),
-    ...listVisible(renderer, focus ?? []),
+    // The selected node has a label of its own.
+    ...listVisible(renderer, focus?.slice(1) ?? []),
     ...all,
   ]);
   return Array.from(nodes, (node) => {

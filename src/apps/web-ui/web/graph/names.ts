@@ -17,6 +17,12 @@ export interface NamedDisc extends Coordinates {
   readonly opacity: number;
 }
 
+/** A rectangle that reaches `width` and `height` pixels from its center. */
+export interface Room extends Coordinates {
+  readonly width: number;
+  readonly height: number;
+}
+
 /** The cell size of the occupancy grid that keeps names from overlapping, in pixels. */
 const CELL = 6;
 /** The half width of the square that stands for a node in that grid, as a fraction of its reach. */
@@ -35,6 +41,7 @@ const SIDES = [
  * free.
  *
  * @param discs the visible nodes, most important first
+ * @param others the room that other texts take
  * @param arrow the ends of an arrow that names must keep clear of, if there is one
  */
 export function drawNames(
@@ -42,6 +49,7 @@ export function drawNames(
   discs: readonly NamedDisc[],
   { width, height }: { readonly width: number; readonly height: number },
   { text, ground }: GraphTheme,
+  others: readonly Room[],
   arrow?: readonly [Coordinates, Coordinates],
 ): void {
   const columns = Math.ceil(width / CELL) + 1;
@@ -61,6 +69,8 @@ export function drawNames(
     }
     return true;
   };
+  for (const { x, y, width, height } of others)
+    cells(x - width, y - height, x + width, y + height, true);
   for (const { x, y, reach } of discs) {
     cells(x - CORE * reach, y - CORE * reach, x + CORE * reach, y + CORE * reach, true);
   }

@@ -1,7 +1,7 @@
 /** Draws whom a selected node picks: the rest of the graph fades, and its edges show how it rates each neighbor. */
 import { type GraphTheme, rgb } from './colors.ts';
 import type { Disc } from './geometry.ts';
-import { getFontFamily } from './names.ts';
+import { getFontFamily, type Room } from './names.ts';
 
 /** How a node rates one of its neighbors. */
 export interface NeighborPick {
@@ -21,14 +21,18 @@ const MIN_WIDTH = 1;
 const MAX_WIDTH = 12;
 const ALL_WIDTHS = 150;
 
-/** Draws the picks of a node, the highest first. `place` returns the disc of a node in pixels. */
+/**
+ * Draws the picks of a node, the highest first. `place` returns the disc of a node in pixels.
+ *
+ * @returns the room that its texts take
+ */
 export function drawPicks(
   context: CanvasRenderingContext2D,
   selected: number,
   picks: readonly NeighborPick[],
   theme: GraphTheme,
   place: (node: number) => Disc,
-): void {
+): Room[] {
   const from = place(selected);
   const ends = picks.map((pick) => ({ ...pick, ...place(pick.node) }));
   const total = picks.reduce((sum, { share }) => sum + share, 0);
@@ -52,7 +56,7 @@ export function drawPicks(
     context.fill();
   }
   context.globalCompositeOperation = 'source-over';
-  writeTexts(context, from, ends, theme);
+  return writeTexts(context, from, ends, theme);
 }
 
 /** The room that a text needs, in pixels. */
@@ -64,7 +68,7 @@ function writeTexts(
   from: Disc,
   ends: readonly (NeighborPick & Disc)[],
   theme: GraphTheme,
-): void {
+): Room[] {
   const taken = [from, ...ends].map(({ x, y, radius }) => ({
     x,
     y,
@@ -93,4 +97,5 @@ function writeTexts(
     context.fillStyle = rgb(theme.text);
     context.fillText(end.text, at.x, at.y + 0.5);
   }
+  return taken.slice(ends.length + 1);
 }

@@ -44,7 +44,13 @@ export function Answered({ request, response, params }: ReportProps & { params: 
   return (
     <>
       {answers.map((answer, index) => (
-        <AnswerView key={index} answer={answer} response={response} figure={lead} />
+        <AnswerView
+          key={index}
+          answer={answer}
+          request={request}
+          response={response}
+          figure={lead}
+        />
       ))}
       <p class="row">
         <Report title={title} request={request} />
@@ -83,15 +89,17 @@ export function Answered({ request, response, params }: ReportProps & { params: 
   );
 }
 
-interface AnswerViewProps extends Pick<ReportProps, 'response'> {
+interface AnswerViewProps extends ReportProps {
   readonly answer: Answer;
   /** Takes the place of the chart of a ranking. */
   readonly figure: ComponentChildren;
 }
 
-function AnswerView({ answer, response, figure }: AnswerViewProps) {
+function AnswerView({ answer, request, response, figure }: AnswerViewProps) {
   const [table] = sortTables(answer);
-  const chart = figure ? null : chartAnswer(answer, response);
+  // After the table of a question, the others repeat its values, with the ranks of another outcome.
+  const charted = hasQuestion(request) ? { ...answer, tables: [table] } : answer;
+  const chart = figure ? null : chartAnswer(charted, response);
   const hasChart = chart !== null && chart.rows.length > 1;
   return (
     <>

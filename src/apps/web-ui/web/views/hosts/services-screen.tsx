@@ -45,6 +45,7 @@ export function ServicesScreen({ services, problems, params, children }: Service
   const { track, isPlaying } = useTurns(services);
   // The details of a node follow once the round has played.
   const shown = isPlaying ? services.before! : report;
+  const when = isPlaying ? ', before this round' : '';
   const picks = useMemo(
     () => (selected === null ? null : toPicks(listNeighbors(shown, selected))),
     [shown, selected],
@@ -56,7 +57,7 @@ export function ServicesScreen({ services, problems, params, children }: Service
       track={track}
       details={[formatCount(nodes.length, 'real server'), describeAlgorithms(nodes)]}
       picks={picks}
-      widths={selected === null ? undefined : nameWidths(nodes[selected])}
+      widths={selected === null ? undefined : `${nameWidths(nodes[selected])}${when}`}
       heldName="Minimum"
       selected={selected}
       panel={panel}
@@ -83,7 +84,7 @@ export function ServicesScreen({ services, problems, params, children }: Service
             </button>
           }
         >
-          <NodeDetails report={shown} node={selected} onSelect={panel.select} />
+          <NodeDetails report={shown} node={selected} when={when} onSelect={panel.select} />
         </NodeSection>
       )}
     </Screen>
@@ -97,6 +98,8 @@ function nameWidths({ neighbors }: NodeState): string {
 interface NodeDetailsProps {
   readonly report: WatchedNodes;
   readonly node: number;
+  /** Follows the first sentence, if the report is not the latest. */
+  readonly when: string;
   readonly onSelect: (node: number) => void;
 }
 
@@ -106,7 +109,7 @@ const DRAW_COLUMNS = {
   ...WEIGHT_COLUMN,
 };
 
-function NodeDetails({ report, node, onSelect }: NodeDetailsProps) {
+function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
   const state = report.nodes[node];
   const { name, value, participations, history } = state;
   const parameters = Object.entries(JSON.parse(state.executions[state.execution - 1]));
@@ -117,7 +120,8 @@ function NodeDetails({ report, node, onSelect }: NodeDetailsProps) {
       )}
       <p>
         Value: <b>{value}</b>, after {formatCount(participations, 'exchange')} in run{' '}
-        {state.repetition}.
+        {state.repetition}
+        {when}.
       </p>
       <LineChart
         title="Value by exchange"

@@ -11,7 +11,7 @@ export function StepControls({ steps }: { steps: Steps }) {
     <fieldset class="step-controls">
       <legend class="unseen">Step the nodes</legend>
       <button type="button" class="main" disabled={!isAllowed} onClick={steps.togglePlay}>
-        <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Pause' : playText}
+        <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Stop after this round' : playText}
       </button>
       <button
         type="button"
