@@ -18,7 +18,7 @@ import {
   type PluginSource,
   type Registry,
 } from './registry.ts';
-import { explainMissing, SCRIPT_EXTENSIONS } from './skipped-files.ts';
+import { explainMissing, explainSkipped, SCRIPT_EXTENSIONS } from './skipped-files.ts';
 import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
 
 /**
@@ -103,15 +103,16 @@ export function findPluginFiles(
  *
  * @throws GossipError `input` if a folder cannot be read
  */
-export function listFiles({ noun }: PluginKind<unknown>, directories: readonly string[]): string[] {
+export function listFiles(kind: PluginKind<unknown>, directories: readonly string[]): string[] {
   return [...new Set(directories.map((path) => resolve(path)))].flatMap((directory) =>
-    listDirectory(directory, noun)
+    listDirectory(directory, kind)
       .map((entry) => join(directory, entry))
       .filter(isFile),
   );
 }
 
-function listDirectory(directory: string, noun: string): string[] {
+function listDirectory(directory: string, kind: PluginKind<unknown>): string[] {
+  const { noun } = kind;
   try {
     return readdirSync(directory).sort();
   } catch (cause) {
@@ -120,7 +121,7 @@ function listDirectory(directory: string, noun: string): string[] {
     let problem = `cannot be read: ${message}`;
     if (code === 'ENOENT') problem = 'does not exist: check the path, or create the folder';
     if (isFile(directory))
-      problem = `is a file: give its folder, ${dir}, and then refer to the ${noun} by its name, ${name}`;
+      problem = `is a file: give its folder, ${dir}; ${explainSkipped(kind, directory) ?? `the ${noun} is then called ${name}`}`;
     throw inputError(`the ${noun} directory ${directory} ${problem}`, { cause });
   }
 }

@@ -13,6 +13,9 @@ const NOT_MEANT = /^[A-Z_.]|\.(test|spec|bench|fixture|worker|config|d)$/;
 export function explainSkipped(kind: PluginKind<unknown>, file: string): string | null {
   const { name, ext } = parse(file);
   const isLoadable = SCRIPT_EXTENSIONS.includes(ext) || (isModuleFile(file) && kind.fromWasm);
+  const isBuiltin = Object.hasOwn(kind.builtin, name) && !kind.replaceable?.includes(name);
+  if (isLoadable && (isBuiltin || kind.whyReserved?.(name)))
+    return `${file} is refused, because its name is reserved: rename it to ${suggestName(kind, file)}${ext}`;
   if (isLoadable && kind.isName(name)) return null;
   const rule = isLoadable
     ? `a ${kind.noun}'s name ${kind.nameRule}`

@@ -1,19 +1,15 @@
 /** Accounts for what a graph's file gave: a part of the plan reads it, or a notice says that none does. */
 
-import { joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
-import { quoted } from '../../base/text/index.ts';
+import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { LATENCY_PREFIX } from '../../graph/listed-edges.ts';
-import { hasWeights } from '../../graph/source.ts';
-import { isEpidemic } from '../../model/protocols/epidemics.ts';
-import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { isTimed } from '../../model/settings.ts';
-import { findOfferedLatencies, hasAllPairs, isCopyOfWeights } from '../networks/latency/edges.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
 import { findUploadAttribute } from '../networks/uploads.ts';
 import { formatGraphNames, type Planned } from './notices.ts';
+import { reportUnusedEdgeData } from './unused-edge-data.ts';
 
 /**
  * For each property of a graph, the function that reports it if the plan does not read it. Otherwise, the reason why
@@ -21,7 +17,7 @@ import { formatGraphNames, type Planned } from './notices.ts';
  */
 export const ACCOUNTS: Record<keyof GraphSource, string | ((plan: Planned) => Message[])> = {
   graph: unusedEdges,
-  listedEdges: unusedEdgeAttributes,
+  listedEdges: reportUnusedEdgeData,
   attributes: unusedNodeAttributes,
   numericAttributes: unusedNodeAttributes,
   nodeTable: unusedNodeAttributes,
@@ -51,69 +47,6 @@ export function reportUnusedInput(plan: Planned): Message[] {
   return [...new Set(Object.values(ACCOUNTS))].flatMap((report) =>
     typeof report === 'string' ? [] : report(plan),
   );
-}
-
-/** Data on edges that nothing reads. */
-interface Unused {
-  readonly what: string;
-  /** How to use it, or why that is not possible. */
-  readonly advice: Message;
-}
-
-/** Returns one notice for all graphs that have the same unused weights and latencies. */
-function unusedEdgeAttributes(plan: Planned): Message[] {
-  const found = plan.graphs
-    .map(({ source }) => ({ source, unused: listUnusedOnEdges(source, plan) }))
-    .filter(({ unused }) => unused.length > 0);
-  const groups = Map.groupBy(found, ({ unused }) => JSON.stringify(unused));
-  return Array.from(groups.values(), (graphs) => {
-    const { unused } = graphs[0];
-    const what = unused.map(({ what }) => what).join(' and ');
-    const advice = isEpidemic(plan.protocol.protocol)
-      ? msg`in an epidemic, every edge has the same ${setting('beta')}`
-      : joinMessages(
-          unused.map(({ advice }) => advice),
-          '; ',
-        );
-    return msg`${plan.name}: on the edges of ${formatGraphNames(graphs)}, ${what} are not used; ${advice}`;
-  });
-}
-
-function listUnusedOnEdges(
-  source: GraphSource,
-  { spec, protocol: { protocol } }: Planned,
-): Unused[] {
-  const used = (source.usedEdgeAttributes ?? []).map((name) => name.replace(LATENCY_PREFIX, ''));
-  const isLatencyRead = parseForm(spec).kind === 'edges';
-  const unused: Unused[] = [];
-  const latencies = isLatencyRead ? undefined : findOfferedLatencies(source);
-  // In rounds, a strategy that reads the latencies is the only use that they can have.
-  const isReadInRounds = (name: string) =>
-    !isTimed(spec) &&
-    (used.includes(name) || (used.includes('weight') && isCopyOfWeights(source, name)));
-  if (latencies !== undefined && !isReadInRounds(latencies.name)) {
-    unused.push({
-      what: `the latencies (${quoted(latencies.name)})`,
-      advice:
-        isMembership(protocol) && !hasAllPairs(source)
-          ? msg`with this protocol, ${setting({ latency: 'edges' })} needs an edge between every two nodes`
-          : msg`to use the latencies, set ${latencies.setting}`,
-    });
-  }
-  const accounted = latencies === undefined ? used : [...used, latencies.name];
-  if (
-    hasWeights(source) &&
-    !isMembership(protocol) &&
-    !accounted.some((name) => isCopyOfWeights(source, name))
-  ) {
-    unused.push({
-      what: 'the weights',
-      advice: isTimedProtocol(protocol)
-        ? msg`if the weights are the latencies, set ${setting({ latency: 'edges:weight' })}`
-        : 'the algorithm edge_weighted would pick partners in proportion to them',
-    });
-  }
-  return unused;
 }
 
 function unusedEdges({ graphs, protocol }: Planned): Message[] {

@@ -56,9 +56,16 @@ export async function readResources(
 ): Promise<Resources> {
   const found = createEmptyContents();
   const errors: GossipError[] = [];
-  const files = await findFiles(paths, found.warnings);
-  const named = new Set(tableFiles.map((file) => resolve(file)));
-  const isTable = (file: string) => named.has(resolve(file)) && !paths.includes(file);
+  const [named, given] = [tableFiles, paths].map(
+    (list) => new Set(list.map((path) => resolve(path))),
+  );
+  const isTable = (file: string) => named.has(resolve(file)) && !given.has(resolve(file));
+  // A table whose path is given beside its folder is a graph too, but only once.
+  const files = (await findFiles(paths, found.warnings)).filter(
+    (file, index, all) =>
+      !named.has(resolve(file)) ||
+      all.findIndex((other) => resolve(other) === resolve(file)) === index,
+  );
   const isBesideGraph = (file: string) =>
     found.graphs.some((graph) => dirname(graph.file) === dirname(file));
   for (const file of files.toSorted((a, b) => Number(isTable(a)) - Number(isTable(b)))) {

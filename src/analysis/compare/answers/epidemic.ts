@@ -86,12 +86,13 @@ export function warnOfSourceDown(rows: readonly OutcomeRow[]): DraftNote[] {
   if (hit.length === 0) return [];
   const shareOf = ({ sourceDown, runs }: OutcomeRow) => sourceDown!.runs / runs;
   const row = hit.reduce((a, b) => (shareOf(b) > shareOf(a) ? b : a));
-  const mixed = `Means include runs without a source${rows.length > 1 ? ` in ${hit.length} of ${rows.length} cases` : ''}`;
-  const where = rows.length > 1 ? `${nameAmong([row], rows)}, ` : '';
+  if (rows.length === 1)
+    return warnings('without-source', "The table's means include the runs without a source.");
+  const mixed = `Means include runs without a source in ${hit.length} of ${rows.length} cases`;
   return withBriefs(
     warnings(
-      'source-down',
-      `${mixed}: ${where}${describeSourceDown(row.sourceDown!, row)}.`,
+      'without-source',
+      `${mixed}: ${nameAmong([row], rows)}, ${describeSourceDown(row.sourceDown!, row)}.`,
       `${mixed}.`,
     ),
   );

@@ -92,14 +92,17 @@ test('a jitter of 0 does not suggest that there is no edge', async () => {
 test('a run names the latencies that it does not use, and the flag that uses them', async () => {
   const { said, ms } = await flood('@unused-latency.csv --source a');
   assert.is(ms, 100);
-  assert.match(said, '("latency") are not used; to use the latencies, set --latency edges');
+  assert.match(
+    said,
+    '("latency") on the edges of unused-latency; to use the latencies, set --latency edges',
+  );
   for (const [header, isNamed] of [
     ['source,target,weight,rtt', true],
     ['# in ms\nsource,target,weight,year', true],
     ['source,target,weight,jitter_ms', false],
   ]) {
     const files = { 'g.csv': `${header}\na,b,3,6\n` };
-    const advice = /not used; to use the latencies, set (--latency [^\s;]+)/.exec(
+    const advice = /; to use the latencies, set (--latency [^\s;]+)/.exec(
       (await flood('@g.csv', files)).said,
     );
     assert.is(advice !== null, isNamed, header);

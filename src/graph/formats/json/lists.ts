@@ -2,7 +2,7 @@
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { isRecord, toRecord, type UnknownRecord } from '../../../base/schema/record.ts';
 import type { Collector } from '../collector.ts';
-import { findNamedEndpoints } from '../lists/names.ts';
+import { ATTRIBUTE, findNamedEndpoints } from '../lists/names.ts';
 import { isNumeric } from '../numeric-attributes.ts';
 import { quotedList } from '../tables/cells.ts';
 
@@ -162,7 +162,7 @@ export function withColumns(lists: Lists, { file, reading, warn }: Collector): L
   }
   if (!isKnown)
     throw inputError(
-      msg`the edges have the fields ${quotedList(fields)}, but no "source" and "target": name the two that hold their ends, as in ${setting({ columns: fields.slice(0, 2) })}`,
+      msg`the edges have the fields ${quotedList(fields)}, but no "source" and "target": name the two that hold their ends, as in ${setting({ columns: fields.filter((name) => !ATTRIBUTE.test(name)).slice(0, 2) })}`,
       { place: { file, field } },
     );
   if (columns.length > 0)

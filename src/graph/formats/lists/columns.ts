@@ -208,8 +208,7 @@ function findLaterPair(edges: readonly SampleRow[], width: number): number | und
     };
   };
   const first = describePair(0);
-  const isFlawed = first.common === 0 || first.loops + first.repeats > edges.length / 20;
-  if (first.isBalanced || !isFlawed) return undefined;
+  if (first.isBalanced || first.loops + first.repeats <= edges.length / 20) return undefined;
   return [2, 3, 4].slice(0, width - 2).find((number) => {
     const { isBalanced, loops, common } = describePair(number - 1);
     return isBalanced && loops === 0 && common > 0.05;

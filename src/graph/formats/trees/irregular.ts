@@ -11,12 +11,12 @@ import { nameItems, refersToItself, type Unwrapped } from './unwrap.ts';
 /**
  * Returns the table, with the entries that were taken for metadata by their key, but that are linked to the others.
  *
- * @param areNodes whether the entries are those of a node table, where it suffices to have only the others' fields
+ * @param areNodes whether the entries are those of a node table, where it suffices to have the same fields
  */
 export function restoreEntries({ table, skipped }: Unwrapped, areNodes = false): Tree {
-  const fields = new Set(areNodes ? table.children.flatMap(keysOf) : []);
+  const fieldsOf = (entry: Tree) => keysOf(entry).toSorted().join('\n');
   const isAlike = (entry: Tree) =>
-    entry.children.length > 0 && keysOf(entry).every((key) => fields.has(key));
+    areNodes && table.children.some((node) => fieldsOf(node) === fieldsOf(entry));
   const keys = new Set(keysOf(table));
   const isMatrix = refersToItself(table);
   const namesIn = ({ kind, children }: Tree) =>
@@ -87,7 +87,7 @@ export function warnOfSkippedRecords(
   for (const entry of skipped) {
     if (table.children.includes(entry) || !keysOf(entry).some((key) => fields.has(key))) continue;
     warn(
-      `left out ${quoted(entry.key)} (line ${entry.line}). If it is a node, give it only fields that other nodes have, or rename it.`,
+      `left out ${quoted(entry.key)} (line ${entry.line}). If it is a node, give it the same fields as another node, or rename it.`,
     );
   }
 }

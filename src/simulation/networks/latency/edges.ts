@@ -217,7 +217,7 @@ export function edgeLatency(
     );
   }
   const original = findOriginalName(source, name);
-  warnings.push(...warnAboutUnusedAttributes(spec, source, original));
+  warnings.push(...warnOfOtherLatencies(spec, source, original));
   // The spec omits the defaults (one-way, milliseconds) even if the file states them. Check the file again, to tell
   // whether the file stated these values or the planner only assumed them.
   const { title = '', cellUnits } = source;
@@ -276,22 +276,15 @@ export function hasAllPairs(source: GraphSource): boolean {
   return edgeCountOf(source) >= (nodeCount * (nodeCount - 1)) / 2;
 }
 
-/** Returns warnings about unused edge attributes that users may expect to have an effect. */
-function warnAboutUnusedAttributes(
-  spec: SimulationSpec,
-  source: GraphSource,
-  used: string,
-): Message[] {
+/** Returns a warning if the weights serve as latencies, although another attribute is named like them. */
+function warnOfOtherLatencies(spec: SimulationSpec, source: GraphSource, used: string): Message[] {
   const isChosen = parseForm(spec).argument !== undefined;
   const alternative =
     used === 'weight' && !isChosen
       ? suggestLatencyName(findLatencyNames(listNumericAttributes(source)))
       : undefined;
-  const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
+  if (alternative === undefined) return [];
   return [
-    alternative !== undefined &&
-      msg`${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, set ${settingFor(alternative)}`,
-    hasLoss &&
-      msg`${source.name}: the edge attribute packet_loss is not used; ${setting('faults.loss')} sets one loss rate for all links`,
-  ].flatMap((warning) => warning || []);
+    msg`${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, set ${settingFor(alternative)}`,
+  ];
 }
