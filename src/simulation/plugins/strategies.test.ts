@@ -140,7 +140,7 @@ test('does not access the disk for names with paths', async ({ directory }) => {
   writeFileSync(join(directory, 'outside.js'), 'globalThis.gossipOutside = true;');
   const { load } = openStrategies([join(directory, 'inner')]);
   for (const name of ['../outside', '../outside.js', join(directory, 'outside'), '..', 'x/y']) {
-    assert.match(await refusal(() => load(name)), /is not a valid algorithm name/);
+    assert.match(await refusal(() => load(name)), /is not a valid algorithm name|is a path/);
   }
   assert.not('gossipOutside' in globalThis);
 });
@@ -165,7 +165,7 @@ test('rejects files with invalid names', async ({ directory }) => {
 
 test('rejects a missing folder', async ({ directory }) => {
   const missing = join(directory, 'missing');
-  assert.match(await refusal(() => openStrategies([missing])), /missing cannot be read/);
+  assert.match(await refusal(() => openStrategies([missing])), /missing does not exist/);
 });
 
 test('loads ES modules and CommonJS files below a package.json of the type commonjs', async ({

@@ -312,7 +312,7 @@ refusesFlags(
   ['--algorithm', 'weighted_factor', '--factor', '2', '--parameter', 'factor=3'],
   '--factor is also given under --parameter',
 );
-refusesFlags('a missing strategy folder', ['--strategies', 'missing'], 'missing', 'cannot be read');
+refusesFlags('a missing strategy folder', ['--strategies', 'missing'], 'missing', 'does not exist');
 refusesFlags('a name too long for a file', ['--name', 'n'.repeat(240)], '--name', '248 characters');
 refuses(
   'one name for several Simulations',

@@ -188,7 +188,7 @@ test('names the folder and the fix if a protocol cannot be used', async () => {
   assert.is(unknown.code, 2);
   assert.match(unknown.stderr, /unknown protocol "hear-twice"\. Available: push-pull, /);
   const missing = await gossip('run', KARATE, '--protocols', '/no/such/folder');
-  assert.match(missing.stderr, /the protocol directory \S+no.such.folder cannot be read/);
+  assert.match(missing.stderr, /the protocol directory \S+no.such.folder does not exist/);
   const mean = await gossip(...RUN, '--protocols', dirname(EXAMPLE), '--aggregate', 'mean');
   assert.match(mean.stderr, 'protocol hear-twice cannot compute the mean');
 });

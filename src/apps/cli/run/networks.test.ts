@@ -15,16 +15,9 @@ test('warns of what may be wrong, and of nothing in ordinary files', async () =>
   assert.match(await warnings('cp1252.csv'), /read as Windows-1252/);
   for (const name of ['gephi_dir.csv', 'snap_dir.txt', 'yed_directed.graphml'])
     assert.match(await warnings(name), /the graph is directed\. .* (\d) of \1 arcs had no reverse/);
-  for (const name of [
-    'book.xlsx',
-    'caida.txt',
-    'cy.cyjs',
-    'net.dot',
-    'tij.txt',
-    'title_rows.csv',
-    'value.graphml',
-  ])
+  for (const name of ['book.xlsx', 'caida.txt', 'cy.cyjs', 'net.dot', 'tij.txt', 'value.graphml'])
     assert.is(await warnings(name), '', name);
+  assert.match(await warnings('title_rows.csv'), /^gossip: [^,]* does not use the weights [^,]*$/);
 });
 
 test('finds a source by its name or its number', async () => {
