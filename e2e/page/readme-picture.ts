@@ -12,19 +12,18 @@ import { gossip } from './stage.ts';
 import { openTab } from './tab.ts';
 
 /** The time between two frames of a round, in milliseconds. */
-const FRAME_MS = 50;
+const FRAME_MS = 80;
 
-/** Steps ten node services, each a process, from their start values to agreement. */
+/** Steps ten node services, each a process, from their start values to agreement, and shows whom one of them picks. */
 async function filmNodes(browser: Browser): Promise<Uint8Array> {
   const flags = '--algorithm default_memory --repetitions 5'.split(' ');
   const kept = await keep('examples/networks/kite.txt', ...flags, '--results', temporaryFolder());
   try {
-    const { page } = await openTab(browser, kept.url, { width: 1040, height: 700 });
+    const { page } = await openTab(browser, kept.url, { width: 1120, height: 700 });
     await page.clock.install();
-    await selectNode(page, 'Diane');
+    await showsMoment(page, '10 of 10 nodes hold');
     const says = async (text: RegExp) => text.test(await page.locator('.moment').innerText());
     await page.locator('.storage').evaluate((folder) => folder.remove());
-    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     const shots: [png: Uint8Array, delay: number][] = [];
     const shoot = async (delay: number) => shots.push([await page.screenshot(), delay]);
     await clickStep(page, 'Reset nodes');
@@ -36,11 +35,15 @@ async function filmNodes(browser: Browser): Promise<Uint8Array> {
       await clickStep(page, 'One round');
       while (!(await says(new RegExp(`round ${round}:`)))) {
         await page.clock.runFor(FRAME_MS);
-        if (await says(/exchange/)) await shoot(1.5 * FRAME_MS);
+        if (await says(/exchange/)) await shoot(FRAME_MS);
       }
       await shoot(900);
     }
-    await shoot(2000);
+    await page.clock.resume();
+    await selectNode(page, 'Diane');
+    await page.locator('.sigma-picks:not(.empty)').waitFor();
+    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+    await shoot(4000);
     const frames: Frame[] = [];
     for (const shot of shots) frames.push(await toFrame(page, ...shot));
     return encodeGif(frames, 127);
