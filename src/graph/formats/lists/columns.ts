@@ -118,13 +118,18 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
   return ends;
 }
 
-function inferEndsFromValues({ edges, width, separator, error, warn }: Named): readonly number[] {
+function inferEndsFromValues(table: Named): readonly number[] {
+  const { edges, width, separator, error, warn } = table;
   if (width === 2) return [0, 1];
   const [a, b, c] = [0, 1, 2].map((column) => edges.map(({ cells }) => cells[column]));
   if (separator === ' ' && b.every((cell) => ARROW.test(cell))) return [0, 2];
   // If the third column has only decimals, or only edge data dictionaries as networkx writes them, it holds weights and
   // not nodes.
-  if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
+  if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) {
+    // Some programs write all numbers as 1.0.
+    warnOfLaterPair(table);
+    return [0, 1];
+  }
   const isText = !c.every((cell) => cell === '' || isNumber(cell));
   // The first column may hold row numbers. However, the edge list of a weighted path 0–1–2 also has 0, 1, 2 … in its
   // first column. The path is recognized by its second column, which counts 1, 2, 3 …
@@ -139,7 +144,6 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
   if (hasTimestamps && (overlapping.length > 0 ? overlapping.join() === '1,2' : isLinked))
     return [1, 2];
-  const later = findLaterPair(edges, width);
   if (overlapping.some((column) => column > 1)) {
     const columns = overlapping.map((column) => column + 1);
     const ifTimes = msg`. If column 1 is a timestamp, use ${setting({ columns: [2, 3] })}`;
@@ -152,11 +156,7 @@ function inferEndsFromValues({ edges, width, separator, error, warn }: Named): r
         msg`${words}. If the nodes are in the first two columns, use ${setting({ columns: [1, 2] })}`,
       );
     warn(msg`the file has no header, so columns 1 and 2 were read as the nodes, but ${words}.`);
-  } else if (later !== undefined) {
-    warn(
-      msg`the file has no header, so columns 1 and 2 were read as the nodes, but columns ${later} and ${later + 1} look more like nodes. If they are, use ${setting({ columns: [later, later + 1] })}.`,
-    );
-  } else if (isText || isIndex || hasTimestamps) {
+  } else if (!warnOfLaterPair(table) && (isText || isIndex || hasTimestamps)) {
     warn(
       msg`the file has no header, so columns 1 and 2 were read as the nodes. Select other columns with ${setting('columns')}.`,
     );
@@ -191,11 +191,11 @@ function findOverlappingColumns(edges: readonly SampleRow[], columns: readonly n
 }
 
 /**
- * Returns the 1-based number of the first of two adjacent columns that look more like nodes than the first two, as in a
- * list of contacts that begins with a step number. Its first rows have too few values in common for
- * `findOverlappingColumns`. Numbers of steps and of people overlap, so it is loops and repeats that give a step away.
+ * Warns, and returns true, if two adjacent columns look more like nodes than the first two, as in a list of contacts
+ * that begins with a step number. Its first rows have too few values in common for `findOverlappingColumns`. Numbers of
+ * steps and of people overlap, so it is loops and repeats that give a step away.
  */
-function findLaterPair(edges: readonly SampleRow[], width: number): number | undefined {
+function warnOfLaterPair({ edges, width, warn }: Named): boolean {
   const describePair = (column: number) => {
     const pairs = edges.map(({ cells }) => cells.slice(column, column + 2));
     const [x, y] = [0, 1].map((side) => new Set(pairs.map((pair) => pair[side])));
@@ -208,11 +208,16 @@ function findLaterPair(edges: readonly SampleRow[], width: number): number | und
     };
   };
   const first = describePair(0);
-  if (first.isBalanced || first.loops + first.repeats <= edges.length / 20) return undefined;
-  return [2, 3, 4].slice(0, width - 2).find((number) => {
+  if (first.isBalanced || first.loops + first.repeats <= edges.length / 20) return false;
+  const later = [2, 3, 4].slice(0, width - 2).find((number) => {
     const { isBalanced, loops, common } = describePair(number - 1);
     return isBalanced && loops === 0 && common > 0.05;
   });
+  if (later !== undefined)
+    warn(
+      msg`the file has no header, so columns 1 and 2 were read as the nodes, but columns ${later} and ${later + 1} look more like nodes. If they are, use ${setting({ columns: [later, later + 1] })}.`,
+    );
+  return later !== undefined;
 }
 
 /**
