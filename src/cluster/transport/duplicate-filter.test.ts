@@ -86,7 +86,7 @@ test('applies a refused or failed exchange when it is repeated', async () => {
     throw new Error('broken');
   };
   assert.is(short(filter.answer(request(), () => no)), 'overloaded');
-  assert.throws(() => filter.answer(request(), fail), 'broken');
+  assert.throws(() => filter.answer(request(), fail), /broken/);
   assert.is(short(await filter.answer(request(), async () => no)), 'overloaded');
   await Promise.resolve(filter.answer(request(), async () => fail())).catch(() => {});
   assert.is(answer({}), 1);

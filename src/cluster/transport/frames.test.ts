@@ -211,7 +211,7 @@ test('reads no frames after one that its reader refuses', () => {
     throw new Error('refused');
   });
   const bytes = delimited([Uint8Array.of(1), Uint8Array.of(2)]);
-  assert.throws(() => decoder.push(bytes), 'refused');
+  assert.throws(() => decoder.push(bytes), /refused/);
   assert.is(read, 1);
 });
 
