@@ -165,8 +165,9 @@ async function inspect(browser: Browser, file: string, name: string): Promise<vo
     wrong.push(...objected.map((text) => `${view}: axe: ${text}`));
     if (view === '1440-light') {
       await page.pdf({ path: join(PICTURES, `${name}.pdf`), preferCSSPageSize: true });
-      // The timed rankings have their outcomes in rows, so only the trend can be sorted.
-      await sortTables(page, name === 'timed' ? 'loss 0.05' : 'rounds (95 % CI)');
+      // Wide rankings have their outcomes in rows, and cannot be sorted. The timed report also has a trend.
+      if (name !== 'mean-error')
+        await sortTables(page, name === 'timed' ? 'loss 0.05' : 'rounds (95 % CI)');
       await downloadFigures(page);
     }
     assert.match(await page.title(), /^Gossip: /);
