@@ -39,6 +39,7 @@ export async function trend(stage: Stage): Promise<string[]> {
         await page.getByText(/push-pull \(fan-out 3\) is fastest/).waitFor();
         const wrong = await auditPage(tab, 'sweep');
         wrong.push(...(await opens(page, results)));
+        await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
         wrong.push(...(await auditPage(tab, 'trend')), ...(await chooses(page, results)));
         // Released links name the route `trend`.
         await page.goto(page.url().replace('#/compare', '#/trend'));
@@ -63,9 +64,14 @@ export async function trend(stage: Stage): Promise<string[]> {
   }
 }
 
+/** Waits for a table, which may be folded. An export lacks the server's figures. */
+function hasTable(page: Page, hasText: string): Promise<void> {
+  return page.locator('.answer-tables h2', { hasText }).waitFor({ state: 'attached' });
+}
+
 async function opens(page: Page, results: string): Promise<string[]> {
   await page.getByRole('link', { name: 'Open the comparison' }).click();
-  await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
+  await hasTable(page, 'Mean rounds by loss');
   return answerDiffers(page, results);
 }
 
@@ -76,7 +82,7 @@ async function chooses(page: Page, results: string): Promise<string[]> {
   await page.getByRole('combobox', { name: 'Outcome' }).selectOption('messages');
   await page.getByRole('combobox', { name: 'Over runs' }).selectOption('median');
   await page.getByRole('combobox', { name: 'Against' }).selectOption('fan-out');
-  await page.getByRole('img', { name: 'Median messages by fan-out' }).waitFor();
+  await hasTable(page, 'Median messages by fan-out');
   return answerDiffers(page, results, ...CHOSEN);
 }
 
