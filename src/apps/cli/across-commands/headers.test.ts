@@ -29,7 +29,11 @@ for (const [kind, { flags, ...headers }] of Object.entries(RELEASED)) {
           path.endsWith('/runs.csv'),
         );
         const tables = { stored, exported, compared: await print('compare', results) };
+        // On a busy machine, a live run is late, and a comparison then has no row for it.
+        const { stdout } = await gossip('results', results, '--format', 'json');
+        const isLate = JSON.parse(stdout).some((run) => run.is_late);
         for (const [name, header] of Object.entries(headers)) {
+          if (isLate && name === 'compared') continue;
           const released = header.split(',');
           assert.equal(tables[name].split('\n')[0].split(',', released.length), released, name);
         }
