@@ -195,7 +195,9 @@ export async function loadPluginFile<Code>(
  */
 export function describeThrown(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
-  if ((thrown as NodeJS.ErrnoException).code === 'ERR_UNSUPPORTED_NODE_MODULES_TYPE_STRIPPING')
+  // Deno has the code in the message.
+  const { code } = thrown as NodeJS.ErrnoException;
+  if (`${thrown.message} ${code}`.includes('ERR_UNSUPPORTED_NODE_MODULES_TYPE_STRIPPING'))
     return 'TypeScript does not run under node_modules: copy the folder out of there, or compile its files to .js';
   const line = /^\S.*:(\d+)$/m.exec((thrown.stack ?? '').split('\n', 1)[0])?.[1];
   const message = stripVTControlCharacters(thrown.message);
