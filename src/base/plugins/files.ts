@@ -12,6 +12,7 @@ import { checkSameFile, findProgramFiles } from './named-programs.ts';
 import {
   type BuiltinCode,
   createRegistry,
+  isIrreplaceable,
   isModuleFile,
   type Plugin,
   type PluginKind,
@@ -25,8 +26,8 @@ import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
  * Opens the registry for a kind of plugin, including the custom code in `directories`. Opening executes no plugin file;
  * a file runs only when its plugin is loaded.
  *
- * `fileOfBuiltin` is described at `createRegistry`. This function throws the same errors as `findPluginFiles` and
- * `findProgramFiles`.
+ * `fileOfBuiltin` is described at `createRegistry`. This function throws the same errors as `listFiles`,
+ * `findPluginFiles` and `findProgramFiles`.
  *
  * @param programs the paths of further plugins: WebAssembly modules, and executables, which run without a sandbox
  */
@@ -37,7 +38,8 @@ export function openRegistry<Code extends object>(
   programs: readonly string[] = [],
 ): Registry<Plugin<Code>> {
   const custom = new Map<string, PluginSource<Code>>();
-  const found = findPluginFiles(kind, directories);
+  const files = listFiles(kind, directories);
+  const found = findPluginFiles(kind, files);
   const named = findProgramFiles(kind, programs, found);
   for (const [name, file] of [...found, ...named]) {
     const isExecutable = named.has(name) && !isModuleFile(file);
@@ -49,7 +51,6 @@ export function openRegistry<Code extends object>(
       },
     });
   }
-  const files = listFiles(kind, directories);
   return createRegistry(kind, custom, fileOfBuiltin, (name) => explainMissing(kind, files, name));
 }
 
@@ -60,23 +61,22 @@ function rejectSecondModule(name: string, file: string, directories: readonly st
 }
 
 /**
- * Returns the paths of the plugin files in `directories`, keyed and sorted by base name. Subdirectories are not
- * searched, a directory that is listed twice is searched once, and no file is executed.
+ * Returns the plugin files among `files`, keyed and sorted by base name. No file is executed.
  *
  * A plugin file is a .ts, .js or .mjs file whose base name is a valid plugin name. Other files, such as `Shared.ts`,
  * `x.test.ts` and `x.d.ts`, are skipped rather than rejected, because plugins may import them. For a kind with
  * `fromWasm`, a .wasm file is a plugin too, unless a script or a built-in plugin has its name.
  *
- * @throws GossipError if a directory cannot be read, or if the name of a file is already in use or reserved
+ * @throws GossipError if the name of a file is already in use or reserved
  */
 export function findPluginFiles(
   kind: PluginKind<unknown>,
-  directories: readonly string[],
+  files: readonly string[],
 ): Map<string, string> {
-  const { noun, builtin, replaceable, isName, whyReserved, fromWasm } = kind;
-  const files = new Map<string, string>();
+  const { noun, builtin, isName, whyReserved, fromWasm } = kind;
+  const scripts = new Map<string, string>();
   const modules = new Map<string, string>();
-  for (const file of listFiles(kind, directories)) {
+  for (const file of files) {
     const { name: base, ext } = parse(file);
     const isModule = isModuleFile(file) && fromWasm !== undefined && isName(base);
     if (isModule && !Object.hasOwn(builtin, base)) modules.set(base, file);
@@ -84,22 +84,22 @@ export function findPluginFiles(
     const reserved = whyReserved?.(base);
     if (reserved) throw inputError(`${file}: ${reserved}`);
     if (!isName(base)) continue;
-    if (Object.hasOwn(builtin, base) && !replaceable?.includes(base)) {
+    if (isIrreplaceable(kind, base)) {
       throw inputError(`${file}: ${base} is a built-in ${noun}; give the file another name`);
     }
-    const other = files.get(base);
+    const other = scripts.get(base);
     if (other !== undefined) {
       throw inputError(
         `${file} and ${other} have the same base name, "${base}"; rename one of the files`,
       );
     }
-    files.set(base, file);
+    scripts.set(base, file);
   }
-  return new Map([...new Map([...modules, ...files])].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map([...new Map([...modules, ...scripts])].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /**
- * Returns the absolute paths of all files directly in these plugin folders.
+ * Returns the absolute paths of all files directly in these plugin folders. A repeated folder is read once.
  *
  * @throws GossipError `input` if a folder cannot be read
  */

@@ -81,6 +81,11 @@ export function isModuleFile(path: string): boolean {
   return path.endsWith('.wasm');
 }
 
+/** Whether a name belongs to a built-in plugin that no custom plugin may replace. */
+export function isIrreplaceable(kind: PluginKind<unknown>, name: string): boolean {
+  return Object.hasOwn(kind.builtin, name) && !kind.replaceable?.includes(name);
+}
+
 /** Custom code that may not have been loaded yet. */
 export interface PluginSource<Code> {
   readonly file: string;
@@ -191,7 +196,7 @@ export function registryOfValues<Code extends object>(
   const custom = new Map<string, PluginSource<Code>>();
   for (const [name, code] of values) {
     const file = `${option}.${name}`;
-    if (Object.hasOwn(kind.builtin, name) && !kind.replaceable?.includes(name)) {
+    if (isIrreplaceable(kind, name)) {
       throw inputError(`${file}: ${name} is a built-in ${kind.noun}; give yours another name`);
     }
     if (!kind.isName(name)) throw inputError(`${file}: a ${kind.noun}'s name ${kind.nameRule}`);

@@ -1,7 +1,7 @@
 /** Explains why a file in a plugin folder is not a plugin, and which name would make it one. Runs no file. */
 import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { isModuleFile, type PluginKind } from './registry.ts';
+import { isIrreplaceable, isModuleFile, type PluginKind } from './registry.ts';
 
 /** The extensions of scripts that are plugins. */
 export const SCRIPT_EXTENSIONS = ['.ts', '.js', '.mjs'];
@@ -13,8 +13,7 @@ const NOT_MEANT = /^[A-Z_.]|\.(test|spec|bench|fixture|worker|config|d)$/;
 export function explainSkipped(kind: PluginKind<unknown>, file: string): string | null {
   const { name, ext } = parse(file);
   const isLoadable = SCRIPT_EXTENSIONS.includes(ext) || (isModuleFile(file) && kind.fromWasm);
-  const isBuiltin = Object.hasOwn(kind.builtin, name) && !kind.replaceable?.includes(name);
-  if (isLoadable && (isBuiltin || kind.whyReserved?.(name)))
+  if (isLoadable && (isIrreplaceable(kind, name) || kind.whyReserved?.(name)))
     return `${file} is refused, because its name is reserved: rename it to ${suggestName(kind, file)}${ext}`;
   if (isLoadable && kind.isName(name)) return null;
   const rule = isLoadable

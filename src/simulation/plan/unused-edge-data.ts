@@ -51,8 +51,9 @@ function listUnused(source: GraphSource, plan: Planned): Unused[] {
   const used = (source.usedEdgeAttributes ?? []).map((name) => name.replace(LATENCY_PREFIX, ''));
   const areWeightsIn = (names: readonly string[]) =>
     names.some((name) => isCopyOfWeights(source, name));
+  const areWeightsUsed = areWeightsIn(used);
   const isUsed = (name: string) =>
-    used.includes(name) || (areWeightsIn(used) && isCopyOfWeights(source, name));
+    used.includes(name) || (areWeightsUsed && isCopyOfWeights(source, name));
   const unused = new Map<string, Unused>();
   const latencies = parseForm(plan.spec).kind !== 'edges' && findOfferedLatencies(source);
   // In a timed simulation, latencies that only weigh a strategy's picks still do not delay messages.

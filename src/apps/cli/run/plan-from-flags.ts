@@ -91,6 +91,7 @@ export async function openPlanner(
     );
   }
   const strategies = openCustomCode(flags);
+  const skipped = reportSkippedCode(codeFolders(flags));
   const resources = await readResources(paths, pickReading(flags), tableFiles);
   const warn = withoutRepeats(notice);
   let tables: Awaited<ReturnType<typeof readTables>> | undefined;
@@ -118,7 +119,7 @@ export async function openPlanner(
     }
     const planned = checkPlanning(planning, flags);
     // An error about an unknown name has explained its file already.
-    for (const text of reportSkippedCode(codeFolders(flags))) warn(text);
+    for (const text of skipped) warn(text);
     return planned;
   };
 }

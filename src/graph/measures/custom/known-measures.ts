@@ -68,8 +68,8 @@ export function knownMeasures(
   warn: (text: string) => void = () => {},
 ): KnownMeasures {
   if (directory === undefined) return MEASURES;
-  const known = { ...MEASURES, ...Object.fromEntries(findPluginFiles(MEASURE, [directory])) };
   const files = listFiles(MEASURE, [directory]);
+  const known = { ...MEASURES, ...Object.fromEntries(findPluginFiles(MEASURE, files)) };
   for (const name of wanted.filter((name) => !Object.hasOwn(known, name))) {
     const why = explainMissing(MEASURE, files, name);
     if (why !== null) throw inputError(`unknown measure ${JSON.stringify(name)}: ${why}`);
