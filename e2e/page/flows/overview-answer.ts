@@ -63,17 +63,17 @@ async function checkLayout(page: Page): Promise<string[]> {
 /** Follows the link of the overview, whose sentences and chart must be the sentences and the first table there. */
 async function compareAnswers(page: Page, results: string): Promise<string[]> {
   await page.locator('.answered .ranking').waitFor();
-  const overview = [
-    ...(await page.locator('.answered .told p').allTextContents()),
-    ...(await readRows(page, '.answered .ranking')),
-  ];
+  const sentences = await page.locator('.answered .told p').allTextContents();
+  const rows = await readRows(page, '.answered .ranking');
+  const overview = [...sentences, ...rows];
   await page.getByRole('link', { name: 'Open the comparison' }).click();
   const wrong = await answerDiffers(page, results);
   const compared = [
     ...(await page.locator('.answer p').allTextContents()),
     ...(await readRows(page, '[aria-label="3 graphs"]')),
   ];
-  return overview.length > ALGORITHMS.length && `${overview}` === `${compared}`
+  const isComplete = sentences.length > 0 && rows.length === ALGORITHMS.length;
+  return isComplete && `${overview}` === `${compared}`
     ? wrong
     : [...wrong, `Overview has ${overview.join('\n')}\nCompare has ${compared.join('\n')}`];
 }
