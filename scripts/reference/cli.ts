@@ -42,12 +42,9 @@ function link(path: string): string {
   return `[${code(path)}](#${path.replaceAll(' ', '-')})`;
 }
 
-/** @param listed the flags that the page has described so far, to which this adds */
-function commandBlocks(command: Command, parent: string, listed: Flag[]): string[] {
-  const path = `${parent} ${command.name()}`;
+function listFlags(command: Command, path: string): Flag[] {
   const help = command.createHelp();
-  const [summary, ...details] = command.description().split('\n\n');
-  const flags = help
+  return help
     .visibleOptions(command)
     .filter((option) => option.long !== '--help')
     .map((option) => ({
@@ -57,6 +54,35 @@ function commandBlocks(command: Command, parent: string, listed: Flag[]): string
       syntax: option.flags,
       meaning: help.optionDescription(option),
     }));
+}
+
+function findFlag(flags: readonly Flag[], wanted: Flag): Flag | undefined {
+  return flags.find(
+    ({ syntax, meaning }) => syntax === wanted.syntax && meaning === wanted.meaning,
+  );
+}
+
+/** Lists the flags that all subcommands of a command take. */
+function listCommonFlags(command: Command, path: string): Flag[] {
+  const [first = [], ...others] = command.commands.map((child) => listFlags(child, path));
+  return first.filter((flag) => others.every((flags) => findFlag(flags, flag)));
+}
+
+/**
+ * @param listed the flags that the page has described so far, to which this adds
+ * @param inherited the flags that the parent's section describes for all its subcommands
+ */
+function commandBlocks(
+  command: Command,
+  parent: string,
+  listed: Flag[],
+  inherited: readonly Flag[] = [],
+): string[] {
+  const path = `${parent} ${command.name()}`;
+  const help = command.createHelp();
+  const [summary, ...details] = command.description().split('\n\n');
+  const flags = listFlags(command, path).filter((flag) => !findFlag(inherited, flag));
+  const common = command.commands.length > 1 ? listCommonFlags(command, path) : [];
   return [
     `${command.parent?.parent ? '###' : '##'} ${path}`,
     code(`${path} ${command.usage()}`),
@@ -70,7 +96,9 @@ function commandBlocks(command: Command, parent: string, listed: Flag[]): string
       ]),
     ),
     ...flagBlocks(flags, listed),
-    ...command.commands.flatMap((child) => commandBlocks(child, path, listed)),
+    common.length > 0 ? 'Each subcommand below also takes these flags:' : '',
+    ...flagBlocks(common, listed),
+    ...command.commands.flatMap((child) => commandBlocks(child, path, listed, common)),
   ];
 }
 
@@ -79,9 +107,7 @@ function flagBlocks(flags: readonly Flag[], listed: Flag[]): string[] {
   const added: Flag[] = [];
   const shared: Flag[] = [];
   for (const flag of flags) {
-    const earlier = listed.find(
-      ({ syntax, meaning }) => syntax === flag.syntax && meaning === flag.meaning,
-    );
+    const earlier = findFlag(listed, flag);
     if (earlier && flag.group !== REPEATED_GROUP) shared.push(earlier);
     else added.push(flag);
   }
