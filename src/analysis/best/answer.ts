@@ -1,5 +1,5 @@
 /** Words the result of `gossip best`. */
-import { msg, type Spelling, setting } from '../../base/errors/index.ts';
+import { type Message, msg, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
 import type { Knowledge } from '../../model/strategies/describe-strategy.ts';
@@ -201,13 +201,26 @@ function listWarnings(comparison: Comparison) {
   ].filter(({ level, id }) => level === 'warning' && id !== 'random-start');
 }
 
+/** Says what shuffled turns leave of the winner's speed-up, if that is little, or less than that of another row. */
+function describeOrder({ best, finalists }: BestData): Message | false {
+  const { shuffledSpeedUp: own, speedUp } = best;
+  if (own === null || !speedUp) return false;
+  const [rival] = finalists
+    .filter((row) => row.unfinished === 0 && (row.shuffledSpeedUp ?? 0) > (1 + PRECISION) * own)
+    .sort((a, b) => b.shuffledSpeedUp! - a.shuffledSpeedUp!);
+  const isOvertaken = rival !== undefined && own < (speedUp.interval?.low ?? 0);
+  if (!isOvertaken && own >= KEPT_SPEED_UP * speedUp.ratio) return false;
+  const ahead = rival ? `, and ${nameOf(rival)} ${rival.shuffledSpeedUp!.toFixed(2)} times` : '';
+  return msg`The gain depends on the order of turns: with ${setting({ schedule: 'shuffled' })}, ${nameOf(best)} is ${own.toFixed(2)} times as fast${ahead}.`;
+}
+
 function describeSearch(data: BestData, isConclusive: boolean) {
   const { best, finalists, candidates, repetitions, unresolved, lowerBound } = data;
   const runs = candidates.reduce((sum, candidate) => sum + candidate.runs, 0);
   const trials = `${formatCount(runs, 'trial run')} of ${formatCount(candidates.length, 'candidate')}`;
   const faster = `${100 * PRECISION} % faster`;
   const open = unresolved.best || unresolved.bestKnowingNothing + unresolved.bestOriginal;
-  const { shuffledSpeedUp } = best;
+
   const load = (best.maxLoad ?? 0) / finalists.find(isDefault)!.maxLoad!;
   return [
     ...warnings(
@@ -215,11 +228,12 @@ function describeSearch(data: BestData, isConclusive: boolean) {
       load > HEAVY_LOAD &&
         `With ${nameOf(best)}, the busiest node has ${load.toFixed(1)} times as many exchanges per round as with default.`,
     ),
-    ...warnings(
-      'order',
-      shuffledSpeedUp !== null &&
-        shuffledSpeedUp < KEPT_SPEED_UP * (best.speedUp?.ratio ?? 0) &&
-        msg`The gain depends on the order of turns: with ${setting({ schedule: 'shuffled' })}, ${nameOf(best)} is ${shuffledSpeedUp.toFixed(2)} times as fast.`,
+    ...warnings('order', describeOrder(data)),
+    ...context(
+      'knows',
+      isConclusive &&
+        best.knows !== 'nothing' &&
+        `With ${nameOf(best)}, each node must know ${best.knows}.`,
     ),
     ...context(
       'bound',

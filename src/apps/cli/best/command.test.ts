@@ -53,7 +53,11 @@ test('answers in at most 20 lines, with a table within 100 columns', async () =>
   assert.match(table, /^default +4\.87 +7\.1 +1$/m);
   assert.ok(table.split('\n').every(({ length }) => length <= 100));
   assert.match(notes, 'no algorithm can average fewer than 1.35 rounds');
-  assert.match(notes, 'Repeat it, or add --deployment node-services:\n  gossip run ');
+  assert.match(
+    notes,
+    'With timetable, each node must know the whole graph and the order of turns.',
+  );
+  assert.match(notes, /or add --deployment node-services .* --keep 10min .*:\n {2}gossip run /);
   assert.ok(stdout.trimEnd().split('\n').length <= 20);
 });
 
@@ -126,6 +130,19 @@ test('says so if the gain depends on the order of turns, or the budget ran out',
   const hurried = textsOf(await answerOf(`${KARATE} --schedule shuffled --effort 0.005`));
   assert.match(hurried, /^On karate, .* is the fastest found.*The budget ran out.*raise --effort/s);
   assert.not.match(hurried, 'order of turns');
+});
+
+test('says so if another row leads with shuffled turns, although most of the gain remains', async () => {
+  const treeOf = (edges, children) => ({
+    'wide.txt': lines(edges, (node) => `${Math.floor(node / children)} ${node + 1}`),
+  });
+  const overtaken = await answerOf('@wide.txt', treeOf(20, 3));
+  assert.ok(overtaken.best.shuffledSpeedUp > (2 / 3) * overtaken.best.speedUp.ratio);
+  assert.match(
+    textsOf(overtaken),
+    'shuffled, timetable is 2.09 times as fast, and tuned betweenness_weighted_complex_memory 2.23 times.',
+  );
+  assert.not.match(textsOf(await answerOf('@wide.txt', treeOf(26, 2))), 'shuffled');
 });
 
 test('names no winner if the runs end before the fault', async () => {

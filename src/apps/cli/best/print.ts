@@ -39,7 +39,9 @@ export function printBest(
   }
   const paragraph = (sentences: readonly string[]) =>
     sentences.flatMap((sentence) => wrap(sentence, process.stdout.columns ?? Infinity)).join('\n');
-  const repeat = `Repeat it${runsOnNodeServices ? ', or add --deployment node-services' : ''}:`;
+  const repeat = runsOnNodeServices
+    ? 'Repeat it, or add --deployment node-services for real nodes, and --keep 10min to leave them up:'
+    : 'Repeat it:';
   const notes = paragraph([...answer.notes.map(({ text }) => text), repeat]);
   console.log(
     [

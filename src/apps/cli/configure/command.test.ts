@@ -201,7 +201,10 @@ test('refuses what one set of nodes cannot run, and a folder with files', () =>
   inFolder({ 'node-0.env': 'mine' }, async (folder) => {
     for (const [flags, message] of [
       [['--algorithm', 'default,default_memory'], 'there are 2 simulations'],
-      [['--loss', '0.1'], 'do not support faults: simulate it with gossip run --deployment memory'],
+      [
+        ['--loss', '0.1'],
+        'do not support faults: leave that out, or simulate it with gossip run --deployment memory',
+      ],
       [['--format', 'json', '--host-names', 'node'], 'contains {index}'],
       [['--format', 'env', '--output', folder], 'it is not empty'],
       [['--keep', '1min'], '--keep does not apply to --format compose'],

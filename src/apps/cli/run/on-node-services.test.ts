@@ -40,7 +40,10 @@ const toArguments = (line, folder) =>
   line.split(' ').map((word) => (word in FILES ? join(folder, word) : word));
 
 for (const [line, message] of [
-  [`path.txt ${NODES} --loss 0.1`, 'do not support faults: simulate it with --deployment memory'],
+  [
+    `path.txt ${NODES} --loss 0.1`,
+    'do not support faults: leave that out, or simulate it with --deployment memory',
+  ],
   [`path.txt ${NODES} --aggregate mean`, 'do not support --aggregate mean'],
   [`path.txt ${NODES} --schedule ascending,shuffled`, 'do not support --schedule shuffled'],
   [`path.txt ${NODES} --protocol swim`, 'do not support --protocol swim'],

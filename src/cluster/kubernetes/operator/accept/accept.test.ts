@@ -268,7 +268,7 @@ test('refuses what node services cannot run, without loading custom code', async
     [
       { aggregate: 'mean' },
       [],
-      'do not support "aggregate: mean": simulate it with "deployment: memory"',
+      'do not support "aggregate: mean": leave that out, or simulate it with "deployment: memory"',
     ],
     [{ protocol: 'mine' }, [], 'do not support "protocol: mine"'],
     [{}, [unlisted('big', 1001)], 'at most 1,000 node services'],
