@@ -85,7 +85,7 @@ function commandBlocks(
   const common = command.commands.length > 1 ? listCommonFlags(command, path) : [];
   return [
     `${command.parent?.parent ? '###' : '##'} ${path}`,
-    code(`${path} ${command.usage()}`),
+    command.usage() === '[options]' ? '' : code(`${path} ${command.usage()}`),
     sentence(summary),
     ...details.map(text),
     table(
