@@ -52,28 +52,36 @@ const MEASURED = [
   { protocol: 'push', latency: '50ms', nodes: 50_000, duration: '3s' },
 ];
 
+/** Runs a plan once, and returns by how many bytes the heap grew at most. */
+async function measurePeak(plan, nodes) {
+  const notice = () => {};
+  const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
+  const { host } = await createInterruptibleSetup(
+    plan,
+    { history: 'none' },
+    0,
+    0,
+    { measurer, notice },
+    false,
+  );
+  const before = measureHeap();
+  const run = await startTimedRun(host, 1);
+  retained.push(run);
+  let peak = 0;
+  for (let step = 2; run.advance(step * nodes) === null; step = Math.ceil(1.4 * step)) {
+    peak = Math.max(peak, measureHeap() - before);
+  }
+  return peak;
+}
+
 // These need a process of their own: on a heap that other test files have filled, their collections take minutes.
 for (const fields of process.env.GOSSIP_RUNS === 'full' ? MEASURED : []) {
   test(`the measured heap is within the estimate: ${JSON.stringify(fields)}`, async () => {
     const plan = await createPlan(fields);
-    const notice = () => {};
-    const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
-    const { host } = await createInterruptibleSetup(
-      plan,
-      { history: 'none' },
-      0,
-      0,
-      { measurer, notice },
-      false,
-    );
     const { nodes, min, max } = estimateRunHeap(plan);
-    const before = measureHeap();
-    const run = await startTimedRun(host, 1);
-    retained.push(run);
-    let peak = 0;
-    for (let step = 2; run.advance(step * nodes) === null; step = Math.ceil(1.4 * step)) {
-      peak = Math.max(peak, measureHeap() - before);
-    }
+    // The first run of a process also loads and compiles the engine, which takes about 1 MiB.
+    if (retained.length === 0) await measurePeak(plan, nodes);
+    const peak = await measurePeak(plan, nodes);
     // Compiled code comes and goes.
     assert.ok(min - MIB < peak && peak < max + MIB, `${min} < ${peak} < ${max}`);
   });
