@@ -176,11 +176,24 @@ const forms = new WeakMap<object, RowForm>();
 
 /** Returns the format that a simulation's stored rows must have. */
 export function resolveRowForm(simulation: Described): RowForm {
-  if (simulation?.timedKind === undefined) return ROUNDS_FORM;
+  if (simulation === null) return ROUNDS_FORM;
   if (!forms.has(simulation)) {
-    forms.set(simulation, timedForm(listLeadingColumns([simulation]), listRunOutcomes(simulation)));
+    const form =
+      simulation.timedKind === undefined
+        ? ROUNDS_FORM
+        : timedForm(listLeadingColumns([simulation]), listRunOutcomes(simulation));
+    forms.set(simulation, { ...form, last: listLastOutcomes(simulation).map(({ name }) => name) });
   }
   return forms.get(simulation)!;
+}
+
+/** Lists the outcomes that follow the settings in a table of runs, so that released columns keep their positions. */
+function listLastOutcomes(simulation: OutcomesOrigin): RunOutcome[] {
+  const hasAddedReached = simulation.addedOutcomes?.includes('reached');
+  return listRunOutcomes(simulation).filter(
+    (outcome) =>
+      LATER_OUTCOMES.includes(outcome) || (outcome.name === 'reached' && hasAddedReached),
+  );
 }
 
 /**
@@ -194,14 +207,11 @@ export function describeRuns(manifest: Manifest): RunsDescription {
     .filter(([name, value]) => !PARAMETER_FIELDS.includes(name) || isWord(name, value))
     .map(([name]) => name);
   const outcomes = listRunOutcomes(manifest);
-  // Released tables and exports of a disconnected graph keep the positions of their columns.
-  const hasAddedReached = manifest.format !== 1 && manifest.addedOutcomes?.includes('reached');
-  const goesLast = (outcome: RunOutcome): boolean =>
-    LATER_OUTCOMES.includes(outcome) || (outcome.name === 'reached' && hasAddedReached === true);
+  const lastOutcomes = listLastOutcomes(manifest);
   const toColumn = ({ name, type }: RunOutcome): Column => ({ name, type });
-  const last = outcomes.filter(goesLast).map(toColumn);
+  const last = lastOutcomes.map(toColumn);
   const counted = outcomes
-    .filter((outcome) => !RUN_COLUMNS.includes(outcome.name) && !goesLast(outcome))
+    .filter((outcome) => !RUN_COLUMNS.includes(outcome.name) && !lastOutcomes.includes(outcome))
     .map(toColumn);
   if (outcomes.some(isPooled)) counted.push({ name: HISTOGRAM_COLUMN, type: 'text' });
   const settings = [...describeSettings(spec), ...describeSchedule(spec)];
@@ -209,7 +219,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const taken: readonly string[] = [
     ...RUN_COLUMNS,
     ...Object.keys(FIXED),
-    ...counted.map(({ name }) => name),
+    ...[...counted, ...last].map(({ name }) => name),
     ...settings.map(({ name }) => name),
     ...connected.map(({ name }) => name),
   ];

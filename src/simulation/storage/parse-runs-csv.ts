@@ -15,7 +15,7 @@ import { RUN_COLUMNS, type RunRow } from './runs-csv.ts';
 export function* parseRunsCsv(
   bytes: Uint8Array,
   place: string,
-  { first, row } = ROUNDS_FORM,
+  { first, last = [], row } = ROUNDS_FORM,
 ): Generator<RunRow> {
   const text = decodeText(bytes, place);
   const records = csvRecords(text);
@@ -23,18 +23,20 @@ export function* parseRunsCsv(
   if (!header || first.some((column, index) => header[index] !== column)) {
     throw invalidFileError(`${place}, line 1`, `its first columns must be ${first.join(',')}`);
   }
-  // The columns that describe the simulation start at `id`. All columns before it, including optional outcomes, belong
-  // to the run's own row.
+  // The columns from `id` on describe the simulation, and may have any name. Only those in `last` belong to the run.
   const described = header.indexOf('id', first.length);
-  const rowColumns = header.slice(0, Math.max(described, first.length));
-  const columns = rowColumns.filter(
-    (column, index) =>
-      index < first.length || (Object.hasOwn(row.shape, column) && !first.includes(column)),
+  const isOwn = (column: string, index: number): boolean =>
+    index < described
+      ? Object.hasOwn(row.shape, column) && !first.includes(column)
+      : last.includes(column);
+  const columns = header.flatMap((column, index) =>
+    index < first.length || isOwn(column, index)
+      ? { column, index, isText: row.shape[column] instanceof z.ZodString }
+      : [],
   );
   // The table of a timed simulation omits any `RUN_COLUMNS` that would always be empty. Fill those columns with null.
   const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
   const nulls = empty.map((name) => [name, null]);
-  const isText = columns.map((column) => row.shape[column] instanceof z.ZodString);
   let record = 0;
   const rowError = (why: string, field = '') =>
     invalidFileError(
@@ -47,9 +49,9 @@ export function* parseRunsCsv(
     if (fields.length !== header.length) {
       throw rowError(`it has ${fields.length} fields, not ${header.length}`);
     }
-    const entries = columns.map((column, index) => [
+    const entries = columns.map(({ column, index, isText }) => [
       column,
-      isText[index] ? fields[index] : parseCell(fields[index]),
+      isText ? fields[index] : parseCell(fields[index]),
     ]);
     const result = row.safeParse(Object.fromEntries([...nulls, ...entries]));
     if (!result.success) {

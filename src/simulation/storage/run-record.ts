@@ -54,6 +54,8 @@ export type RunRecord = RunRow & RunCurve;
 export interface RowForm {
   /** The leading columns of the simulation's runs.csv. */
   readonly first: readonly string[];
+  /** The outcomes whose columns end it, after those that describe the simulation. */
+  readonly last?: readonly string[];
   readonly row: z.ZodObject;
   readonly record: z.ZodObject;
 }

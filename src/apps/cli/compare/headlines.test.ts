@@ -61,6 +61,19 @@ test('the reach on a disconnected graph moves no column of runs.csv, an export o
   assert.equal(await readHeaders('measured'), [`${stored},reached`, ...printed]);
 });
 
+test('the reach is read back from the last column of runs.csv', async () => {
+  const results = join(DATA, 'results/format-2/measured-reach');
+  const [, table] = Object.entries(filesBelow(results)).find(([path]) => path.endsWith('runs.csv'));
+  const stored = Array.from(table.matchAll(/,([\d.]+)$/gm), ([, cell]) => Number(cell));
+  const exported = JSON.parse((await gossip('results', results, '--format', 'json')).stdout);
+  assert.ok(stored.length > 0 && stored.every((share) => share < 1));
+  assert.equal(
+    exported.map(({ reached }) => reached),
+    stored,
+  );
+  assert.is((await gossip('compare', results, '--outcome', 'reached')).code, 0);
+});
+
 test('a ranking on a disconnected graph says so', async () => {
   const { headline } = await ask(`${SPLIT} --algorithm default,default_complex_memory`, ISLANDS);
   assert.match(headline, /fastest.*\nNo run reaches all nodes, because the graph is disconnected/);
