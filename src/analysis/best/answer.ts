@@ -220,7 +220,6 @@ function describeSearch(data: BestData, isConclusive: boolean) {
   const trials = `${formatCount(runs, 'trial run')} of ${formatCount(candidates.length, 'candidate')}`;
   const faster = `${100 * PRECISION} % faster`;
   const open = unresolved.best || unresolved.bestKnowingNothing + unresolved.bestOriginal;
-
   const load = (best.maxLoad ?? 0) / finalists.find(isDefault)!.maxLoad!;
   return [
     ...warnings(

@@ -16,6 +16,11 @@ async function print(...args) {
   return stdout;
 }
 
+async function hasLateRun(results) {
+  const { stdout } = await gossip('results', results, '--format', 'json');
+  return JSON.parse(stdout).some((run) => run.is_late);
+}
+
 for (const [kind, { flags, ...headers }] of Object.entries(RELEASED)) {
   test(`the columns of ${kind} keep their positions`, () =>
     inFolder(
@@ -30,8 +35,7 @@ for (const [kind, { flags, ...headers }] of Object.entries(RELEASED)) {
         );
         const tables = { stored, exported, compared: await print('compare', results) };
         // On a busy machine, a live run is late, and a comparison then has no row for it.
-        const { stdout } = await gossip('results', results, '--format', 'json');
-        const isLate = JSON.parse(stdout).some((run) => run.is_late);
+        const isLate = flags.includes('--live') && (await hasLateRun(results));
         for (const [name, header] of Object.entries(headers)) {
           if (isLate && name === 'compared') continue;
           const released = header.split(',');

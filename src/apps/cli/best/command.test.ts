@@ -57,7 +57,10 @@ test('answers in at most 20 lines, with a table within 100 columns', async () =>
     notes,
     'With timetable, each node must know the whole graph and the order of turns.',
   );
-  assert.match(notes, /or add --deployment node-services .* --keep 10min .*:\n {2}gossip run /);
+  assert.match(
+    notes,
+    'Repeat it, or add --deployment node-services for real nodes, and --keep 10min to leave them up:\n  gossip run ',
+  );
   assert.ok(stdout.trimEnd().split('\n').length <= 20);
 });
 
