@@ -12,7 +12,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, globSync } from 'node:fs';
 import { cp, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
-import { join, relative, resolve, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { build as buildWebUi } from 'vite';
@@ -20,6 +20,7 @@ import manifest from './package.json' with { type: 'json' };
 import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scripts/library.ts';
 import { copyManual } from './scripts/manual.ts';
 import { collectLicenses } from './src/apps/licenses/collect.ts';
+import { trackBundledFiles } from './src/apps/licenses/plugin.ts';
 import { BUILTIN_FOLDER, findBuiltinNames } from './src/simulation/plugins/builtin-folder.ts';
 
 const DIST = 'dist';
@@ -186,17 +187,11 @@ function checkDynamicImports({ inputs }: Metafile): void {
   }
 }
 
-/** Builds one part of the web UI, and returns the paths of the bundled modules and fonts. */
+/** Builds one part of the web UI, and returns the paths of the bundled files. */
 async function bundleWebUi(configFile: string): Promise<string[]> {
-  const results = [await buildWebUi({ configFile, logLevel: 'error' })].flat();
-  return results
-    .flatMap((result) => ('output' in result ? result.output : []))
-    .flatMap((file) =>
-      file.type === 'chunk'
-        ? file.moduleIds
-        : file.originalFileNames.map((name) => resolve('src/apps/web-ui/web', name)),
-    )
-    .map((path) => relative('.', path).replaceAll(sep, '/'));
+  const files = new Set<string>();
+  await buildWebUi({ configFile, logLevel: 'error', plugins: [trackBundledFiles(files)] });
+  return [...files].map((path) => relative('.', path).replaceAll(sep, '/'));
 }
 
 /** Returns the commit that is built, with "-dirty" if files differ from it. The Dockerfile passes it as GOSSIP_COMMIT. */

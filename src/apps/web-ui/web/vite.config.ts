@@ -1,4 +1,5 @@
 import { defineConfig } from 'vite';
+import { writeLicenses } from '../../licenses/plugin.ts';
 
 /**
  * The URL of the backend during development (see scripts/dev.ts). The backend accepts only same-origin requests, so the
@@ -15,6 +16,7 @@ const SHARED = /[\\/]web[\\/](.*[\\/])?(download|format|place|svg|table|titles|t
  */
 export default defineConfig({
   plugins: [
+    writeLicenses('index'),
     {
       // The script applies the theme, so it must run before the first paint.
       name: 'script-before-paint',

@@ -6,7 +6,7 @@ import { writeLicenses } from '../../../licenses/plugin.ts';
  * dist/offline.js and the styles to dist/offline.css.
  */
 export default defineConfig({
-  plugins: [writeLicenses()],
+  plugins: [writeLicenses('offline')],
   root: import.meta.dirname,
   build: {
     outDir: '../dist',

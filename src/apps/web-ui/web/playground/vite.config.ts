@@ -1,9 +1,10 @@
 import { defineConfig, mergeConfig } from 'vite';
+import { writeLicenses } from '../../../licenses/plugin.ts';
 import offline from '../offline/vite.config.ts';
 
 /** Builds the playground for `gossip page playground`, which writes it into a single file. */
 export default mergeConfig(
-  offline,
+  { ...offline, plugins: [writeLicenses('playground')] },
   defineConfig({
     root: import.meta.dirname,
     build: {
