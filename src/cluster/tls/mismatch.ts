@@ -1,4 +1,3 @@
-import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { get } from 'node:http';
 import { isIP } from 'node:net';
@@ -7,6 +6,7 @@ import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { parseEndpoint, usesTls } from '../transport/endpoint.ts';
 import { createClientTlsOptions } from './client-options.ts';
 import { type ClientCredentials, ROLE_NAMES } from './credentials.ts';
+import { isCurrent, parseCertificates } from './pem.ts';
 
 /** Time limit for diagnosing a failure, in milliseconds. */
 const DEADLINE = 5000;
@@ -103,17 +103,11 @@ export async function findTlsMismatch(
 
 /** Whether the client's own certificate chain is currently valid and is signed by one of its trusted authorities. */
 function isVerified(cert: string, ca: string): boolean {
-  const parsed = (pem: string) =>
-    (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
-      (block) => new X509Certificate(block),
-    );
-  const chain = parsed(cert);
-  const now = Date.now();
+  const chain = parseCertificates(cert);
+  const authorities = parseCertificates(ca).filter(isCurrent);
   return (
-    chain.every(
-      ({ validFrom, validTo }) => Date.parse(validFrom) <= now && now <= Date.parse(validTo),
-    ) &&
-    parsed(ca).some(({ publicKey }) => chain.some((certificate) => certificate.verify(publicKey)))
+    chain.every(isCurrent) &&
+    authorities.some(({ publicKey }) => chain.some((certificate) => certificate.verify(publicKey)))
   );
 }
 

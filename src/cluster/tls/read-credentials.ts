@@ -1,4 +1,4 @@
-import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import {
   type GossipError,
@@ -8,6 +8,7 @@ import {
   setting,
 } from '../../base/errors/index.ts';
 import type { Credentials } from './credentials.ts';
+import { isCurrent, parseCertificates } from './pem.ts';
 
 /** The paths of the credential files. Each key is named after the corresponding flag. */
 export interface CredentialFiles {
@@ -22,7 +23,7 @@ export function readCredentials(files: CredentialFiles): Promise<Credentials>;
  * Reads credentials from PEM files.
  *
  * @throws GossipError `input`, naming the flag, if a file is unreadable or invalid, the key does not match the
- * certificate, or the certificate is not currently valid
+ * certificate, or the certificate or every authority is not currently valid
  */
 export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
   const { tlsCert, tlsKey, tlsCa } = files;
@@ -40,9 +41,14 @@ export function checkCredentials(
   { tlsCert = '', tlsKey = '', tlsCa = '' }: Partial<CredentialFiles>,
   { cert, key = '', ca }: Partial<Credentials>,
 ): void {
-  if (ca !== undefined) parseCertificate(setting('tlsCa'), tlsCa, ca);
+  // One valid authority is enough: after a rolling renewal, the file may still have the earlier one.
+  if (ca !== undefined) requireCurrent(setting('tlsCa'), tlsCa, parseCertificates(ca));
   if (cert === undefined) return;
-  const certificate = parseCertificate(setting('tlsCert'), tlsCert, cert);
+  const certificate = requireCurrent(
+    setting('tlsCert'),
+    tlsCert,
+    parseCertificates(cert).slice(0, 1),
+  );
   if (!certificate.checkPrivateKey(parsePrivateKey(tlsKey, key))) {
     throw inputError(
       msg`${setting('tlsKey')} ${tlsKey} is not the key of ${tlsCert}: pass a certificate and its matching key`,
@@ -82,25 +88,21 @@ async function readCredentialFile(flag: Message, file: string): Promise<string> 
   }
 }
 
-/** Parses the first certificate of a file. */
-function parseCertificate(flag: Message, file: string, text: string): X509Certificate {
-  let certificate: X509Certificate;
-  try {
-    certificate = new X509Certificate(text);
-  } catch (cause) {
-    throw notPemError(flag, file, 'certificate', cause);
-  }
-  const { validFrom, validTo } = certificate;
-  const now = Date.now();
-  if (now > Date.parse(validTo)) {
-    throw inputError(msg`${flag} ${file} expired at ${validTo}: create a new certificate`);
-  }
-  if (now < Date.parse(validFrom)) {
-    throw inputError(
-      msg`${flag} ${file} is not valid before ${validFrom}: check the clock of this machine`,
-    );
-  }
-  return certificate;
+/** Returns the first of a file's certificates that is currently valid, or throws why none is. */
+function requireCurrent(
+  flag: Message,
+  file: string,
+  certificates: readonly X509Certificate[],
+): X509Certificate {
+  if (certificates.length === 0) throw notPemError(flag, file, 'certificate');
+  const current = certificates.find(isCurrent);
+  if (current !== undefined) return current;
+  const early = certificates.find(({ validFrom }) => Date.now() < Date.parse(validFrom));
+  throw inputError(
+    early === undefined
+      ? msg`${flag} ${file} expired at ${certificates[0].validTo}: create a new certificate`
+      : msg`${flag} ${file} is not valid before ${early.validFrom}: check the clock of this machine`,
+  );
 }
 
 function parsePrivateKey(file: string, text: string): KeyObject {
@@ -111,7 +113,7 @@ function parsePrivateKey(file: string, text: string): KeyObject {
   }
 }
 
-function notPemError(flag: Message, file: string, what: string, cause: unknown): GossipError {
+function notPemError(flag: Message, file: string, what: string, cause?: unknown): GossipError {
   const begin = `-----BEGIN ${what.toUpperCase()}-----`;
   return inputError(
     msg`${flag} ${file} has no ${what}: it must be a PEM file that has no password and contains the line ${begin}`,

@@ -42,9 +42,20 @@ test('takes the certificate, the key and the authority of a new set together', (
     assert.equal(reports, ['new connections use the renewed TLS files']);
   }));
 
+test('takes a file of authorities in which one has expired, at any position', () =>
+  withOldSet((after) => {
+    for (const ca of [EXPIRED.ca + NEW.ca, NEW.ca + EXPIRED.ca])
+      assert.equal(after({ ...NEW, ca }), { ...NEW, ca });
+  }));
+
 const UNUSABLE = {
+  'authorities that have all expired': [{ ...NEW, ca: EXPIRED.ca + EXPIRED.ca }, /expired at/],
   'the key of another certificate': [{ ...NEW, key: OLD.key }, /is not the key of/],
   'an expired certificate': [EXPIRED, /expired at/],
+  'a damaged first authority': [
+    { ...NEW, ca: OLD.ca.replace('MII', '') + NEW.ca },
+    /has no certificate/,
+  ],
   'an empty authority': [{ ...NEW, ca: '' }, /has no certificate/],
   'a missing key': [{ ...NEW, key: null }, /ENOENT/],
 };
