@@ -110,9 +110,31 @@ timedTest('says what is wrong with a URL', () =>
 timedTest('a node does not exchange with a neighbor whose certificate it cannot verify', () =>
   withPair([SERVING, SERVING], async (ports) => {
     const said = await run(ports.map(toUrl), TRUSTING);
-    assert.match(said, /^1 .*pair-n0 got no answer from pair-n1: .*NODE_EXTRA_CA_CERTS/s);
+    assert.match(said, /^1 .*pair-n0 got no answer from pair-n1: .*NODE_EXTRA_CA_CERTS.* restart/s);
   }),
 );
+
+timedTest('a node with --tls-ca advises that file for a neighbor of another authority', () => {
+  const ca = host.ca + other.host.ca;
+  return withPair([host, { ...other.host, ca }], async (ports) => {
+    const addresses = ports.map((port) => `127.0.0.1:${port}`);
+    const said = await run(addresses, { ...runner, ca });
+    assert.match(said, /^1 .*pair-n0 got no answer from pair-n1: .*add .* to this node's CA file/s);
+  });
+});
+
+timedTest('--tls-ca may begin with an authority that has expired', async () => {
+  const expired = await makeCertificates(new Date(Date.now() - 1000));
+  const ca = expired.host.ca + host.ca;
+  const renewed = { ...host, ca };
+  await withPair([renewed, renewed], async (ports) => {
+    assert.match(await run(ports.map(toUrl), { ...runner, ca }), /^0 /);
+    assert.match(
+      await run(ports.map(toUrl), { ...runner, ca: expired.host.ca }),
+      /^2 .*expired at/,
+    );
+  });
+});
 
 timedTest('a node sends an empty response over HTTPS in each protocol', () =>
   withPair([SERVING, SERVING], async ([port]) => {
