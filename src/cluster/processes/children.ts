@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { GossipError, type Message, msg } from '../../base/errors/index.ts';
 import { resolveProgramFile } from '../../base/runtime/index.ts';
+import { createOutputTail } from './output-tail.ts';
 import { createCpuActivityCheck } from './remote-process.ts';
 
 /** What the children are. */
@@ -67,7 +68,7 @@ const START_DEADLINE = 60_000;
 /** A starting process that uses no CPU time for this many milliseconds is considered hung. */
 const IDLE_TIMEOUT_MS = 4000;
 const USUAL_START_MS = 1000;
-/** Number of trailing characters of a process's stderr to keep. */
+/** About how many characters to keep from the end of a process's stderr. */
 const STDERR_TAIL_LENGTH = 10_000;
 
 /**
@@ -132,26 +133,24 @@ function monitorChild(
   let pending: PromiseWithResolvers<Ports>;
   const fail = (what: Message) =>
     pending.reject(new GossipError('failed', msg`a ${command} process ${what}`));
-  let stderr = '';
+  const stderr = createOutputTail(STDERR_TAIL_LENGTH);
   let describeExit: () => Message | null = () => null;
   child.once('error', (error) => {
     describeExit = () => describeSpawnError(error, advice);
     fail(describeSpawnError(error, advice));
   });
   child.once('exit', (code, signal) => {
-    describeExit = () => describeTermination(code, signal, stderr, advice);
+    describeExit = () => describeTermination(code, signal, stderr.text(), advice);
   });
   // Fail on 'close' rather than 'exit', because only then has all of the process's output been read.
   const ended = new Promise<Message>((resolve) =>
     child.once('close', (code, signal) =>
-      resolve(describeTermination(code, signal, stderr, advice)),
+      resolve(describeTermination(code, signal, stderr.text(), advice)),
     ),
   );
   void ended.then(fail);
   // A process that did not start may have no streams.
-  child.stderr?.on('data', (text) => {
-    stderr = (stderr + text).slice(-STDERR_TAIL_LENGTH);
-  });
+  child.stderr?.on('data', stderr.write);
   if (child.stdout) {
     createInterface({ input: child.stdout }).on('line', (line) => {
       // A node service runs its strategy before it listens, and a custom one may print.

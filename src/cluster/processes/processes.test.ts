@@ -54,6 +54,23 @@ withShell('a failed start explains the cause and leaves no process', async () =>
   }
 });
 
+test('the message of a process that ends has no piece of a log entry or a character', async () => {
+  const entry = (length: number) => `${JSON.stringify({ message: 'x'.repeat(length) })}\n`;
+  const write = (text: string) => `process.stderr.write(${text});`;
+  const scripts = {
+    'many entries': write(`${JSON.stringify(entry(100))}.repeat(300) + 'café'`),
+    'a long entry': write(`${JSON.stringify(entry(12_000))} + 'café'`),
+    'a character in two writes': `${write('Uint8Array.of(99, 97, 102, 0xc3)')}
+      setTimeout(() => { ${write('Uint8Array.of(0xa9)')} }, 100);`,
+  };
+  for (const [name, script] of Object.entries(scripts)) {
+    const evaluate = 'Deno' in globalThis ? 'eval' : '--eval';
+    const commandOf = () => [process.execPath, evaluate, `${script} process.exitCode = 3;`, '--'];
+    const error = await startProcesses(1, { commandOf }).catch((e) => e);
+    assert.is(error.message, 'a host process exited with code 3: café', name);
+  }
+});
+
 withShell('detects a process that hangs during its start long before the deadline', async () => {
   const before = childrenOf(process.pid);
   const error = await startProcesses(1, { commandOf: shell('kill -STOP $$') }).catch((e) => e);

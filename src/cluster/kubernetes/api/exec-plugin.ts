@@ -9,6 +9,7 @@ import { isatty } from 'node:tty';
 import * as z from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import { redactUrl, visibleLine } from '../../../base/text/index.ts';
+import { createOutputTail } from '../../processes/output-tail.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 
 /** A credential issued by an exec plugin or an auth-provider. */
@@ -38,7 +39,7 @@ const LOGIN_TIMEOUT_MS = 600_000;
 const KILL_GRACE_MS = 1000;
 /** Maximum length of a plugin's output, in characters. */
 const MAX_OUTPUT_LENGTH = 2 ** 20;
-/** The number of characters that are kept from the end of the plugin's standard error. */
+/** About how many characters are kept from the end of the plugin's standard error. */
 const MAX_STDERR_LENGTH = 1000;
 const GROUP = 'client.authentication.k8s.io';
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
@@ -105,7 +106,7 @@ export async function runPlugin(
   );
   const timer = setTimeout(() => stopping.abort(timeoutError), timeoutMs);
   let output = '';
-  let stderrTail = '';
+  const stderrTail = createOutputTail(MAX_STDERR_LENGTH);
   child.stdout!.setEncoding('utf8').on('data', (text) => {
     output += text;
     if (output.length > MAX_OUTPUT_LENGTH)
@@ -113,7 +114,7 @@ export async function runPlugin(
   });
   child.stderr?.setEncoding('utf8').on('data', (text) => {
     process.stderr.write(text);
-    stderrTail = (stderrTail + text).slice(-MAX_STDERR_LENGTH);
+    stderrTail.write(Buffer.from(text));
   });
   await supervise(child, AbortSignal.any([signal, stopping.signal])).finally(() =>
     clearTimeout(timer),
@@ -121,7 +122,7 @@ export async function runPlugin(
   if (child.exitCode !== 0) {
     const how = child.signalCode ?? `exit code ${child.exitCode}`;
     const lacks = mode === 'Always' && !interactive ? ' (it needs a terminal, but had none)' : '';
-    throw failed(`failed with ${how}${lacks}`, stderrTail.trim().split('\n').at(-1));
+    throw failed(`failed with ${how}${lacks}`, stderrTail.text().trim().split('\n').at(-1));
   }
   const credential = parseCredential(output);
   if (credential !== null) return credential;

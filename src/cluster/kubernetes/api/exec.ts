@@ -2,6 +2,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Writable } from 'node:stream';
 import type { V1Status } from '@kubernetes/client-node';
 import { GossipError } from '../../../base/errors/index.ts';
+import { createOutputTail } from '../../processes/output-tail.ts';
 import type { ApiAccess, ApiConnection } from './connection.ts';
 import { createConnectionError } from './kubernetes-error.ts';
 import { readResponseError } from './request.ts';
@@ -17,7 +18,7 @@ interface Container {
 const IDLE_TIMEOUT_MS = 300_000;
 /** How long the server may take to accept the WebSocket, in milliseconds. */
 const HANDSHAKE_TIMEOUT_MS = 30_000;
-/** Number of characters that are kept from the end of the command's standard error. */
+/** About how many characters are kept from the end of the command's standard error. */
 const MAX_STDERR_LENGTH = 4000;
 
 /**
@@ -39,10 +40,10 @@ export async function execute(
   const { promise: ended, resolve, reject } = Promise.withResolvers<V1Status>();
   // The promise is awaited below. Until then, a rejection must not count as unhandled.
   ended.catch(() => {});
-  let stderrTail = '';
+  const stderrTail = createOutputTail(MAX_STDERR_LENGTH);
   const stderr = new Writable({
     write(chunk, _, done) {
-      stderrTail = (stderrTail + chunk).slice(-MAX_STDERR_LENGTH);
+      stderrTail.write(chunk);
       done();
     },
   });
@@ -117,7 +118,7 @@ export async function execute(
   try {
     const status = await ended;
     if (status.status !== 'Success')
-      throw failed(command, stderrTail.trim() || status.message || '');
+      throw failed(command, stderrTail.text().trim() || status.message || '');
     await written;
   } finally {
     signal.removeEventListener('abort', abort);
