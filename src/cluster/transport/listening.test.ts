@@ -3,6 +3,7 @@ import { connect, createServer, type ListenOptions, type Server } from 'node:net
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
+import { freePort } from './free-port.fixture.ts';
 import { ANY_ADDRESS, listenOn } from './listening.ts';
 
 /** Returns a server that fails on IPv6 addresses as it does if the kernel has no IPv6. */
@@ -57,14 +58,22 @@ async function refusal(host: string | undefined, port: number, server = createSe
   return 'listens';
 }
 
-test('reports a port in use', async () => {
+test('says whether this process or another one uses a port', async () => {
   const server = createServer();
-  const port = await listenOn(server, { host: '127.0.0.1', port: 0 }, '--port');
+  const host = '127.0.0.1';
+  const port = await listenOn(server, { host, port: await freePort() }, '--peer-port');
+  const own = await refusal(host, port);
+  await once(server.close(), 'close');
+  // A server that did not come through `listenOn` stands for another process.
+  const stranger = createServer().listen(port, host);
+  await once(stranger, 'listening');
+  const foreign = await refusal(host, port);
+  stranger.close();
+  assert.match(own, /in use by this process, for --peer-port; choose another port \(--port\)$/);
   assert.match(
-    await refusal('127.0.0.1', port),
-    /^cannot listen on 127\.0\.0\.1, port \d+: the port is in use; .* \(--port\)$/,
+    foreign,
+    /^cannot listen on 127\.0\.0\.1, port \d+: the port is in use; stop the other .* \(--port\)$/,
   );
-  server.close();
 });
 
 test('reports an address of another machine', async () => {

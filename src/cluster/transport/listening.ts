@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type ListenOptions, type Server } from 'node:net';
+import { type AddressInfo, createServer, type ListenOptions, type Server } from 'node:net';
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { type Address, formatAddress } from './address.ts';
 
@@ -13,6 +13,9 @@ export interface Listening {
   /** 0 selects a free port. */
   readonly port: number;
 }
+
+/** The servers of this process that listen, each with the flag or variable that sets its port. */
+const ownServers = new Map<Server, Message>();
 
 /**
  * Starts listening, and returns the port.
@@ -30,6 +33,8 @@ export async function listenOn(
   await bind(server, { port, host, backlog: 4096 }).catch((error) => {
     throw inputError(listenProblem(error, host, port, portSetting, hostSetting), { cause: error });
   });
+  ownServers.set(server, portSetting);
+  server.once('close', () => ownServers.delete(server));
   const address = server.address();
   return address !== null && typeof address === 'object' ? address.port : port;
 }
@@ -50,7 +55,7 @@ async function bind(server: Server, options: ListenOptions): Promise<void> {
 }
 
 function listenProblem(
-  error: NodeJS.ErrnoException,
+  error: NodeJS.ErrnoException & { readonly address?: string },
   host: string | undefined,
   port: number,
   portSetting: Message,
@@ -58,8 +63,12 @@ function listenProblem(
 ): Message {
   const where = host === undefined ? `port ${port}` : `${host}, port ${port}`;
   switch (error.code) {
-    case 'EADDRINUSE':
-      return msg`cannot listen on ${where}: the port is in use; stop the other process, or choose another port (${portSetting})`;
+    case 'EADDRINUSE': {
+      const ownSetting = findOwnSetting(error.address ?? ANY_ADDRESS, port);
+      return ownSetting === undefined
+        ? msg`cannot listen on ${where}: the port is in use; stop the other process, or choose another port (${portSetting})`
+        : msg`cannot listen on ${where}: the port is in use by this process, for ${ownSetting}; choose another port (${portSetting})`;
+    }
     case 'EACCES':
     case 'EPERM':
       return msg`cannot listen on ${where}: ${explainDenial(port)} (${portSetting})`;
@@ -71,6 +80,20 @@ function listenProblem(
     default:
       return `cannot listen on ${where}: ${error.message}`;
   }
+}
+
+/** Returns the flag or variable of the server of this process that occupies a port of an IP address, if any does. */
+function findOwnSetting(address: string, port: number): Message | undefined {
+  for (const [server, portSetting] of ownServers) {
+    const own = server.address() as AddressInfo | null;
+    if (own?.port !== port) continue;
+    if (own.address === address || [own.address, address].some(isWildcard)) return portSetting;
+  }
+  return undefined;
+}
+
+function isWildcard(address: string): boolean {
+  return address === ANY_ADDRESS || address === '0.0.0.0';
 }
 
 /** Says why the system denies a port, and what to do. */

@@ -51,7 +51,7 @@ tcpTest('reports a port that is in use', async (create) => {
   const { message } = await listenError(create, host, port);
   assert.is(
     message,
-    `cannot listen on ${host}, port ${port}: the port is in use; stop the other process, or choose another port ("peerPort")`,
+    `cannot listen on ${host}, port ${port}: the port is in use by this process, for "peerPort"; choose another port ("peerPort")`,
   );
 });
 

@@ -9,6 +9,7 @@ import { readNodeOptions } from '../../../cluster/node-service/environment.ts';
 import { startNode } from '../../../cluster/node-service/served-node.fixture.ts';
 import { NODE_VARIABLES } from '../../../cluster/node-service/variables.ts';
 import { formatAddress, parseAddress } from '../../../cluster/transport/address.ts';
+import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
 import { within } from '../../../cluster/transport/within.fixture.ts';
 import { commandLine, gossip, gossipWith, inFolder, startGossip } from '../command.fixture.ts';
 
@@ -117,6 +118,16 @@ test('flags replace the variables of a node, even invalid ones such as service l
   await Promise.race([listening, ended]);
   child.kill();
   assert.match((await ended).said, '"listening"');
+});
+
+test('a server whose two ports are the same names both, and blames no other process', async () => {
+  const port = String(await freePort());
+  const variables = { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GRPC_PORT: port, PEER_PORT: port };
+  const node = await gossipWith(variables, 'node');
+  assert.match(node.stderr, /by this process, for PEER_PORT .*another port \(GRPC_PORT/);
+  const host = await gossip('host', '--port', port, '--peer-port', port);
+  assert.match(host.stderr, /by this process, for --peer-port; .*another port \(--port\)/);
+  assert.equal([node.code, host.code], [2, 2]);
 });
 
 test('--variables: names near misses in the file and in the environment', () =>
