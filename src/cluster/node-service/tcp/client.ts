@@ -11,8 +11,14 @@ export interface TcpClient {
    * Returns the outcome of an exchange with the partner at an address. It never throws, and never retries.
    *
    * @param framing of the request. Default: `keep-alive`
+   * @param advice follows the reason if the partner rejects the request, by closing or with an invalid answer
    */
-  exchange(address: Address, message: PeerMessage, framing?: Framing): Promise<PeerReply>;
+  exchange(
+    address: Address,
+    message: PeerMessage,
+    framing?: Framing,
+    advice?: string,
+  ): Promise<PeerReply>;
   /** Closes the idle connections. They do not keep the process alive in any case. */
   close(): void;
 }
@@ -47,11 +53,11 @@ export function createTcpClient(deadline = EXCHANGE_DEADLINE, mayKeep = UNLIMITE
   }
 
   return {
-    async exchange(address, message, framing = 'keep-alive') {
+    async exchange(address, message, framing = 'keep-alive', advice) {
       const key = formatAddress(address);
       const socket = takeIdle(key) ?? openFor(key, address);
       const usedAt = performance.now();
-      const reply = await exchangeOn(socket, message, framing, deadline);
+      const reply = await exchangeOn(socket, message, framing, deadline, advice);
       if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
       else idle.set(key, { socket, usedAt });
       return reply;
@@ -81,6 +87,7 @@ function exchangeOn(
   message: PeerMessage,
   framing: Framing,
   deadline: number,
+  advice?: string,
 ): Promise<PeerReply> {
   const { promise, resolve } = Promise.withResolvers<PeerReply>();
   const timer = setTimeout(fail, deadline, `no answer in ${deadline} ms`);
@@ -105,6 +112,10 @@ function exchangeOn(
     settle({ kind: isSent ? 'lost' : 'unreachable', reason });
   }
 
+  function failAsRejected(reason: string): void {
+    fail(advice === undefined ? reason : `${reason} (${advice})`);
+  }
+
   function onData(piece: Buffer): void {
     bytes = Buffer.concat([bytes, piece]);
     const reply = parsePeerMessage(bytes);
@@ -113,7 +124,7 @@ function exchangeOn(
     if (reply.message !== null) settle({ kind: 'reply', message: reply.message }, keepsAlive);
     else if (isReused && bytes.toString() === GOODBYE)
       settle({ kind: 'unreachable', reason: 'it has stopped' });
-    else fail('its answer was not name:value');
+    else failAsRejected('its answer was not name:value');
   }
 
   function onError({ code, message: reason }: NodeJS.ErrnoException): void {
@@ -124,7 +135,7 @@ function exchangeOn(
   }
 
   function onClose(): void {
-    fail(`it closed without ${bytes.length === 0 ? 'an' : 'a complete'} answer`);
+    failAsRejected(`it closed without ${bytes.length === 0 ? 'an' : 'a complete'} answer`);
   }
 
   socket.on('data', onData).on('error', onError).on('close', onClose);

@@ -2,7 +2,13 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { EXCHANGE_DEADLINE, type PeerMessage } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
 import { REUSE_WINDOW_MS } from './client.ts';
-import { formatPeerMessage, GOODBYE, parsePeerMessage, type ReceivedMessage } from './messages.ts';
+import {
+  type Framing,
+  formatPeerMessage,
+  GOODBYE,
+  parsePeerMessage,
+  type ReceivedMessage,
+} from './messages.ts';
 
 /** Answers exchanges over TCP, once `server` listens. */
 export interface TcpServer {
@@ -29,7 +35,11 @@ const CLOSING_DEADLINE_MS = 500;
  * @param answer returns the reply. For an invalid or truncated message, it gets null and returns null
  */
 export function createTcpServer(
-  answer: (message: PeerMessage | null, from: string | undefined) => PeerMessage | null,
+  answer: (
+    message: PeerMessage | null,
+    from: string | undefined,
+    framing: Framing,
+  ) => PeerMessage | null,
   mayKeep = UNLIMITED,
 ): TcpServer {
   const waiting = new Set<Socket>();
@@ -43,7 +53,7 @@ export function createTcpServer(
   }
 
   function respond(socket: Socket, { message, framing }: ReceivedMessage): void {
-    const reply = answer(message, socket.remoteAddress);
+    const reply = answer(message, socket.remoteAddress, framing);
     const hasRoom = server.listening && (kept.has(socket) || kept.size < MAX_KEPT_CONNECTIONS);
     waiting.delete(socket);
     if (reply === null) drop(socket);
@@ -74,7 +84,7 @@ export function createTcpServer(
     socket.on('close', () => {
       clearTimeout(timer);
       drop(socket);
-      if (bytes !== null) answer(null, remoteAddress);
+      if (bytes !== null) answer(null, remoteAddress, 'none');
     });
     waiting.add(socket);
     if (waiting.size > MAX_NEW_CONNECTIONS) drop(waiting.values().next().value!);

@@ -272,6 +272,31 @@ testInTime('initiator: does not blame framing if it is off, or was understood', 
   }
 });
 
+testInTime('initiator: does not blame framing for a neighbor that is frozen', () =>
+  withPeer(
+    () => new Promise(() => {}),
+    ({ port }) =>
+      withNode({ NEIGHBORS: `b=127.0.0.1:${port}` }, {}, async (_, url) => {
+        const error = await runnerOf(url).gossip({}).catch(String);
+        assert.match(error, /no answer in \d+ ms: it is unknown/);
+      }),
+  ),
+);
+
+testInTime('initiator: does not blame framing for a neighbor that frames its own requests', () =>
+  withPeer(
+    () => null,
+    ({ port }) =>
+      withNode({ NEIGHBORS: `b=127.0.0.1:${port}` }, {}, async ({ peerPort }, url) => {
+        await sendRaw(peerPort, 'b:3');
+        assert.match(await runnerOf(url).gossip({}).catch(String), 'PEER_FRAMING');
+        await sendRaw(peerPort, 'b:\t3\n', null);
+        const error = await runnerOf(url).gossip({}).catch(String);
+        assert.match(error, 'it closed without an answer: it is unknown');
+      }),
+  ),
+);
+
 testInTime('initiator: stops waiting at the deadline', () =>
   withPeer(
     () => new Promise(() => {}),

@@ -29,15 +29,16 @@ export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget
   const logThrottled = throttleLog(settings.log);
   const addresses = new Map(neighbors.map(({ name, address }) => [name, address]));
   const client = createTcpClient(EXCHANGE_DEADLINE, budget);
-  /** The neighbors that have replied, and so understand this node's requests. */
-  const replied = new Set<string>();
+  /** The neighbors that may not understand framing: they have neither answered a framed request nor sent one. */
+  const unproven = new Set(peerFraming ? addresses.keys() : []);
   let port = settings.peerPort ?? (isLocalNode(settings) ? LOCAL_PORT : ORIGINAL_PORT);
 
   return {
     async listen(_, answer) {
-      const { server, close } = createTcpServer((message, from) => {
+      const { server, close } = createTcpServer((message, from, framing) => {
         if (message === null)
           logThrottled('refused a message that does not have the form name:value', { from });
+        else if (framing !== 'none') unproven.delete(message.name);
         return answer(message);
       }, budget);
       const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
@@ -52,11 +53,13 @@ export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget
     },
     async exchange(name, message) {
       const address = addresses.get(name) ?? { host: name, port };
-      const reply = await client.exchange(address, message, peerFraming ? 'keep-alive' : 'none');
-      if (reply.kind === 'reply') replied.add(name);
-      if (reply.kind !== 'lost' || !peerFraming || replied.has(name)) return reply;
-      const advice = `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`;
-      return { ...reply, reason: `${reply.reason} (${advice})` };
+      const advice = unproven.has(name)
+        ? `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`
+        : undefined;
+      const framing = peerFraming ? 'keep-alive' : 'none';
+      const reply = await client.exchange(address, message, framing, advice);
+      if (reply.kind === 'reply') unproven.delete(name);
+      return reply;
     },
   };
 }
