@@ -72,6 +72,9 @@ same 'grpcurl list gossip.Gossip' \
 same 'grpcurl describe' \
   'gossip.ValueEntry is a message: message ValueEntry { int32 participations = 1; int32 value = 2; }' \
   call "$net.2:11051" describe gossip.ValueEntry
+same 'grpcurl describe, of an enum value' \
+  'gossip.v1.Step.STEP_GOSSIP is an enum value: STEP_GOSSIP = 2;' \
+  call "$net.2:11051" describe gossip.v1.Step.STEP_GOSSIP
 same 'grpcurl CurrentValue' '{"value": 7}' call "$net.2:11051" gossip.Gossip/CurrentValue
 same 'grpcurl Gossip' '{}' call "$net.2:11051" gossip.Gossip/Gossip
 same 'grpcurl History' '{"valueEntries": [{"value": 7}, {"participations": 1, "value": 3}]}' \

@@ -1,4 +1,13 @@
-import { createRegistry, type DescFile, toBinary } from '@bufbuild/protobuf';
+import {
+  createRegistry,
+  type DescEnum,
+  type DescExtension,
+  type DescFile,
+  type DescMessage,
+  type DescService,
+  toBinary,
+} from '@bufbuild/protobuf';
+import { nestedTypes } from '@bufbuild/protobuf/reflect';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
 import {
@@ -62,6 +71,9 @@ function healthService(
 function reflectionService(router: ConnectRouter, files: readonly DescFile[]): void {
   const all = withImports(files);
   const registry = createRegistry(...all);
+  const fileOfSymbol = new Map(
+    all.flatMap((file) => listSymbols(file).map((name) => [name, file] as const)),
+  );
   const services = files.flatMap((file) => file.services.map(({ typeName }) => typeName));
   const isServed = (name: string): boolean =>
     router.handlers.some(({ service }) => service.typeName === name);
@@ -76,7 +88,7 @@ function reflectionService(router: ConnectRouter, files: readonly DescFile[]): v
       case 'fileByFilename':
         return fileAnswer(all.find(({ proto }) => proto.name === value));
       case 'fileContainingSymbol':
-        return fileAnswer(fileOfSymbol(value));
+        return fileAnswer(fileOfSymbol.get(value));
       case 'allExtensionNumbersOfType':
         if (registry.getMessage(value) === undefined) return notFound;
         return {
@@ -86,14 +98,6 @@ function reflectionService(router: ConnectRouter, files: readonly DescFile[]): v
       default:
         return notFound; // none of our files declares an extension
     }
-  }
-
-  function fileOfSymbol(symbol: string): DescFile | undefined {
-    const parent = symbol.slice(0, symbol.lastIndexOf('.'));
-    const member = symbol.slice(parent.length + 1);
-    const service = registry.getService(parent)?.methods.find(({ name }) => name === member);
-    const message = registry.getMessage(parent)?.fields.find(({ name }) => name === member);
-    return (registry.get(symbol) ?? service?.parent ?? message?.parent)?.file;
   }
 
   for (const typeName of [ServerReflection.typeName, 'grpc.reflection.v1alpha.ServerReflection']) {
@@ -110,6 +114,29 @@ function reflectionService(router: ConnectRouter, files: readonly DescFile[]): v
         }
       },
     );
+  }
+}
+
+/** Returns the full names of all that a file declares. */
+function listSymbols(file: DescFile): string[] {
+  return [...nestedTypes(file)].flatMap((type) => [type.typeName, ...listMembers(type)]);
+}
+
+function listMembers(type: DescMessage | DescEnum | DescService | DescExtension): string[] {
+  const qualify = (scope: string, members: readonly { name: string }[]): string[] =>
+    members.map(({ name }) => `${scope}.${name}`);
+  switch (type.kind) {
+    case 'service':
+      return qualify(type.typeName, type.methods);
+    case 'message':
+      return qualify(type.typeName, [...type.fields, ...type.oneofs]);
+    case 'enum': {
+      // Protobuf names a value as a sibling of its enum, but grpcurl names it as a member.
+      const outer = type.parent?.typeName ?? type.file.proto.package;
+      return [outer, type.typeName].flatMap((scope) => qualify(scope, type.values));
+    }
+    case 'extension':
+      return [];
   }
 }
 
