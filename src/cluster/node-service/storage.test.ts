@@ -114,6 +114,61 @@ test('continues from version 1 with what its strategy has learned', async () => 
   assert.match(await damaged.catch(String), 'does not hold');
 });
 
+const LOWEST_SEEN = {
+  algorithm: 'lowest_seen',
+  parameters: {},
+  numbers: [2, 1, 3, 4],
+  seed: 1,
+  index: 0,
+  value: 50,
+  strategies: {
+    lowest_seen: {
+      summary: 'prefers neighbors that it has not met since its value last fell',
+      parameters: {},
+      measures: [],
+      learning: {
+        numbers: { told: 0, node: 2, neighbor: 1 },
+        begin({ node }) {
+          node.kept.set([-Infinity, NaN]);
+          node.keptForNeighbors.fill(Infinity);
+        },
+        hear({ node }, _, k) {
+          node.keptForNeighbors[k] = Math.min(node.keptForNeighbors[k], node.value);
+        },
+      },
+      weigh({ degree, node: { kept, keptForNeighbors } }, _, out) {
+        const isIntact = kept[0] === -Infinity && Number.isNaN(kept[1]);
+        for (let k = 0; k < degree; k++)
+          out[k] = isIntact && keptForNeighbors[k] === Infinity ? 10 : 1;
+      },
+    },
+  },
+};
+
+test('saves and restores learned numbers that JSON lacks', async () => {
+  const storage = createStorage();
+  const first = await start(storage, LOWEST_SEEN);
+  await call(first, 'v1.NeighborService/Exchange', { name: 'b', value: 20 });
+  await first.close();
+  const fixture = readFileSync('testing/data/saved-nodes/version-1-not-finite.json', 'utf8');
+  for (const text of [storage.text, fixture]) {
+    const { neighbors } = await inspect(await start(createStorage(text), LOWEST_SEEN));
+    assert.equal(
+      neighbors.map(({ weight }) => weight),
+      [1, 10, 10],
+    );
+  }
+});
+
+test('names the strategy whose numbers an older release saved as null', async () => {
+  const text = readFileSync('testing/data/saved-nodes/version-1-null.json', 'utf8');
+  const storage = createStorage(text);
+  assert.match(await start(storage, LOWEST_SEEN).catch(String), /strategy lowest_seen .* as null/);
+  assert.is(storage.text, text);
+  const restarted = await start(storage, { ...LOWEST_SEEN, value: 7 });
+  assert.is((await inspect(restarted)).value, 7, 'other settings do not need those numbers');
+});
+
 test('starts over with other settings, and says which', async () => {
   const logged = [];
   const log = (_, { changed }) => logged.push(changed);
