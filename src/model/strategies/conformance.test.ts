@@ -114,4 +114,43 @@ test('accepts the example of a custom strategy', async () => {
   assert.equal([...out], [1 / 4, 1 / 16]);
 });
 
+const withHooks = (hooks) => ({
+  ...GOOD,
+  learning: { numbers: { told: 2, node: 2, neighbor: 1 }, ...hooks },
+});
+
+test('gives hooks arrays of the lengths that they have in a run', () => {
+  const strategy = withHooks({
+    begin({ node }) {
+      node.kept.fill(1);
+      node.keptForNeighbors.fill(1000);
+    },
+    tell: ({ node }, _, told) => void told.fill(Math.max(...node.lastMet, ...node.unanswered)),
+    hear({ node }, _, k, told) {
+      node.kept.set(told);
+      node.keptForNeighbors[k] = node.neighbors.at(-1) + node.keptForNeighbors.length;
+    },
+  });
+  assert.equal(checkStrategy(strategy), []);
+});
+
+test('reports a hook that writes or reads beyond an array', () => {
+  const write = (array, index) => void Reflect.set(array, index, 1);
+  for (const [check, hooks] of [
+    ['writes within its arrays', { begin: ({ node }) => write(node.kept, 2) }],
+    ['writes within its arrays', { begin: ({ node }) => write(node.kept, 500) }],
+    ['writes within its arrays', { hear: ({ node }, _, k) => write(node.keptForNeighbors, k - 1) }],
+    [
+      'writes within its arrays',
+      { begin: ({ node, degree }) => write(node.keptForNeighbors, degree) },
+    ],
+    ['writes within its arrays', { tell: (_view, _, told) => write(told, 2) }],
+    ['runs', { begin: ({ node }) => node.kept.set([1, 2, 3]) }],
+    ['deterministic', { hear: ({ node }, _, _k, told) => node.kept.set([told[2]]) }],
+  ]) {
+    const found = checkStrategy(withHooks(hooks)).map((finding) => finding.check);
+    assert.equal(found, [check], `${Object.values(hooks)}`);
+  }
+});
+
 test.run();
