@@ -5,6 +5,7 @@ import {
   type LoadedStrategy,
   STRATEGY,
 } from '../../model/strategies/algorithms.ts';
+import type { StrategyFinding } from '../../model/strategies/conformance.ts';
 import * as current from '../../model/strategies/index.ts';
 import * as files from '../../simulation/plugins/index.ts';
 
@@ -47,10 +48,15 @@ export {
   unknownParameter,
 } from '../../model/strategies/parameters.ts';
 export * from '../../model/strategies/strategy.ts';
-export {
-  /** @deprecated Run the command `gossip strategies check` instead. */
-  checkStrategyFile,
-} from '../../simulation/plugins/index.ts';
+
+/** @deprecated Run the command `gossip strategies check` instead. */
+export async function checkStrategyFile(
+  file: string,
+  limit?: number,
+): Promise<readonly StrategyFinding[]> {
+  const findings = await files.checkStrategyFile(file, limit);
+  return findings.filter((finding) => typeof finding !== 'string');
+}
 
 /**
  * The expected SHA-256 of a file. A number is accepted but ignored, because `files.map(load)` passes the array index as

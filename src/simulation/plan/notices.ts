@@ -8,6 +8,7 @@ import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, SETTINGS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import { warnOfIgnoredFields } from '../../model/strategies/shape.ts';
 import { hasRandomStart } from '../networks/start.ts';
 import { faultTimes } from './model/fault-times.ts';
 import { resolveProtocolDefaults } from './model/workload.ts';
@@ -37,6 +38,7 @@ export function collectNotices(plan: Planned): Message[] {
   const specNotices = [
     ...ineffectiveFields(plan),
     ...ineffectiveParameters(plan),
+    ...ignoredStrategyFields(plan),
     ...lateFaults(plan),
     ...oversizedItems(plan),
     ...repeatedExecutions(plan),
@@ -129,6 +131,10 @@ function ineffectiveParameters({ spec, protocol: { protocol }, executions }: Pla
       )
       .map(([other, isOn]) => `${name} has no effect while ${other} is ${isOn ? 'off' : 'on'}`),
   );
+}
+
+function ignoredStrategyFields({ algorithm: { base, strategy } }: Planned): Message[] {
+  return warnOfIgnoredFields(strategy).map((warning) => `in the strategy ${base}, ${warning}`);
 }
 
 function unusedOrder({ graphs, spec }: Planned): Message[] {

@@ -2,12 +2,13 @@ import { answerCheck } from '../../base/plugins/index.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { STRATEGY } from '../../model/strategies/algorithms.ts';
 import { checkStrategy } from '../../model/strategies/conformance.ts';
+import { warnOfIgnoredFields } from '../../model/strategies/shape.ts';
 import { checkProtocol } from './exchange-check.ts';
 import { PROTOCOL_FILE } from './index.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
 // These calls are not awaited, because a top-level await in the plugin file under test may never settle.
-answerCheck(STRATEGY, checkStrategy);
+answerCheck(STRATEGY, (strategy) => [...checkStrategy(strategy), ...warnOfIgnoredFields(strategy)]);
 answerCheck(
   PROTOCOL_FILE,
   async (protocol, file, onProgress): Promise<readonly unknown[]> =>
