@@ -28,7 +28,7 @@ const LIMIT = normalQuantile(1 - LEVEL / 2 / (cases.length * NAMES.length));
 
 function referenceFile(): string {
   if (process.env.GOSSIP_GRAPHS === undefined)
-    return new URL('families/networkx.json', import.meta.url).pathname;
+    return join(import.meta.dirname, 'families/networkx.json');
   const file = join(temporaryFolder(), 'networkx.json');
   // networkx.json has the default seed, 1.
   python('e2e/graphs/families/reference.py', file, '2');

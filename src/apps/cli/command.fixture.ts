@@ -52,9 +52,11 @@ export function gossipFromShell(line: string): Promise<Said> {
   return gossip(...words.slice(0, -1));
 }
 
-/** For tests: splits a printed command into its words, which may be in single quotes. */
+/** For tests: splits a printed command into its words, which may be in quotes. */
 export function wordsOf(line: string): string[] {
-  return line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
+  return line
+    .match(/(?:'[^']*'|"[^"]*"|\S)+/g)!
+    .map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
 }
 
 async function run(args: string[], given: Variables, atTerminal: boolean): Promise<Said> {

@@ -123,7 +123,7 @@ async function print(command, results, format) {
     .split(' ')
     .filter(Boolean)
     .map((word) => (readdirSync(INPUTS).includes(word) ? join(INPUTS, word) : word))
-    .map((word) => (word === 'RESULTS' ? results : word));
+    .map((word) => word.replace(/^RESULTS/, () => results));
   const { code, stdout, stderr } = await gossip(...args, '--format', format);
   assert.is(code, 0, `${command}: ${stderr}`);
   return stdout.replaceAll(results, 'RESULTS').replaceAll(DATA, 'testing');
@@ -167,7 +167,7 @@ for (const kind of ['live-flood', 'live-swim']) {
   test(`${kind}: run, results and compare print what they did`, () =>
     inFolder({}, async (results) => {
       cpSync(join(STORED, kind), results, { recursive: true });
-      const manifest = join(results, readdirSync(results)[0], 'manifest.json');
+      const manifest = join('RESULTS', readdirSync(results)[0], 'manifest.json');
       const run = `run --from ${manifest} --on processes --results RESULTS`;
       await assertCommand(`${kind}/run`, run, results);
       await assertCommand(`${kind}/results`, 'results RESULTS', results);

@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import { hostsOf, runOnHosts } from '../../../engine/live/hosts.fixture.ts';
 import { createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import { openStorageToWrite } from '../../../simulation/storage/index.ts';
+import { wordsOf } from '../command.fixture.ts';
 import { runOptions } from '../flags/run-flags.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
 
@@ -14,7 +15,7 @@ import { planFromFlags } from '../run/plan-from-flags.ts';
 export async function measure(results: string, flags: string, options = {}): Promise<string[]> {
   const { delayOf = (_run, _protocol) => 0, latency = (a, b, _run) => 50 + 1000 * (a + b) } =
     options;
-  const parsed = runOptions(new Command()).parse(['--live', ...flags.split(' ')], { from: 'user' });
+  const parsed = runOptions(new Command()).parse(['--live', ...wordsOf(flags)], { from: 'user' });
   const plans = (await planFromFlags([], parsed.opts())).map(({ plan }) => plan);
   const { signal } = new AbortController();
   const quiet = { signal, notice() {}, jobs: 1, sample: null };

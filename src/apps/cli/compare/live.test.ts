@@ -232,7 +232,10 @@ const CUSTOM = `export default {
 test('a custom protocol is predicted only from a folder that the user names', () =>
   inFolder({ 'code/tell.js': CUSTOM }, async (folder) => {
     const code = ['--protocols', `${folder}/code`];
-    await measure(`${folder}/r`, `${TINY} --protocol tell --repetitions 1 ${code.join(' ')}`);
+    await measure(
+      `${folder}/r`,
+      `${TINY} --protocol tell --repetitions 1 --protocols '${folder}/code'`,
+    );
     const said = await compare(`${folder}/r`, '--report', `${folder}/r.html`);
     assert.match(said.stderr, /no prediction: .* tell is a custom protocol.* add --protocols /);
     assert.match(said.stdout, /\noutcome +measured\n/);
@@ -295,8 +298,8 @@ test('gossip run marks late runs in each format, and gives them no speed-up', ()
     const flags = `${TINY} --protocol flood,plumtree --latency 20ms --repetitions 2`;
     const delayOf = (run, protocol) => (protocol === 'plumtree' || run === 2 ? LATE : 0);
     await measure(folder, flags, { delayOf });
-    const resume = `--live --on processes --processes 1 --resume --results ${folder}`;
-    const run = (...more) => gossip('run', ...`${flags} ${resume}`.split(' '), ...more);
+    const resume = '--live --on processes --processes 1 --resume --results';
+    const run = (...more) => gossip('run', ...`${flags} ${resume}`.split(' '), folder, ...more);
     const json = await run('--format', 'json', '--baseline', 'flood');
     assert.match(json.stderr, '3 of 4 runs were late');
     const { rows, live } = JSON.parse(json.stdout);

@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { protocolYaml } from '../../../simulation/programs/process-program.fixture.ts';
 import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
-import { gossip, gossipWith, inFolder } from '../command.fixture.ts';
+import { gossip, gossipWith, inFolder, wordsOf } from '../command.fixture.ts';
 import { codeArguments } from './code-folders.ts';
 import { programOptions } from './program-paths.ts';
 
@@ -127,7 +127,8 @@ needs(test, 'Node 24')(
       const folder = readdirSync(at('results')).find((name) => name.includes('mine'))!;
       const repeat = ['run', '--from', at(`results/${folder}/manifest.json`), ...flags];
       const { stderr } = await gossip(...repeat);
-      const [, suggested] = /only with your permission.* add --protocols (\S+)/s.exec(stderr)!;
+      const [, advice] = /only with your permission.* add --protocols (.+)/s.exec(stderr)!;
+      const [suggested] = wordsOf(advice);
       assert.is((await gossip(...repeat, '--protocols', suggested)).code, 0);
 
       writeFileSync(at('simulation.yaml'), protocolYaml(at('build/mine.wasm')));

@@ -53,7 +53,7 @@ test('a field of a file keeps its name, unless a flag overrides it', () => {
       assert.match(await errorOf(join(folder, 'a.yaml')), /a\.yaml.*: spec.fanOut has no meaning/);
       assert.match(
         await errorOf(join(folder, 'b.yaml'), '--fan-out', '2'),
-        /^gossip: \S+b\.yaml, line 1: --fan-out has no/,
+        /^gossip: .+b\.yaml, line 1: --fan-out has no/,
       );
     },
   );

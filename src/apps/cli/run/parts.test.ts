@@ -1,5 +1,5 @@
 import { globSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { csvRecords } from '../../../simulation/storage/index.ts';
@@ -167,7 +167,9 @@ for (const line of [
     const stored = Object.keys(files).find((name) => name.endsWith('/graph.json'));
     for (const again of ['stored', 'file']) {
       assert.is((await said('verify ./results')).stdout, '2 of 2 equal\n', again);
-      const repeated = await said(`run --from ${path}/manifest.json --results ./${again}`);
+      const repeated = await said(
+        `run --from ./results/${basename(path)}/manifest.json --results ./${again}`,
+      );
       assert.is(repeated.code, 0, repeated.stderr);
       const { 'timings.csv': _, ...same } = timeless(
         filesBelow(/^Results: (.+)/m.exec(repeated.stderr)[1]),

@@ -52,10 +52,10 @@ test('merges several files, uses the first current context, and skips missing fi
 test('explains an invalid kubeconfig, with the place and the fix', async () => {
   const good = kubeConfig(GOOD);
   const cases: [string, RegExp][] = [
-    [join(folder, 'none'), /KUBECONFIG names \S+none, which does not exist; set KUBECONFIG/],
-    [folder, /cannot read the kubeconfig \S+ \(KUBECONFIG\): EISDIR/],
+    [join(folder, 'none'), /KUBECONFIG names .+none, which does not exist; set KUBECONFIG/],
+    [folder, /cannot read the kubeconfig .+ \(KUBECONFIG\): EISDIR/],
     [file('text', 'just text'), /has no current-context|is not a kubeconfig/],
-    [file('empty', ''), /the kubeconfig \(KUBECONFIG\) is empty: \S+empty; set KUBECONFIG/],
+    [file('empty', ''), /the kubeconfig \(KUBECONFIG\) is empty: .+empty; set KUBECONFIG/],
     [file('list', '[1, 2]'), /has no current-context/],
     [
       file('none-chosen', good.replace('"x"}', '""}')),
@@ -77,7 +77,7 @@ test('messages never contain a key', async () => {
     'users:\n- user: {token: hunter2}\n  client-key-data: [hunter2',
   );
   const message = await messageOf({ KUBECONFIG });
-  assert.match(message, /cannot read the kubeconfig \S+ \(KUBECONFIG\): line \d: /);
+  assert.match(message, /cannot read the kubeconfig .+ \(KUBECONFIG\): line \d: /);
   assert.not.match(message, /hunter2/);
 });
 
