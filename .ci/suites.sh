@@ -1,10 +1,10 @@
 # The suites of checks, in the order in which they run. .ci/paths says which of them a change calls for.
 #   suite NAME GROUPS MINUTES NEEDS COVERS
 
-# It is first, so that it finds nothing that other suites install.
+# It runs in a copy, so that it finds nothing that other suites install.
 suite unit 'plain all' 6 '' "the README's test command: the unit tests on Node, with the stored results of released commits"
 suite_unit() {
-  alone tests 'npm ci && npm test' bash -c 'npm ci && npm test'
+  alone tests 'npm ci && npm test, in a path with a space and a non-ASCII letter' in_awkward_path bash -c 'npm ci && npm test'
 }
 
 suite lint 'plain all' 1 go 'lint and format of all code, types of the source, generated code, links, workflows'
@@ -26,10 +26,11 @@ suite_lint() {
   tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }
 
-suite released 'plain all' 1 '' 'exports, flags, routes and protocols of released commits still exist'
+suite released 'plain all' 1 '' 'exports, flags, routes and protocols of released commits still exist, and their types still fit'
 suite_released() {
   check 'the public interface only grows' node e2e/interface/check.ts
-  tests 'a removed export, flag or route is found' node testing/run.ts e2e/interface/
+  check 'a program with released types compiles' tsc -p e2e/interface
+  tests 'a removed export, flag or route, and a changed type, are found' node testing/run.ts e2e/interface/
   check 'protocols are compatible with every released commit' protocols_are_compatible
 }
 
@@ -218,6 +219,16 @@ suite kubernetes all 22 'cluster chromium go page' 'the image, the operator and 
 suite_kubernetes() {
   # Its pods use all cores.
   alone lines 'Simulations on a cluster' e2e/kubernetes/run
+}
+
+# in_awkward_path COMMAND…: runs a command in a copy of the checkout, which it must leave as it is. The paths of the copy
+# and of the temporary folder have a space and a non-ASCII letter, as many home folders do. PATH lacks the checkout's programs.
+in_awkward_path() {
+  local home="$work/my café" before
+  mkdir -p "$home/tmp" && git clone --quiet --no-checkout . "$home/gossip" || return
+  git ls-files -zco --exclude-standard | tar --null --files-from - --ignore-failed-read -c | tar -xC "$home/gossip" || return
+  cd "$home/gossip" && git reset --quiet && before=$(git status --porcelain) || return
+  TMPDIR=$home/tmp PATH=${PATH#*:} "$@" && diff <(echo "$before") <(git status --porcelain)
 }
 
 # unit_tests_with PATTERN: prints the test files of src/ that contain an extended regular expression.

@@ -11,12 +11,21 @@ const PLATFORMS = {
   ' (browser)': ['browser', 'import', 'default'],
 };
 
-/** Lists the values and types that the package in a folder exports, on Node and in browsers. */
-export function listExports(folder: string): string[] {
+/** An entry point of a package, on one platform. */
+export interface EntryPoint {
+  /** What programs import, such as `gossip/client`. */
+  readonly specifier: string;
+  /** Empty for Node. */
+  readonly platform: string;
+  readonly file: string;
+}
+
+/** Returns the entry points of the package in a folder, on Node and in browsers. */
+export function findEntryPoints(folder: string): EntryPoint[] {
   const { name, exports }: { name: string; exports: Record<string, Target> } = JSON.parse(
     readFileSync(join(folder, 'package.json'), 'utf8'),
   );
-  const entries = Object.entries(exports).flatMap(([path, target]) =>
+  return Object.entries(exports).flatMap(([path, target]) =>
     Object.entries(PLATFORMS).flatMap(([platform, conditions]) => {
       const file = resolve(target, conditions);
       // These entry points import Node modules.
@@ -25,6 +34,11 @@ export function listExports(folder: string): string[] {
       return file ? [{ specifier: name + path.slice(1), platform, file: join(folder, file) }] : [];
     }),
   );
+}
+
+/** Lists the values and types that the package in a folder exports, on Node and in browsers. */
+export function listExports(folder: string): string[] {
+  const entries = findEntryPoints(folder);
   const api = new API({ cwd: folder });
   try {
     const program = api.createProgram(entries.map(({ file }) => file).filter(isCode), {

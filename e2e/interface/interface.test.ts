@@ -13,6 +13,7 @@ import { listCommand } from './commands.ts';
 import { listExports } from './exports.ts';
 import { compareWithList, updateList } from './list.ts';
 import { listServer } from './routes.ts';
+import { listTypes } from './types.ts';
 
 let folder: string;
 let list: string;
@@ -103,6 +104,48 @@ test('names an export that only browsers lose', () => {
   const after = exportsWith(code, { node: { import: './index.ts' }, default: './types.ts' });
   assert.equal(gone(exportsWith(code), after), ['export p/a a (browser)']);
 });
+
+const TYPES = `
+  type Inner = { size: number; mode?: 'a' | 'b' };
+  export type Measure = 'degree' | 'community';
+  export interface Node { value: number; inner: readonly Inner[]; hear?(k: number): void }
+  export const Schedule = { ASCENDING: 1 } as const;
+  export declare function start(options: { name: string }): Promise<{ port: number }>;`;
+
+/** Returns the lines of `TYPES` that are gone after a replacement in its code. */
+function goneTypes(before: string, after: string): string[] {
+  assert.match(TYPES, before);
+  exportsWith(TYPES);
+  const promised = listTypes(folder, []);
+  exportsWith(TYPES.replace(before, after));
+  const offered = listTypes(folder, promised);
+  return promised.filter((line) => !offered.includes(line)).map((line) => line.split(' = ')[0]);
+}
+
+for (const [change, before, after, path] of [
+  ['a member of a union', "'community'", "'community' | 'reach'", 'type Measure'],
+  ['a member of a nested union', "'b'", "'b' | 'c'", 'type Node.inner<0>.mode?'],
+  ['a member of an enum', 'ASCENDING: 1', 'ASCENDING: 1, PERIODIC: 2', 'Schedule'],
+  ['a required field', 'value: number;', 'value: number; calls: number;', 'type Node'],
+  ['a nested required field', 'size: number;', 'size: number; x: 1;', 'type Node.inner<0>'],
+  ['a required option', 'name: string', 'name: string; x: 1', 'start(1 required).0'],
+  ['a required argument', 'k: number', 'k: number, x: 1', 'type Node.hear?(1 required).result'],
+  ['a removed optional field', "mode?: 'a' | 'b'", '', 'type Node.inner<0>.mode?'],
+  ['another type of a field', 'port: number', 'port: string', 'start(1 required).result<0>.port'],
+]) {
+  test(`the list of types finds ${change}`, () => {
+    assert.is(goneTypes(before, after)[0], `p/a ${path}`);
+  });
+}
+
+for (const [change, before, after] of [
+  ['an optional field', 'value: number;', 'value: number; calls?: number;'],
+  ['an optional argument', 'k: number', 'k: number, after?: number'],
+  ['a field of a result', 'port: number', 'port: number; offer(): void'],
+  ['a new export of a listed type', 'type Inner', 'export type Inner'],
+]) {
+  test(`the list of types allows ${change}`, () => assert.equal(goneTypes(before, after), []));
+}
 
 test('names a procedure that lost its handler, and a path that is not served', async () => {
   const before = await routesWith((router) => router.service(Health, { check: () => ({}) }));

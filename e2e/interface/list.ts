@@ -7,9 +7,9 @@ const UPDATE = 'node e2e/interface/check.ts --update';
 /** Returns the differences between what the program offers and a list in a git repository, as messages. */
 export function compareWithList(offered: readonly string[], file: string): string[] {
   const listed = readList(file);
-  const promised = [...listed, ...readHistory(file)];
+  const promised = readPromised(file);
   const report = (heading: string, entries: readonly string[], known: readonly string[]) => {
-    const missing = sorted(entries).filter((entry) => !known.includes(entry));
+    const missing = sorted([...new Set(entries).difference(new Set(known))]);
     return missing.length === 0 ? [] : [[heading, ...missing].join('\n  ')];
   };
   return [
@@ -33,10 +33,12 @@ export function compareWithList(offered: readonly string[], file: string): strin
 
 /** Adds to a list what the program offers and what the list had in earlier commits. Never removes an entry. */
 export function updateList(offered: readonly string[], file: string): void {
-  writeFileSync(
-    file,
-    `${sorted([...readList(file), ...readHistory(file), ...offered]).join('\n')}\n`,
-  );
+  writeFileSync(file, `${sorted([...readPromised(file), ...offered]).join('\n')}\n`);
+}
+
+/** Returns the entries that a list has, or had in an earlier commit. */
+export function readPromised(file: string): string[] {
+  return [...readList(file), ...readHistory(file)];
 }
 
 /** Checks whether the clone that has a file lacks earlier commits. */
