@@ -1,6 +1,7 @@
 import { msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
+import { degreeOf, labelOf } from '../../graph.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { isInteger } from '../tables/cells.ts';
 import { type Dialect, filledCount, isEmpty, labelAt, type Row } from '../tables/rows.ts';
@@ -58,6 +59,7 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   const loop = rows.find((cells) => cells.includes(cells[0], 1));
   const withLine = new Set<Label>();
   let count = 0;
+  let lastLine = 0;
   let isRepeated = false;
   await readNeighbors(sample, dialect, 1, into, (row, length) => {
     // Strip punctuation. Lines copied from a Graph resource end in a comma ("4 2 6,"), and handwritten lines may have a
@@ -68,11 +70,21 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
     if (hasColons && text[cells[1] - 1] === ':') cells[1]--;
     if (cells[2] < 0 && withLine.size === withLine.add(labelAt(row, 0)).size) isRepeated = true;
     count++;
+    lastLine = row.line;
   });
   return {
     format: 'adjacency list',
     mayBeArcs: true,
-    review({ labels, nodeCount }) {
+    review(graph) {
+      const { labels, nodeCount } = graph;
+      // The row of a node without neighbors may be empty, so lines are counted as well as rows.
+      const first = rows[0]?.[0];
+      const isCount = count > 1 && [count - 1, lastLine - sample.firstLine].includes(Number(first));
+      const isFirst = (_: number, node: number) => labelOf(graph, node) === first;
+      if (isCount && degreeOf(graph, graph.offsets.findIndex(isFirst)) === 0)
+        warn(
+          `line ${sample.firstLine} was read as the isolated node ${first}, but may be the number of nodes. If so, remove it, and make sure that each line begins with the node whose neighbors it lists.`,
+        );
       // networkx writes one line per node. A neighbor without its own line may therefore be a fragment of a label that
       // contains the separator.
       const fragment = labels?.find((label) => !isInteger(label) && !withLine.has(label));

@@ -203,6 +203,23 @@ test('each advice of a refusal reads the file', async () => {
   }
 });
 
+test('gives no flags for uneven rows that the first line counts, since none would read them', async () => {
+  const contents = [
+    '3\n7 hostA 9000\n4 hostB 9001\n9 hostC 9002\n4 9\n7\n7\n',
+    '3\n7 9000\n4 9001\n9 9002\n4 9\n7\n7\n',
+    '3\n7 hostA 9000\n4 hostB 9001\n9 hostC 9002\n7 4\n7 9\n',
+    '4\n1 2\n0 3\n0 3\n1 2 0\n',
+  ];
+  for (const content of contents) {
+    const message = await messageOf(read(content));
+    assert.match(message, /Line 1 seems to be a count/);
+    assert.equal(advised(message), [], message);
+  }
+  // An adjacency list may begin with an isolated node.
+  for (const content of ['0\n1 2 3\n2 3 4\n3 4 1\n4\n', '1\n2 3 4\n3 4\n4 2 3\n'])
+    assert.equal(advised(await messageOf(read(content)))[0], { inputFormat: 'adjlist' }, content);
+});
+
 test('each advice of a warning gives the other graph, without that warning', async () => {
   for (const [content, cause, ...expected] of WARNED) {
     const source = await read(content);

@@ -138,7 +138,7 @@ function hasTab({ text, cells, count }: Row): boolean {
 }
 
 function unevenError(
-  { rows, hasHeader, ends, width, firstLine, separator, reading, error }: Layout,
+  { rows, above, hasHeader, ends, width, firstLine, separator, reading, error }: Layout,
   row: Row,
 ): Error {
   // The usual advice would read a table of nodes above the edges as further edges.
@@ -148,9 +148,17 @@ function unevenError(
       msg`the file seems to have several tables. If the edges begin with this header, use ${setting({ skipLines: header.line - 1 })}`,
       header.line,
     );
+  const problem = `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s`;
+  // A count is followed by one or two sections with a row for each node. With any option, it would become a node.
+  const count = Number(above.at(-1)?.cells.join(' '));
+  if (count > 1 && [row.line - firstLine, rows.length, rows.length / 2].includes(count))
+    return error(
+      `${problem}. Line ${above.at(-1)!.line} seems to be a count of rows, which is not supported: write only the edges, one per line, such as "4 17"`,
+      row.line,
+    );
   const asList = msg`If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}. `;
   return error(
-    msg`this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${setting({ columns: ends.map((end) => end + 1) })}`,
+    msg`${problem}. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${setting({ columns: ends.map((end) => end + 1) })}`,
     row.line,
   );
 }
