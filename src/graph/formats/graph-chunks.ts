@@ -11,7 +11,7 @@ import { readPajek } from './pajek.ts';
 import { joinBytes } from './read-text.ts';
 import type { InputFormat, Reading } from './reading.ts';
 import { sheetAsCsv } from './tables/xlsx.ts';
-import { encodingFromBom, isZip, peek } from './text.ts';
+import { blankLines, encodingFromBom, isZip, peek, splitLines } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
@@ -44,7 +44,7 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
     /\0/,
     'a binary file, or UTF-16 without a byte order mark: save it as CSV in UTF-8, or as .xlsx',
   ],
-  [/^version https:\/\/git-lfs/, 'a Git LFS pointer instead of the file: run "git lfs pull"'],
+  [/^\s*(version https:\/\/git-lfs|oid sha256:)/, 'a Git LFS pointer: run "git lfs pull"'],
   [/^\s*<(!doctype html|html|head|body)\b/i, 'a web page: download the raw graph file instead'],
   [
     /^\s*<(\?xml|!--|!doctype)\b/i,
@@ -64,11 +64,14 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
  */
 const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!-{2}.*?-->|<[?!][^>]*>)*/s;
 const START_BYTES = 1 << 16;
+/** With `skipLines`, a file up to this size is kept in memory, so that it can be read a second time. */
+const MAX_REREAD_BYTES = 64 << 20;
 const LIST_OPTIONS = ['columns', 'header', 'separator', 'missing'] as const;
 
 /**
  * Reads a graph in any format except YAML. The format is detected from the content; the extension matters only if the
- * content is ambiguous.
+ * content is ambiguous. With `skipLines`, the format of the whole file is tried before that of the remaining lines,
+ * because the option may be meant for other files, and stored results must find the graph that they were made with.
  *
  * @param path the file name for messages; the file is not opened
  * @param chunks the uncompressed bytes of the file
@@ -79,9 +82,16 @@ export async function readGraphChunks(
   chunks: AsyncGenerator<Uint8Array>,
   reading: Reading = {},
 ): Promise<GraphSource> {
-  const into = createCollector(path, reading);
+  const { skipLines = 0 } = reading;
+  const { first, isAll, stream } = await peek(chunks, skipLines > 0 ? MAX_REREAD_BYTES : 0);
   try {
-    return into.finish(await read(chunks, into));
+    const into = createCollector(path, reading);
+    return into.finish(await read(stream, into));
+  } catch (error) {
+    const isBinary = first[0]?.includes(0) && encodingFromBom(first[0]) === 'utf-8';
+    if (!(error instanceof GossipError) || skipLines === 0 || !isAll || isBinary) throw error;
+    const into = createCollector(path, reading);
+    return into.finish(await read(blankLines(first, into, skipLines), into));
   } finally {
     await chunks.return(undefined);
   }
@@ -95,6 +105,14 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   if (isZip(bytes)) return readSheet(await sheetAsCsv(file, stream), into);
   const named = formatFromExtension(file);
   const format = reading.inputFormat ?? detectFormat(start, named);
+  const { skipLines } = reading;
+  const below = skipLines
+    ? detectFormat(splitLines(start).slice(skipLines).join(''), named)
+    : format;
+  if (reading.inputFormat === undefined && below !== format) {
+    if (format) into.warn(msg`${setting({ skipLines })} has no effect: this file is not a table.`);
+    else into.warn(msg`if this file is not a table, use ${setting({ inputFormat: below })}.`);
+  }
   const reader = format && FORMATS[format]?.[0];
   if (reader !== undefined) {
     // The fields of records in JSON count as columns.

@@ -9,7 +9,7 @@ import {
   placeText,
   setting,
 } from '../../base/errors/index.ts';
-import { isObject, toRecord } from '../../base/schema/record.ts';
+import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import {
   fieldError,
   type Locate,
@@ -69,7 +69,9 @@ export async function readInputFile(
   if (isJson(file)) {
     // Detect the encoding, because PowerShell writes redirected output as UTF-16.
     const text = await wholeText(chunks, { file, warn }, MAX_JSON_LENGTH);
-    const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
+    // With lines to skip, the start of the text does not tell the format.
+    const isData =
+      /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json' && !reading.skipLines;
     const graph =
       isData || text.includes('apiVersion')
         ? (await import('../../graph/formats/node-link.ts')).parseNodeLink(file, text, reading)
@@ -148,16 +150,23 @@ function parseResourceKind(
   }
   const { apiVersion, kind } = value as Record<string, unknown>;
   if (apiVersion === undefined) {
-    const advice =
-      'graphs' in value!
-        ? 'if this is a study, run it with "gossip study"'
-        : `write apiVersion: ${API_VERSION}`;
-    throw inputError(`apiVersion is missing: ${advice}`, { place: locateField(file, [], locate) });
+    throw inputError(explainMissingVersion(toRecord(value)), {
+      place: locateField(file, [], locate),
+    });
   }
   if (apiVersion !== API_VERSION) return null;
   if (kind === 'Graph' || kind === 'Simulation') return kind;
   const place = locateField(file, ['kind'], locate);
   throw inputError('it must be "Graph" or "Simulation"', { place });
+}
+
+/** Explains a document without an apiVersion. Adding one helps only if the document is otherwise a resource. */
+function explainMissingVersion(document: UnknownRecord): string {
+  if ('graphs' in document)
+    return 'apiVersion is missing: if this is a study, run it with "gossip study"';
+  if (document.kind === 'Graph' || document.kind === 'Simulation' || 'spec' in document)
+    return `apiVersion is missing: write apiVersion: ${API_VERSION}`;
+  return 'this YAML is neither a graph nor a resource: a graph is one document, with "nodes" and "links", or edges with a "source" and a "target", or nodes whose "peers" are the ids of other nodes';
 }
 
 function parseSimulation(value: unknown, file: string, locate: Locate): SimulationSource {
