@@ -15,7 +15,9 @@ export const schedules: Record<NonNullable<SimulateOptions['schedule']>, number>
   asynchronous: 5,
 };
 
-export const schedulesOfBest: Record<NonNullable<BestOptions['schedule']>, number> = schedules;
+export const schedulesOfBest: Record<NonNullable<BestOptions['schedule']>, number> = {
+  ...schedules,
+};
 
 export const scheduleCodes: Record<keyof typeof host.Schedule, number> = {
   UNSPECIFIED: 0,
