@@ -228,7 +228,7 @@ in_awkward_path() {
   mkdir -p "$home/tmp" && git clone --quiet --no-checkout . "$home/gossip" || return
   git ls-files -zco --exclude-standard | tar --null --files-from - --ignore-failed-read -c | tar -xC "$home/gossip" || return
   cd "$home/gossip" && git reset --quiet && before=$(git status --porcelain) || return
-  TMPDIR=$home/tmp PATH=${PATH#*:} "$@" && diff <(echo "$before") <(git status --porcelain)
+  TMPDIR=$home/tmp PATH=${PATH#*:} "$@" && diff <(echo "$before") <(echo "$(git status --porcelain)")
 }
 
 # unit_tests_with PATTERN: prints the test files of src/ that contain an extended regular expression.
