@@ -22,6 +22,7 @@ export const VALUES: Readonly<Record<SettingName, readonly string[] | string>> =
   tolerance: ['0.1'],
   schedule: ['asynchronous'],
   clock: ['degree'],
+  runningFor: ['0', '1', '40'],
   start: ['source'],
   source: ['0', '1'],
   sources: ['2'],

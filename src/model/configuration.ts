@@ -35,6 +35,11 @@ export interface HostConfiguration extends ChoiceSettings {
   readonly tolerance: number;
   /** For the `asynchronous` schedule: each node's mean number of turns per round. Defaults to 1. */
   readonly rates?: Float64Array;
+  /**
+   * Set for a running cluster: the number of rounds before round 1, in which all nodes hold the same old news. The
+   * schedule must be `shuffled`, and then has the same order in all rounds of a run, even if this is 0.
+   */
+  readonly runningFor?: number;
   /** The protocol and node settings. Defaults to plain push-pull (`PLAIN`). */
   readonly behavior?: BehaviorSettings;
   /** Simulated faults; by default none. */

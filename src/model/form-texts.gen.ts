@@ -25,6 +25,7 @@ export const FORM_TEXTS = {
   'sources': {"label":"Number of informed nodes","hint":"The nodes are chosen at random, unless you name them."},
   'clock': {"label":"Turns per round"},
   'clock.rate': {"label":"Turns per round"},
+  'runningFor': {"label":"Rounds before the news","hint":"For a cluster that is already running. Nodes keep one random order of turns, and the faults of round 1 hold during these rounds. 0 is a cold start in such an order."},
   'faults.loss': {"label":"Share of lost messages","hint":"For example, 0.05 or 5 %. Streams, which flood and gossipsub use, send lost packets again: that adds time, but is not counted as bytes."},
   'faults.crash': {"label":"Crashes"},
   'faults.crash.share': {"label":"Share of nodes that crash","hint":"Use this instead of a number. For example, 0.1 means 10 %."},

@@ -56,6 +56,7 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
   source: true,
   sources: true,
   clock: true,
+  runningFor: true,
   faults: true,
   until: true,
   redraw: true,

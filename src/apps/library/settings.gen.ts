@@ -50,6 +50,8 @@ export interface SettingOptions {
     /** each node's mean number of turns per round: 1, "degree", or the name of a numeric node attribute in the graph's file */
     readonly rate: 1 | string;
   };
+  /** simulate a cluster that has run for this many rounds, up to 1,000,000, before the start values appear; nodes keep one random order of turns, as with equal clocks and random phases, and those rounds have the faults of round 1 (default: none, so all nodes start when the values appear) */
+  readonly runningFor?: number;
   /** simulated faults (default: none) */
   readonly faults?: {
     /** probability that a message is lost; requests and replies are lost independently */
@@ -551,6 +553,7 @@ export type ListedSetting =
   | 'connect'
   | 'sources'
   | 'clock'
+  | 'runningFor'
   | 'faults'
   | 'until'
   | 'maxRounds'

@@ -83,6 +83,7 @@ const BUILT_IN: Supported = {
   schedule: [...SEQUENTIAL_SCHEDULES, 'synchronous'],
   memory: MEMORIES,
   until: ANY,
+  runningFor: ANY,
   behavior: {
     protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && PROTOCOLS.includes(name),
     fanOut: ANY,

@@ -38,9 +38,9 @@ function followExchanges(seen: RoundExchanges, values: number[], after: Float64A
 }
 
 /** Compares the recorded exchanges with the values of the nodes. */
-function compareExchanges(configuration: HostConfiguration, rounds: number): void {
+async function compareExchanges(configuration: HostConfiguration, rounds: number): Promise<void> {
   const steps = createSteps(configuration);
-  steps.reset(1, 0);
+  await steps.reset(1, 0);
   assert.is(steps.exchanges().initiators.length, 0);
   const start = [...steps.values];
   const faults = createFaults(configuration);
@@ -94,9 +94,9 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
   }
 }
 
-test('records each exchange for every configuration', () => {
-  fc.assert(
-    fc.property(configurations, (configuration) => compareExchanges(configuration, 6)),
+test('records each exchange for every configuration', async () => {
+  await fc.assert(
+    fc.asyncProperty(configurations, (configuration) => compareExchanges(configuration, 6)),
     { seed: 1, numRuns: 500 },
   );
 });
@@ -114,7 +114,7 @@ test('useful counts the exchanges in which a node hears a better value than it h
     const steps = createSteps(configuration);
     await host.configure(configuration);
     await host.reset(1);
-    steps.reset(1, null);
+    await steps.reset(1, null);
     for (let round = 1; round <= 3; round++) {
       steps.runRound(round);
       const { initiatorsBefore, partnersBefore, fates } = steps.exchanges();
@@ -180,7 +180,7 @@ for (const [name, graph] of [
       for (const memory of MEMORIES) {
         for (const weights of [null, randomWeights(graph, 1)]) {
           const configuration = { ...BASE, graph, schedule, memory, weights };
-          compareExchanges({ ...configuration, aggregate: 'mean' }, 3);
+          await compareExchanges({ ...configuration, aggregate: 'mean' }, 3);
           await compareExplanations(configuration, 2);
         }
       }
@@ -188,16 +188,16 @@ for (const [name, graph] of [
   });
 }
 
-test('explains no pick if none was recorded', () => {
+test('explains no pick if none was recorded', async () => {
   const steps = createSteps(BASE);
-  steps.reset(1, null);
+  await steps.reset(1, null);
   steps.runRound(1);
   assert.is(steps.explain(nameOf), null);
-  steps.reset(1, 1);
+  await steps.reset(1, 1);
   assert.is(steps.explain(nameOf), null);
   steps.runRound(1);
   assert.is(steps.explain(nameOf)?.exchange.round, 1);
-  steps.reset(1, 1);
+  await steps.reset(1, 1);
   assert.is(steps.explain(nameOf), null);
 });
 

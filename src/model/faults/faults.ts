@@ -47,7 +47,8 @@ export interface Faults {
   /**
    * Returns the faults of a round (counted from 1). Later calls do not invalidate the result. Rounds can be requested
    * in any order, because a host may receive messages from another host that is several rounds ahead. Ascending order
-   * is fastest.
+   * is fastest. The earlier rounds of a running cluster, which are numbered up to 0, have the outages and partitions of
+   * round 1, and lose messages of their own.
    */
   ofRound(round: number): RoundFaults;
 }
@@ -97,11 +98,12 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
     );
 
   /**
-   * Advances the outages to `round`. If the outages have already reached that round, they are recomputed from the start
+   * Advances the outages to `round`. If the outages have already passed that round, they are recomputed from the start
    * of the run. If rounds are skipped, nodes that restarted in those rounds are not reported as restarted.
    */
   function seekToRound(round: number): void {
-    if (round <= current) beginOutages();
+    if (round === current) return;
+    if (round < current) beginOutages();
     const skips = round - 1 > current;
     let isNew = skips || partitions.some(({ from, until }) => [1, from, until].includes(round));
     for (const outage of affected) {
@@ -129,10 +131,10 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
       }
     },
     ofRound(round) {
-      seekToRound(round);
+      seekToRound(Math.max(1, round));
       const { states, restarted } = marked;
       const lossKey = deriveKey([round], losses);
-      const cuts = listActivePartitions(round);
+      const cuts = listActivePartitions(current);
       const isCut = (sender: number, receiver: number) =>
         cuts.some(({ side, isOneWay }) =>
           isOneWay ? side[sender] > side[receiver] : side[sender] !== side[receiver],

@@ -34,9 +34,9 @@ const faultsOf = (outages: Outage[], partitions: Partition[] = []): FaultSetting
 });
 
 /** Executes a run until it is over, or up to the limit. */
-function simulate(configuration: HostConfiguration) {
+async function simulate(configuration: HostConfiguration) {
   const steps = createSteps({ ...configuration, endsCutOff: true });
-  steps.reset(1, null);
+  await steps.reset(1, null);
   for (let round = 1; ; round++) {
     const progress = steps.runRound(round);
     if (isOver(progress) || round === LIMIT) return { ...progress, round, values: steps.values };
@@ -55,15 +55,15 @@ function runOn({ endsCutOff: _, ...configuration }: HostConfiguration) {
 test('running on after a cut-off changes no value, and a mean by no more than the tolerance', async () => {
   const crashes = fc.record({ count: fc.nat(5), round: fc.integer({ min: 1, max: 4 }) });
   let cutOff = 0;
-  fc.assert(
-    fc.property(configurations, crashes, (given, { count, round: at }) => {
+  await fc.assert(
+    fc.asyncProperty(configurations, crashes, async (given, { count, round: at }) => {
       const { loss, outages, partitions } = given.faults ?? faultsOf([]);
       const crash = { ...outage([], at), nodes: { kind: 'random', count } } as const;
       const configuration = {
         ...given,
         faults: { loss, outages: [...outages, crash], partitions },
       };
-      const ended = simulate(configuration);
+      const ended = await simulate(configuration);
       if (ended.cutOff === undefined) return;
       cutOff++;
       const rounds = runOn(configuration);
@@ -83,10 +83,10 @@ test('running on after a cut-off changes no value, and a mean by no more than th
   assert.ok(cutOff > CONFIGURATIONS / 5, `${cutOff} runs were cut off`);
 });
 
-test('a run is cut off in the round of its last change, and only if it would never converge', () => {
+test('a run is cut off in the round of its last change, and only if it would never converge', async () => {
   let cutOff = 0;
-  fc.assert(
-    fc.property(configurations, fc.nat(5), ({ rates: _, ...given }, count) => {
+  await fc.assert(
+    fc.asyncProperty(configurations, fc.nat(5), async ({ rates: _, ...given }, count) => {
       // Plans refuse interest together with until.
       if (given.behavior?.interest && given.until) return;
       if (given.aggregate === 'mean' || given.graph.nodeCount === 1) return;
@@ -98,7 +98,7 @@ test('a run is cut off in the round of its last change, and only if it would nev
         behavior: { ...(given.behavior ?? PLAIN), createLearner: null },
         faults: faultsOf([{ ...outage([], 1), nodes: { kind: 'random', count } }]),
       };
-      const ended = simulate(configuration);
+      const ended = await simulate(configuration);
       const rounds = runOn(configuration);
       const converged = rounds.findIndex((round) => round.converged);
       if (converged > 0) return assert.equal([ended.converged, ended.round], [true, converged]);
@@ -123,8 +123,8 @@ const PATH: HostConfiguration = {
 const MIDDLE = outage([2], 1);
 
 /** Returns how a run on the path ends: its round, and whether it converged or how many nodes were cut off. */
-function endOf(outages: Outage[], settings: Partial<HostConfiguration> = {}) {
-  const { round, converged, cutOff } = simulate({
+async function endOf(outages: Outage[], settings: Partial<HostConfiguration> = {}) {
+  const { round, converged, cutOff } = await simulate({
     ...PATH,
     faults: faultsOf(outages),
     ...settings,
@@ -132,28 +132,31 @@ function endOf(outages: Outage[], settings: Partial<HostConfiguration> = {}) {
   return [round, cutOff ?? converged];
 }
 
-test('a crash in the middle of a path ends the run when both halves agree', () => {
-  assert.equal(endOf([MIDDLE]), [1, 3]);
-  assert.equal(endOf([MIDDLE], { aggregate: 'mean' }), [1, 3]);
-  assert.equal(endOf([MIDDLE], { until: { kind: 'rounds', rounds: 20 } }), [20, true]);
-  assert.equal(endOf([outage([0, 1, 2, 3, 4], 1)]), [1, 5]);
+test('a crash in the middle of a path ends the run when both halves agree', async () => {
+  assert.equal(await endOf([MIDDLE]), [1, 3]);
+  assert.equal(await endOf([MIDDLE], { aggregate: 'mean' }), [1, 3]);
+  assert.equal(await endOf([MIDDLE], { until: { kind: 'rounds', rounds: 20 } }), [20, true]);
+  assert.equal(await endOf([outage([0, 1, 2, 3, 4], 1)]), [1, 5]);
 });
 
-test('a rule that counts crashed nodes ends the run when it can no longer be met', () => {
+test('a rule that counts crashed nodes ends the run when it can no longer be met', async () => {
   const last = [outage([4], 1)];
-  const [round] = endOf(last);
+  const [round] = await endOf(last);
   const all = { kind: 'agreement', among: 'all', rounds: 1 } as const;
-  assert.equal(endOf(last, { until: all }), [round, 1]);
-  assert.equal(endOf(last, { until: { kind: 'coverage', share: 0.9 } }), [round, 1]);
-  assert.equal(endOf(last, { until: { kind: 'coverage', share: 0.8 } }), [round, true]);
-  assert.equal(endOf(last, { until: { ...all, among: 'up', rounds: 4 } }), [+round + 3, true]);
+  assert.equal(await endOf(last, { until: all }), [round, 1]);
+  assert.equal(await endOf(last, { until: { kind: 'coverage', share: 0.9 } }), [round, 1]);
+  assert.equal(await endOf(last, { until: { kind: 'coverage', share: 0.8 } }), [round, true]);
+  assert.equal(await endOf(last, { until: { ...all, among: 'up', rounds: 4 } }), [
+    +round + 3,
+    true,
+  ]);
 });
 
-test('faults that heal end no run, and a crash waits for them', () => {
-  const [round, converged] = endOf([outage([2], 1, 30)]);
+test('faults that heal end no run, and a crash waits for them', async () => {
+  const [round, converged] = await endOf([outage([2], 1, 30)]);
   assert.ok(+round > 30 && converged === true);
   assert.equal(
-    endOf([MIDDLE, outage([4], 1, 30)], { until: { kind: 'coverage', share: 1 } }),
+    await endOf([MIDDLE, outage([4], 1, 30)], { until: { kind: 'coverage', share: 1 } }),
     [31, 3],
   );
   const partition = {
@@ -162,9 +165,9 @@ test('faults that heal end no run, and a crash waits for them', () => {
     until: 20,
     isOneWay: false,
   } as const;
-  assert.equal(endOf([], { faults: faultsOf([MIDDLE], [partition]) }), [20, 3]);
+  assert.equal(await endOf([], { faults: faultsOf([MIDDLE], [partition]) }), [20, 3]);
   // The node forgets its value in round 42, and hears it again in that round.
-  assert.equal(endOf([MIDDLE, outage([4], 40, 2, true)]), [42, 3]);
+  assert.equal(await endOf([MIDDLE, outage([4], 40, 2, true)]), [42, 3]);
 });
 
 test('a node is gone exactly if it never comes back', () => {
@@ -184,23 +187,23 @@ test('a node is gone exactly if it never comes back', () => {
   assert.equal(gone(LIMIT - 1), [1, 3]);
 });
 
-test('a rumor is cut off only at nodes that can never lose interest', () => {
+test('a rumor is cut off only at nodes that can never lose interest', async () => {
   const start = { kind: 'source', source: { node: 0 } } as const;
   const end = (name: 'push' | 'pull', after: Interest['after']) => {
     const interest = { after, by: 'counter', k: 7 } as const;
     const behavior = { ...PLAIN, protocol: BUILTIN_PROTOCOLS[name], interest };
     return endOf([outage([1], 1)], { start, behavior });
   };
-  assert.equal(end('push', 'feedback'), [1, 2]);
-  assert.equal(end('pull', 'blind'), [1, 2]);
-  assert.equal(end('push', 'blind'), [7, true]);
+  assert.equal(await end('push', 'feedback'), [1, 2]);
+  assert.equal(await end('pull', 'blind'), [1, 2]);
+  assert.equal(await end('push', 'blind'), [7, true]);
 });
 
-test('with a custom protocol, a run is cut off only if no two nodes can meet', () => {
+test('with a custom protocol, a run is cut off only if no two nodes can meet', async () => {
   const protocol = { name: 'own', file: 'own.ts', sha256: 'a'.repeat(64) };
   const behavior = { ...PLAIN, origin: { ...PLAIN.origin, protocol } };
-  assert.equal(endOf([MIDDLE], { behavior }), [LIMIT, false]);
-  assert.equal(endOf([outage([1, 3], 1)], { behavior }), [1, 4]);
+  assert.equal(await endOf([MIDDLE], { behavior }), [LIMIT, false]);
+  assert.equal(await endOf([outage([1, 3], 1)], { behavior }), [1, 4]);
 });
 
 test.run();

@@ -23,6 +23,7 @@ import {
   learners,
   MEMORIES,
   randomWeights,
+  runningClusters,
 } from '../configuration.fixture.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { BUILTIN_PROTOCOLS } from '../protocols/index.ts';
@@ -57,7 +58,7 @@ async function compare(
   for (const repetition of repetitions) {
     const begun = naive.reset(repetition);
     assert.equal(await host.reset(repetition), begun);
-    assert.equal(steps.reset(repetition, null), begun);
+    assert.equal(await steps.reset(repetition, null), begun);
     assert.equal(await host.values(), now().values);
     shards?.reset(repetition);
     let parts: ShardRound[][] = [];
@@ -163,6 +164,20 @@ test('all implementations run the same with strategies that learn', async () => 
     { seed: 1, numRuns: CONFIGURATIONS },
   );
   assert.is(covered.size, 8, 'two loops and two rules, with and without faults');
+});
+
+test('all loops run the same in a running cluster', async () => {
+  const covered = new Set();
+  await fc.assert(
+    fc.asyncProperty(runningClusters, (configuration) => {
+      const { runningFor, memory, behavior, faults } = configuration;
+      if (runningFor > 0 && (memory !== 'none' || behavior?.createLearner))
+        covered.add(`${chooseLoop(configuration, 1000)} ${faults?.outages.length > 0}`);
+      return compare(configuration, { rounds: 5, repetitions: [1, 7], hosts: 1 });
+    }),
+    { seed: 1, numRuns: 4 * CONFIGURATIONS },
+  );
+  assert.is(covered.size, 6, 'three loops, with and without outages');
 });
 
 const LARGE: [string, Graph, { rounds: number; hosts: number }][] = [

@@ -8,7 +8,7 @@ import { BASE } from '../configuration.fixture.ts';
 const faults = (loss: number) => ({ loss, outages: [], partitions: [] });
 const graph = complete(20);
 
-test('without feedback, a node loses interest even if all its messages are lost', () => {
+test('without feedback, a node loses interest even if all its messages are lost', async () => {
   for (const name of ['push', 'push-pull'] as const) {
     for (const schedule of ['ascending', 'synchronous'] as const) {
       const behavior = behaviorWith(name, { after: 'blind', by: 'counter', k: 2 });
@@ -20,21 +20,21 @@ test('without feedback, a node loses interest even if all its messages are lost'
         behavior,
         faults: faults(1),
       });
-      steps.reset(1, null);
+      await steps.reset(1, null);
       assert.is(steps.runRound(1).converged, false);
       assert.is(steps.runRound(2).converged, true, `${name}, ${schedule}`);
     }
   }
 });
 
-test('with feedback, a node keeps its interest as long as it gets no reply', () => {
+test('with feedback, a node keeps its interest as long as it gets no reply', async () => {
   const behavior = behaviorWith('push', { after: 'feedback', by: 'counter', k: 1 });
   const steps = createSteps({ ...BASE, ...RUMOR, graph, behavior, faults: faults(1) });
-  steps.reset(1, null);
+  await steps.reset(1, null);
   for (let round = 1; round <= 5; round++) assert.is(steps.runRound(round).converged, false);
 });
 
-test('a protocol without replies cannot lose them', () => {
+test('a protocol without replies cannot lose them', async () => {
   const steps = createSteps({
     ...BASE,
     ...RUMOR,
@@ -42,7 +42,7 @@ test('a protocol without replies cannot lose them', () => {
     behavior: behaviorWith('push'),
     faults: faults(0.5),
   });
-  steps.reset(1, null);
+  await steps.reset(1, null);
   steps.runRound(1);
   assert.equal(new Set(steps.exchanges().fates), new Set(['delivered', 'request lost']));
 });

@@ -1,6 +1,6 @@
 import { deriveStreamKey, Purpose } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
-import type { RoundFaults } from '../faults/faults.ts';
+import { createFaults, type RoundFaults } from '../faults/faults.ts';
 import { type Aggregate, finalValue, spread } from './aggregate.ts';
 import { addCounts, type Counts, ZERO_COUNTS } from './counters.ts';
 import { startValues } from './start.ts';
@@ -78,8 +78,21 @@ export function computeRunStart(configuration: HostConfiguration, repetition: nu
   const purpose = start.kind === 'source' ? Purpose.source : Purpose.start;
   const draw = redraw === 'run' ? [repetition] : [];
   const key = deriveStreamKey(configuration, purpose, ...draw);
-  const values = startValues(graph, start, aggregate, key);
+  const values = startValues(graph, start, aggregate, key, findLongDown(configuration, repetition));
   return { values, final: finalValue(aggregate, values), allowed: tolerance * spread(values) };
+}
+
+/** Returns the nodes of a running cluster that are already down when a rumor starts, so that it cannot start there. */
+function findLongDown(
+  configuration: HostConfiguration,
+  repetition: number,
+): RoundFaults['isDown'] | undefined {
+  const { runningFor, start, faults } = configuration;
+  if (runningFor === undefined || start.kind !== 'source' || !faults?.outages.length)
+    return undefined;
+  const drawn = createFaults(configuration)!;
+  drawn.begin(repetition);
+  return drawn.ofRound(1).isDown;
 }
 
 /** Returns the `faults` for `computeProgress`. An epidemic waits for the nodes that come back, so only the others count. */

@@ -3,7 +3,7 @@ import { deriveKey, integer, type Key } from '../../base/random/index.ts';
 /**
  * The order in which nodes initiate exchanges in a round:
  * - `ascending`: every node once, in index order.
- * - `shuffled`: every node once, in a new random order each round.
+ * - `shuffled`: every node once, in a new random order each round. A running cluster keeps the order of round 1.
  * - `random`: as many initiators as there are nodes, drawn with replacement.
  * - `synchronous`: all nodes at once, using the values from the start of the round.
  * - `asynchronous`: each node follows its own Poisson clock (ticks.ts).

@@ -46,13 +46,20 @@ export interface Order {
 
 /** Creates the order of turns for a simulation's schedule. */
 export function createOrder(
-  configuration: Pick<HostConfiguration, 'graph' | 'graphWords' | 'seed' | 'schedule' | 'rates'>,
+  configuration: Pick<
+    HostConfiguration,
+    'graph' | 'graphWords' | 'seed' | 'schedule' | 'rates' | 'runningFor'
+  >,
 ): Order {
   const { graph, schedule, rates = null } = configuration;
   const { nodeCount } = graph;
   const drawn = schedule === 'shuffled' || schedule === 'random' ? schedule : null;
   const ticks = schedule === 'asynchronous' ? createTicks(configuration, nodeCount, rates) : null;
+  const isKept = configuration.runningFor !== undefined;
   let nodes: Uint32Array | undefined;
+  /** Whether `nodes` has an order of the current run. */
+  let isDrawn = false;
+  const orderedLike = (round: number) => (isKept ? 1 : round);
   const createKeys = (repetition: number) => ({
     choice: deriveStreamKey(configuration, Purpose.choice, repetition),
     order: deriveStreamKey(configuration, Purpose.order, repetition),
@@ -62,6 +69,7 @@ export function createOrder(
   return {
     reset(repetition) {
       keys = createKeys(repetition);
+      isDrawn = false;
       ticks?.begin(repetition);
     },
     drawsByPlace: schedule === 'random' || schedule === 'asynchronous',
@@ -69,13 +77,18 @@ export function createOrder(
     rateTables: ticks?.tables ?? null,
     turnsOf: (round) => ({
       count: ticks?.count(round) ?? nodeCount,
-      nodeKey: deriveKey([round], schedule === 'shuffled' ? keys.order : keys.initiator),
+      nodeKey: deriveKey(
+        [orderedLike(round)],
+        schedule === 'shuffled' ? keys.order : keys.initiator,
+      ),
       key: deriveKey([round], keys.choice),
     }),
     draw(round) {
       if (ticks !== null) return ticks.draw(round);
       nodes ??= listNodes(new Uint32Array(nodeCount));
-      if (drawn !== null) drawTurns(drawn, keys.order, keys.initiator, round, nodes);
+      if (drawn === null || (isKept && isDrawn)) return nodes;
+      drawTurns(drawn, keys.order, keys.initiator, orderedLike(round), nodes);
+      isDrawn = true;
       return nodes;
     },
     timeOf: (round, place) => ticks!.timeOf(round, place),

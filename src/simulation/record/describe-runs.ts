@@ -112,6 +112,7 @@ const ADDED_SETTINGS = [
   'mtu',
   'beta',
   'gamma',
+  'runningFor',
 ] as const;
 
 /**

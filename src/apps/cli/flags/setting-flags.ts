@@ -109,6 +109,7 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
     'gamma',
     'schedule',
     'clock',
+    'runningFor',
     'period',
   ],
   values: ['start', 'source', 'sources', 'redraw', 'randomInitialization'],

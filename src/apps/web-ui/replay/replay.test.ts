@@ -4,10 +4,15 @@ import * as assert from 'uvu/assert';
 import { createHost } from '../../../engine/host.ts';
 import { createSteps } from '../../../engine/rounds/steps.ts';
 import { ring } from '../../../graph/generators/index.ts';
-import { BASE, configurations } from '../../../model/configuration.fixture.ts';
+import {
+  BASE,
+  configurations as coldStarts,
+  runningClusters,
+} from '../../../model/configuration.fixture.ts';
 import { executeRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createReplay, type NodeHistory, type Replay, type ReplaySettings } from './replay.ts';
 
+const configurations = fc.oneof(coldStarts, runningClusters);
 const nameOf = (node: number) => `node ${node}`;
 
 /** Returns the values by round that a listener of the run gets. */
@@ -28,9 +33,14 @@ async function historyOf(replay: Replay, signal?: AbortSignal): Promise<Float64A
 }
 
 /** Derives a node's story from all exchanges of the run. */
-function expectedStory(settings: ReplaySettings, repetition: number, node: number, round: number) {
+async function expectedStory(
+  settings: ReplaySettings,
+  repetition: number,
+  node: number,
+  round: number,
+) {
   const steps = createSteps(settings.host);
-  steps.reset(repetition, node);
+  await steps.reset(repetition, node);
   const values = [steps.values[node]];
   const met = new Map<number, [initiated: number, answered: number, lastRound: number]>();
   for (let simulated = 1; simulated <= round; simulated++) {
@@ -96,13 +106,13 @@ test('rounds and stories do not depend on the order of the calls', async () => {
           if (what === 'values') {
             assert.equal(await replay.values(round), isOver ? null : values[round]);
           } else if (what === 'node') {
-            const expected = isOver ? null : expectedStory(settings, 2, node, round);
+            const expected = isOver ? null : await expectedStory(settings, 2, node, round);
             assert.equal(await replay.node(node, round, nameOf), expected);
           } else {
             const seen = await replay.exchanges(round);
             if (isOver) return assert.is(seen, null);
             const steps = createSteps(host);
-            steps.reset(2, null);
+            await steps.reset(2, null);
             for (let simulated = 1; simulated <= round; simulated++) steps.runRound(simulated);
             assert.equal(seen, steps.exchanges());
           }
@@ -157,7 +167,7 @@ test('lets other tasks run, stops on a signal and can continue afterwards', asyn
   }
   const settings = { host, maxRounds: 2 };
   assert.equal(await replay.values(2), (await valuesOfRun(settings, 1))[2]);
-  assert.equal(await replay.node(5, 2, nameOf), expectedStory(settings, 1, 5, 2));
+  assert.equal(await replay.node(5, 2, nameOf), await expectedStory(settings, 1, 5, 2));
 });
 
 test.run();

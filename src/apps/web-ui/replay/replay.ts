@@ -5,6 +5,7 @@ import {
   type RoundExchanges,
   type Steps,
 } from '../../../engine/index.ts';
+import type { Pause } from '../../../engine/rounds/engine.ts';
 import { type HostConfiguration, isOver, type Progress } from '../../../model/index.ts';
 import { createYield } from './yield.ts';
 
@@ -65,9 +66,11 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   const endsAfter = (completedRounds: number, progress: Progress) =>
     completedRounds > 0 && (isOver(progress) || completedRounds >= maxRounds);
 
-  function begin(node: number | null): Steps {
+  async function begin(node: number | null, pause: Pause): Promise<Steps> {
     steps ??= createSteps(host);
-    steps.reset(repetition, node);
+    // If the reset is aborted, no call can continue from it.
+    round = Infinity;
+    await steps.reset(repetition, node, pause);
     recorder = node === null ? null : createNodeRecorder(steps, node);
     round = 0;
     hasEnded = false;
@@ -81,8 +84,10 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   async function reach(target: number, node: number | null, signal?: AbortSignal) {
     const canContinue =
       steps !== null && round <= target && (node === null || recorder?.node === node);
-    const activeSteps = canContinue ? steps! : begin(node ?? recorder?.node ?? null);
     const yieldIfDue = createYield(signal);
+    const activeSteps = canContinue
+      ? steps!
+      : await begin(node ?? recorder?.node ?? null, yieldIfDue);
     for (await yieldIfDue(); round < target && !hasEnded; await yieldIfDue()) {
       const progress = activeSteps.runRound(round + 1);
       round++;
@@ -106,7 +111,7 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     const yieldIfDue = createYield(signal);
     const historyHost = createHost();
     await historyHost.configure(host);
-    let progress = await historyHost.reset(repetition);
+    let progress = await historyHost.reset(repetition, yieldIfDue);
     for (let completedRounds = 0; ; progress = await historyHost.runRound(++completedRounds)) {
       await yieldIfDue();
       yield { values: await historyHost.values(), stopped: historyHost.stopped() };

@@ -49,9 +49,12 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     behavior,
     faults,
     time,
+    runningFor,
     ...unsent
   } = others;
   unsent satisfies Record<string, never>;
+  if (runningFor !== undefined)
+    throw inputError('hosts do not support a running cluster: run this simulation in memory');
   if (time !== undefined && !time.isLive)
     throw inputError('hosts support only round-based and live runs: run this simulation in memory');
   // A host's copy of the graph does not include the node numbers. If each node's start value is its node number, the

@@ -20,6 +20,7 @@ function listConstraints({
   return {
     schedule: [['synchronous'], IN_ROUNDS],
     clock: [[], IN_ROUNDS],
+    runningFor: [[], IN_ROUNDS],
     live: [[false], IN_ROUNDS],
     latency: [[], IN_ROUNDS],
     regions: [[], IN_ROUNDS],

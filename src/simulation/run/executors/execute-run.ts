@@ -55,7 +55,7 @@ export async function executeRun(
   signal?: AbortSignal,
   onRound?: OnRound,
 ): Promise<RunResult> {
-  let progress = await host.reset(repetition);
+  let progress = await host.reset(repetition, () => (isYieldDue() ? yieldNow(signal) : undefined));
   let values = await host.values();
   onRound?.(0, values, false);
   const isMean = settings.aggregate === 'mean';
