@@ -6,7 +6,13 @@ import { isLeave, listFaults } from '../../model/faults/fault-list.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { isTimed, SETTINGS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
+import {
+  inferMode,
+  isTimed,
+  SETTINGS,
+  type SimulationSpec,
+  simulationSpec,
+} from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
 import { warnOfIgnoredFields } from '../../model/strategies/shape.ts';
 import { hasRandomStart } from '../networks/start.ts';
@@ -182,6 +188,11 @@ function ineffectiveFields({
   if (spec.uplink === 'fifo' && (spec.upload ?? 'unlimited') === 'unlimited') {
     notices.push(
       msg`${setting('uplink')} has no effect, since upload rates are unlimited: add ${setting({ upload: '20Mbit' })}`,
+    );
+  }
+  if (inferMode(spec) === 'exchanges' && microseconds(spec.warmUp!) > 0) {
+    notices.push(
+      msg`${setting('warmUp')} has no effect, since nodes of an exchange protocol are idle during it: for a cluster that is already running, simulate in rounds with ${setting({ runningFor: 40 })}`,
     );
   }
   if (spec.beta === 0 && spec.gamma === 0 && until?.fixed === undefined) {
