@@ -31,7 +31,10 @@ const WRONG: [check: string, wrong: Partial<Strategy>][] = [
   ['weights not negative', { weigh: each((_, degree) => 20 - degree[0]) }],
   ['no neighbor forgotten', { weigh: (view, _, out) => void out.fill(1, 1, view.degree) }],
   ['no neighbor forgotten', { weigh: (view, _, out) => void out.fill(1, 0, view.degree & 255) }],
-  ['writes within its neighbors', { weigh: (_view, _, out) => void out.fill(1) }],
+  [
+    'writes within its neighbors',
+    { weigh: (view, _, out) => void out.fill(1, 0, view.degree + 1) },
+  ],
   ['deterministic', { weigh: each(() => Math.random()) }],
   ['deterministic', { weigh: each(() => calls++) }],
   ['deterministic', { weigh: each((_, degree) => degree.reduce((a, b) => a + b)) }],
@@ -85,6 +88,7 @@ function each(
 
 test('returns no findings for a valid strategy', () => {
   assert.equal(checkStrategy(GOOD), []);
+  assert.equal(checkStrategy({ ...GOOD, weigh: (_view, _, out) => void out.fill(1) }), []);
 });
 
 test('reports exactly the broken rule', () => {
@@ -127,7 +131,8 @@ test('gives hooks arrays of the lengths that they have in a run', () => {
     },
     tell: ({ node }, _, told) => void told.fill(Math.max(...node.lastMet, ...node.unanswered)),
     hear({ node }, _, k, told) {
-      node.kept.set(told);
+      node.kept.subarray(0, 2).copyWithin(1, 0, 1);
+      Float64Array.prototype.set.call(node.kept, structuredClone(told));
       node.keptForNeighbors[k] = node.neighbors.at(-1) + node.keptForNeighbors.length;
     },
   });
@@ -136,21 +141,24 @@ test('gives hooks arrays of the lengths that they have in a run', () => {
 
 test('reports a hook that writes or reads beyond an array', () => {
   const write = (array, index) => void Reflect.set(array, index, 1);
-  for (const [check, hooks] of [
-    ['writes within its arrays', { begin: ({ node }) => write(node.kept, 2) }],
-    ['writes within its arrays', { begin: ({ node }) => write(node.kept, 500) }],
-    ['writes within its arrays', { hear: ({ node }, _, k) => write(node.keptForNeighbors, k - 1) }],
-    [
-      'writes within its arrays',
-      { begin: ({ node, degree }) => write(node.keptForNeighbors, degree) },
-    ],
-    ['writes within its arrays', { tell: (_view, _, told) => write(told, 2) }],
-    ['runs', { begin: ({ node }) => node.kept.set([1, 2, 3]) }],
-    ['deterministic', { hear: ({ node }, _, _k, told) => node.kept.set([told[2]]) }],
+  for (const hooks of [
+    { begin: ({ node }) => write(node.kept, 2) },
+    { begin: ({ node }) => write(node.kept, 500) },
+    { begin: ({ node, degree }) => write(node.keptForNeighbors, degree) },
+    { begin: ({ node }) => write(node.kept.fill(0), 2) },
+    { begin: ({ node }) => write(node.kept.subarray(1), 1) },
+    { begin: ({ node }) => void node.kept.fill(1, 0, 3) },
+    { begin: ({ node }) => void node.kept.copyWithin(2, 0, 1) },
+    { tell: (_view, _, told) => write(told, 2) },
+    { hear: ({ node }, _, k) => write(node.keptForNeighbors, k - 1) },
+    { hear: ({ node }, _, k) => write(node.keptForNeighbors.subarray(2 * k, 2 * k + 2), 0) },
+    { hear: ({ node }, _, _k, told) => node.kept.set([told[2] ?? 0]) },
   ]) {
     const found = checkStrategy(withHooks(hooks)).map((finding) => finding.check);
-    assert.equal(found, [check], `${Object.values(hooks)}`);
+    assert.equal(found, ['writes within its arrays'], `${Object.values(hooks)}`);
   }
+  const weigh = ({ degree, node }, _, out) => void out.fill(node.kept[2] ?? 1, 0, degree);
+  assert.match(checkStrategy({ ...withHooks({}), weigh })[0].message, '"weigh" uses kept[2]');
 });
 
 test.run();
