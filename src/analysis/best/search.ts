@@ -11,6 +11,7 @@ import { countFloodingRounds } from '../../engine/rounds/flooding.ts';
 import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
 import { knowledge } from '../../model/strategies/describe-strategy.ts';
 import { getComponents } from '../../simulation/networks/connected-graph.ts';
+import { warnOfStrategy } from '../../simulation/plan/notices.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulation/plan/plan.ts';
 import { rateKnowledge, toParameterSettings } from './candidates.ts';
 import type { Candidate, Search } from './public.ts';
@@ -55,6 +56,11 @@ export function listEntrants(
     const executions = [{ ...plan.executions[0], ...candidate.parameters }];
     return { candidate, plan: { ...plan, executions } };
   });
+}
+
+/** Returns the notices about the strategies of entrants, which also matter for those that lose. */
+export function warnOfEntrants(entrants: readonly Entrant[]): string[] {
+  return [...new Set(entrants.flatMap(({ plan }) => warnOfStrategy(plan)))];
 }
 
 /**

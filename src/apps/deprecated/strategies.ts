@@ -54,8 +54,7 @@ export async function checkStrategyFile(
   file: string,
   limit?: number,
 ): Promise<readonly StrategyFinding[]> {
-  const findings = await files.checkStrategyFile(file, limit);
-  return findings.filter((finding) => typeof finding !== 'string');
+  return (await files.checkStrategyFile(file, limit)).findings;
 }
 
 /**

@@ -12,6 +12,7 @@ import {
   MAX_EFFORT,
   searchBest,
   toConfirmation,
+  warnOfEntrants,
 } from '../../analysis/best/search.ts';
 import { type Message, spellOption } from '../../base/errors/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
@@ -81,9 +82,11 @@ export async function best(
   const warnings = all.warnings.filter(
     (text) => !all.plans.some((plan) => plan.warnings.includes(text)),
   );
+  const entrants = listEntrants(candidates, all.plans);
+  warnings.push(...warnOfEntrants(entrants));
   const measurer = createMeasurer({ sample, signal }, (text: Message) => void warnings.push(text));
   const { executeAll } = createExecutor();
-  const search = await searchBest(listEntrants(candidates, all.plans), {
+  const search = await searchBest(entrants, {
     effort,
     signal,
     executors: [{ executeAll: executeAll! }],

@@ -44,7 +44,7 @@ export function collectNotices(plan: Planned): Message[] {
   const specNotices = [
     ...ineffectiveFields(plan),
     ...ineffectiveParameters(plan),
-    ...ignoredStrategyFields(plan),
+    ...warnOfStrategy(plan),
     ...lateFaults(plan),
     ...oversizedItems(plan),
     ...repeatedExecutions(plan),
@@ -139,7 +139,9 @@ function ineffectiveParameters({ spec, protocol: { protocol }, executions }: Pla
   );
 }
 
-function ignoredStrategyFields({ algorithm: { base, strategy } }: Planned): Message[] {
+/** Returns the notices about the code of a plan's strategy. */
+export function warnOfStrategy({ algorithm }: Pick<Planned, 'algorithm'>): string[] {
+  const { base, strategy } = algorithm;
   return warnOfIgnoredFields(strategy).map((warning) => `in the strategy ${base}, ${warning}`);
 }
 

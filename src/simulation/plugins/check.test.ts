@@ -67,20 +67,20 @@ test('returns no findings for a valid strategy, and stops its thread', async ({ 
   for (const [name, source] of Object.entries(GOOD)) {
     const file = join(directory, `${name}.js`);
     writeFileSync(file, source);
-    assert.equal(await checkStrategyFile(file, PATIENT), [], name);
+    assert.equal((await checkStrategyFile(file, PATIENT)).findings, [], name);
   }
 });
 
 test('takes a limit that is longer than any timer', async ({ directory }) => {
   const file = join(directory, 'unlimited.js');
   writeFileSync(file, GOOD['with an await that ends']);
-  assert.equal(await checkStrategyFile(file, Number.POSITIVE_INFINITY), []);
+  assert.equal((await checkStrategyFile(file, Number.POSITIVE_INFINITY)).findings, []);
 });
 
 test('returns the findings of the thread', async ({ directory }) => {
   const file = join(directory, 'negative.js');
   writeFileSync(file, strategy('', 'return void out.fill(-1, 0, view.degree)'));
-  const findings = await checkStrategyFile(file, PATIENT);
+  const { findings } = await checkStrategyFile(file, PATIENT);
   assert.equal(
     findings.map(({ check }) => check),
     ['weights not negative'],
@@ -93,7 +93,7 @@ test('time without a core does not count toward the limit', async ({ directory }
     'if (calls++ === 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500)';
   const file = join(directory, 'starved.js');
   writeFileSync(file, strategy('let calls = 0;', suspend));
-  assert.equal(await checkStrategyFile(file, 2), []);
+  assert.equal((await checkStrategyFile(file, 2)).findings, []);
 });
 
 slow(test)('the limit applies to each case of a timed protocol', async ({ directory }) => {

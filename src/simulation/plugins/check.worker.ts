@@ -4,11 +4,13 @@ import { STRATEGY } from '../../model/strategies/algorithms.ts';
 import { checkStrategy } from '../../model/strategies/conformance.ts';
 import { warnOfIgnoredFields } from '../../model/strategies/shape.ts';
 import { checkProtocol } from './exchange-check.ts';
-import { PROTOCOL_FILE } from './index.ts';
+import { PROTOCOL_FILE, type StrategyReport } from './index.ts';
 import { checkTimedProtocol } from './timed-check.ts';
 
 // These calls are not awaited, because a top-level await in the plugin file under test may never settle.
-answerCheck(STRATEGY, (strategy) => [...checkStrategy(strategy), ...warnOfIgnoredFields(strategy)]);
+answerCheck(STRATEGY, (strategy): StrategyReport[] => [
+  { findings: checkStrategy(strategy), warnings: warnOfIgnoredFields(strategy) },
+]);
 answerCheck(
   PROTOCOL_FILE,
   async (protocol, file, onProgress): Promise<readonly unknown[]> =>
