@@ -130,6 +130,7 @@ for (const [change, before, after, path] of [
   ['a nested required field', 'size: number;', 'size: number; x: 1;', 'type Node.inner<0>'],
   ['a required option', 'name: string', 'name: string; x: 1', 'start(1 required).0'],
   ['a required argument', 'k: number', 'k: number, x: 1', 'type Node.hear?(1 required).result'],
+  ['a required type argument', 'interface Node', 'interface Node<T>', 'type Node<>'],
   ['a removed optional field', "mode?: 'a' | 'b'", '', 'type Node.inner<0>.mode?'],
   ['another type of a field', 'port: number', 'port: string', 'start(1 required).result<0>.port'],
 ]) {
@@ -141,6 +142,7 @@ for (const [change, before, after, path] of [
 for (const [change, before, after] of [
   ['an optional field', 'value: number;', 'value: number; calls?: number;'],
   ['an optional argument', 'k: number', 'k: number, after?: number'],
+  ['an optional type argument', 'interface Node', 'interface Node<T = 1>'],
   ['a field of a result', 'port: number', 'port: number; offer(): void'],
   ['a new export of a listed type', 'type Inner', 'export type Inner'],
 ]) {

@@ -7,6 +7,7 @@
  * A line holds all that must not change: the members of a union, the required fields of an object, and the number of
  * required arguments. So it is gone from the list once one of these grows. An optional field or argument only adds a line.
  */
+import type { TypeAliasDeclaration } from 'typescript/ast';
 import {
   API,
   type Checker,
@@ -23,6 +24,8 @@ interface Place {
   readonly path: string;
   readonly type: Type;
   readonly isExport?: boolean;
+  /** For an exported type, the number of type arguments that it requires. */
+  readonly typeArguments?: number;
   /** Whether an exported function returns it. Only Gossip builds such an object, so it may gain required fields. */
   readonly isResult?: boolean;
   /** Identifies a field that other types may inherit. Absent for the fields of exports, which are always listed. */
@@ -67,10 +70,11 @@ function walk(checker: Checker, exported: readonly Place[], promised: readonly s
   const queue = [...exported];
   const lines: string[] = [];
   for (const place of queue) {
-    const { path, type, field, isResult } = place;
+    const { path, type, field, isResult, typeArguments } = place;
     if (field !== undefined && seen.has(field) && !paths.has(path)) continue;
     if (field !== undefined) seen.add(field);
     lines.push(`${path} = ${describe(checker, type, isResult)}`);
+    if (typeArguments !== undefined) lines.push(`${path}<> = ${typeArguments} required`);
     if (seen.has(type.id) && !parents.has(path)) continue;
     seen.add(type.id);
     queue.push(...listParts(checker, place));
@@ -92,7 +96,8 @@ function listExported(checker: Checker, module: TypeSymbol, prefix: string): Pla
     const places: Place[] = [];
     if (symbol.flags & SymbolFlags.Type) {
       const type = checker.getDeclaredTypeOfSymbol(symbol);
-      places.push({ path: `${prefix} type ${name}`, type, isExport: true });
+      const typeArguments = countTypeArguments(symbol);
+      places.push({ path: `${prefix} type ${name}`, type, isExport: true, typeArguments });
     }
     if (symbol.flags & SymbolFlags.Value) {
       const type = checker.getTypeOfSymbol(symbol);
@@ -100,6 +105,12 @@ function listExported(checker: Checker, module: TypeSymbol, prefix: string): Pla
     }
     return places;
   });
+}
+
+function countTypeArguments({ declarations }: TypeSymbol): number {
+  const declared = declarations.map((handle) => handle.resolve() as TypeAliasDeclaration);
+  const parameters = declared.flatMap(({ typeParameters = [] }) => [...typeParameters]);
+  return parameters.filter(({ defaultType }) => defaultType === undefined).length;
 }
 
 /** Describes a type without its parts, and without our own names, which may change. */
