@@ -1,0 +1,16 @@
+# The graphs of ../running-clusters.yaml from a cold start, with turns in ascending order.
+# docs/appendix/studies/README.md has the method and the answer.
+graphs:
+  - generate: {family: erdos-renyi, nodeCount: 1000, numEdges: 4000, seed: 1}
+  - generate: {family: random-regular, nodeCount: 1000, degree: 8, seed: 1}
+  - generate: {family: watts-strogatz, nodeCount: 1000, neighbors: 8, probability: 0.1, seed: 1}
+  - generate: {family: random-geometric, nodeCount: 1000, radius: 0.052, seed: 1}
+  - generate: {family: chung-lu, nodeCount: 1000, exponent: 2.5, averageDegree: 8, maximumDegree: 100, seed: 1}
+  - generate: {family: hyperbolic, nodeCount: 1000, exponent: 2.5, averageDegree: 8, seed: 1}
+  - generate: {family: stochastic-block, sizes: '500,500', probabilities: '0.015,0.001;0.001,0.015', seed: 1}
+  - generate: {family: farz, nodeCount: 1000, m: 4, communityCount: 10, seed: 1}
+  - generate: {family: complete, nodeCount: 100, seed: 1}
+algorithm: [default, untold, untold_betweenness, overdue, overdue_reach, overdue_betweenness]
+start: source
+redraw: run
+repetitions: 100
