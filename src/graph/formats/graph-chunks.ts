@@ -11,7 +11,7 @@ import { readPajek } from './pajek.ts';
 import { joinBytes } from './read-text.ts';
 import type { InputFormat, Reading } from './reading.ts';
 import { sheetAsCsv } from './tables/xlsx.ts';
-import { blankLines, encodingFromBom, isZip, peek, splitLines } from './text.ts';
+import { encodingFromBom, isZip, peek, toStream, wholeText } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
@@ -66,7 +66,7 @@ const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!-{2}.*?-->|<[?!][^>]*
 const START_BYTES = 1 << 16;
 /** With `skipLines`, a file up to this size is kept in memory, so that it can be read a second time. */
 const MAX_REREAD_BYTES = 64 << 20;
-const LIST_OPTIONS = ['columns', 'header', 'separator', 'missing'] as const;
+const LIST_OPTIONS = ['columns', 'header', 'separator', 'missing', 'skipLines'] as const;
 
 /**
  * Reads a graph in any format except YAML. The format is detected from the content; the extension matters only if the
@@ -82,19 +82,32 @@ export async function readGraphChunks(
   chunks: AsyncGenerator<Uint8Array>,
   reading: Reading = {},
 ): Promise<GraphSource> {
-  const { skipLines = 0 } = reading;
-  const { first, isAll, stream } = await peek(chunks, skipLines > 0 ? MAX_REREAD_BYTES : 0);
+  const { first, isAll, stream } = await peek(chunks, reading.skipLines ? MAX_REREAD_BYTES : 0);
   try {
     const into = createCollector(path, reading);
     return into.finish(await read(stream, into));
   } catch (error) {
-    const isBinary = first[0]?.includes(0) && encodingFromBom(first[0]) === 'utf-8';
-    if (!(error instanceof GossipError) || skipLines === 0 || !isAll || isBinary) throw error;
-    const into = createCollector(path, reading);
-    return into.finish(await read(blankLines(first, into, skipLines), into));
+    if (!reading.skipLines || !isAll) throw error;
+    const source = await readBelowSkipped(first, createCollector(path, reading)).catch(() => null);
+    return source ?? Promise.reject(error);
   } finally {
     await chunks.return(undefined);
   }
+}
+
+/** Reads a file in the format of its remaining lines. Returns null if it is binary, or named as another format. */
+async function readBelowSkipped(chunks: Uint8Array[], into: Collector) {
+  const { skipLines, ...reading } = into.reading;
+  const text = await wholeText(toStream(chunks), into, MAX_REREAD_BYTES);
+  const skipped = text.split(/(?<=\n|\r(?!\n))/, skipLines);
+  // The encoding in an XML declaration no longer applies to the decoded text.
+  const rest = text.slice(skipped.join('').length).replace(/^(\s*)<\?xml\s[^>]*>/, '$1');
+  const format = detectFormat(rest.slice(0, START_BYTES));
+  const named = reading.inputFormat ?? formatFromExtension(into.file);
+  if (text.includes('\0') || (named && FORMATS[named] && named !== format)) return null;
+  // Empty lines replace the skipped ones, so that the others keep their numbers. Only a table still needs the option.
+  const bytes = new TextEncoder().encode('\n'.repeat(skipped.length) + rest);
+  return into.finish(await read(toStream([bytes]), format ? { ...into, reading } : into));
 }
 
 async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<FileMetadata> {
@@ -105,20 +118,11 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   if (isZip(bytes)) return readSheet(await sheetAsCsv(file, stream), into);
   const named = formatFromExtension(file);
   const format = reading.inputFormat ?? detectFormat(start, named);
-  const { skipLines } = reading;
-  const below = skipLines
-    ? detectFormat(splitLines(start).slice(skipLines).join(''), named)
-    : format;
-  if (reading.inputFormat === undefined && below !== format) {
-    if (format) into.warn(msg`${setting({ skipLines })} has no effect: this file is not a table.`);
-    else into.warn(msg`if this file is not a table, use ${setting({ inputFormat: below })}.`);
-  }
   const reader = format && FORMATS[format]?.[0];
   if (reader !== undefined) {
-    // The fields of records in JSON count as columns.
-    const control = LIST_OPTIONS.find(
-      (field) => reading[field] !== undefined && !(format === 'json' && field === 'columns'),
-    );
+    // The fields of records in JSON count as columns, and Matrix Market is read by lines.
+    const used = format === 'json' ? 'columns' : format === 'mtx' ? 'skipLines' : null;
+    const control = LIST_OPTIONS.find((field) => reading[field] !== undefined && field !== used);
     if (control !== undefined)
       into.warn(
         msg`${setting({ [control]: reading[control] })} has no effect: this file is not a table.`,
@@ -136,12 +140,9 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
  * be on a different sheet.
  */
 async function readSheet(csv: Uint8Array, into: Collector): Promise<FileMetadata> {
-  async function* chunks(): AsyncGenerator<Uint8Array> {
-    yield csv;
-  }
   try {
     const reading = { ...into.reading, separator: 'comma' };
-    const about = await readList(chunks(), { ...into, reading });
+    const about = await readList(toStream([csv]), { ...into, reading });
     return { ...about, format: `first sheet, ${about.format}` };
   } catch (cause) {
     if (!(cause instanceof GossipError)) throw cause;
@@ -153,7 +154,7 @@ async function readSheet(csv: Uint8Array, into: Collector): Promise<FileMetadata
 }
 
 /** Detects a non-tabular format from the start of a file. Returns undefined if the file should be read as a list. */
-function detectFormat(start: string, named: InputFormat | undefined): InputFormat | undefined {
+function detectFormat(start: string, named?: InputFormat): InputFormat | undefined {
   const texts = [start.trimStart(), start.replace(PROLOG, '')];
   const formats = Object.keys(FORMATS) as InputFormat[];
   const found = formats.find((format) => texts.some((text) => FORMATS[format]![1].test(text)));

@@ -4,7 +4,7 @@ import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { joinBytes } from './read-text.ts';
-import { peek } from './text.ts';
+import { peek, toStream } from './text.ts';
 
 const chunkBytes = 1 << 18;
 
@@ -43,9 +43,7 @@ export async function* readChunksFromBytes(
 async function* gunzipIfNeeded(
   bytes: AsyncIterable<Uint8Array> | Uint8Array[],
 ): AsyncGenerator<Uint8Array> {
-  const chunks = (async function* () {
-    yield* bytes;
-  })();
+  const chunks = toStream(bytes);
   try {
     const { first, stream } = await peek(chunks, 1);
     const [a, b] = joinBytes(first.map((chunk) => chunk.subarray(0, 2)));

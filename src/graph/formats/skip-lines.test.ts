@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { advised, edgesOf, read } from './content.fixture.ts';
+import { edgesOf, read } from './content.fixture.ts';
 import { messageOf } from './temporary-file.fixture.ts';
 
 const TRACE = '{"site": "lab"}\nsrc,dst,pdr\n0,1,0.9\n1,2,0.8\n';
@@ -47,29 +47,49 @@ test('detects each format below the skipped lines', async () => {
   }
 });
 
-test('counts the skipped lines in messages', async () => {
-  const refuse = (content: string) => messageOf(read(content, 'g.txt', { skipLines: 1 }));
-  assert.match(await refuse(`${TRACE}2,3\n`), 'line 5: this line has 2 cells, but line 2 has 3');
-  assert.match(await refuse('Exported today\n*Vertices 2\n*Edges\n1 x\n'), 'line 4:');
+test('counts the skipped lines in warnings', async () => {
+  const { warnings } = await read(`${TRACE}# end\n`, 'g.txt', { skipLines: 1 });
+  assert.match(warnings.join(), 'line 5');
+});
+
+test('reports the error of a damaged document as without the option', async () => {
+  const gml = 'graph [\nnode [ id 1 ]\nnode [ id 2 ]\nedge [ source 1 target 2 ]\n';
+  const files = [
+    ['g.dot', 'graph {\n1 -- 2\n2 -- 3\n3 -- 4\n'],
+    ['g.net', '*Vertices 3\n*Edges\n1 2\n2 3\n3 4\n'],
+    ['g.gml', gml],
+    ['g.txt', gml],
+    ['g.json', '[[1,2],[2,3]]\n'],
+    ['g.txt', '[[1,2],[2,3]]\n'],
+  ];
+  for (const [name, content] of files)
+    assert.is(
+      await messageOf(read(content, name, { skipLines: 1 })),
+      await messageOf(read(content, name)),
+    );
+});
+
+test('skips a title above the format that the extension or the option names', async () => {
+  const content = 'Exported today\ngraph {\n1 -- 2\n}\n';
+  assert.is(edgesOf(await read(content, 'g.dot', { skipLines: 1 })), '1–2');
+  assert.is(edgesOf(await read(content, 'g.gml', { skipLines: 1, inputFormat: 'dot' })), '1–2');
 });
 
 test('reads a document whole if it begins in the skipped lines', async () => {
-  for (const document of DOCUMENTS) {
+  // Matrix Market is read as a table, so its lines can be skipped.
+  for (const document of DOCUMENTS.slice(0, -1)) {
     for (const skipLines of [1, 2, 100]) {
       const source = await read(document, 'g.txt', { skipLines });
       assert.equal([edgesOf(source), source.graph.nodeCount], ['1–2', 3]);
+      assert.match(source.warnings.join(), `--skip-lines ${skipLines} has no effect`);
     }
-    const { warnings } = await read(document, 'g.txt', { skipLines: 2 });
-    assert.match(warnings.join(), '--skip-lines 2 has no effect');
   }
 });
 
-test('keeps the graph of a document that is also an edge list, and advises its format', async () => {
+test('keeps the graph of a document that is also an edge list, unless its format is given', async () => {
   const content = 'Roads\n%%MatrixMarket matrix coordinate real symmetric\n3 3 1\n2 1 0.5\n';
-  const { read: how, warnings } = await read(content, 'g.txt', { skipLines: 1 });
-  assert.match(how.format, 'edge list');
-  const [advice] = advised(warnings.at(-1));
-  const source = await read(content, 'g.txt', { skipLines: 1, ...advice });
+  assert.match((await read(content, 'g.txt', { skipLines: 1 })).read.format, 'edge list');
+  const source = await read(content, 'g.txt', { skipLines: 1, inputFormat: 'mtx' });
   assert.equal([source.read.format, source.warnings], ['Matrix Market', []]);
 });
 

@@ -17,7 +17,7 @@ type Origin = Pick<Collector, 'file' | 'warn'>;
  * @param length items are read until their total length exceeds this number
  */
 export async function peek<T extends { readonly length: number }>(
-  stream: AsyncGenerator<T> | ArrayIterator<T>,
+  stream: AsyncGenerator<T>,
   length: number,
 ): Promise<{ first: T[]; isAll: boolean; stream: AsyncGenerator<T> }> {
   const first: T[] = [];
@@ -32,6 +32,11 @@ export async function peek<T extends { readonly length: number }>(
     yield* stream;
   }
   return { first, isAll, stream: again() };
+}
+
+/** Returns a stream of the given items. */
+export async function* toStream<T>(items: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T> {
+  yield* items;
 }
 
 /** Checks whether a file that begins with these bytes is a zip archive, as a workbook is. */
@@ -57,7 +62,7 @@ export function decodeWhole(decoder: TextDecoder, bytes: Uint8Array): string {
  * @throws GossipError `input` if the file mixes encodings, or a line has more than 256 MiB
  */
 export async function* textBlocks(
-  chunks: AsyncGenerator<Uint8Array> | ArrayIterator<Uint8Array>,
+  chunks: AsyncGenerator<Uint8Array>,
   { file, warn }: Origin,
 ): AsyncGenerator<string> {
   const { first, stream } = await peek(chunks, 1);
@@ -125,23 +130,6 @@ export async function wholeText(
     text += block;
   }
   return text;
-}
-
-/** Splits a text into lines, which keep their line breaks. */
-export const splitLines = (text: string): string[] => text.split(/(?<=\n|\r(?!\n))/);
-
-/** Returns a text as UTF-8, with its first `count` lines emptied, so that the others keep their numbers. */
-export async function* blankLines(
-  chunks: Uint8Array[],
-  origin: Origin,
-  count: number,
-): AsyncGenerator<Uint8Array> {
-  let line = 0;
-  for await (const block of textBlocks(chunks.values(), origin)) {
-    const lines = splitLines(block).map((text) => (line++ < count ? '\n' : text));
-    // An XML declaration is valid only in line 1, and its encoding no longer applies.
-    yield new TextEncoder().encode(lines.join('').replace(/^(\s*)<\?xml\s[^>]*>/, '$1'));
-  }
 }
 
 /** Splits bytes into blocks that end at a line break: LF, CRLF or CR. */

@@ -27,9 +27,16 @@ test('advises to write apiVersion only if that makes a resource', async () => {
   assert.is(edgesOf(await read('g.yaml', `apiVersion: gossip.io/v1\n${text}`)), '0–1');
 });
 
-test('skips lines before it detects the format of a .json file', async () => {
+test('skips a header above the JSON of a .json file', async () => {
+  const text = '{"site": "lab"}\n[{"source": 0, "target": 1}]\n';
+  assert.is(edgesOf(await read('g.json', text, { skipLines: 1 })), '0–1');
+});
+
+test('reads a table in a .json file only if the format is given', async () => {
   const trace = '{"site": "lab"}\nsrc,dst,pdr\n0,1,0.9\n1,2,0.8\n';
-  assert.is(edgesOf(await read('trace.json', trace, { skipLines: 1 })), '0–1 1–2');
+  assert.match(await messageOf(read('trace.json', trace, { skipLines: 1 })), 'invalid JSON');
+  const source = await read('trace.json', trace, { skipLines: 1, inputFormat: 'edgelist' });
+  assert.is(edgesOf(source), '0–1 1–2');
 });
 
 test('reads JSON and YAML that begin in the skipped lines whole', async () => {

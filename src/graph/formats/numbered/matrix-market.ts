@@ -15,9 +15,7 @@ export async function readMatrixMarket(
   chunks: AsyncGenerator<Uint8Array>,
   into: Collector,
 ): Promise<FileMetadata> {
-  // A banner that was detected counts even if it is in the skipped lines.
-  const reading = into.reading.inputFormat ? into.reading : { ...into.reading, skipLines: 0 };
-  const sample = await openSample(chunks, { ...into, reading });
+  const sample = await openSample(chunks, into);
   const banner = sample.comments[0] ?? { text: sample.lines[0], line: sample.firstLine };
   const symmetry = BANNER.exec(banner.text)?.[1].toLowerCase();
   if (symmetry === undefined) {
