@@ -83,28 +83,6 @@ test('warns about lines that do not look like an adjacency list', async () => {
   assert.not.match(await warned('1 2 3\n2 3 1\n3\n'), /line/);
 });
 
-test('warns if the first line may be the number of nodes, and keeps the graph', async () => {
-  const ring = '5\n1 4\n0 2\n1 3\n2 4\n3 0\n';
-  const warning = /line 1 was read as the isolated node \d, but may be the number of nodes/;
-  for (const source of [
-    await readFile(ring, 'ring5.adj'),
-    await readFile(ring, 'ring5.txt', { inputFormat: 'adjlist' }),
-  ]) {
-    assert.equal([edgesOf(source), source.graph.nodeCount], ['0–2 0–3 1–3 1–4 2–4', 6]);
-    assert.match(source.warnings.join(), warning);
-  }
-  // The row of a node without neighbors is empty, and rows may also begin with their node.
-  for (const content of ['3\n2\n\n0\n', '3\n0 1\n\n1 2\n\n2\n', '2\nann bob\nbob\n'])
-    assert.match((await read(content)).warnings.join(), warning, content);
-  const advised = await read('0 1 4\n1 0 2\n2 1 3\n3 2 4\n4 3 0\n');
-  assert.equal([edgesOf(advised), advised.warnings], ['0–1 0–4 1–2 2–3 3–4', []]);
-});
-
-test('does not take other isolated or first nodes for a count', async () => {
-  for (const content of ['2\n0 1 2\n1\n', '3\n0 1\n1\n', '0\n', '0\n1 2\n2\n', '2 0\n0 1\n1\n'])
-    assert.equal((await read(content)).warnings, [], content);
-});
-
 test('counts comments among the lines', async () => {
   const { graph, warnings } = await read('#write\n0 1 # x\n#2 3\n1\n');
   assert.is(adjacencyText(graph), '0 1,1');

@@ -1,13 +1,13 @@
 import { msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
-import { degreeOf, labelOf } from '../../graph.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { isInteger } from '../tables/cells.ts';
 import { type Dialect, filledCount, isEmpty, labelAt, type Row } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
 import { rejectBadSplit, separatorName } from '../tables/table.ts';
 import { createComments } from './comments.ts';
+import { COUNT_LINE_TEXT, hasCountAboveNeighbors } from './count-line.ts';
 
 const AS_EDGES = msg`If each line is an edge, use ${setting({ inputFormat: 'edgelist' })}`;
 
@@ -59,7 +59,6 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   const loop = rows.find((cells) => cells.includes(cells[0], 1));
   const withLine = new Set<Label>();
   let count = 0;
-  let lastLine = 0;
   let isRepeated = false;
   await readNeighbors(sample, dialect, 1, into, (row, length) => {
     // Strip punctuation. Lines copied from a Graph resource end in a comma ("4 2 6,"), and handwritten lines may have a
@@ -70,21 +69,15 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
     if (hasColons && text[cells[1] - 1] === ':') cells[1]--;
     if (cells[2] < 0 && withLine.size === withLine.add(labelAt(row, 0)).size) isRepeated = true;
     count++;
-    lastLine = row.line;
   });
+  const top = rows[0]?.join(' ');
+  const isIsolatedCount = count > 1 && top === `${count - 1}` && !rows.flat().includes(top, 1);
+  const isWarnedByReadList = hasCountAboveNeighbors(sample);
+  if (isIsolatedCount && !isWarnedByReadList) warn(`line ${sample.firstLine} ${COUNT_LINE_TEXT}.`);
   return {
     format: 'adjacency list',
     mayBeArcs: true,
-    review(graph) {
-      const { labels, nodeCount } = graph;
-      // The row of a node without neighbors may be empty, so lines are counted as well as rows.
-      const first = rows[0]?.[0];
-      const isCount = count > 1 && [count - 1, lastLine - sample.firstLine].includes(Number(first));
-      const isFirst = (_: number, node: number) => labelOf(graph, node) === first;
-      if (isCount && degreeOf(graph, graph.offsets.findIndex(isFirst)) === 0)
-        warn(
-          `line ${sample.firstLine} was read as the isolated node ${first}, but may be the number of nodes. If so, remove it, and make sure that each line begins with the node whose neighbors it lists.`,
-        );
+    review({ labels, nodeCount }) {
       // networkx writes one line per node. A neighbor without its own line may therefore be a fragment of a label that
       // contains the separator.
       const fragment = labels?.find((label) => !isInteger(label) && !withLine.has(label));

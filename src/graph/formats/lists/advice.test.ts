@@ -203,21 +203,36 @@ test('each advice of a refusal reads the file', async () => {
   }
 });
 
-test('gives no flags for uneven rows that the first line counts, since none would read them', async () => {
-  const contents = [
-    '3\n7 hostA 9000\n4 hostB 9001\n9 hostC 9002\n4 9\n7\n7\n',
-    '3\n7 9000\n4 9001\n9 9002\n4 9\n7\n7\n',
-    '3\n7 hostA 9000\n4 hostB 9001\n9 hostC 9002\n7 4\n7 9\n',
-    '4\n1 2\n0 3\n0 3\n1 2 0\n',
-  ];
-  for (const content of contents) {
-    const message = await messageOf(read(content));
-    assert.match(message, /Line 1 seems to be a count/);
+test('gives no flags for a table of hosts above rows of neighbors', async () => {
+  const rows = '7 hostA 9000\n4 hostB 9001\n9 hostC 9002\n4 9\n7\n7\n';
+  const files = [
+    [`3\n${rows}`, {}],
+    [`3\n${rows}`, { skipLines: 1 }],
+    [`3 2\n${rows}`, {}],
+    [`3 2\n${rows}`, { skipLines: 1 }],
+    ['3\n7 9000\n4 9001\n9 9002\n4 9\n7\n7\n', {}],
+    ['3\n7 hostA 9000\n4 hostB 9001\n9 hostC 9002\n7 4\n7 9\n', {}],
+  ] as const;
+  for (const [content, reading] of files) {
+    const message = await messageOf(read(content, 'g.txt', reading));
+    assert.match(message, /this line has/);
     assert.equal(advised(message), [], message);
   }
-  // An adjacency list may begin with an isolated node.
-  for (const content of ['0\n1 2 3\n2 3 4\n3 4 1\n4\n', '1\n2 3 4\n3 4\n4 2 3\n'])
-    assert.equal(advised(await messageOf(read(content)))[0], { inputFormat: 'adjlist' }, content);
+});
+
+test('advises only the flags that fit uneven rows', async () => {
+  const asList = { inputFormat: 'adjlist' };
+  const files = [
+    // An adjacency list may begin with an isolated node.
+    ['0\n1 2 3\n2 3 4\n3 4 1\n4\n', [asList]],
+    ['1\n2 3 4\n3 4\n4 2 3\n', [asList]],
+    ['1 2\n1 3\n2 3\n4\n', [{ columns: ['1', '2'] }]],
+    // With either flag, the count would become a node.
+    ['4\n0 1\n1 2\n2 3\n3 0 5\n', []],
+    ['4\n0 1\n0 2\n1 2\n2 3 5\n', []],
+  ] as const;
+  for (const [content, advice] of files)
+    assert.equal(advised(await messageOf(read(content))), advice, content);
 });
 
 test('each advice of a warning gives the other graph, without that warning', async () => {

@@ -148,17 +148,17 @@ function unevenError(
       msg`the file seems to have several tables. If the edges begin with this header, use ${setting({ skipLines: header.line - 1 })}`,
       header.line,
     );
-  const problem = `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s`;
-  // A count is followed by one or two sections with a row for each node. With any option, it would become a node.
-  const count = Number(above.at(-1)?.cells.join(' '));
-  if (count > 1 && [row.line - firstLine, rows.length, rows.length / 2].includes(count))
-    return error(
-      `${problem}. Line ${above.at(-1)!.line} seems to be a count of rows, which is not supported: write only the edges, one per line, such as "4 17"`,
-      row.line,
-    );
-  const asList = msg`If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}. `;
+  const firstCells = [...above, ...rows].map(({ cells }) => cells[0]);
+  const beginsOneRow = (node: string) => firstCells.indexOf(node) === firstCells.lastIndexOf(node);
+  // Either option would make a count above the rows a node. With `columns`, a lone cell is a node without edges.
+  const count = above.find(({ cells }) => cells.length < width && cells.every(isInteger));
+  const isOnePerNode = firstCells.every(beginsOneRow) && count?.cells[0] !== `${rows.length}`;
+  const fitsList = isOnePerNode && !hasHeader && !reading.inputFormat;
+  const fitsColumns = !count && rows.every(({ cells }) => cells[1] || beginsOneRow(cells[0]));
+  const asList = msg`. If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}`;
+  const asColumns = msg`. If every line is an edge, with its endpoints in the same columns, use ${setting({ columns: ends.map((end) => end + 1) })}`;
   return error(
-    msg`${problem}. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${setting({ columns: ends.map((end) => end + 1) })}`,
+    msg`this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. An edge list has one edge per line, such as "4 17"${fitsList ? asList : ''}${fitsColumns ? asColumns : ''}`,
     row.line,
   );
 }

@@ -8,6 +8,7 @@ import { EDGE_DATA, MISPLACED_QUOTE } from '../tables/rows.ts';
 import { openSample, type Sample } from '../tables/sample.ts';
 import { findTable, rejectBadSplit, type Table } from '../tables/table.ts';
 import { readAdjacencyList, readSif } from './adjacency-list.ts';
+import { COUNT_LINE_TEXT, hasCountAboveNeighbors } from './count-line.ts';
 import { readEdgeList } from './edge-list.ts';
 import { isMatrix, readEdgeIndex, readMatrix } from './matrix.ts';
 import { findNamedEndpoints } from './names.ts';
@@ -27,6 +28,12 @@ export async function readList(
   named?: InputFormat,
 ): Promise<FileMetadata> {
   const sample = await openSample(chunks, into);
+  if (hasCountAboveNeighbors(sample)) {
+    into.warn(`line ${sample.firstLine} ${COUNT_LINE_TEXT}.`);
+    // The usual refusals would advise options that give a wrong graph.
+    const refusal = sample.error(`this line ${COUNT_LINE_TEXT}`);
+    sample.error = () => refusal;
+  }
   if (into.reading.inputFormat === undefined && isRepetita(sample))
     return readRepetita(sample, into);
   const format = into.reading.inputFormat ?? detectFormatFromLines(sample, named);
@@ -43,10 +50,7 @@ export async function readList(
 }
 
 /** Returns the format if it can be recognized before the lines are split into cells. */
-function detectFormatFromLines(
-  sample: Sample,
-  named: InputFormat | undefined,
-): InputFormat | undefined {
+function detectFormatFromLines(sample: Sample, named?: InputFormat): InputFormat | undefined {
   const { lines, konect, reading } = sample;
   if (konect === 'bip') return 'bipartite';
   if (reading.columns !== undefined) return 'edgelist';
