@@ -1,5 +1,5 @@
 /** Words the result of `gossip best`. */
-import { type Message, msg, type Spelling, setting } from '../../base/errors/index.ts';
+import { msg, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
 import type { Knowledge } from '../../model/strategies/describe-strategy.ts';
@@ -7,8 +7,8 @@ import {
   type Answer,
   context,
   createAnswer,
+  type DraftNote,
   findings,
-  type Note,
   selectColumns,
   type Table,
   warnings,
@@ -21,16 +21,15 @@ import { type Comparison, compareByRounds } from '../compare/comparison.ts';
 import { createNames } from '../compare/distinguish/names.ts';
 import { countStoppedAtLimit } from '../compare/ends.ts';
 import { buildCompletedSamples } from '../compare/samples.ts';
-import { rateKnowledge, toParameterSettings } from './candidates.ts';
-import type { BestAnswer, BestRow, Candidate, Finalist, Race, Search } from './public.ts';
+import { isDefault, nameOf, rateKnowledge, toParameterSettings } from './candidates.ts';
+import type { BestAnswer, BestRow, Finalist, Race, Search } from './public.ts';
 import { PRECISION, pickLeader, TIE } from './race.ts';
+import { describeRunningCluster } from './running-sentence.ts';
 
 type BestData = Omit<BestAnswer, keyof Answer>;
 
 const COLUMNS = ['algorithm', 'rounds', 'max_load', 'speed_up'];
-/** The answer warns if shuffled turns leave less than this share of the speed-up. */
-const KEPT_SPEED_UP = 2 / 3;
-/** It also warns if the winner multiplies the load of the busiest node by more than this. */
+/** The answer warns if the winner multiplies the load of the busiest node by more than this. */
 const HEAVY_LOAD = 3;
 
 /** The rows among which each race's pick is the best. */
@@ -39,10 +38,6 @@ const POOLS: Readonly<Record<Race, (row: BestRow) => boolean>> = {
   bestKnowingNothing: ({ knows }) => knows === 'nothing',
   bestOriginal: ({ algorithm }) => isIncludedInAll(algorithm, false),
 };
-
-const isDefault = ({ algorithm }: Candidate) => algorithm === 'default';
-const nameOf = ({ algorithm, parameters }: Candidate) =>
-  Object.keys(parameters).length > 0 ? `tuned ${algorithm}` : algorithm;
 
 /**
  * Creates the answer. The new runs decide among the finalists, so that the answer agrees with its table.
@@ -97,10 +92,19 @@ export function createBestAnswer(
     unresolved: Object.fromEntries(unresolved) as Search['unresolved'],
   };
   const objections = rankingObjections(comparison);
+  const running =
+    objections.length > 0
+      ? []
+      : describeRunningCluster(picks.best, finalists, completed[0].plan.spec.start);
+  // A wrong result comes first, and then a gain that does not last.
+  const restrictions = [
+    ...warnOfDisconnection(rowsIn(comparison.graphs[0])),
+    ...running.filter(({ isEssential }) => isEssential),
+  ];
   const conclusions =
     objections.length > 0
       ? findings('best', `On ${graph}, these runs do not show which algorithm is fastest.`)
-      : conclude(data).toSpliced(1, 0, ...warnOfDisconnection(rowsIn(comparison.graphs[0])));
+      : conclude(data).toSpliced(1, 0, ...restrictions);
   const table = shorten(rankingTables(comparison)[0], finalists, spell);
   const notes = [
     ...objections,
@@ -109,6 +113,7 @@ export function createBestAnswer(
       objections.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
     ),
     ...listWarnings(comparison),
+    ...running.filter(({ isEssential }) => !isEssential),
     ...describeSearch(data, objections.length === 0),
   ];
   return { ...createAnswer(conclusions, [table], notes, spell), ...data };
@@ -153,7 +158,7 @@ function shorten(ranking: Table, finalists: readonly BestRow[], spell: Spelling)
 }
 
 /** Returns a sentence about each pick. The first two are the headline. */
-function conclude(data: BestData): Note[] {
+function conclude(data: BestData): DraftNote[] {
   const { graph, best, bestKnowingNothing, bestOriginal, finalists, unresolved } = data;
 
   function claim(race: Race): string {
@@ -201,19 +206,6 @@ function listWarnings(comparison: Comparison) {
   ].filter(({ level, id }) => level === 'warning' && id !== 'random-start');
 }
 
-/** Says what shuffled turns leave of the winner's speed-up, if that is little, or less than that of another row. */
-function describeOrder({ best, finalists }: BestData): Message | false {
-  const { shuffledSpeedUp: own, speedUp } = best;
-  if (own === null || !speedUp) return false;
-  const [rival] = finalists
-    .filter((row) => row.unfinished === 0 && (row.shuffledSpeedUp ?? 0) > (1 + PRECISION) * own)
-    .sort((a, b) => b.shuffledSpeedUp! - a.shuffledSpeedUp!);
-  const isOvertaken = rival !== undefined && own < (speedUp.interval?.low ?? 0);
-  if (!isOvertaken && own >= KEPT_SPEED_UP * speedUp.ratio) return false;
-  const ahead = rival ? `, and ${nameOf(rival)} ${rival.shuffledSpeedUp!.toFixed(2)} times` : '';
-  return msg`The gain depends on the order of turns: with ${setting({ schedule: 'shuffled' })}, ${nameOf(best)} is ${own.toFixed(2)} times as fast${ahead}.`;
-}
-
 function describeSearch(data: BestData, isConclusive: boolean) {
   const { best, finalists, candidates, repetitions, unresolved, lowerBound } = data;
   const runs = candidates.reduce((sum, candidate) => sum + candidate.runs, 0);
@@ -227,7 +219,6 @@ function describeSearch(data: BestData, isConclusive: boolean) {
       load > HEAVY_LOAD &&
         `With ${nameOf(best)}, the busiest node has ${load.toFixed(1)} times as many exchanges per round as with default.`,
     ),
-    ...warnings('order', describeOrder(data)),
     ...context(
       'knows',
       isConclusive &&

@@ -20,7 +20,8 @@ const DEFAULT_SAMPLE = 200;
 const refuse = (problem: Message) => inputError(msg`${problem}, or use "gossip compare"`);
 
 /**
- * Returns the settings that the search adds to the user's before it plans: a seed, and a random start.
+ * Returns the settings that the search adds to the user's before it plans: a seed, and a start. That is one source in a
+ * running cluster, where news appears at a node, and otherwise random values.
  *
  * @throws GossipError `input` for a setting that is not among `CONDITIONS`, and for a protocol that does not exchange
  * values in rounds
@@ -29,7 +30,7 @@ export async function completeConditions(
   given: Settings,
   { protocols }: Strategies,
 ): Promise<Settings> {
-  const { start, source, sources, values, seed = drawSeed() } = given;
+  const { start, source, sources, runningFor, values, seed = drawSeed() } = given;
   for (const protocol of [given.protocol].flat().filter((name) => typeof name === 'string')) {
     if (
       Object.hasOwn(EPIDEMICS, protocol) ||
@@ -51,7 +52,7 @@ export async function completeConditions(
     throw refuse(
       msg`the search is in rounds, but this fault needs a timed simulation: remove ${setting(`faults.${timed[0]}`)}`,
     );
-  const isRumor = (source ?? sources) !== undefined;
+  const isRumor = (source ?? sources ?? runningFor) !== undefined;
   return { seed, ...(values === undefined && { start: start ?? (isRumor ? 'source' : 'random') }) };
 }
 
@@ -75,6 +76,17 @@ export function requireOnePlan([plan, other]: readonly SimulationPlan[]): Simula
       `the best algorithm depends on the graph: give one instead of ${formatCount(plan.graphs.length, 'graph')}`,
     );
   return plan;
+}
+
+/**
+ * Whether the finalists may also be tried in a running cluster. A schedule that the user gives describes their cluster,
+ * and a running one has shuffled turns. The default order describes nothing.
+ */
+export function mayTryRunningCluster(
+  given: { readonly schedule?: unknown },
+  { spec, schedule }: SimulationPlan,
+): boolean {
+  return spec.runningFor === undefined && (given.schedule === undefined || schedule === 'shuffled');
 }
 
 /** Returns the defaults that depend on the plan: a new start for each run, and estimated betweenness on a large graph. */

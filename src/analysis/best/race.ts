@@ -11,7 +11,8 @@ export const TIE = 0.01;
 export const PRECISION = 0.02;
 /** The level of each one-sided test. There are many of them, so the pick has no confidence level. */
 const LEVEL = 0.01;
-const FIRST_RUNS = { min: 2, max: 8 };
+/** The runs of each entrant in the first stage. */
+export const FIRST_RUNS = { min: 2, max: 8 };
 
 /** What a race needs to know about its entrants. */
 export interface RaceRules<Entrant> {

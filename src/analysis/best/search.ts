@@ -13,21 +13,24 @@ import { knowledge } from '../../model/strategies/describe-strategy.ts';
 import { getComponents } from '../../simulation/networks/connected-graph.ts';
 import { warnOfStrategy } from '../../simulation/plan/notices.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulation/plan/plan.ts';
+import { costOf, countNewRuns, planBudget } from './budget.ts';
 import { rateKnowledge, toParameterSettings } from './candidates.ts';
 import type { Candidate, Search } from './public.ts';
 import { type RaceRules, race } from './race.ts';
-import { createTrials, type Trial, type TrialExecution, type Trials } from './trials.ts';
+import { summarizeRunningTrials, toRunningCluster } from './running-cluster.ts';
+import {
+  countUnfinished,
+  createTrials,
+  listRounds,
+  type TrialExecution,
+  type Trials,
+} from './trials.ts';
 
-/** The budget of a race at an effort of 1, in exchanges. It is higher if that would not buy 4 runs of each candidate. */
-const BUDGET = 1e8;
-/** The shares of the budget for the races of two of the rows, and for the new runs. */
-const SHARE = { blind: 0.2, original: 1, confirmation: 0.2 };
-/** What it costs to start and end a run, and an exchange of a strategy that learns, in ordinary exchanges. */
-const COST = { run: 600, learning: 4 };
+/** The shares of the budget for the races of two of the rows, for the new runs, and for trials in a running cluster. */
+const SHARE = { blind: 0.2, original: 1, confirmation: 0.2, running: 0.2 };
 const PILOT_RUNS = 8;
 /** Trials end after this many times the rounds of the longest pilot run. */
 const LIMIT_FACTOR = 4;
-const CONFIRMATION_RUNS = { min: 10, max: 200 };
 /** The highest effort. */
 export const MAX_EFFORT = 1000;
 
@@ -35,6 +38,8 @@ export const MAX_EFFORT = 1000;
 export interface SearchOptions extends TrialExecution {
   /** Multiplies the budget. */
   readonly effort: number;
+  /** Whether to try the finalists in a running cluster too. */
+  readonly triesRunningCluster: boolean;
   /** Called after each trial, with the share of the budget that is spent. The search can end before it reaches 1. */
   readonly onProgress?: (share: number) => void;
 }
@@ -64,10 +69,10 @@ export function warnOfEntrants(entrants: readonly Entrant[]): string[] {
 }
 
 /**
- * Picks the best candidates. The result depends only on the entrants and the effort.
+ * Picks the best candidates. The result depends only on the entrants, the effort and `triesRunningCluster`.
  *
  * @param given `default` first
- * @throws GossipError `input` if `default` never finishes, and the errors of strategies
+ * @throws GossipError `input` if `default` never finishes or the earlier rounds cost too much, and the errors of strategies
  */
 export async function searchBest(
   given: readonly Entrant[],
@@ -93,8 +98,11 @@ export async function searchBest(
   }));
   const [baseline] = entrants;
   const usualRounds = mean(listRounds(pilot));
-  const usualCost = costOf(basePlan, usualRounds);
-  const budget = options.effort * Math.max(BUDGET, 4 * entrants.length * usualCost);
+  const budget = planBudget(
+    given.map(({ plan }) => plan),
+    usualRounds,
+    options.effort,
+  );
 
   let spent = 0;
   const trials = createTrials(options, (plan, { rounds }) => {
@@ -113,25 +121,30 @@ export async function searchBest(
   };
   const finalists = [...new Set([baseline, ...Object.values(races).map(({ winner }) => winner)])];
 
-  const affordable = Math.floor((SHARE.confirmation * budget) / finalists.length / usualCost);
-  const repetitions = Math.max(CONFIRMATION_RUNS.min, Math.min(CONFIRMATION_RUNS.max, affordable));
+  const plans = finalists.map(({ plan }) => ({ ...plan, maxRounds }));
+  const repetitions = countNewRuns(plans, usualRounds, SHARE.confirmation * budget);
   const flooding = countFloodingRounds(
     plannedSetup(basePlan, basePlan.graphs[0]),
     repetitions,
     maxRounds,
   );
   const isOrdered = basePlan.schedule === 'ascending' && finalists.length > 1;
-  const shuffled = finalists.map(({ plan }) => ({
-    ...plan,
-    schedule: 'shuffled' as const,
-    maxRounds,
-  }));
+  const shuffled = plans.map((plan) => ({ ...plan, schedule: 'shuffled' as const }));
   const inShuffled = isOrdered ? await trials.draw(shuffled, Math.ceil(repetitions / 2)) : [];
   const means = inShuffled.map((all) => mean(listRounds(all)));
+  const running =
+    options.triesRunningCluster && plans.length > 1 ? plans.map(toRunningCluster) : null;
+  const inRunning =
+    running &&
+    summarizeRunningTrials(
+      finalists.map(({ candidate }) => candidate),
+      await trials.draw(running, countNewRuns(running, usualRounds, SHARE.running * budget)),
+    );
   return {
     finalists: finalists.map(({ candidate }, index) => ({
       ...candidate,
       shuffledSpeedUp: isOrdered && index > 0 ? means[0] / means[index] : null,
+      ...(inRunning && { inRunningCluster: inRunning[index] }),
     })),
     repetitions,
     candidates: entrants.map((entrant) => {
@@ -146,19 +159,6 @@ export async function searchBest(
     unresolved: mapValues(races, ({ unresolved }) => unresolved) as Search['unresolved'],
     lowerBound: flooding && mean(flooding),
   };
-}
-
-const listRounds = (trials: readonly Trial[]) => trials.map(({ rounds }) => rounds);
-const countUnfinished = (trials: readonly Trial[]) =>
-  trials.filter(({ isFinished }) => !isFinished).length;
-
-function costOf(
-  { graphs: [{ source }], behavior, algorithm }: SimulationPlan,
-  rounds: number,
-): number {
-  const { nodeCount, edgeCount } = source.graph;
-  const exchanges = rounds * Math.min(nodeCount * (behavior?.fanOut ?? 1), 2 * edgeCount);
-  return COST.run + exchanges * (algorithm.strategy.learning ? COST.learning : 1);
 }
 
 /** An entrant that fails to finish more often than the baseline cannot win. */

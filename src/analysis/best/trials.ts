@@ -30,6 +30,14 @@ export interface Trial {
   readonly isFinished: boolean;
 }
 
+/** Returns the rounds of each trial. */
+export const listRounds = (trials: readonly Trial[]): number[] =>
+  trials.map(({ rounds }) => rounds);
+
+/** Counts the trials that stopped at the round limit. */
+export const countUnfinished = (trials: readonly Trial[]): number =>
+  trials.filter(({ isFinished }) => !isFinished).length;
+
 /** Executes trial runs, each only once. */
 export interface Trials {
   /** Returns the first `runs` trials of each plan. */

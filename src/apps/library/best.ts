@@ -4,6 +4,7 @@ import { listCandidates } from '../../analysis/best/candidates.ts';
 import {
   chooseDefaults,
   completeConditions,
+  mayTryRunningCluster,
   requireOnePlan,
 } from '../../analysis/best/conditions.ts';
 import type { BestAnswer, CONDITIONS } from '../../analysis/best/public.ts';
@@ -88,6 +89,7 @@ export async function best(
   const { executeAll } = createExecutor();
   const search = await searchBest(entrants, {
     effort,
+    triesRunningCluster: mayTryRunningCluster(options, basePlan),
     signal,
     executors: [{ executeAll: executeAll! }],
     createSetup: (plan) =>

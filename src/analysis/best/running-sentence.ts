@@ -1,0 +1,45 @@
+/** Words what is left of the winner's gain in a running cluster. */
+import { msg, setting } from '../../base/errors/index.ts';
+import { context, type DraftNote, warnings } from '../answer/answer.ts';
+import { isDefault, nameOf } from './candidates.ts';
+import type { Finalist } from './public.ts';
+import { RUNNING_FOR } from './running-cluster.ts';
+
+const ID = 'running-cluster';
+const OPENING = `After ${RUNNING_FOR} rounds in a running cluster,`;
+
+/**
+ * Returns the sentence, if there were such trials. It is essential if they show no gain.
+ *
+ * @param start the setting of the search, which the trials kept
+ */
+export function describeRunningCluster(
+  best: Finalist,
+  finalists: readonly Finalist[],
+  start: string | undefined,
+): DraftNote[] {
+  if (best.inRunningCluster === undefined || isDefault(best)) return [];
+  const { runs, unfinished, speedUp, beatenBy } = best.inRunningCluster;
+  const { low, high } = speedUp.interval ?? { low: 0, high: Infinity };
+  const unfinishedOfDefault = finalists.find(isDefault)!.inRunningCluster!.unfinished;
+  const subject = `${OPENING} ${nameOf(best)}`;
+  const rival = beatenBy && !isDefault(beatenBy) ? `, and ${nameOf(beatenBy)} beats it` : '';
+  // The flag alone would change the start to one source.
+  const advice = msg`search there with ${setting({ runningFor: RUNNING_FOR, ...(start === 'random' && { start }) })}`;
+
+  // Unfinished trials of the winner flatter it, so they can still prove a loss. Those of default prove nothing.
+  if (unfinishedOfDefault > 0 || (unfinished > 0 && high >= 1))
+    return warnings(
+      ID,
+      msg`${OPENING} the gain of ${nameOf(best)} is unknown, since ${unfinished + unfinishedOfDefault} of ${2 * runs} trials of it and default did not finish: raise ${setting('maxRounds')}.`,
+    );
+  const ratio = `${unfinished > 0 ? 'at most ' : ''}${speedUp.ratio.toFixed(2)} times as fast`;
+  if (low > 1)
+    return (rival ? warnings : context)(
+      ID,
+      msg`${subject} is ${ratio} as default${rival}: ${advice}.`,
+    );
+  const verdict = `${subject} ${high < 1 ? 'is slower than' : 'shows no clear gain over'} default`;
+  const [note] = warnings(ID, msg`${verdict} (${ratio})${rival}: ${advice}.`);
+  return [{ ...note, briefs: [msg`${verdict}: ${advice}.`, `${verdict}.`], isEssential: true }];
+}
