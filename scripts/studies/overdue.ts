@@ -1,15 +1,10 @@
 /** The tables of the study of `overdue`, its variants and `timetable`. */
 
-import assert from 'node:assert/strict';
-import { createTable } from '../../src/analysis/answer/answer.ts';
-import { formatValue, PLAIN, textCell } from '../../src/analysis/answer/format.ts';
-import { markdownTable } from '../../src/analysis/answer/markdown.ts';
+import { formatValue, PLAIN } from '../../src/analysis/answer/format.ts';
 import { ratioOverGraphs } from '../../src/analysis/compare/contrast.ts';
 import type { ComparedGraph, ComparedRow } from '../../src/analysis/compare/index.ts';
 import type { Answered } from './figure.ts';
-
-/** Finds a row in the table of one graph. */
-type Selector = (graph: ComparedGraph) => ComparedRow;
+import { describeCutOffs, family, formatTable, meanRounds, select } from './tables.ts';
 
 const STRATEGIES = ['overdue', 'overdue_reach', 'overdue_betweenness', 'timetable'];
 const BASELINE = select('betweenness_community_probabilities_complex_memory', {
@@ -101,60 +96,10 @@ export async function answerOverdue(
   ];
 }
 
-/** Selects the runs of seed 1 that have this algorithm and these parameters. */
-function select(algorithm: string, parameters: Readonly<Record<string, unknown>> = {}): Selector {
-  return ({ rows }) => {
-    const found = rows.filter(
-      (row) =>
-        row.seed === 1 &&
-        row.algorithm === algorithm &&
-        Object.entries(parameters).every(([name, value]) => row.parameterValues?.[name] === value),
-    );
-    assert.equal(found.length, 1, `rows of ${algorithm}`);
-    return found[0];
-  };
-}
-
 /** Selects the runs of seed 1 for the setting of an original algorithm that is fastest with seed 2. */
 function selectTuned(graph: ComparedGraph): ComparedRow {
   const [best] = graph.rows
     .filter(({ seed, algorithm }) => seed === 2 && !STRATEGIES.includes(algorithm))
     .sort((a, b) => meanRounds(a) - meanRounds(b));
   return select(best.algorithm, best.parameterValues)(graph);
-}
-
-function describeCutOffs(graphs: readonly ComparedGraph[]): string {
-  let runs = 0;
-  let cutOff = 0;
-  for (const { rows } of graphs) {
-    assert.equal(new Set(rows.map((row) => row.cutOff)).size, 1, 'equally many runs are cut off');
-    runs += rows[0].runs;
-    cutOff += rows[0].cutOff ?? 0;
-  }
-  return `With each strategy, the crashes [cut off](../../concepts/faults.md#runs-that-are-cut-off) ${cutOff} of ${runs} runs. These count until the rumor can spread no further.`;
-}
-
-function meanRounds({ algorithm, meanRounds }: ComparedRow): number {
-  assert(meanRounds !== null, `a run of ${algorithm} reached the limit of rounds`);
-  return meanRounds;
-}
-
-function family({ conditions }: ComparedGraph): string {
-  return conditions.origin?.family ?? conditions.graph;
-}
-
-function formatTable(title: string, labels: readonly string[], rows: readonly string[][]): string {
-  return markdownTable(
-    createTable(
-      title,
-      labels.map((label, index) => ({
-        id: label,
-        label,
-        type: index === 0 ? 'text' : 'number',
-        priority: 1,
-        cell: (cells: readonly string[]) => textCell(cells[index]),
-      })),
-      rows,
-    ),
-  );
 }
