@@ -84,7 +84,7 @@ suite_long-files() {
   measure '200 graphs of each random family, compared with 200 new ones of networkx' env GOSSIP_GRAPHS=200 node e2e/graphs/families.test.ts
 }
 
-suite long-theory long 30 '' 'intervals from a million runs, figures of the theory at full size, all studies in docs/'
+suite long-theory long 36 '' 'intervals from a million runs, figures of the theory at full size, all studies in docs/'
 suite_long-theory() {
   measure 'coverage of intervals, errors of tests and estimated numbers of runs, from a million runs' node e2e/statistics/coverage.ts 1000000
   measure 'coverage of intervals in 4,000 studies with `until`' node e2e/statistics/until.ts 4000

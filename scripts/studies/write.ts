@@ -14,12 +14,18 @@ import { type Claim, testClaims } from './claims.ts';
 import { type Answered, describeFigure, studyFigure } from './figure.ts';
 import { ANSWERS } from './membership.ts';
 import { answerOverdue } from './overdue.ts';
+import { answerRunningClusters } from './running-clusters.ts';
 
 const STUDIES = 'examples/studies';
 const APPENDIX = 'docs/appendix/studies';
 const CLAIMS = 'scripts/studies/published.json';
 /** Bytes of a comparison as JSON. */
 const LARGEST = 2 ** 28;
+/** The studies that are answered by tables. */
+const TABLES: Readonly<Record<string, typeof answerOverdue>> = {
+  overdue: answerOverdue,
+  'running-clusters': answerRunningClusters,
+};
 
 const { values, positionals } = parseArgs({
   options: { check: { type: 'boolean', default: false }, results: { type: 'string' } },
@@ -40,15 +46,16 @@ try {
 async function writeStudy(name: string): Promise<void> {
   const page = name === 'rollout' ? 'docs/guides/rollouts.md' : `${APPENDIX}/README.md`;
   const figure = `${APPENDIX}/${name}.svg`;
-  const comparison = await simulate(name);
+  const answered = await simulate(name);
+  // Beside tables of speed-ups, the figure shows those, even if a list of faults makes a trend.
+  const comparison = Object.hasOwn(TABLES, name) ? { ...answered, trend: undefined } : answered;
   const sentences = Object.hasOwn(ANSWERS, name)
     ? await ANSWERS[name](comparison, (outcome) => simulate(name, '--outcome', outcome))
     : [markdownText(summarize(comparison.answer).join(' '))];
   const image = `![${describeFigure(comparison)}](${posix.relative(posix.dirname(page), figure)})`;
-  const blocks =
-    name === 'overdue'
-      ? [image, ...(await answerOverdue(comparison, simulate))]
-      : [sentences.join('\n'), image, ...testClaims(published[name] ?? [], comparison)];
+  const blocks = Object.hasOwn(TABLES, name)
+    ? [image, ...(await TABLES[name](comparison, simulate))]
+    : [sentences.join('\n'), image, ...testClaims(published[name] ?? [], comparison)];
   const text = await readFile(page, 'utf8');
   const open = `<!-- ${name} -->`;
   const close = `<!-- /${name} -->`;
