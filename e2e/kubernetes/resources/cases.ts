@@ -63,6 +63,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
   gamma: [0.5, 1],
   sources: [2, 3],
   clock: [{ rate: 'degree' }, { rate: 1 }],
+  runningFor: [0, 40],
   faults: [{ loss: 0.1 }, { loss: 0.2 }],
   until: [{ fixed: 8 }, { fixed: 9 }],
   nodes: [10, 20],

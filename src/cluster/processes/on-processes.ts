@@ -4,7 +4,7 @@ import { readOpenFileLimit } from '../../base/runtime/open-files.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import {
   processesFor,
-  rejectTimedOnHosts,
+  rejectUnsplittable,
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
 import type { RemoteExecutors } from '../../simulation/run/run-options.ts';
@@ -33,9 +33,10 @@ export function validatePlansForProcesses(
   settings: ProcessSettings,
 ): void {
   for (const plan of plans) {
-    rejectTimedOnHosts(
+    const orLive = msg`add ${setting({ live: true })} to measure it with real clocks, or `;
+    rejectUnsplittable(
       plan,
-      msg`add ${setting({ live: true })} to measure it with real clocks, or simulate it in memory by using "gossip run" without ${setting({ on: 'processes' })}, ${setting('nodesPerHost')} and ${setting('hosts')}`,
+      msg`${plan.timedKind ? orLive : ''}simulate it in memory by using "gossip run" without ${setting({ on: 'processes' })}, ${setting('nodesPerHost')} and ${setting('hosts')}`,
     );
     if (plan.spec.live) validateLiveSharing(plan, settings);
   }

@@ -1,4 +1,5 @@
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { SimulationPlan } from './plan.ts';
 
 /**
@@ -46,15 +47,22 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
   );
 }
 
+/** Returns why the nodes of a run cannot be split among hosts, as a phrase after the simulation's name, or null if they can. */
+export function explainUnsplittable(spec: SimulationSpec): Message | null {
+  if (isTimed(spec)) return spec.live ? null : 'is a timed simulation';
+  return spec.runningFor === undefined ? null : msg`has ${setting('runningFor')}`;
+}
+
 /**
- * Throws GossipError `input` for a timed simulation that is not live, because its runs cannot be split among hosts.
+ * Throws GossipError `input` for a simulation whose runs cannot be split among hosts.
  *
  * @param fix how to run the simulation instead
  */
-export function rejectTimedOnHosts({ name, timedKind, spec }: SimulationPlan, fix: Message): void {
-  if (timedKind === undefined || spec.live) return;
+export function rejectUnsplittable({ name, spec }: SimulationPlan, fix: Message): void {
+  const reason = explainUnsplittable(spec);
+  if (reason === null) return;
   throw inputError(
-    msg`${name} is a timed simulation, so the nodes of a run cannot be split among hosts: ${fix}`,
+    msg`${name} ${reason}, so the nodes of a run cannot be split among hosts: ${fix}`,
   );
 }
 

@@ -2,8 +2,9 @@ import * as z from 'zod';
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { amountIn } from '../../base/schema/amount.ts';
 import { createMapSchema, orOne, type Rule, withRules } from '../../base/schema/index.ts';
-import { isTimed, type SimulationSpec } from '../../model/settings.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { explainUnsplittable } from '../plan/sharing.ts';
 
 const MAX_NAME_LENGTH = 253;
 /** The maximum length of a label or annotation key: a prefix, a slash and a name. */
@@ -230,8 +231,8 @@ export function podNoun({
 
 /**
  * Returns the deployment settings that a command submits to the cluster for a planned spec. Live runs require host
- * pods, and all other timed runs require worker pods. If the user did not choose a deployment, the required kind is
- * selected.
+ * pods, and runs that hosts cannot share require worker pods. If the user did not choose a deployment, the required kind
+ * is selected.
  *
  * @throws GossipError `input` if a live simulation is configured to use workers
  */
@@ -244,7 +245,8 @@ export function deploymentFor(spec: SimulationSpec, requested: DeploymentSpec): 
   }
   const isUnspecified =
     (requested.deployment ?? requested.nodesPerHost ?? requested.tls) === undefined;
-  return isUnspecified && isTimed(spec) ? { ...requested, deployment: 'memory' } : requested;
+  const needsWorkers = explainUnsplittable(spec) !== null;
+  return isUnspecified && needsWorkers ? { ...requested, deployment: 'memory' } : requested;
 }
 
 /**

@@ -170,11 +170,12 @@ function withEpidemicDefaults(
   overriding: Settings,
   { protocol }: LoadedProtocol,
 ): SimulationSpec {
-  const isSynchronous =
-    spec.schedule === 'ascending' && !isTimedProtocol(protocol) && protocol.supports.synchronous;
+  const given = { ...spec, ...overriding };
+  const hasOrder = spec.schedule !== 'ascending' || given.runningFor !== undefined;
+  const isSynchronous = !hasOrder && !isTimedProtocol(protocol) && protocol.supports.synchronous;
   return {
     ...spec,
-    ...(canStartAtSource({ ...spec, ...overriding }) && { start: 'source' }),
+    ...(canStartAtSource(given) && { start: 'source' }),
     ...(isSynchronous && { schedule: 'synchronous' }),
   };
 }

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
-import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
+import { type PlannedSimulation, rejectUnsplittable } from '../../../simulation/plan/index.ts';
 import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
 import {
   DEPLOYMENTS,
@@ -165,7 +165,7 @@ export function resolveDeployment(
   rejectMismatchedFlags(deployment, flags);
   if (hasNodeServices(deployment)) validateForNodeServices(plan);
   else if (deployment.deployment !== 'memory') {
-    rejectTimedOnHosts(
+    rejectUnsplittable(
       plan,
       'use --deployment memory without --nodes-per-host; the runs are then divided among worker pods, and --parallelism sets the number of these pods',
     );

@@ -9,7 +9,7 @@ import type { CompletedSimulation } from '../../../simulation/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import { timestamp } from '../../../simulation/manifests/index.ts';
 import {
-  rejectTimedOnHosts,
+  rejectUnsplittable,
   type SimulationPlan,
   withRepetitions,
 } from '../../../simulation/plan/index.ts';
@@ -176,10 +176,10 @@ function checkRunnable(plans: readonly SimulationPlan[], flags: StudyFlags): voi
     flags,
     notice,
   );
-  // Reject timed simulations here, with advice that suits a study. The default advice suggests --live, which studies do
-  // not support.
+  // Reject these here, with advice that suits a study. The default advice suggests gossip run and --live, which studies
+  // do not support.
   if (flags.on === 'processes')
-    for (const plan of plans) rejectTimedOnHosts(plan, 'remove --on processes and its flags');
+    for (const plan of plans) rejectUnsplittable(plan, 'remove --on processes and its flags');
   processes?.refuse(plans);
 }
 

@@ -211,6 +211,15 @@ test('accepts nodes without a Graph, and leaves generating it to the workers', a
   assert.match((await judge({ ...fields, peers: 5000 }, [])).message, /from 2 to 4999/);
 });
 
+test('a running cluster runs on workers, and not on hosts', async () => {
+  const fields = { algorithm: 'untold', runningFor: 0 };
+  await accepted(fields, [graph('a')], [], { deployment: 'memory' });
+  for (const deployment of [{}, { deployment: 'hosts' }, { deployment: 'node-services' }]) {
+    const { message } = await refused(fields, [graph('a')], [], deployment);
+    assert.match(message, /runningFor.*"deployment: memory"/);
+  }
+});
+
 test('a custom protocol may be a timed one', async () => {
   const own = { deployment: 'memory', protocols: 'mine' } as const;
   const fields = { ...NODES, nodes: 20_000, protocol: 'own' };

@@ -34,6 +34,7 @@ import {
   validateForNodeServices,
   validateNodeCount,
 } from '../../../../simulation/plan/node-services.ts';
+import { rejectUnsplittable } from '../../../../simulation/plan/sharing.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { hasNodeServices, podNoun } from '../../../../simulation/requests/deployment.ts';
 import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
@@ -112,6 +113,8 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
       'spec.deployment: a timed simulation runs on workers, not on hosts: add "deployment: memory" to simulate it, or add "live: true" to measure real runs on hosts',
     );
   }
+  if (onHosts(deployment))
+    rejectUnsplittable(plan, 'set "deployment: memory", without "nodesPerHost" and "tls"');
   const accepted = acceptedGraphs(plan, unlisted);
   const exceededLimits = findExceededLimits(plan, accepted, request);
   if (exceededLimits.length > 0)
