@@ -6,6 +6,7 @@ import type { Measure } from '../../model/strategies/index.ts';
 import { computeBlockSize, type HistoryKind, resolveHistory } from '../manifests/index.ts';
 import { isDrawn, maxPicturedRounds } from '../pictures/limits.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/index.ts';
+import { countEarlierRounds } from '../plan/model/running-cluster.ts';
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
 import type { HeapEstimate } from './heap.ts';
 import { computeLiveSizes, type LiveSizes } from './live.ts';
@@ -19,6 +20,8 @@ export interface SimulationSizes {
   readonly executions: number;
   readonly repetitions: number;
   readonly memory: 'none' | 'plain' | 'complex';
+  /** The rounds that each run of a running cluster simulates before round 1. Absent if there are none. */
+  readonly earlierRounds?: number;
   /** The measures that the strategy needs. */
   readonly measures: readonly Measure[];
   /**
@@ -106,11 +109,13 @@ export function computeSimulationSizes(
 ): SimulationSizes {
   const { algorithm, executions, spec, aggregate, graphs } = plan;
   const isKnownToKeepObjects = keepsObjects(spec);
+  const earlierRounds = countEarlierRounds(spec, algorithm);
   return {
     name: plan.name,
     executions: executions.length,
     repetitions: spec.repetitions,
     memory: algorithm.memory,
+    ...(earlierRounds > 0 && { earlierRounds }),
     measures: algorithm.strategy.measures,
     ...(algorithm.strategy.edgeAttributes?.length && { readsEdges: true }),
     aggregate,

@@ -53,7 +53,9 @@ export function scaleTime(time: TimeNeeds, slowdown: number, isLive: boolean): T
 /** Returns how many of `jobs` threads a simulation has enough work for. */
 export function threadsWorthStarting(sizes: SimulationSizes, jobs: number): number {
   const runs = sizes.executions * sizes.repetitions;
-  const work = sum(sizes, ({ nodes, inTime }) => (inTime ? workOfTimedRun(inTime) : nodes) * runs);
+  const rounds = 1 + (sizes.earlierRounds ?? 0);
+  const work =
+    runs * sum(sizes, ({ nodes, inTime }) => (inTime ? workOfTimedRun(inTime) : nodes * rounds));
   return work > MIN_WORK_FOR_THREADS ? Math.min(jobs, runs * sizes.graphs.length) : 1;
 }
 

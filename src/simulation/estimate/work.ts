@@ -4,6 +4,7 @@ import {
   CACHED_SLOTS,
   CALL,
   CONFIGURE,
+  EARLIER_ROUND_SLOT,
   EVENT,
   EXCHANGE,
   FRAME,
@@ -74,9 +75,12 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
   const [small, large] = EXCHANGE[picks];
   const share = Math.min(1, (2 * edges) / CACHED_SLOTS);
   const part = graph.loop === 'lanes' ? LANES_TIME_FACTOR : 1;
+  const { earlierRounds = 0 } = sizes;
+  const exchanges = (earlierRounds + rounds) * exchangesPerRound(sizes, graph);
   return (
     RUN +
-    rounds * exchangesPerRound(sizes, graph) * (small + share * (large - small)) * part +
+    exchanges * (small + share * (large - small)) * part +
+    earlierRounds * 2 * edges * EARLIER_ROUND_SLOT +
     historySeconds(sizes, nodes, rounds)
   );
 }

@@ -78,7 +78,8 @@ export async function estimateRoundsByPilot(
 
 /**
  * Executes the first few repetitions of an execution as pilot runs, with at most `exchanges` exchanges in total.
- * Returns the number of rounds of each run, and how many runs this limit cut short.
+ * Returns the number of rounds of each run, and how many runs this limit cut short. The earlier rounds of a running
+ * cluster get a budget of the same size, and are shortened to fit it.
  */
 async function executePilotRuns(
   plan: SimulationPlan,
@@ -88,14 +89,17 @@ async function executePilotRuns(
   exchanges: number,
   measurer: Measurer,
 ): Promise<{ readonly rounds: readonly number[]; readonly unfinished: number }> {
-  const { nodes } = sizes.graphs[graph];
+  const { nodes, edges } = sizes.graphs[graph];
   const rounds: number[] = [];
   let unfinished = 0;
   let left = Math.floor(exchanges / nodes);
   if (left === 0) return { rounds, unfinished };
   const setup = await pilotSetup(plan, sizes, graph, execution, measurer);
   const host = createHost();
-  await host.configure(setup.host);
+  // A node with state may weigh all its neighbors in each turn.
+  const affordable = Math.floor(exchanges / MAX_PILOT_RUNS / (nodes + 2 * edges));
+  const isShortened = (sizes.earlierRounds ?? 0) > affordable;
+  await host.configure(isShortened ? { ...setup.host, runningFor: affordable } : setup.host);
   for (let run = 1; run <= Math.min(MAX_PILOT_RUNS, plan.spec.repetitions) && left > 0; run++) {
     const maxRounds = Math.min(left, plan.maxRounds);
     const result = await executeRun(host, { ...setup.run, maxRounds }, run);

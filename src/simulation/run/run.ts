@@ -33,6 +33,7 @@ import {
   type SimulationPlan,
   sizeOfPart,
 } from '../plan/index.ts';
+import { countEarlierRounds } from '../plan/model/running-cluster.ts';
 import { type CompletedRun, recordedBytes } from '../record/history.ts';
 import { createLiveFeed } from '../record/live-feed.ts';
 import { createTimings } from '../record/timings.ts';
@@ -335,10 +336,11 @@ export function countRuns(plans: readonly SimulationPlan[]): number {
 
 /**
  * Estimates the work of one run, in the units of `MIN_WORK_FOR_THREADS`. For a round-based run, this is the number of
- * nodes, which equals the number of exchanges in one round.
+ * nodes, which equals the number of exchanges in one round, and as much again for each earlier round.
  */
 function workOfRun(plan: SimulationPlan, graph: PlannedGraph): number {
-  if (plan.timedKind === undefined) return graph.source.graph.nodeCount;
+  if (plan.timedKind === undefined)
+    return graph.source.graph.nodeCount * (1 + countEarlierRounds(plan.spec, plan.algorithm));
   const setup = plannedSetup(plan, graph);
   return workOfTimedRun(guessEvents(setup, computeViewSizes(plan), declaredCost(plan)));
 }

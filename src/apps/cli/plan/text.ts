@@ -129,19 +129,20 @@ const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
 };
 
 function commonLines(
-  { live, isExecutable }: SimulationSizes,
+  { live, isExecutable, earlierRounds }: SimulationSizes,
   { loops, results, rounds, events, time }: Needs,
 ): Line[] {
   const { byGraph } = rounds ?? events!;
   const mean = Number(
     (byGraph.reduce((sum, count) => sum + count, 0) / byGraph.length).toPrecision(2),
   );
+  const earlier = earlierRounds ? `after ${formatCount(earlierRounds, 'earlier round')}; ` : '';
   return [
     ['loop', loops.join(', '), loops.length === 1 ? LOOPS[loops[0]] : 'depends on the graph'],
     ['results', formatCount(results.objects, 'object'), bytesText(results.bytes)],
     rounds === undefined
       ? ['events', `${countText(mean)} per run`, eventsText(events!, isExecutable)]
-      : ['rounds', `${mean} per run`, roundsText(rounds)],
+      : ['rounds', `${mean} per run`, earlier + roundsText(rounds)],
     [
       'time',
       secondsText(time.total),
