@@ -32,6 +32,7 @@ import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
+import { runningCluster } from './flows/running-cluster.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
 import { servedPlayground } from './flows/served-playground.ts';
 import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
@@ -69,6 +70,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'node: found by its name, it says what it has been through': node,
   'faults: nodes that are down or cut off, and lost messages, are in sight': faults,
   'epidemic: from the form to its answer and its three states, also in an export': epidemic,
+  'running cluster: from the form to its replay, also in an export, and canceled': runningCluster,
   'time: times and counts are those of the stored rows, and paths add up': timedItems,
   'time: beliefs about a crashed node are those of the stored row': timedBeliefs,
   'time: membership marks the false deaths of the stored row, also in an export': timedMembership,

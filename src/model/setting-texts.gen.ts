@@ -18,7 +18,7 @@ export const SETTING_TEXTS = [
   {"name":"source","column":"source","phrase":"source {}","valuePhrases":{"random":"random source"}},
   {"name":"sources","column":"sources","placeInTitles":11,"phrase":"{source}"},
   {"name":"clock","column":"clock_rate","placeInTitles":10},
-  {"name":"runningFor","column":"running_for","placeInTitles":10,"phrase":"running for {round}","absentText":"cold start"},
+  {"name":"runningFor","column":"running_for","placeInTitles":10,"phrase":"running for {round}","absentText":"no running cluster"},
   {"name":"faults","column":"faults","placeInTitles":5,"absentText":"no faults"},
   {"name":"until","column":"until","placeInTitles":12},
   {"name":"redraw","column":"redraw","placeInTitles":"minor","phrase":"start drawn for each {}"},

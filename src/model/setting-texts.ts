@@ -41,6 +41,9 @@ export interface NamedTexts extends Omit<SettingTexts, keyof FormTexts> {
   readonly column: string;
 }
 
+/** The schedule of a running cluster, for people. Data says `shuffled`, which otherwise means a new order in each round. */
+export const KEPT_ORDER = 'shuffled once per run';
+
 const ALL: readonly NamedTexts[] = SETTING_TEXTS;
 
 /** The columns of the settings whose place in titles is a number, in that order. */

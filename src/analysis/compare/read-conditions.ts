@@ -146,7 +146,7 @@ function readRoundConditions({
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),
     },
-    furtherRuns: describeStart(createPlaceholderStart(start, isDrawn, sources), redraw).furtherRuns,
+    furtherRuns: describeStart(createPlaceholderStart(start, isDrawn, sources), spec).furtherRuns,
   };
 }
 

@@ -54,6 +54,8 @@ export interface Sample extends Combination {
    * results. Holds the number of the first such revision.
    */
   readonly correctedIn?: number;
+  /** The rounds before round 1 of a running cluster. Absent if there are none, or if its nodes have no state. */
+  readonly earlierRounds?: number;
   /** The planned number of runs. Null if unknown. */
   readonly planned: number | null;
   /** The number of live runs excluded from `runs` because they were late. */
@@ -155,6 +157,7 @@ function describeSample(
     faultSpec: (isKnown && manifest.spec.faults) || {},
     ...(isKnown && { inputs: readInputs(manifest, index) }),
     ...(correction && { correctedIn: correction.revision }),
+    ...(isKnown && 'earlierRounds' in manifest && { earlierRounds: manifest.earlierRounds }),
     ...(conditions.isTimed && { timedKind: resolveDescribedKind(manifest) }),
     ...(conditions.isNetwork && { graph }),
     folder,

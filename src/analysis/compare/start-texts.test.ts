@@ -24,8 +24,8 @@ test('only random starts are drawn again, and only with redraw: run', () => {
     [{ kind: 'source', source: { node: 2 } }, FROM_NODE, FROM_NODE],
   ];
   for (const [start, graph, run] of cases) {
-    const once = describeStart(start, 'graph');
-    const again = describeStart(start, 'run');
+    const once = describeStart(start, { redraw: 'graph' });
+    const again = describeStart(start, { redraw: 'run' });
     assert.equal([once.furtherRuns, again.furtherRuns], [graph, run]);
     assert.is(once.start, start.kind);
     // `start` differs whenever the intervals apply to different further runs.
@@ -35,7 +35,7 @@ test('only random starts are drawn again, and only with redraw: run', () => {
 
 test('names several named sources', () => {
   const start = { kind: 'source', source: { nodes: [0, 2] }, count: 2 } as const;
-  assert.equal(describeStart(start, 'run', 'ann,cid'), {
+  assert.equal(describeStart(start, { redraw: 'run', source: 'ann,cid' }), {
     start: '2 sources (ann,cid)',
     furtherRuns: 'further runs on the same graph from the same informed nodes',
   });

@@ -167,7 +167,7 @@ function createSummaryRow(
   const conditions = otherConditions(plan.spec);
   return {
     ...summary,
-    ...describeStart(start, plan.spec.redraw, plan.spec.source),
+    ...describeStart(start, plan.spec),
     graph: source.name,
     nodes: source.graph.nodeCount,
     ...(connection && { connection }),

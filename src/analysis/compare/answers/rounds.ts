@@ -56,6 +56,7 @@ import {
   warnOfSourceDown,
 } from './epidemic.ts';
 import { weigh } from './findings/finding.ts';
+import { warnOfYoungClusters } from './running-cluster.ts';
 import type { Wording } from './wording.ts';
 
 /**
@@ -240,6 +241,7 @@ export const ROUNDS_WORDING: Wording = {
       rows.some(isEpidemicRow) && 'Edges are undirected: each carries the rumor both ways.',
     ),
     ...randomStarts(rows),
+    ...warnOfYoungClusters(rows),
     ...(statistics.some(({ dimension }) => dimension === 'rounds') ? sharedStarts(rows) : []),
     ...explanations(
       'tolerance',

@@ -116,7 +116,8 @@ export function distinguish(
     const unset = describeDefault(name, cells);
     if (unset !== undefined) named.push(['none', unset]);
     const texts = named.length > 0 && { texts: Object.fromEntries(named) };
-    return { name, label, ...role, levels, isNumeric, ...texts, ...kind.describeVariable(name) };
+    const shown = kind.describeVariable(name, cells);
+    return { name, label, ...role, levels, isNumeric, ...texts, ...shown };
   });
   const varying = all.filter(({ levels }) => levels.length > 1);
   const following = kind.findFollowing(varying, cells, requestedNames, samples);

@@ -113,7 +113,7 @@ function formatLevels(variable: Variable, join = (texts: string[]) => texts.join
   const { label, levels, isNumeric } = variable;
   if (levels.includes('yes')) return joinWithOr(levels.map((level) => levelText(variable, level)));
   const texts = levels.map((level) =>
-    variable.unit || variable.texts ? levelValue(level, variable) : `${level}`,
+    variable.unit || variable.noun || variable.texts ? levelValue(level, variable) : `${level}`,
   );
   if (texts.length <= MAX_LISTED_LEVELS) return `${label} ${join(texts)}`;
   return `${label} ${isNumeric ? `${texts[0]} to ${texts.at(-1)} ` : ''}(${texts.length} values)`;

@@ -3,8 +3,9 @@
  * variables.
  */
 
-import { splitCamelCase } from '../../../base/text/index.ts';
+import { formatCount, splitCamelCase } from '../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
+import { textsOfColumn } from '../../../model/setting-texts.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
 import { hasOneRandomStart, type Sample } from '../samples.ts';
@@ -36,6 +37,8 @@ export interface Variable {
   readonly isNumeric: boolean;
   /** The unit of the numeric levels, if they have one. `name` ends with the unit, but `label` does not. */
   readonly unit?: Unit;
+  /** What the numeric levels count, if the label does not say it: "round". */
+  readonly noun?: string;
   /** For the levels that stand for tables, schedules or defaults, the names that people know them by. */
   readonly texts?: Readonly<Record<string, string>>;
   /** Whether this variable is the node count of timed runs. */
@@ -183,14 +186,16 @@ export function levelText(variable: Variable, level: Level): string {
   if (name === 'fault_schedule')
     return level === 'none' ? 'no schedule of faults' : levelValue(level, variable);
   if (name === 'measurement' && level === 'none') return 'simulated runs';
+  if (name === 'running_for' && level === 'none') return textsOfColumn(name)!.absentText!;
   if (variable.isNetworkSize) return `${level} nodes`;
   const value = levelValue(level, variable);
   return UNLABELED_VARIABLES.includes(name) ? value : `${label} ${value}`;
 }
 
 /** Returns a level without the name of its variable: "700ms". */
-export function levelValue(level: Level, { unit, texts = {} }: Variable): string {
+export function levelValue(level: Level, { unit, noun, texts = {} }: Variable): string {
   if (typeof level !== 'number') return Object.hasOwn(texts, level) ? texts[level] : level;
+  if (noun !== undefined) return formatCount(level, noun);
   return unit === undefined ? `${Number(level.toPrecision(6))}` : settingAmount(level, unit);
 }
 
@@ -232,7 +237,8 @@ export function placeText(levels: Levels, variables: readonly Variable[]): strin
       withoutDerived(variables).filter(({ role }) => (role === 'graph') === isGraph),
     ),
   );
-  return `${graph && `on ${graph}`} ${other && `with ${other}`}`.trim();
+  const preposition = other.startsWith('running for ') ? 'after' : 'with';
+  return `${graph && `on ${graph}`} ${other && `${preposition} ${other}`}`.trim();
 }
 
 /**

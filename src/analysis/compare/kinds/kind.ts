@@ -62,8 +62,8 @@ export interface Kind<KindSample extends Sample = Sample> {
   ): { readonly settings: Record<string, Level>[]; readonly parameters: readonly Levels[] };
   /** Returns a sample's mode, which determines the settings that apply to it. */
   modeOf(sample: KindSample): Mode;
-  /** Returns the label and the unit of a variable, or null if the defaults derived from its name apply. */
-  describeVariable(name: string): Partial<Variable> | null;
+  /** Returns how a variable is shown among samples with these levels, or null if the defaults derived from its name apply. */
+  describeVariable(name: string, all: readonly Levels[]): Partial<Variable> | null;
   /** Returns the variables whose levels are determined by other variables. */
   findFollowing(
     varying: readonly Variable[],

@@ -1,7 +1,9 @@
 import { ratioProbability } from '../../../base/statistics/index.ts';
+import { KEPT_ORDER } from '../../../model/setting-texts.ts';
+import { hasOutages } from '../../../simulation/plan/model/running-cluster.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import { isEpidemicRow } from '../combination.ts';
-import { type Design, namedLevels } from '../distinguish/variables.ts';
+import { type Design, type Levels, namedLevels, type Variable } from '../distinguish/variables.ts';
 import { endOf, endsText } from '../ends.ts';
 import { checkEach } from '../support/claim.ts';
 import { findEarlyEnd, findUninformed, meanInformedShare } from '../support/early-end.ts';
@@ -31,7 +33,7 @@ export const ROUNDS: Kind = {
     parameters: samples.map(({ parameterValues }) => namedLevels(parameterValues)),
   }),
   modeOf: () => 'rounds',
-  describeVariable: () => null,
+  describeVariable,
   findFollowing: () => [],
   tableVariables: ({ variables }) =>
     variables.filter(({ role, isReplicate }) => role !== 'compared' && !isReplicate),
@@ -47,13 +49,36 @@ export const ROUNDS: Kind = {
   describeRuns,
 };
 
+const isRunning = ({ running_for }: Levels): boolean => typeof running_for === 'number';
+
+function describeVariable(name: string, all: readonly Levels[]): Partial<Variable> | null {
+  if (!all.some(isRunning)) return null;
+  if (name === 'running_for') return { noun: 'round' };
+  if (name !== 'schedule') return null;
+  const isMixed = all.some((levels) => levels.schedule === 'shuffled' && !isRunning(levels));
+  const shuffled = isMixed ? 'shuffled (once per run in a running cluster)' : KEPT_ORDER;
+  return { texts: { shuffled } };
+}
+
 function describeRuns({ placed }: Design): string[] {
+  const running = placed.filter(({ sample }) => isRunning(sample.settings));
+  const isReplaced = running.some(
+    ({ sample }) => sample.settings.source === 'random' && hasOutages(sample.faultSpec),
+  );
+  const exception = isReplaced
+    ? ', except that a running cluster replaces a source that is down'
+    : '';
   const fields = placed.map(({ sample }) => sample.conditions.fields);
   const ends = placed.map(({ sample }) => endOf(sample));
   return [
     ...(fields.some((sampleFields) => 'seed of the start' in sampleFields)
       ? [
-          'The start values are drawn once per graph and seed, and all runs with that graph and seed share them.',
+          `The start values are drawn once per graph and seed, and all runs with that graph and seed share them${exception}.`,
+        ]
+      : []),
+    ...(running.length > 0
+      ? [
+          'In a running cluster, nodes keep one random order of turns for a whole run. Before the start values appear, they all hold the same old value, under the faults of round 1; those rounds are not counted.',
         ]
       : []),
     ...(placed.some(({ sample }) => isEpidemicRow(sample))

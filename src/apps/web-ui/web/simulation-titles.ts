@@ -14,7 +14,7 @@ import {
 } from '../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { textsOfColumn, textsOfSetting } from '../../../model/setting-texts.ts';
+import { KEPT_ORDER, textsOfColumn, textsOfSetting } from '../../../model/setting-texts.ts';
 import { nameTables } from '../../../model/table-names.ts';
 import { count } from './format.ts';
 
@@ -45,6 +45,11 @@ export function epidemicOf({ algorithm, fields }: Titled): string {
   return !hasParameters && ('beta' in fields || 'gamma' in fields) ? (fields.protocol ?? '') : '';
 }
 
+/** Whether a simulation has the setting `runningFor`. */
+export function isRunningCluster(simulation: Titled): boolean {
+  return valueIn(simulation, 'running_for') !== NONE;
+}
+
 /** Returns the verb for a run that was not cut off. A rumor whose nodes can stop ends whether or not they agree. */
 export function endVerbOf(simulation: Titled): 'converged' | 'ended' {
   return epidemicOf(simulation) !== '' || 'interest' in simulation.fields ? 'ended' : 'converged';
@@ -69,10 +74,11 @@ export function createTitles(all: readonly Titled[], context: TitleContext = 'al
   const tables = nameTables(all.map(({ tableFiles }) => tableFiles));
   const drafts = all.map((simulation, index) => {
     const subject = formatSubject(simulation);
-    const describeField = (name: string) =>
-      name === 'faults' && simulation.faults?.length
-        ? simulation.faults
-        : fieldTexts(name, tables.get(valueIn(simulation, name)) ?? valueIn(simulation, name));
+    const describeField = (name: string) => {
+      if (name === 'faults' && simulation.faults?.length) return simulation.faults;
+      if (name === 'schedule' && isRunningCluster(simulation)) return [KEPT_ORDER];
+      return fieldTexts(name, tables.get(valueIn(simulation, name)) ?? valueIn(simulation, name));
+    };
     const implied = IMPLIED_FIELDS.get(epidemicOf(simulation));
     const names = mentioned[index].filter((name) => !implied?.includes(name));
     return { one: simulation, subject, details: names.flatMap(describeField) };

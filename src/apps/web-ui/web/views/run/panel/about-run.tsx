@@ -1,14 +1,16 @@
 import type { GetSimulationResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatCount } from '../../../../../../base/text/index.ts';
 import {
   AGGREGATE_CODES,
   findEnumName,
   SCHEDULE_CODES,
 } from '../../../../../../cluster/host/converters/index.ts';
+import { KEPT_ORDER } from '../../../../../../model/setting-texts.ts';
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
 import { Select } from '../../../select.tsx';
-import { epidemicOf } from '../../../simulation-titles.ts';
+import { epidemicOf, isRunningCluster } from '../../../simulation-titles.ts';
 import type { RunParams } from '../run-params.ts';
 import { formatRerunCommand } from '../words.ts';
 
@@ -29,6 +31,8 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
     goTo(linkWith('run', params, { run: '1', ...changes, round: null, exchange: null }));
   };
   const { storage } = useServer().value ?? { storage: '' };
+  const schedule = findEnumName(SCHEDULE_CODES, simulation?.schedule ?? 0) ?? '';
+  const isRunning = simulation !== undefined && isRunningCluster(simulation);
   return (
     <section aria-label="Run">
       <h2>Run</h2>
@@ -47,10 +51,13 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
           term="aggregate"
           text={findEnumName(AGGREGATE_CODES, simulation?.aggregate ?? 0) ?? ''}
         />
-        <Fact
-          term="schedule"
-          text={findEnumName(SCHEDULE_CODES, simulation?.schedule ?? 0) ?? ''}
-        />
+        <Fact term="schedule" text={isRunning ? KEPT_ORDER : schedule} />
+        {isRunning && (
+          <Fact
+            term="running for"
+            text={formatCount(Number(simulation.fields.running_for), 'round')}
+          />
+        )}
         <Fact
           term="seed"
           text={simulation?.seed === undefined ? 'unknown' : `${simulation.seed}`}
