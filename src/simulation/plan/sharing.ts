@@ -1,5 +1,5 @@
 import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
-import { isTimed, type SimulationSpec } from '../../model/settings.ts';
+import { explainUnsplittable } from '../requests/deployment.ts';
 import type { SimulationPlan } from './plan.ts';
 
 /**
@@ -45,12 +45,6 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
   throw inputError(
     msg`${nodeCount} nodes, at ${nodesPerHost} per host, need ${hosts} processes, more than the default limit of ${MAX_PROCESSES}: raise ${setting('nodesPerHost')}, or set ${setting('processes')}`,
   );
-}
-
-/** Returns why the nodes of a run cannot be split among hosts, as a phrase after the simulation's name, or null if they can. */
-export function explainUnsplittable(spec: SimulationSpec): Message | null {
-  if (isTimed(spec)) return spec.live ? null : 'is a timed simulation';
-  return spec.runningFor === undefined ? null : msg`has ${setting('runningFor')}`;
 }
 
 /**

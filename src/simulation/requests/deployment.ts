@@ -1,10 +1,9 @@
 import * as z from 'zod';
-import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
 import { amountIn } from '../../base/schema/amount.ts';
 import { createMapSchema, orOne, type Rule, withRules } from '../../base/schema/index.ts';
-import type { SimulationSpec } from '../../model/settings.ts';
+import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
-import { explainUnsplittable } from '../plan/sharing.ts';
 
 const MAX_NAME_LENGTH = 253;
 /** The maximum length of a label or annotation key: a prefix, a slash and a name. */
@@ -227,6 +226,12 @@ export function podNoun({
 }: Pick<DeploymentSpec, 'deployment' | 'nodesPerHost'>): string {
   const nodeService = nodesPerHost === 1 ? 'node service' : 'node service pod';
   return { hosts: 'host', memory: 'worker', 'node-services': nodeService }[deployment];
+}
+
+/** Returns why the nodes of a run cannot be split among hosts, as a phrase after the simulation's name, or null if they can. */
+export function explainUnsplittable(spec: SimulationSpec): Message | null {
+  if (isTimed(spec)) return spec.live ? null : 'is a timed simulation';
+  return spec.runningFor === undefined ? null : msg`has ${setting('runningFor')}`;
 }
 
 /**
