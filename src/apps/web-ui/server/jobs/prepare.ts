@@ -72,6 +72,8 @@ export interface PreparedSimulation {
   readonly algorithm: string;
   readonly runs: number;
   readonly maxRounds: number;
+  /** The planned schedule. An epidemic and a running cluster refuse the default that their spec has instead. */
+  readonly schedule: SimulationPlan['schedule'];
   /** The protocol of a timed simulation. Absent for a simulation in rounds. */
   readonly protocol?: string;
   /** The names of the outcomes of a timed simulation. Absent for a simulation in rounds. */
@@ -195,7 +197,7 @@ function toPreparedSimulation(
   { simulation, plan }: PlannedSimulation,
   { time }: Needs,
 ): PreparedSimulation {
-  const { name, folder, algorithm, maxRounds, seed } = plan;
+  const { name, folder, algorithm, maxRounds, schedule, seed } = plan;
   return {
     simulation,
     seed,
@@ -209,6 +211,7 @@ function toPreparedSimulation(
     algorithm: algorithm.name,
     runs: countRuns([plan]),
     maxRounds,
+    schedule,
     protocol: plan.timedKind && (plan.spec.protocol ?? SETTING_DEFAULTS.protocol),
     timedOutcomes: plan.timedKind && listRunOutcomes(plan).map(({ name }) => name),
     seconds: time.total,
@@ -218,9 +221,9 @@ function toPreparedSimulation(
 /** Writes prepared simulations as a YAML file of Simulation resources. Each must have one graph. */
 export function formatResources(simulations: readonly PreparedSimulation[]): string {
   return toYaml(
-    simulations.map(({ simulation: { name, spec }, graphs }) => ({
+    simulations.map(({ simulation: { name, spec }, graphs, schedule }) => ({
       name,
-      spec,
+      spec: { ...spec, schedule },
       graph: spec.nodes ? undefined : graphs[0].source.name,
     })),
   );

@@ -25,6 +25,15 @@ test('runs a timed simulation, and reports the outcomes of its runs', async () =
   assert.equal([state, finished, isTimed], [JobState.FINISHED, 2, true]);
 });
 
+for (const implying of [{ runningFor: 40 }, { protocol: 'sir', beta: 0.5, gamma: 0.5 }]) {
+  test(`the resources of a check have the schedule that ${JSON.stringify(implying)} implies`, async () => {
+    const { jobs, resources } = await check({ protocol: undefined, items: undefined, ...implying });
+    const files = [file('all.yaml', resources)];
+    const again = await started.client.startSimulations({ files, onlyCheck: true });
+    assert.is(again.jobs[0]?.folder, jobs[0].folder);
+  });
+}
+
 test('the resources of a check are the same simulations', async () => {
   const { jobs, resources } = await check({
     protocol: ['flood', 'gossipsub'],

@@ -106,6 +106,16 @@ test('tells groups apart by faults, protocol and fan-out', () => {
   ]);
 });
 
+test('never calls the order of a running cluster just shuffled', () => {
+  const levels = ['0', '4', '40'].map((rounds) => ({ schedule: 'shuffled', running_for: rounds }));
+  assert.equal(titlesOf(sweep(levels, '1')).sort(), [
+    'karate · 2 algorithms · shuffled once per run · running for 0 rounds',
+    'karate · 2 algorithms · shuffled once per run · running for 4 rounds',
+    'karate · 2 algorithms · shuffled once per run · running for 40 rounds',
+    'karate · 6 simulations by algorithm, running for',
+  ]);
+});
+
 test('groups that differ only in long seeds show their first digits', () => {
   const seeded = (seed: bigint) => sweep([{}]).map((one) => ({ ...one, seed }));
   assert.equal(titlesOf([...seeded(4821937465019283n), ...seeded(7n)]), [

@@ -184,6 +184,8 @@ export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
     const [{ fields, seed, faults, tableFiles }] = members;
     // Describe only the fields that have the same value in all members of the group.
     const varied = [...STRATEGY_FIELDS, ...differingFields(members)];
+    // What `shuffled` means depends on whether a cluster is running.
+    if (varied.includes('running_for')) varied.push('schedule');
     const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
     const fixedFaults = varied.includes('faults') ? [] : faults;
     return {
