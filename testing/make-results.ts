@@ -3,8 +3,8 @@
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
-// pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics
-// or learning.
+// pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
+// learning or running.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -51,6 +51,7 @@ try {
   else if (process.argv[4]?.endsWith('measured')) makeAddedOutcomes(process.argv[4]);
   else if (process.argv[4] === 'epidemics') makeEpidemics();
   else if (process.argv[4] === 'learning') makeLearning();
+  else if (process.argv[4] === 'running') makeRunning();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
   else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
@@ -239,6 +240,21 @@ function makeLearning(): void {
   simulate('overdue-reach', ...`${flags} overdue_reach --partition 0.5@1-20`.split(' '));
   simulate('overdue-betweenness', ...`${flags} overdue_betweenness --fan-out 2`.split(' '));
   simulate('timetable', ...`${flags} timetable`.split(' '));
+}
+
+function makeRunning(): void {
+  const flags = 'friends.txt --repetitions 5 --history none --algorithm';
+  const mean = '--aggregate mean --redraw run';
+  simulate('untold', ...`${flags} untold ${mean} --loss 0.3`.split(' '));
+  simulate('untold-betweenness', ...`${flags} untold_betweenness ${mean} --fan-out 2`.split(' '));
+  const faults = '--running-for 20 --start source --crash 1@1 --loss 0.2';
+  simulate('running-faults', ...`${flags} untold ${faults}`.split(' '));
+  leaveHalf(join(folder, 'running-faults'), join(folder, 'running-faults-half-finished'));
+  simulate(
+    'running-mean',
+    ...`${flags} default_complex_memory ${mean} --running-for 20`.split(' '),
+  );
+  simulate('running-cold', ...`${flags} default ${mean} --running-for 0`.split(' '));
 }
 
 /** These also have an MTU: the protocol's default, none, and one that splits every digest. */

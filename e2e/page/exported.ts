@@ -78,7 +78,7 @@ try {
   console.log('ok    the page opens from disk');
 
   const stored = await storedRuns();
-  assert.equal(stored.length, 26);
+  assert.equal(stored.length, 32);
   for (const run of stored) {
     const { place, values } = run;
     const simulated = await simulateIn(page, run);
@@ -143,8 +143,10 @@ async function storeRuns(): Promise<void> {
     await gossip('run', ...karate, ...algorithm, '--schedule', 'random');
   }
   const learners =
-    'overdue,overdue_reach,overdue_betweenness,timetable,community_label_propagation';
+    'overdue,overdue_reach,overdue_betweenness,timetable,untold,untold_betweenness,community_label_propagation';
   await gossip('run', ...karate, '--algorithm', learners, '--name', 'learning');
+  const running = '--algorithm untold --running-for 20 --crash 0.1@1 --name running'.split(' ');
+  await gossip('run', ...karate, ...running);
   await gossip('run', join(folder, 'hostile.graphml'), ...all, '--algorithm', 'default');
 }
 

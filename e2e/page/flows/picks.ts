@@ -30,7 +30,7 @@ export async function oneClick(stage: Stage): Promise<string[]> {
 
 export async function edgeWidths(stage: Stage): Promise<string[]> {
   const wrong: string[] = [];
-  for (const algorithm of ['community_probabilities', 'overdue_reach']) {
+  for (const algorithm of ['community_probabilities', 'overdue_reach', 'untold_betweenness']) {
     const flags = ['--algorithm', algorithm, '--repetitions', '1'];
     const results = join(stage.folder, `widths-${algorithm}`);
     const kept = await keep('examples/karate.yaml', ...flags, '--results', results);

@@ -6,7 +6,15 @@ import { isObject } from '../../base/schema/record.ts';
  * Fields that are used only to build answers. They are omitted from the JSON output, so they can change without
  * breaking users.
  */
-const INTERNAL = new Set(['estimates', 'faultSpec', 'inputs', 'sample', 'samples', 'summary']);
+const INTERNAL = new Set([
+  'earlierRounds',
+  'estimates',
+  'faultSpec',
+  'inputs',
+  'sample',
+  'samples',
+  'summary',
+]);
 
 /** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */
 export function formatResultJson(result: object, spell: Spelling): string {

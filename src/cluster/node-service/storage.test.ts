@@ -114,6 +114,27 @@ test('continues from version 1 with what its strategy has learned', async () => 
   assert.match(await damaged.catch(String), 'does not hold');
 });
 
+test('continues from version 1 with the neighbors that untold has told', async () => {
+  const text = readFileSync('testing/data/saved-nodes/version-1-untold.json', 'utf8');
+  const untold = {
+    algorithm: 'untold',
+    parameters: {},
+    numbers: [2, 1, 3, 4],
+    seed: 1,
+    index: 0,
+    value: 50,
+  };
+  const running = await start(createStorage(), untold);
+  for (let turn = 0; turn < 4; turn++) await call(running, 'Gossip/Gossip');
+  const restored = await start(createStorage(text), untold);
+  const weighIn = async (node) => (await inspect(node)).neighbors.map((to) => to.strategyWeight);
+  for (let turn = 0; turn < 6; turn++) {
+    assert.equal(await weighIn(restored), await weighIn(running));
+    for (const node of [running, restored]) await call(node, 'Gossip/Gossip');
+  }
+  assert.is((await inspect(restored)).turns, 10);
+});
+
 const LOWEST_SEEN = {
   algorithm: 'lowest_seen',
   parameters: {},

@@ -40,6 +40,11 @@ const RESUMED = {
     GRAPHS[0],
     ...'--protocol push --start source'.split(' '),
   ],
+  'running-faults-half-finished': [
+    'running-faults',
+    GRAPHS[0],
+    ...'--algorithm untold --running-for 20 --start source --crash 1@1 --loss 0.2'.split(' '),
+  ],
   'time-schedule-half-finished': ['time-schedule', ...SCHEDULE],
   'time-half-finished': [
     'time-flood',

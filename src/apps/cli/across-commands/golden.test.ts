@@ -26,6 +26,10 @@ const KINDS = {
   },
   mean: { run: 'friends.txt --aggregate mean --protocol push-pull,push-sum', ranking: '' },
   epidemic: { run: 'friends.txt --protocol sir --beta 0.2,0.6 --gamma 0.5', trend: '--by beta' },
+  running: {
+    run: 'friends.txt --algorithm default,untold --start source --running-for 0,20',
+    trend: '--by running-for',
+  },
   exchanges: {
     run: '--nodes 12 --latency 20ms --period 50ms,100ms',
     trend: '--details',

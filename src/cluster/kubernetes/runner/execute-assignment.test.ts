@@ -83,6 +83,21 @@ test('each worker reports how many runs of the whole simulation were cut off', (
     );
   }));
 
+test('two workers write the same files of a running cluster as one', () =>
+  inFolder({}, async (folder) => {
+    const untold = { algorithm: 'untold', favor: undefined, factor: undefined };
+    const running = await accepted({ ...untold, runningFor: 20, aggregate: 'mean' });
+    for (const workers of [1, 2]) {
+      const assignment = { ...running, play: { on: 'memory', workers } };
+      const work = (_: unknown, worker: number) =>
+        executeAssignment(assignment, dependencies(`${folder}/${workers}`, { worker }));
+      await Promise.all(Array.from({ length: workers }, work));
+    }
+    const expected = comparable(`${folder}/1`);
+    assert.match(Object.values(expected).join(), '"earlierRounds": 20');
+    assertSame(comparable(`${folder}/2`), expected);
+  }));
+
 test('three workers write the same files of a simulation in time as one', () =>
   inFolder({}, async (folder) => {
     const inTime = await accepted({

@@ -98,7 +98,8 @@ test('executes a run on one of several graphs with a strategy that needs measure
 
 test('executes the runs of strategies that learn, with their measures', () =>
   inResults(async (storage) => {
-    for (const algorithm of ['overdue', 'overdue_reach', 'overdue_betweenness', 'timetable']) {
+    const overdue = ['overdue', 'overdue_reach', 'overdue_betweenness'];
+    for (const algorithm of [...overdue, 'timetable', 'untold', 'untold_betweenness']) {
       const { plan } = await runInto(storage, algorithm);
       await assertReplaysStoredRun(storage, plan, 'karate');
     }
