@@ -52,7 +52,8 @@ test('answers say that a source which is down is replaced', () =>
   inFolder({}, async (folder) => {
     const explain = async (flags: string) =>
       (await run(folder, `--start source --explain ${flags}`)).stdout;
-    assert.match(await explain('--running-for 0 --crash 1@1'), 'replaces a source that is down');
+    for (const fault of ['--crash 1@1', '--pause 1@1-3'])
+      assert.match(await explain(`--running-for 0 ${fault}`), 'replaces a source that is down');
     for (const flags of [
       '--crash 1@1',
       '--running-for 0',

@@ -30,5 +30,5 @@ export function countEarlierRounds(
 
 /** Whether faults in rounds take nodes down. A running cluster then replaces a random source in runs in which it is down. */
 export function hasOutages(faults: SimulationSpec['faults']): boolean {
-  return (faults?.crash ?? faults?.churn) !== undefined;
+  return (faults?.crash ?? faults?.churn ?? faults?.pause) !== undefined;
 }
