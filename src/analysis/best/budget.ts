@@ -1,6 +1,7 @@
 /** What the runs of a search cost, and how much it may spend. The unit is an ordinary exchange. */
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
+import { countEarlierRounds } from '../../simulation/plan/model/running-cluster.ts';
 import type { SimulationPlan } from '../../simulation/plan/plan.ts';
 import { FIRST_RUNS } from './race.ts';
 
@@ -22,11 +23,8 @@ function costOfRound({ graphs: [{ source }], behavior, algorithm }: SimulationPl
   return exchanges * (algorithm.strategy.learning ? COST.learning : 1);
 }
 
-/** The engine skips the earlier rounds of an algorithm that cannot remember them. */
 function costOfEarlierRounds(plan: SimulationPlan): number {
-  const { strategy, memory } = plan.algorithm;
-  const hasState = strategy.learning !== undefined || memory !== 'none';
-  return hasState ? (plan.spec.runningFor ?? 0) * costOfRound(plan) : 0;
+  return countEarlierRounds(plan.spec, plan.algorithm) * costOfRound(plan);
 }
 
 /** Returns what a run of `rounds` counted rounds costs, together with its earlier rounds. */
