@@ -80,6 +80,7 @@ test('random sources are nodes that are up, as long as there are enough', async 
     for (const [down, count, expected] of [
       [7, 1, 0],
       [7, 3, 0],
+      [7, 4, 1],
       [10, 2, 2],
     ]) {
       const faults = deadSinceLong({ kind: 'random', count: down });
