@@ -112,7 +112,7 @@ export function createBestAnswer(
       'compare',
       objections.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
     ),
-    ...listWarnings(comparison),
+    ...listWarnings(comparison, completed[0].plan.spec.runningFor),
     ...running.filter(({ isEssential }) => !isEssential),
     ...describeSearch(data, objections.length === 0),
   ];
@@ -194,9 +194,10 @@ function conclude(data: BestData): DraftNote[] {
 }
 
 /** Returns the warnings of the ranking, except the one about random start values, which are the default here. */
-function listWarnings(comparison: Comparison) {
+function listWarnings(comparison: Comparison, runningFor?: number) {
   const [table] = comparison.graphs;
-  const rows = rowsIn(table);
+  // Candidates with state have raced after these rounds, even if none of them is in the table.
+  const rows = rowsIn(table).map((row) => ({ ...row, earlierRounds: runningFor || undefined }));
   const { caveats, notes, tableNotes } = ROUNDS_WORDING;
   return [
     ...warnings('parts', ...createNames(comparison).connections),
