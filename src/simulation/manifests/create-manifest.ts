@@ -4,7 +4,7 @@ import { attributeHashes } from '../../graph/content-hash.ts';
 import { edgeCountOf } from '../../graph/source.ts';
 import { oncePerSource } from '../networks/per-source.ts';
 import { storedValues } from '../networks/start.ts';
-import { countEarlierRounds } from '../plan/model/running-cluster.ts';
+import { countEarlierRounds, isIdleBeforeNews } from '../plan/model/running-cluster.ts';
 import { type Part, partOfGraph } from '../plan/part.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { type Manifest, PICTURE_STYLE } from './manifest.ts';
@@ -27,7 +27,9 @@ export function createManifest(
   const { isExecutable } = plan.protocol;
   const code = describeCode(plan.protocol);
   const protocol = code && { ...code, ...(isExecutable && { isExecutable }) };
-  const earlierRounds = countEarlierRounds(plan.spec, plan.algorithm);
+  const earlierRounds = isIdleBeforeNews(plan.spec, plan.protocol)
+    ? 0
+    : countEarlierRounds(plan.spec, plan.algorithm);
   return {
     format: 2,
     rules: plan.rules,

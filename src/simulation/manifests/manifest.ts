@@ -143,7 +143,7 @@ const format2 = z
      * simulation, or if runs with such nodes continue until `maxRounds`.
      */
     endsCutOff: z.literal(true).optional(),
-    /** See `countEarlierRounds`. Absent if there are none. Readers cannot load a custom strategy to tell whether it learns. */
+    /** See `countEarlierRounds`. Absent if nodes learn nothing in them. Readers cannot load a custom strategy to tell whether it learns. */
     earlierRounds: z.int().min(1).optional(),
     /** The outcomes in rounds that earlier versions did not record for such a simulation; absent if there are none. */
     addedOutcomes: z.array(column).max(1000).optional(),

@@ -26,6 +26,11 @@ const weighted = { algorithm: 'betweenness_weighted_memory', favor: 'inside' };
 
 const CASES: [spec: object, ...warnings: string[]][] = [
   [{}],
+  [{ runningFor: 5, start: 'source', interest: {} }],
+  [
+    { runningFor: 5, start: 'source', interest: {}, protocol: 'push' },
+    's: --running-for 5 is a cold start here, since with push and --interest, a node calls nobody until it has the rumor',
+  ],
   [{ latency: '5ms', warmUp: '0ms' }],
   [{ protocol: 'flood', warmUp: '5s' }],
   [

@@ -17,6 +17,7 @@ import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts
 import { warnOfIgnoredFields } from '../../model/strategies/shape.ts';
 import { hasRandomStart } from '../networks/start.ts';
 import { faultTimes } from './model/fault-times.ts';
+import { isIdleBeforeNews } from './model/running-cluster.ts';
 import { resolveProtocolDefaults } from './model/workload.ts';
 
 /** The parts of a plan that its notices depend on. */
@@ -195,6 +196,11 @@ function ineffectiveFields({
   if (inferMode(spec) === 'exchanges' && microseconds(spec.warmUp!) > 0) {
     notices.push(
       msg`${setting('warmUp')} has no effect, since nodes of an exchange protocol are idle during it: for a cluster that is already running, simulate in rounds with ${setting({ runningFor: 40 })}`,
+    );
+  }
+  if (spec.runningFor && isIdleBeforeNews(spec, protocol)) {
+    notices.push(
+      msg`${setting({ runningFor: spec.runningFor })} is a cold start here, since with ${protocol.name} and ${setting('interest')}, a node calls nobody until it has the rumor`,
     );
   }
   if (spec.beta === 0 && spec.gamma === 0 && until?.fixed === undefined) {

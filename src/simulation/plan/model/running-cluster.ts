@@ -1,5 +1,7 @@
 /** What the setting `runningFor` implies, and which settings contradict it. */
 import { msg, setting } from '../../../base/errors/index.ts';
+import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { LoadedStrategy } from '../../../model/strategies/index.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
@@ -26,6 +28,14 @@ export function countEarlierRounds(
   { memory, strategy }: LoadedStrategy,
 ): number {
   return memory === 'none' && strategy.learning === undefined ? 0 : runningFor;
+}
+
+/** Whether nodes call nobody in the earlier rounds, because they only push a rumor, and have none yet. */
+export function isIdleBeforeNews(
+  { interest }: SimulationSpec,
+  { protocol }: LoadedProtocol,
+): boolean {
+  return interest !== undefined && !isTimedProtocol(protocol) && protocol.speakers === 'initiator';
 }
 
 /** Whether faults in rounds take nodes down. A running cluster then replaces a random source in runs in which it is down. */
