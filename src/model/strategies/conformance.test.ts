@@ -31,10 +31,7 @@ const WRONG: [check: string, wrong: Partial<Strategy>][] = [
   ['weights not negative', { weigh: each((_, degree) => 20 - degree[0]) }],
   ['no neighbor forgotten', { weigh: (view, _, out) => void out.fill(1, 1, view.degree) }],
   ['no neighbor forgotten', { weigh: (view, _, out) => void out.fill(1, 0, view.degree & 255) }],
-  [
-    'writes within its neighbors',
-    { weigh: (view, _, out) => void out.fill(1, 0, view.degree + 1) },
-  ],
+  ['writes within its neighbors', { weigh: (_view, _, out) => void out.fill(1) }],
   ['deterministic', { weigh: each(() => Math.random()) }],
   ['deterministic', { weigh: each(() => calls++) }],
   ['deterministic', { weigh: each((_, degree) => degree.reduce((a, b) => a + b)) }],
@@ -88,7 +85,6 @@ function each(
 
 test('returns no findings for a valid strategy', () => {
   assert.equal(checkStrategy(GOOD), []);
-  assert.equal(checkStrategy({ ...GOOD, weigh: (_view, _, out) => void out.fill(1) }), []);
 });
 
 test('reports exactly the broken rule', () => {
