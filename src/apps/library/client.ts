@@ -7,7 +7,12 @@ export { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 export * as host from '../../base/gen/gossip/v1/host_pb.ts';
 export { HostService } from '../../base/gen/gossip/v1/host_pb.ts';
 export * as node from '../../base/gen/gossip/v1/node_pb.ts';
-export { NeighborService, NodeService, StepService } from '../../base/gen/gossip/v1/node_pb.ts';
+export {
+  NeighborService,
+  NewsService,
+  NodeService,
+  StepService,
+} from '../../base/gen/gossip/v1/node_pb.ts';
 export * as recording from '../../base/gen/gossip/v1/recording_pb.ts';
 export * as simulation from '../../base/gen/gossip/v1/simulation_pb.ts';
 export { SimulationService } from '../../base/gen/gossip/v1/simulation_pb.ts';

@@ -5,6 +5,7 @@ import { createConnectTransport } from '@connectrpc/connect-node';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 import {
+  NewsService,
   NodeService,
   type NodeState,
   NodeStateSchema,
@@ -24,7 +25,7 @@ import { explainStatus } from './http.ts';
 import { STEP_METHODS } from './steps/steps.ts';
 import { openStepStream, type StepStream } from './steps/stream.ts';
 
-type Methods = typeof Gossip.method & typeof NodeService.method;
+type Methods = typeof Gossip.method & typeof NodeService.method & typeof NewsService.method;
 
 /** A client of a node service. Calls throw a GossipError `failed` that names the node. */
 export type NodeClient = {
@@ -183,7 +184,11 @@ function createNodeClient(caller: NodeCaller, settings: NodeCallSettings): NodeC
       steps?.isOpen() ? steps.take(step, method, deadline) : unary(request, deadline);
   }
 
-  const methods = Object.entries({ ...Gossip.method, ...NodeService.method });
+  const methods = Object.entries({
+    ...Gossip.method,
+    ...NodeService.method,
+    ...NewsService.method,
+  });
   return {
     ...Object.fromEntries(methods.map(([name, method]) => [name, createCall(method)])),
     openStream() {

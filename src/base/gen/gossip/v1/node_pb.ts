@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIUChJJbnNwZWN0Tm9kZVJlcXVlc3QiOQoTSW5zcGVjdE5vZGVSZXNwb25zZRIiCgRub2RlGAEgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZSLWAwoJTm9kZVN0YXRlEgwKBG5hbWUYASABKAkSEQoJYWxnb3JpdGhtGAIgASgJEhIKCmV4ZWN1dGlvbnMYAyADKAkSEQoJZXhlY3V0aW9uGAQgASgNEhIKCnJlcGV0aXRpb24YBSABKA0SDQoFdmFsdWUYBiABKAUSFgoOcGFydGljaXBhdGlvbnMYByABKA0SDwoHaGlzdG9yeRgIIAMoBRIqCgluZWlnaGJvcnMYCSADKAsyFy5nb3NzaXAudjEuTm9kZU5laWdoYm9yEg8KB3Byb2JsZW0YCiABKAkSEQoEc2VlZBgLIAEoBEgAiAEBEhYKCXJ1bm5lcl9pZBgMIAEoCUgBiAEBEhUKDXNldHRpbmdzX2hhc2gYDSABKAkSFQoNYWNjZXB0c192YWx1ZRgOIAEoCBISCgV0dXJucxgPIAEoDUgCiAEBEhQKDGxhc3RfcGFydG5lchgQIAEoCRIXCgpudW1lcmljX2lkGBEgASgBSAOIAQESGgoNbGVhcm5pbmdfaGFzaBgSIAEoCUgEiAEBQgcKBV9zZWVkQgwKCl9ydW5uZXJfaWRCCAoGX3R1cm5zQg0KC19udW1lcmljX2lkQhAKDl9sZWFybmluZ19oYXNoIl4KDE5vZGVOZWlnaGJvchIMCgRuYW1lGAEgASgJEg4KBndlaWdodBgCIAEoARIcCg9zdHJhdGVneV93ZWlnaHQYAyABKAFIAIgBAUISChBfc3RyYXRlZ3lfd2VpZ2h0IpECChRDb25maWd1cmVOb2RlUmVxdWVzdBIYCgtyZXBldGl0aW9ucxgBIAEoDUgAiAEBEhEKBHNlZWQYAiABKARIAYgBARIXCgpncmFwaF9oYXNoGAMgASgJSAKIAQESEgoFaW5kZXgYBCABKA1IA4gBARIRCglydW5uZXJfaWQYBSABKAkSFAoMc2tpcHBlZF9ydW5zGAYgASgNEhcKCmlzX3VuaWZvcm0YByABKAhIBIgBARISCgV2YWx1ZRgIIAEoBUgFiAEBQg4KDF9yZXBldGl0aW9uc0IHCgVfc2VlZEINCgtfZ3JhcGhfaGFzaEIICgZfaW5kZXhCDQoLX2lzX3VuaWZvcm1CCAoGX3ZhbHVlIhcKFUNvbmZpZ3VyZU5vZGVSZXNwb25zZSpsCgRTdGVwEhQKEFNURVBfVU5TUEVDSUZJRUQQABIOCgpTVEVQX1JFU0VUEAESDwoLU1RFUF9HT1NTSVAQAhIWChJTVEVQX0NVUlJFTlRfVkFMVUUQAxIVChFTVEVQX0lOU1BFQ1RfTk9ERRAEMq8BCgtOb2RlU2VydmljZRJMCgtJbnNwZWN0Tm9kZRIdLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlcXVlc3QaHi5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXNwb25zZRJSCg1Db25maWd1cmVOb2RlEh8uZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXF1ZXN0GiAuZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXNwb25zZTJWCg9OZWlnaGJvclNlcnZpY2USQwoIRXhjaGFuZ2USGi5nb3NzaXAudjEuRXhjaGFuZ2VSZXF1ZXN0GhsuZ29zc2lwLnYxLkV4Y2hhbmdlUmVzcG9uc2UyWQoLU3RlcFNlcnZpY2USSgoJVGFrZVN0ZXBzEhsuZ29zc2lwLnYxLlRha2VTdGVwc1JlcXVlc3QaHC5nb3NzaXAudjEuVGFrZVN0ZXBzUmVzcG9uc2UoATABYgZwcm90bzM");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIxChFPZmZlclZhbHVlUmVxdWVzdBISCgV2YWx1ZRgBIAEoBUgAiAEBQggKBl92YWx1ZSIyChJPZmZlclZhbHVlUmVzcG9uc2USEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiFAoSSW5zcGVjdE5vZGVSZXF1ZXN0IjkKE0luc3BlY3ROb2RlUmVzcG9uc2USIgoEbm9kZRgBIAEoCzIULmdvc3NpcC52MS5Ob2RlU3RhdGUi+wMKCU5vZGVTdGF0ZRIMCgRuYW1lGAEgASgJEhEKCWFsZ29yaXRobRgCIAEoCRISCgpleGVjdXRpb25zGAMgAygJEhEKCWV4ZWN1dGlvbhgEIAEoDRISCgpyZXBldGl0aW9uGAUgASgNEg0KBXZhbHVlGAYgASgFEhYKDnBhcnRpY2lwYXRpb25zGAcgASgNEg8KB2hpc3RvcnkYCCADKAUSKgoJbmVpZ2hib3JzGAkgAygLMhcuZ29zc2lwLnYxLk5vZGVOZWlnaGJvchIPCgdwcm9ibGVtGAogASgJEhEKBHNlZWQYCyABKARIAIgBARIWCglydW5uZXJfaWQYDCABKAlIAYgBARIVCg1zZXR0aW5nc19oYXNoGA0gASgJEhUKDWFjY2VwdHNfdmFsdWUYDiABKAgSEgoFdHVybnMYDyABKA1IAogBARIUCgxsYXN0X3BhcnRuZXIYECABKAkSFwoKbnVtZXJpY19pZBgRIAEoAUgDiAEBEhoKDWxlYXJuaW5nX2hhc2gYEiABKAlIBIgBARIjCgVjbG9jaxgTIAEoCzIULmdvc3NpcC52MS5Ob2RlQ2xvY2tCBwoFX3NlZWRCDAoKX3J1bm5lcl9pZEIICgZfdHVybnNCDQoLX251bWVyaWNfaWRCEAoOX2xlYXJuaW5nX2hhc2giXgoJTm9kZUNsb2NrEhYKCXBlcmlvZF9tcxgBIAEoAUgAiAEBEhQKDG1pc3NlZF90dXJucxgCIAEoDRIVCg1jaGFuZ2VkX2F0X21zGAMgASgBQgwKCl9wZXJpb2RfbXMisAEKDE5vZGVOZWlnaGJvchIMCgRuYW1lGAEgASgJEg4KBndlaWdodBgCIAEoARIcCg9zdHJhdGVneV93ZWlnaHQYAyABKAFIAIgBARIbCg5hbnN3ZXJlZF9hdF9tcxgEIAEoAUgBiAEBEhQKB3Byb2JsZW0YBSABKAlIAogBAUISChBfc3RyYXRlZ3lfd2VpZ2h0QhEKD19hbnN3ZXJlZF9hdF9tc0IKCghfcHJvYmxlbSKRAgoUQ29uZmlndXJlTm9kZVJlcXVlc3QSGAoLcmVwZXRpdGlvbnMYASABKA1IAIgBARIRCgRzZWVkGAIgASgESAGIAQESFwoKZ3JhcGhfaGFzaBgDIAEoCUgCiAEBEhIKBWluZGV4GAQgASgNSAOIAQESEQoJcnVubmVyX2lkGAUgASgJEhQKDHNraXBwZWRfcnVucxgGIAEoDRIXCgppc191bmlmb3JtGAcgASgISASIAQESEgoFdmFsdWUYCCABKAVIBYgBAUIOCgxfcmVwZXRpdGlvbnNCBwoFX3NlZWRCDQoLX2dyYXBoX2hhc2hCCAoGX2luZGV4Qg0KC19pc191bmlmb3JtQggKBl92YWx1ZSIXChVDb25maWd1cmVOb2RlUmVzcG9uc2UqbAoEU3RlcBIUChBTVEVQX1VOU1BFQ0lGSUVEEAASDgoKU1RFUF9SRVNFVBABEg8KC1NURVBfR09TU0lQEAISFgoSU1RFUF9DVVJSRU5UX1ZBTFVFEAMSFQoRU1RFUF9JTlNQRUNUX05PREUQBDKvAQoLTm9kZVNlcnZpY2USTAoLSW5zcGVjdE5vZGUSHS5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXF1ZXN0Gh4uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVzcG9uc2USUgoNQ29uZmlndXJlTm9kZRIfLmdvc3NpcC52MS5Db25maWd1cmVOb2RlUmVxdWVzdBogLmdvc3NpcC52MS5Db25maWd1cmVOb2RlUmVzcG9uc2UyWAoLTmV3c1NlcnZpY2USSQoKT2ZmZXJWYWx1ZRIcLmdvc3NpcC52MS5PZmZlclZhbHVlUmVxdWVzdBodLmdvc3NpcC52MS5PZmZlclZhbHVlUmVzcG9uc2UyVgoPTmVpZ2hib3JTZXJ2aWNlEkMKCEV4Y2hhbmdlEhouZ29zc2lwLnYxLkV4Y2hhbmdlUmVxdWVzdBobLmdvc3NpcC52MS5FeGNoYW5nZVJlc3BvbnNlMlkKC1N0ZXBTZXJ2aWNlEkoKCVRha2VTdGVwcxIbLmdvc3NpcC52MS5UYWtlU3RlcHNSZXF1ZXN0GhwuZ29zc2lwLnYxLlRha2VTdGVwc1Jlc3BvbnNlKAEwAWIGcHJvdG8z");
 
 /**
  * @generated from message gossip.v1.TakeStepsRequest
@@ -159,6 +159,44 @@ export const ExchangeResponseSchema: GenMessage<ExchangeResponse> = /*@__PURE__*
   messageDesc(file_gossip_v1_node, 4);
 
 /**
+ * @generated from message gossip.v1.OfferValueRequest
+ */
+export type OfferValueRequest = Message<"gossip.v1.OfferValueRequest"> & {
+  /**
+   * Required. It has explicit presence, so that an empty message cannot pass for the value 0.
+   *
+   * @generated from field: optional int32 value = 1;
+   */
+  value?: number | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.OfferValueRequest.
+ * Use `create(OfferValueRequestSchema)` to create a new message.
+ */
+export const OfferValueRequestSchema: GenMessage<OfferValueRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 5);
+
+/**
+ * @generated from message gossip.v1.OfferValueResponse
+ */
+export type OfferValueResponse = Message<"gossip.v1.OfferValueResponse"> & {
+  /**
+   * The value of the node afterward. Always present.
+   *
+   * @generated from field: optional int32 value = 1;
+   */
+  value?: number | undefined;
+};
+
+/**
+ * Describes the message gossip.v1.OfferValueResponse.
+ * Use `create(OfferValueResponseSchema)` to create a new message.
+ */
+export const OfferValueResponseSchema: GenMessage<OfferValueResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 6);
+
+/**
  * @generated from message gossip.v1.InspectNodeRequest
  */
 export type InspectNodeRequest = Message<"gossip.v1.InspectNodeRequest"> & {
@@ -169,7 +207,7 @@ export type InspectNodeRequest = Message<"gossip.v1.InspectNodeRequest"> & {
  * Use `create(InspectNodeRequestSchema)` to create a new message.
  */
 export const InspectNodeRequestSchema: GenMessage<InspectNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 5);
+  messageDesc(file_gossip_v1_node, 7);
 
 /**
  * @generated from message gossip.v1.InspectNodeResponse
@@ -186,7 +224,7 @@ export type InspectNodeResponse = Message<"gossip.v1.InspectNodeResponse"> & {
  * Use `create(InspectNodeResponseSchema)` to create a new message.
  */
 export const InspectNodeResponseSchema: GenMessage<InspectNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 6);
+  messageDesc(file_gossip_v1_node, 8);
 
 /**
  * The state of a node service.
@@ -233,7 +271,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
   value: number;
 
   /**
-   * The number of exchanges that it took part in during this run.
+   * The number of exchanges that it took part in during this run, and of the offers that it kept. Modulo 2^32.
    *
    * @generated from field: uint32 participations = 7;
    */
@@ -288,7 +326,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
   acceptsValue: boolean;
 
   /**
-   * The number of its turns in this run, which is the number of calls of Gossip. Older nodes lack it.
+   * The number of its turns in this run, modulo 2^32. Without a clock, these are the calls of Gossip. Older nodes lack it.
    *
    * @generated from field: optional uint32 turns = 15;
    */
@@ -316,6 +354,13 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
    * @generated from field: optional string learning_hash = 18;
    */
   learningHash?: string | undefined;
+
+  /**
+   * Present if it takes its own turns. It then refuses Gossip, Reset and ConfigureNode, and its run never ends.
+   *
+   * @generated from field: gossip.v1.NodeClock clock = 19;
+   */
+  clock?: NodeClock | undefined;
 };
 
 /**
@@ -323,7 +368,42 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
  * Use `create(NodeStateSchema)` to create a new message.
  */
 export const NodeStateSchema: GenMessage<NodeState> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 7);
+  messageDesc(file_gossip_v1_node, 9);
+
+/**
+ * The state of a node that takes its own turns. Times are in milliseconds since 1970, on the node's machine.
+ *
+ * @generated from message gossip.v1.NodeClock
+ */
+export type NodeClock = Message<"gossip.v1.NodeClock"> & {
+  /**
+   * The time between two turns, in milliseconds. Absent if the program that embeds the node starts each turn.
+   *
+   * @generated from field: optional double period_ms = 1;
+   */
+  periodMs?: number | undefined;
+
+  /**
+   * The turns that it has dropped since it started, because its process was busy or suspended. Modulo 2^32.
+   *
+   * @generated from field: uint32 missed_turns = 2;
+   */
+  missedTurns: number;
+
+  /**
+   * When its value last changed, or else when it started.
+   *
+   * @generated from field: double changed_at_ms = 3;
+   */
+  changedAtMs: number;
+};
+
+/**
+ * Describes the message gossip.v1.NodeClock.
+ * Use `create(NodeClockSchema)` to create a new message.
+ */
+export const NodeClockSchema: GenMessage<NodeClock> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 10);
 
 /**
  * @generated from message gossip.v1.NodeNeighbor
@@ -350,6 +430,20 @@ export type NodeNeighbor = Message<"gossip.v1.NodeNeighbor"> & {
    * @generated from field: optional double strategy_weight = 3;
    */
   strategyWeight?: number | undefined;
+
+  /**
+   * When this neighbor last answered a call, as a time of NodeClock. Only if the node has a clock, and has had an answer.
+   *
+   * @generated from field: optional double answered_at_ms = 4;
+   */
+  answeredAtMs?: number | undefined;
+
+  /**
+   * Why the latest call to this neighbor failed. Only if the node has a clock, and until the neighbor answers again.
+   *
+   * @generated from field: optional string problem = 5;
+   */
+  problem?: string | undefined;
 };
 
 /**
@@ -357,7 +451,7 @@ export type NodeNeighbor = Message<"gossip.v1.NodeNeighbor"> & {
  * Use `create(NodeNeighborSchema)` to create a new message.
  */
 export const NodeNeighborSchema: GenMessage<NodeNeighbor> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 8);
+  messageDesc(file_gossip_v1_node, 11);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeRequest
@@ -427,7 +521,7 @@ export type ConfigureNodeRequest = Message<"gossip.v1.ConfigureNodeRequest"> & {
  * Use `create(ConfigureNodeRequestSchema)` to create a new message.
  */
 export const ConfigureNodeRequestSchema: GenMessage<ConfigureNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 9);
+  messageDesc(file_gossip_v1_node, 12);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeResponse
@@ -440,7 +534,7 @@ export type ConfigureNodeResponse = Message<"gossip.v1.ConfigureNodeResponse"> &
  * Use `create(ConfigureNodeResponseSchema)` to create a new message.
  */
 export const ConfigureNodeResponseSchema: GenMessage<ConfigureNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 10);
+  messageDesc(file_gossip_v1_node, 13);
 
 /**
  * Each step does the same as the unary method of its name.
@@ -520,6 +614,26 @@ export const NodeService: GenService<{
   serviceDesc(file_gossip_v1_node, 0);
 
 /**
+ * Gives a node news. If the node requires a token, calls must send it as the metadata "gossip-token".
+ *
+ * @generated from service gossip.v1.NewsService
+ */
+export const NewsService: GenService<{
+  /**
+   * Offers a value, which the node keeps if it is smaller than its own. That counts as one participation. Any other value
+   * changes nothing, so the call is safe to repeat.
+   *
+   * @generated from rpc gossip.v1.NewsService.OfferValue
+   */
+  offerValue: {
+    methodKind: "unary";
+    input: typeof OfferValueRequestSchema;
+    output: typeof OfferValueResponseSchema;
+  },
+}> = /*@__PURE__*/
+  serviceDesc(file_gossip_v1_node, 1);
+
+/**
  * Carries the exchanges of neighbors that know this node by a URL. If the node has a peer token, calls must send it as
  * the metadata "gossip-peer-token".
  *
@@ -538,7 +652,7 @@ export const NeighborService: GenService<{
     output: typeof ExchangeResponseSchema;
   },
 }> = /*@__PURE__*/
-  serviceDesc(file_gossip_v1_node, 1);
+  serviceDesc(file_gossip_v1_node, 2);
 
 /**
  * Carries the calls of a run on one stream, which costs far less than unary calls. It needs the same token as they do.
@@ -557,5 +671,5 @@ export const StepService: GenService<{
     output: typeof TakeStepsResponseSchema;
   },
 }> = /*@__PURE__*/
-  serviceDesc(file_gossip_v1_node, 2);
+  serviceDesc(file_gossip_v1_node, 3);
 
