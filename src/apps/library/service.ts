@@ -1,9 +1,10 @@
 /** `gossip/service` for runtimes that have only web APIs. server-library/service.ts adds TCP for Node and Deno. */
-import type { NodeServiceOptions, RunningNode } from '../../cluster/node-service/options.ts';
+import type { EmbeddedNode, NodeServiceOptions } from '../../cluster/node-service/options.ts';
 import { createService, WEB_PLATFORM } from '../../cluster/node-service/service.ts';
 
 export { readNodeOptions } from '../../cluster/node-service/environment.ts';
 export type {
+  EmbeddedNode,
   NodeServiceOptions,
   NodeStorage,
   RunningNode,
@@ -17,11 +18,11 @@ export {
 } from '../../cluster/node-service/transport.ts';
 
 /**
- * Creates a node that listens for its neighbors, and returns the fetch handler of its services. In this runtime, a
- * neighbor without a URL requires the option `transport`.
+ * Creates a node that listens for its neighbors, and returns it with the fetch handler of its services. In this runtime,
+ * a neighbor without a URL requires the option `transport`.
  *
  * @throws GossipError `input` with a line for each option that is missing or invalid
  */
-export function createNodeService(options: NodeServiceOptions): Promise<RunningNode> {
+export function createNodeService(options: NodeServiceOptions): Promise<EmbeddedNode> {
   return createService(options, WEB_PLATFORM);
 }

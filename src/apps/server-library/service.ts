@@ -1,15 +1,16 @@
 /** `gossip/service` on Node and Deno. */
 import { createNodePlatform } from '../../cluster/node-service/node-platform.ts';
 import { createService } from '../../cluster/node-service/service.ts';
-import type { NodeServiceOptions, RunningNode } from '../library/service.ts';
+import type { EmbeddedNode, NodeServiceOptions } from '../library/service.ts';
 
 export * from '../library/service.ts';
 
 /**
- * Creates a node that listens for its neighbors, by default over TCP, and returns the fetch handler of its services.
+ * Creates a node that listens for its neighbors, by default over TCP, and returns it with the fetch handler of its
+ * services.
  *
  * @throws GossipError `input` with a line for each option that is missing or invalid, or if the port is not available
  */
-export function createNodeService(options: NodeServiceOptions): Promise<RunningNode> {
+export function createNodeService(options: NodeServiceOptions): Promise<EmbeddedNode> {
   return createService(options, createNodePlatform());
 }

@@ -29,6 +29,7 @@ import type { RetrySettings } from '../processes/retry.ts';
 import { waitForConnected } from './connect.ts';
 import { createNodeDriver, isOlder } from './driver.ts';
 import type { NodeSimulation, SimulationNode } from './simulation.ts';
+import { rejectOwnClocks } from './verify.ts';
 
 /** Options for running a simulation on node services. */
 export interface NodeRunOptions extends RetrySettings {
@@ -54,7 +55,7 @@ const DEFAULT_MAX_ROUNDS = 10_000;
  *
  * @param nodes in the order in which they take turns
  * @throws GossipError `input` if the graph is disconnected and there is no `maxRounds`, or if a node has other
- * parameters
+ * parameters, or a period
  * @throws GossipError `failed` if a call or an exchange fails. The message names the node and the round.
  * @throws the signal's reason if the signal aborts
  */
@@ -72,6 +73,7 @@ export async function runOnNodes(
       msg`the graph ${source.name} has ${count} connected components, so no value can reach all nodes; connect the components, or pass ${setting('maxRounds')} to run the simulation anyway`,
     );
   }
+  rejectOwnClocks(nodes);
   for (const { state } of nodes) if (state !== null) rejectOtherParameters(state, executions);
   // Calls in flight would delay the end.
   signal.addEventListener('abort', () => closeAll(nodes));

@@ -16,6 +16,16 @@ import { hashLearningInputs } from '../node-service/weights.ts';
 const RECONFIGURE =
   'if you started the nodes, give them the variables that "gossip configure" writes for the same settings and seed';
 
+/** Throws GossipError `input` if a node takes its own turns. A runner calls it before it stores anything. */
+export function rejectOwnClocks(nodes: readonly ConnectedNode<NodeState | null>[]): void {
+  for (const { state, address } of nodes) {
+    if (state?.clock === undefined) continue;
+    throw inputError(
+      `the node ${quoted(state.name)} at ${address} takes its own turns, so no runner can drive it: start it without GOSSIP_PERIOD`,
+    );
+  }
+}
+
 /** Throws GossipError `input` if a node is too old for a plan. */
 export function rejectOlderNodes(
   { algorithm, spec }: SimulationPlan,

@@ -9,6 +9,7 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GossipError } from '../../base/errors/index.ts';
+import { rejectManualPeriod } from './clock/clock.ts';
 import { readNodeOptions } from './environment.ts';
 import { createNodePlatform } from './node-platform.ts';
 import type { RunningNode } from './options.ts';
@@ -29,6 +30,7 @@ const service = await start().catch((error) => {
 async function start(): Promise<RunningNode> {
   // `deno serve --port` sets the port.
   const options = readNodeOptions(process.env, undefined, ['GRPC_PORT']);
+  rejectManualPeriod(options);
   const service = await createService({ ...options, onStop: stop }, createNodePlatform());
   process.on('SIGINT', stop).on('SIGTERM', stop);
   return service;

@@ -87,13 +87,14 @@ export function createHttpTransport(
         },
       };
     },
-    async exchange(neighbor, message) {
+    async exchange(neighbor, message, abandoned) {
       const endpoint = endpoints.get(neighbor);
-      if (endpoint?.url === undefined) return others!.exchange(neighbor, message);
-      const signal = AbortSignal.timeout(deadline);
+      if (endpoint?.url === undefined) return others!.exchange(neighbor, message, abandoned);
+      const timeout = AbortSignal.timeout(deadline);
+      const signal = abandoned ? AbortSignal.any([timeout, abandoned]) : timeout;
       const fail = (kind: 'lost' | 'unreachable', reason: string): PeerReply => ({
         kind,
-        reason: signal.aborted ? `no answer in ${deadline} ms` : reason,
+        reason: timeout.aborted ? `no answer in ${deadline} ms` : reason,
       });
       try {
         const response = await post(endpoint, { headers, body: JSON.stringify(message), signal });

@@ -12,7 +12,8 @@ import {
 import { removePathPrefix } from '../http/pages.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { isLoopback } from '../transport/address.ts';
-import type { NodeController } from './controller.ts';
+import { rejectManualPeriod } from './clock/clock.ts';
+import type { NodeController } from './controller/controller.ts';
 import { EXCHANGE_PATH } from './http.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
@@ -48,7 +49,8 @@ export interface ServedNode {
 }
 
 /**
- * Serves a node on Node's HTTP servers, which add native gRPC to the protocols of the fetch handler.
+ * Serves a node on Node's HTTP servers, which add native gRPC to the protocols of the fetch handler. The caller starts
+ * its clock.
  *
  * @param host the address of `port`. Default: 127.0.0.1 if the neighbors are all on this machine, else all addresses
  * @param credentials make `port` serve HTTPS. With `ca`, callers need a runner's certificate, and neighbors a host's
@@ -61,6 +63,7 @@ export async function serveNode(
   budget?: SocketBudget,
 ): Promise<ServedNode> {
   const settings = resolveOptions(options);
+  rejectManualPeriod(options);
   const { log } = settings;
   const ca = credentials?.ca;
   const platform = createNodePlatform(
@@ -138,6 +141,7 @@ export async function serveNode(
     algorithm: opened.settings.algorithm,
     neighbors: settings.neighbors.length,
     seed: opened.controller.node.seed,
+    ...(settings.period && { period: settings.period }),
   });
   return { controller: opened.controller, ...ports, stop, stopped: stopped.promise };
 }

@@ -7,21 +7,27 @@ import {
   type ServiceImpl,
 } from '@connectrpc/connect';
 import { Gossip, type HistoryResponseSchema } from '../../base/gen/gossip/gossip_pb.ts';
-import { NeighborService, NodeService, StepService } from '../../base/gen/gossip/v1/node_pb.ts';
+import {
+  NeighborService,
+  NewsService,
+  NodeService,
+  StepService,
+} from '../../base/gen/gossip/v1/node_pb.ts';
 import { isName } from '../../base/schema/index.ts';
 import type { FetchSite } from '../http/connect/fetch.ts';
 import { standardServices } from '../http/connect/standard-services.ts';
-import type { Metric } from '../telemetry/metrics.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
-import type { NodeController } from './controller.ts';
+import type { NodeController } from './controller/controller.ts';
+import { nodeMetrics } from './controller/metrics.ts';
 import type { OpenedNode } from './open-node.ts';
 import type { NodeSettings } from './settings.ts';
 import { configureNode } from './steps/configure.ts';
+import { throwAsStatus } from './steps/statuses.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
- * gossip.v1.StepService, gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
+ * gossip.v1.NewsService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
@@ -69,6 +75,7 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
         (request, { signal }) => configureNode(opened, request, () => signal.aborted),
         options,
       );
+      router.service(NewsService, implementNewsService(controller), options);
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         ...saving,
@@ -116,33 +123,31 @@ function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof
   };
 }
 
-function readHistory({ node }: NodeController): MessageInitShape<typeof HistoryResponseSchema> {
+function implementNewsService({ offer }: NodeController): ServiceImpl<typeof NewsService> {
   return {
-    valueEntries: node.history().map((value, participations) => ({ participations, value })),
+    offerValue({ value }) {
+      if (value === undefined)
+        throw new ConnectError(
+          'value is missing: send one, as in {"value":-1}',
+          Code.InvalidArgument,
+        );
+      try {
+        return { value: offer(value) };
+      } catch (error) {
+        throwAsStatus(error);
+      }
+    },
   };
 }
 
-/** Returns the metrics of a node. */
-export function nodeMetrics({ node, counters }: NodeController): Metric[] {
-  return [
-    {
-      name: 'gossip_exchanges_total',
-      type: 'counter',
-      help: 'Number of exchanges by outcome: initiated (started by this node and completed), answered (started by another node), unreachable (the partner did not read the message), lost (no reply, but the partner may have taken part), refused (invalid message).',
-      labels: ['outcome'],
-      read: () => Object.entries(counters).map(([outcome, count]) => [{ outcome }, count]),
-    },
-    {
-      name: 'gossip_value',
-      type: 'gauge',
-      help: 'Current value of the node.',
-      read: () => node.value(),
-    },
-    {
-      name: 'gossip_participations',
-      type: 'gauge',
-      help: 'Number of exchanges that the node has taken part in during the current run.',
-      read: () => node.participations(),
-    },
-  ];
+function readHistory({ node }: NodeController): MessageInitShape<typeof HistoryResponseSchema> {
+  const values = node.history();
+  const dropped = node.participations() + 1 - values.length;
+  return {
+    // The count is an int32, which a node on its own clock can outgrow.
+    valueEntries: values.map((value, index) => ({
+      participations: (dropped + index) % 2 ** 31,
+      value,
+    })),
+  };
 }

@@ -25,9 +25,11 @@ export interface PeerTransport {
   listen(name: string, answer: (message: unknown) => PeerMessage | null): Promise<PeerListener>;
   /**
    * Sends a message to a neighbor, and resolves to its reply. It must settle within a deadline, because the node makes
-   * no other exchange in the meantime. A rejection counts as `lost`.
+   * no other exchange in the meantime, or with a period, none with this neighbor. A rejection counts as `lost`.
+   *
+   * @param signal aborts when a node with a period closes, which then ignores the reply
    */
-  exchange(neighbor: string, message: PeerMessage): Promise<PeerReply>;
+  exchange(neighbor: string, message: PeerMessage, signal?: AbortSignal): Promise<PeerReply>;
 }
 
 /** A node's end of a transport. */

@@ -2,8 +2,8 @@ import { createLiveHost } from '../../../cluster/host/server/live-host.ts';
 import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
 import { createProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
 import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
-import type { NodeController } from '../../../cluster/node-service/controller.ts';
-import { nodeMetrics } from '../../../cluster/node-service/site.ts';
+import type { NodeController } from '../../../cluster/node-service/controller/controller.ts';
+import { nodeMetrics } from '../../../cluster/node-service/controller/metrics.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { createTcp } from '../../../cluster/transport/index.ts';
 import { serverMetrics } from '../../web-ui/server/calls.ts';
@@ -27,7 +27,12 @@ export async function scrapes(): Promise<Record<string, string>> {
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
   const live = createLiveHost(createTcp(), () => null);
   const node = { value: () => 0, participations: () => 0 };
-  const published = nodeMetrics({ node, counters: { initiated: 1 } } as unknown as NodeController);
+  const clock = { turns: { taken: 1 }, failures: new Map() };
+  const published = nodeMetrics({
+    node,
+    clock,
+    counters: { initiated: 1 },
+  } as unknown as NodeController);
   return {
     operator: await operator.text(),
     page: await metricsText(page)(),

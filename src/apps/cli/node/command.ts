@@ -79,7 +79,7 @@ function nodeCommand(done: (code: number) => void): Command {
     )
     .option(
       '--variables <file>',
-      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, PEER_FRAMING, STRATEGY_DIR, ALLOW_ORIGINS and GOSSIP_PATH_PREFIX; a pod gives the URL of its runner",
+      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, PEER_FRAMING, STRATEGY_DIR, ALLOW_ORIGINS, GOSSIP_PATH_PREFIX and GOSSIP_PERIOD; a pod gives the URL of its runner",
     )
     // bin/gossip.js reads it, before this code is loaded.
     .addOption(new Option('--large-heap', 'prefer speed to a small heap').hideHelp())

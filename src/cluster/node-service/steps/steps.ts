@@ -9,7 +9,7 @@ import {
   type StepService,
   type TakeStepsResponseSchema,
 } from '../../../base/gen/gossip/v1/node_pb.ts';
-import type { IsAbandoned } from '../controller.ts';
+import type { IsAbandoned } from '../controller/controller.ts';
 import type { OpenedNode } from '../open-node.ts';
 import { throwAsStatus } from './statuses.ts';
 
@@ -23,6 +23,8 @@ export const STEP_METHODS: ReadonlyMap<DescMethodUnary, Step> = new Map<DescMeth
 
 /** The number of values of its history that a node shows when it is inspected. */
 const MAX_SHOWN_VALUES = 100;
+/** The counts of `NodeState` are uint32, which a node on its own clock can outgrow. */
+const COUNT_MODULUS = 2 ** 32;
 
 /** Takes a step, and returns its response, which has the fields of the unary one. Throws ConnectError. */
 export async function takeStep(
@@ -106,7 +108,7 @@ function inspectNode({
   settingsHash,
   learningHash,
 }: OpenedNode): MessageInitShape<typeof NodeStateSchema> {
-  const { node } = controller;
+  const { node, clock } = controller;
   const { name, algorithm, neighbors, seed } = settings;
   const weights = node.weights();
   return {
@@ -115,21 +117,30 @@ function inspectNode({
     executions: executions.map((parameters) => JSON.stringify(parameters)),
     ...node.position(),
     value: node.value(),
-    participations: node.participations(),
+    participations: node.participations() % COUNT_MODULUS,
     history: node.history(MAX_SHOWN_VALUES),
     neighbors: neighbors.map((neighbor, slot) => ({
       name: neighbor.name,
       weight: weights[slot],
       strategyWeight: weights.ofStrategy?.[slot],
+      answeredAtMs: clock?.answeredAt.get(neighbor.name),
+      problem: clock?.failures.get(neighbor.name),
     })),
     problem: controller.problem(),
     seed: seed === undefined ? undefined : BigInt(seed),
     runnerId: node.runnerId(),
     settingsHash,
     acceptsValue: true,
-    turns: node.turns(),
+    turns: node.turns() % COUNT_MODULUS,
     lastPartner: controller.lastPartner(),
     numericId: settings.numbers?.[0],
     learningHash,
+    ...(clock && {
+      clock: {
+        periodMs: clock.period ?? undefined,
+        missedTurns: clock.turns.missed % COUNT_MODULUS,
+        changedAtMs: node.changedAt(),
+      },
+    }),
   };
 }

@@ -12,12 +12,14 @@ export interface TcpClient {
    *
    * @param framing of the request. Default: `keep-alive`
    * @param advice follows the reason if the partner rejects the request, by closing or with an invalid answer
+   * @param signal closes the connection, which ends the exchange
    */
   exchange(
     address: Address,
     message: PeerMessage,
     framing?: Framing,
     advice?: string,
+    signal?: AbortSignal,
   ): Promise<PeerReply>;
   /** Closes the idle connections. They do not keep the process alive in any case. */
   close(): void;
@@ -53,11 +55,14 @@ export function createTcpClient(deadline = EXCHANGE_DEADLINE, mayKeep = UNLIMITE
   }
 
   return {
-    async exchange(address, message, framing = 'keep-alive', advice) {
+    async exchange(address, message, framing = 'keep-alive', advice, signal) {
       const key = formatAddress(address);
       const socket = takeIdle(key) ?? openFor(key, address);
       const usedAt = performance.now();
+      const abandon = (): void => void socket.destroy();
+      signal?.addEventListener('abort', abandon);
       const reply = await exchangeOn(socket, message, framing, deadline, advice);
+      signal?.removeEventListener('abort', abandon);
       if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
       else idle.set(key, { socket, usedAt });
       return reply;

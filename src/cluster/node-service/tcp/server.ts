@@ -13,8 +13,8 @@ import {
 /** Answers exchanges over TCP, once `server` listens. */
 export interface TcpServer {
   readonly server: Server;
-  /** Answers the exchanges that have begun, and closes all connections. */
-  close(): Promise<void>;
+  /** Answers the exchanges that have begun, within a deadline in milliseconds, and closes all connections. */
+  close(deadline?: number): Promise<void>;
 }
 
 /** The limit on connections that wait for their first message. Beyond it, the oldest is closed. */
@@ -92,8 +92,8 @@ export function createTcpServer(
 
   return {
     server,
-    async close() {
-      const timer = setTimeout(() => [...waiting, ...kept].forEach(drop), CLOSING_DEADLINE_MS);
+    async close(deadline = CLOSING_DEADLINE_MS) {
+      const timer = setTimeout(() => [...waiting, ...kept].forEach(drop), deadline);
       for (const socket of kept) if (!socket.writableEnded) socket.end(GOODBYE);
       await new Promise((resolve) => server.close(resolve));
       clearTimeout(timer);

@@ -47,17 +47,18 @@ export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget
         port,
         async close() {
           client.close();
-          await close();
+          // Only a runner's run suffers from a lost exchange, and a frozen neighbor would use up the whole wait.
+          await close(settings.period === undefined ? undefined : 0);
         },
       };
     },
-    async exchange(name, message) {
+    async exchange(name, message, signal) {
       const address = addresses.get(name) ?? { host: name, port };
       const advice = unproven.has(name)
         ? `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`
         : undefined;
       const framing = peerFraming ? 'keep-alive' : 'none';
-      const reply = await client.exchange(address, message, framing, advice);
+      const reply = await client.exchange(address, message, framing, advice, signal);
       if (reply.kind === 'reply') unproven.delete(name);
       return reply;
     },

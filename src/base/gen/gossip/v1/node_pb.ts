@@ -291,7 +291,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
 
   /**
    * Describes an error of its strategy in this run, or else the latest exchange that failed or reached the wrong node;
-   * empty if there was none.
+   * empty if there was none. With a clock, only a neighbor that still fails counts.
    *
    * @generated from field: string problem = 10;
    */

@@ -1,29 +1,11 @@
 import type { Code } from '@connectrpc/connect';
-import { quoted } from '../../base/text/index.ts';
-import { throttleLog } from '../http/log.ts';
-import type { GossipNode, SimulationSettings } from './node.ts';
-import type { NodeSettings } from './settings.ts';
-import type { OpenedStorage } from './storage.ts';
-import {
-  isPeerMessage,
-  type PeerMessage,
-  type PeerReply,
-  type PeerTransport,
-} from './transport.ts';
-
-/** The number of exchanges since the node started, by outcome. */
-interface Counters {
-  /** Exchanges that this node initiated and completed. */
-  initiated: number;
-  /** Exchanges that another node initiated and this node answered. */
-  answered: number;
-  /** Exchanges that this node initiated, but whose partner did not read the message, so nothing changed. */
-  unreachable: number;
-  /** Exchanges that this node initiated without learning whether the partner took part. */
-  lost: number;
-  /** Invalid messages from peers. */
-  refused: number;
-}
+import { quoted } from '../../../base/text/index.ts';
+import { createNodeClock, type NodeClock } from '../clock/clock.ts';
+import type { GossipNode, SimulationSettings } from '../node.ts';
+import type { NodeSettings } from '../settings.ts';
+import type { OpenedStorage } from '../storage.ts';
+import type { PeerMessage, PeerTransport } from '../transport.ts';
+import { type Counters, createExchanges } from './exchanges.ts';
 
 /** A failed call. It is not a ConnectError, because a node loads Connect and protobuf only once it is called. */
 export class CallError extends Error {
@@ -40,19 +22,24 @@ export type IsAbandoned = () => boolean;
 
 /**
  * Connects a node to its transport, and executes its runner's calls one at a time. Methods throw `CallError`s, which
- * are sent to the runner. A call that is abandoned while it waits is dropped, and one that has begun is finished.
+ * are sent to the runner. A call that is abandoned while it waits is dropped, and one that has begun is finished. A node
+ * with a clock refuses `gossip`, `reset` and `configure` with `failed_precondition`.
  */
 export interface NodeController {
   readonly node: GossipNode;
   readonly counters: Counters;
+  /** Null unless the node takes its own turns. */
+  readonly clock: NodeClock | null;
   /** Aborts as soon as the node begins to stop. */
   readonly stopping: AbortSignal;
-  /** Describes an error of the strategy in this run, or else the latest exchange that failed or reached the wrong node. */
+  /** See `NodeState.problem`. */
   problem(): string;
   /** Returns the neighbor of the latest turn in this run. Empty unless that exchange was completed. */
   lastPartner(): string;
-  /** Takes part in an exchange that another node initiated. Returns the reply, or null if the message is invalid. */
+  /** As `Exchanges.answer`. It also saves the state. */
   answer(message: unknown): PeerMessage | null;
+  /** Keeps an int32 if it is smaller, and returns the value afterward. Throws `unavailable` if the node is stopping. */
+  offer(value: number): number;
   /**
    * Performs one exchange with a neighbor that the node picks, and returns its reply. If the neighbor is unreachable,
    * this is logged, nothing changes, and the result is null. Throws `aborted` if the neighbor may have taken part but
@@ -65,7 +52,7 @@ export interface NodeController {
   configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
   /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
   save(): Promise<boolean>;
-  /** Rejects further calls, and resolves when the current call has finished. */
+  /** Rejects further calls, stops the clock, and resolves when the current call has finished. */
   stop(): Promise<void>;
 }
 
@@ -83,21 +70,31 @@ const MAX_CALLS = 1000;
 export function createNodeController(
   node: GossipNode,
   transport: PeerTransport,
-  { log, nameOption }: NodeSettings,
+  settings: NodeSettings,
   storage: OpenedStorage | null,
 ): NodeController {
+  const { log, nameOption } = settings;
   const stopping = new AbortController();
-  const counters: Counters = { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
-  const logThrottled = throttleLog(log);
-  let problem = storage?.restored?.problem ?? '';
+  const exchanges = createExchanges(node, transport, settings);
+  const clock = createNodeClock(node, exchanges, save, settings);
+  // A clock knows which neighbors fail now. It has no run that an earlier failure could spoil.
+  let problem = clock === null ? (storage?.restored?.problem ?? '') : '';
   let lastPartner = '';
   let calls = 0;
   let last: Promise<unknown> = Promise.resolve();
 
-  const findProblem = (): string => node.failure() || problem;
+  function save(): Promise<boolean> {
+    if (storage === null) return Promise.resolve(true);
+    return storage.save({ node: node.snapshot(), problem: node.failure() || problem });
+  }
 
-  async function save(): Promise<boolean> {
-    return storage?.save({ node: node.snapshot(), problem: findProblem() }) ?? true;
+  function describeSilence(partner: string, reason: string): string {
+    return `${node.name} got no answer from ${partner}: ${reason}`;
+  }
+
+  function findProblem(): string {
+    const failure = clock && [...clock.failures].at(-1);
+    return node.failure() || (failure ? describeSilence(...failure) : problem);
   }
 
   function throwIfStopping(): void {
@@ -106,6 +103,12 @@ export function createNodeController(
 
   function enqueue<T>(call: () => Promise<T> | T, isAbandoned?: IsAbandoned): Promise<T> {
     throwIfStopping();
+    if (clock !== null) {
+      throw new CallError(
+        `${node.name} takes its own turns: give it news with OfferValue, or start it without ${nameOption('period')} to let a runner drive it`,
+        'FailedPrecondition',
+      );
+    }
     if (calls === MAX_CALLS) {
       throw new CallError(`${calls} calls are already waiting`, 'ResourceExhausted');
     }
@@ -122,34 +125,19 @@ export function createNodeController(
     return done;
   }
 
-  /** Sends the node's message. A transport may be a user's, so what it throws or delivers is checked. */
-  async function send(partner: string): Promise<PeerReply> {
-    try {
-      const reply = await transport.exchange(partner, { name: node.name, value: node.value() });
-      if (reply.kind === 'unreachable' || reply.kind === 'lost' || isPeerMessage(reply.message))
-        return reply;
-      return { kind: 'lost', reason: 'its answer was not a name and an int32' };
-    } catch (error) {
-      return { kind: 'lost', reason: `${error}` };
-    }
-  }
-
   async function exchange(): Promise<PeerMessage | null> {
     const partner = node.pick();
     lastPartner = '';
-    const reply = await send(partner);
+    const reply = await exchanges.exchangeWith(partner);
     if (reply.kind === 'reply') {
-      const { name, value } = reply.message;
-      node.meet(partner, value, true);
+      const { name } = reply.message;
       lastPartner = partner;
-      counters.initiated++;
       if (name !== partner)
         problem = `${node.name} called ${partner}, but ${quoted(name)} answered: check the address of ${partner} in ${nameOption('neighbors')}`;
       return reply.message;
     }
     const { kind, reason } = reply;
-    counters[kind]++;
-    problem = `${node.name} got no answer from ${partner}: ${reason}`;
+    problem = describeSilence(partner, reason);
     log(kind === 'lost' ? 'an exchange was lost' : 'a neighbor is unreachable', {
       partner,
       reason,
@@ -173,31 +161,30 @@ export function createNodeController(
 
   return {
     node,
-    counters,
+    counters: exchanges.counters,
+    clock,
     save,
     stopping: stopping.signal,
     problem: findProblem,
-    lastPartner: () => lastPartner,
+    lastPartner: () => clock?.lastPartner() ?? lastPartner,
     answer(message) {
-      if (!isPeerMessage(message)) {
-        counters.refused++;
-        return null;
-      }
-      if (!node.isNeighbor(message.name))
-        logThrottled(`answered an exchange from a node that is not in ${nameOption('neighbors')}`, {
-          partner: message.name,
-        });
-      counters.answered++;
-      const value = node.meet(message.name, message.value);
+      const reply = exchanges.answer(message);
       // Transports expect the reply at once. Only a response over HTTP waits for the storage.
-      void save();
-      return { name: node.name, value };
+      if (reply !== null) void save();
+      return reply;
+    },
+    offer(value) {
+      throwIfStopping();
+      // As an exchange with a stranger, it shows in the history, so a runner rejects the run that it changed.
+      if (value < node.value()) node.meet('', value);
+      return node.value();
     },
     gossip: async (isAbandoned) => enqueue(exchange, isAbandoned),
     reset: (isAbandoned) => beginRun(() => node.reset(), isAbandoned),
     configure: (settings, isAbandoned) => beginRun(() => node.configure(settings), isAbandoned),
     async stop() {
       stopping.abort();
+      clock?.stop();
       await last;
     },
   };

@@ -1,0 +1,126 @@
+/**
+ * The turns of a node that has a period, and so no runner.
+ *
+ * A turn does not wait for the one before it. Each neighbor has at most one open exchange, and a turn that picks it in
+ * the meantime fails at once. So a frozen neighbor costs only the turns that pick it, and one connection.
+ */
+import { inputError } from '../../../base/errors/index.ts';
+import { quoted } from '../../../base/text/index.ts';
+import type { Exchanges } from '../controller/exchanges.ts';
+import type { GossipNode } from '../node.ts';
+import type { NodeServiceOptions } from '../options.ts';
+import type { NodeSettings } from '../settings.ts';
+import { MANUAL, PERIOD_RANGE, parsePeriod } from './period.ts';
+import { startTicker } from './ticker.ts';
+
+/** Takes the turns of a node, and keeps track of which neighbors answer. */
+export interface NodeClock {
+  /** In milliseconds. Null if the period is `manual`. */
+  readonly period: number | null;
+  /** The number of turns since the node started. */
+  readonly turns: Readonly<Record<'taken' | 'missed', number>>;
+  /** When each neighbor last answered a call, as a time of `Date.now()`. */
+  readonly answeredAt: ReadonlyMap<string, number>;
+  /** The reason for each neighbor whose latest call failed, in the order in which they stopped answering. */
+  readonly failures: ReadonlyMap<string, string>;
+  /** See `NodeState.lastPartner`. */
+  lastPartner(): string;
+  /** Starts the timer, unless the period is `manual`. */
+  start(): void;
+  /** Takes a turn, and resolves when its exchange has ended, whether or not the neighbor answered. */
+  takeTurn(): Promise<void>;
+  /** Ends the timer, and abandons the open exchanges. */
+  stop(): void;
+}
+
+/**
+ * Creates the clock of a node. Returns null if the settings have no period.
+ *
+ * @param save is called after each turn
+ */
+export function createNodeClock(
+  node: GossipNode,
+  { counters, exchangeWith }: Exchanges,
+  save: () => unknown,
+  settings: NodeSettings,
+): NodeClock | null {
+  if (settings.period === undefined) return null;
+  const { log, nameOption } = settings;
+  const period = parsePeriod(settings.period);
+  const turns = { taken: 0, missed: 0 };
+  const answeredAt = new Map<string, number>();
+  const failures = new Map<string, string>();
+  const open = new Map<string, AbortController>();
+  let stopTicker: (() => void) | undefined;
+  let isStopped = false;
+  let lastPicked = '';
+
+  function noteAnswer(partner: string): void {
+    answeredAt.set(partner, Date.now());
+    if (failures.delete(partner)) log('a neighbor answers again', { partner });
+  }
+
+  function noteFailure(partner: string, reason: string): void {
+    if (!failures.has(partner)) log('a neighbor does not answer', { partner, reason });
+    failures.set(partner, reason);
+  }
+
+  async function call(partner: string): Promise<void> {
+    const exchange = new AbortController();
+    open.set(partner, exchange);
+    const reply = await exchangeWith(partner, exchange.signal);
+    open.delete(partner);
+    if (isStopped) return;
+    if (reply.kind !== 'reply') {
+      node.miss(partner);
+      return noteFailure(partner, reply.reason);
+    }
+    const { name } = reply.message;
+    if (name === partner) return noteAnswer(partner);
+    noteFailure(
+      partner,
+      `${quoted(name)} answered instead: check the address of ${partner} in ${nameOption('neighbors')}`,
+    );
+  }
+
+  async function takeTurn(): Promise<void> {
+    turns.taken++;
+    const partner = node.pick();
+    lastPicked = partner;
+    if (open.has(partner)) {
+      node.miss(partner);
+      counters.unreachable++;
+    } else await call(partner);
+    if (!isStopped) save();
+  }
+
+  function tick(missed: number): void {
+    turns.missed += missed;
+    void takeTurn();
+  }
+
+  return {
+    period,
+    turns,
+    answeredAt,
+    failures,
+    takeTurn,
+    lastPartner: () => (open.has(lastPicked) || failures.has(lastPicked) ? '' : lastPicked),
+    start() {
+      if (period !== null && !isStopped) stopTicker ??= startTicker(period, tick);
+    },
+    stop() {
+      isStopped = true;
+      stopTicker?.();
+      for (const exchange of open.values()) exchange.abort();
+    },
+  };
+}
+
+/** Throws GossipError `input` if the period is `manual`. It is for entries that have no program to start the turns. */
+export function rejectManualPeriod({ period, nameOption = String }: NodeServiceOptions): void {
+  if (period !== MANUAL) return;
+  throw inputError(
+    `${nameOption('period')} is ${MANUAL}, which needs a program that embeds the node and calls gossip(): set it to ${PERIOD_RANGE}`,
+  );
+}
