@@ -3,6 +3,9 @@
  *
  * A turn does not wait for the one before it. Each neighbor has at most one open exchange, and a turn that picks it in
  * the meantime fails at once. So a frozen neighbor costs only the turns that pick it, and one connection.
+ *
+ * A neighbor counts as back only when it answers, because a link may fail in one direction. But a strategy that learns
+ * may never pick a neighbor that keeps calling, so the next turn also calls a failed neighbor that has called.
  */
 import { inputError } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
@@ -25,6 +28,8 @@ export interface NodeClock {
   readonly failures: ReadonlyMap<string, string>;
   /** See `NodeState.lastPartner`. */
   lastPartner(): string;
+  /** Notes that another node has called. */
+  noteCall(caller: string): void;
   /** Starts the timer, unless the period is `manual`. */
   start(): void;
   /** Takes a turn, and resolves when its exchange has ended, whether or not the neighbor answered. */
@@ -51,6 +56,8 @@ export function createNodeClock(
   const answeredAt = new Map<string, number>();
   const failures = new Map<string, string>();
   const open = new Map<string, AbortController>();
+  /** The neighbors in `failures` that have called since the latest turn. */
+  const returned = new Set<string>();
   let stopTicker: (() => void) | undefined;
   let isStopped = false;
   let lastPicked = '';
@@ -90,7 +97,10 @@ export function createNodeClock(
     if (open.has(partner)) {
       node.miss(partner);
       counters.unreachable++;
-    } else await call(partner);
+    }
+    const partners = [...new Set([partner, ...returned])].filter((name) => !open.has(name));
+    returned.clear();
+    await Promise.all(partners.map(call));
     if (!isStopped) save();
   }
 
@@ -106,6 +116,9 @@ export function createNodeClock(
     failures,
     takeTurn,
     lastPartner: () => (open.has(lastPicked) || failures.has(lastPicked) ? '' : lastPicked),
+    noteCall(caller) {
+      if (failures.has(caller)) returned.add(caller);
+    },
     start() {
       if (period !== null && !isStopped) stopTicker ??= startTicker(period, tick);
     },

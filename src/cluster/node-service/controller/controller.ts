@@ -169,8 +169,10 @@ export function createNodeController(
     lastPartner: () => clock?.lastPartner() ?? lastPartner,
     answer(message) {
       const reply = exchanges.answer(message);
+      if (reply === null) return null;
+      clock?.noteCall((message as PeerMessage).name);
       // Transports expect the reply at once. Only a response over HTTP waits for the storage.
-      if (reply !== null) void save();
+      void save();
       return reply;
     },
     offer(value) {
