@@ -47,6 +47,32 @@ for (const entry of ['deno task serve', 'deno serve']) {
     });
   }
 
+  timedTest(
+    `${entry}: with a period, it takes its own turns, and ends beside a frozen neighbor`,
+    () => {
+      const frozen = Promise.withResolvers();
+      let calls = 0;
+      function answer() {
+        if (++calls < 3) return 'b:3';
+        frozen.resolve();
+        return new Promise(() => {});
+      }
+      return withPeer(answer, async (peer) => {
+        const node = await startEntry(entry, { ...describe(peer), GOSSIP_PERIOD: '20ms' });
+        await Promise.race([frozen.promise, node.ended]);
+        const { code, said } = await node.stop();
+        assert.equal([code, calls >= 3], [0, true], said);
+      });
+    },
+  );
+
+  timedTest(`${entry}: refuses the period manual`, async () => {
+    const node = await startEntry(entry, { ...describe({ port: 1 }), GOSSIP_PERIOD: 'manual' });
+    const { code, said } = await node.stop();
+    assert.match(said, 'GOSSIP_PERIOD is manual, which needs a program');
+    assert.is(code, 2);
+  });
+
   timedTest(`${entry}: missing variables are listed together`, async () => {
     const node = await startEntry(entry, { HOSTNAME: undefined, NEIGHBORS: undefined });
     const { code, said } = await node.stop();

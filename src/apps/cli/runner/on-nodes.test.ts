@@ -205,6 +205,53 @@ for (const [what, more, select, flags, message] of [
   );
 }
 
+timedTest('stores nothing if a node takes its own turns', () =>
+  withNodes({ c: { GOSSIP_PERIOD: '1h' } }, async (addresses) => {
+    const at = results();
+    const listed = Object.keys(NEIGHBORS).map((_, node) => `kite-g0-n${node}=${addresses[node]}`);
+    const variables = {
+      SIMULATION: 'kite',
+      SIMULATION_ID: 'id',
+      GRAPH_NAME: 'kite',
+      ALGORITHM: 'default',
+      REPETITIONS: '1',
+      ADJ_LIST: '0 1,1 2,2 3,2 4,3 4,4',
+      NODES: listed.join(),
+    };
+    const onHosts = ['runner', GRAPH, '--hosts', addresses.join(), '--results', at];
+    for (const { code, stderr } of [
+      await gossip(...onHosts),
+      await gossip(...onHosts, '--deployment', 'node-services'),
+      await gossipWith(variables, 'runner', '--results', at),
+    ]) {
+      assert.match(stderr, /"c" at \S+ takes its own turns, .* without GOSSIP_PERIOD/, stderr);
+      assert.is(code, 2);
+    }
+    assert.equal(readdirSync(at), []);
+  }),
+);
+
+timedTest('repeats a run that an offer has changed', () => {
+  const transport = createMemoryTransport();
+  let beforeExchange = () => {};
+  const exchange = (...call) => {
+    beforeExchange();
+    return transport.exchange(...call);
+  };
+  const use = async (addresses, [{ controller }]) => {
+    const flags = ['--repetitions', '2', '--seed', '3', '--format', 'csv'];
+    const expected = outcomesOf(await runner(addresses, ...flags));
+    beforeExchange = () => {
+      controller.offer(-1);
+      beforeExchange = () => controller.offer(1000);
+    };
+    const disturbed = await runner(addresses, ...flags);
+    assert.is(disturbed.stderr.match(/another runner or client .*retrying/g).length, 1);
+    assert.equal(outcomesOf(disturbed), expected);
+  };
+  return withNodes({}, use, { ...transport, exchange });
+});
+
 timedTest('names an address at which no node answers', () =>
   withNodes({}, async (addresses) => {
     const nobody = `127.0.0.1:${await freePort()}`;
