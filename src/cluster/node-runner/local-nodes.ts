@@ -17,14 +17,20 @@ import { createNodeVariables, groupByHost } from './node-variables.ts';
 
 /** Node services in child processes, which listen on 127.0.0.1 and require a random token. */
 export interface LocalNodes extends NodeProvider {
+  /** @param down the indexes of nodes that are not started, and so are missing from the result */
+  connect(
+    origin: MeasuredPlanGraph,
+    signal: AbortSignal,
+    down?: readonly number[],
+  ): Promise<readonly ConnectedNode[]>;
   /** Returns the nodes of the last call of `connect`, their token, and what they run. */
   current(): {
     readonly nodes: readonly ConnectedNode[];
     readonly token: string;
     readonly origin: MeasuredPlanGraph;
   };
-  /** Reports each process of the current nodes when it has ended, with its nodes and the cause. */
-  onExit(report: (text: Message) => void): void;
+  /** Reports each process of the current graph when it has ended, with its nodes and the cause. Resolves after the last. */
+  onExit(report: (text: Message) => void): Promise<void>;
   /** Says how many nodes in how many processes it has provided. */
   describe(): string;
 }
@@ -33,10 +39,15 @@ const HOST = '127.0.0.1';
 /** A process loads its handlers at the first call. If all did so at once, the calls could miss their deadline. */
 const CONCURRENT_CONNECTIONS = 8;
 
-/** Creates a provider whose processes serve one graph after the other. It replaces them only after a failure. */
+/**
+ * Creates a provider whose processes serve one graph after the other. It replaces them only after a failure.
+ *
+ * @param shared further variables of all nodes
+ */
 export function createLocalNodes(
   { processes, nodesPerHost, note }: Packing,
   { notice, onStarting }: Pick<RunOptions, 'notice' | 'onStarting'>,
+  shared: Variables = {},
 ): LocalNodes {
   const kind = describeChildren(nodesPerHost > 1 && processes <= MAX_BUSY_PROCESSES);
   const nodeCounts: number[] = [];
@@ -59,14 +70,13 @@ export function createLocalNodes(
   }
 
   /** Replaces the nodes of all processes. */
-  async function serve(variables: readonly Variables[], signal: AbortSignal): Promise<string> {
+  async function serve(shares: readonly Variables[][], signal: AbortSignal): Promise<string> {
     started ??= await startChildren(processes, kind, {
       signal,
       onStart: count(processes, 'processes'),
     });
     const { children, token, kill } = started;
-    onStarting?.(`starting nodes: 0 of ${variables.length}`);
-    const shares = groupByHost(variables, nodesPerHost);
+    onStarting?.(`starting nodes: 0 of ${shares.flat().length}`);
     const starts = children.map(({ tell }, index) => tell(JSON.stringify(shares[index] ?? [])));
     signal.addEventListener('abort', kill);
     try {
@@ -78,7 +88,7 @@ export function createLocalNodes(
   }
 
   return {
-    async connect(origin, signal) {
+    async connect(origin, signal, down = []) {
       const hasFailed = origin.plan === latest?.plan && origin.graph === latest.graph;
       if (hasFailed) await close();
       else closeAll(nodes);
@@ -95,15 +105,20 @@ export function createLocalNodes(
         .slice(0, nodeCount)
         .map((port, node) => ({ host: HOST, port, peerPort: ports[nodeCount + node] }));
       const variables = createNodeVariables(origin, addresses, dirname(plan.algorithm.file));
+      const isUp = (node: number): boolean => !down.includes(node);
+      const indexes = [...variables.keys()];
+      const shares = groupByHost(indexes, nodesPerHost).map((share) =>
+        share.filter(isUp).map((node) => ({ ...variables[node], ...shared })),
+      );
       signal.throwIfAborted();
       const token = await withErrorPlace(`${plan.name} on ${source.name}`, () =>
-        serve(variables, signal),
+        serve(shares, signal),
       );
-      const onConnect = count(nodeCount, 'nodes');
+      const onConnect = count(nodeCount - down.length, 'nodes');
       const limit = pLimit(CONCURRENT_CONNECTIONS);
       nodes = await allOrClose(
-        variables.map(({ HOSTNAME }, node) =>
-          limit(connectToPlanned, HOSTNAME, `${HOST}:${ports[node]}`, {
+        indexes.filter(isUp).map((node) =>
+          limit(connectToPlanned, variables[node].HOSTNAME, `${HOST}:${ports[node]}`, {
             token,
             signal,
             isDirect: true,
@@ -113,16 +128,19 @@ export function createLocalNodes(
       return nodes;
     },
     close,
-    onExit(report) {
+    async onExit(report) {
       const { graph } = latest!.graph.source;
-      const labels = nodes.map((_, node) => quoted(labelOf(graph, node)));
-      for (const [index, [first, ...others]] of groupByHost(labels, nodesPerHost).entries()) {
+      const labels = Array.from({ length: graph.nodeCount }, (_, node) =>
+        quoted(labelOf(graph, node)),
+      );
+      const reports = groupByHost(labels, nodesPerHost).map(async ([first, ...others], index) => {
         const which =
           others.length === 0
             ? `node ${first} is down: its`
             : `node ${first} and ${formatCount(others.length, 'other node')} are down: their`;
-        void started!.children[index].ended.then((how) => report(msg`${which} process ${how}`));
-      }
+        report(msg`${which} process ${await started!.children[index].ended}`);
+      });
+      await Promise.all(reports);
     },
     describe: () => describeNodeServices(nodeCounts, nodesPerHost, 'process'),
     current: () => ({ nodes, token: started!.token, origin: latest! }),

@@ -1,14 +1,11 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { GossipError } from '../../../base/errors/index.ts';
 import { microseconds } from '../../../base/schema/units.ts';
 import { formatCount, shellWord, usesWindowsShell } from '../../../base/text/index.ts';
 import { listAccessCommands } from '../../../cluster/node-runner/access.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import { notice } from '../terminal/print.ts';
 import type { NodesUi } from './nodes-ui.ts';
+import { withPrivateFiles } from './private-files.ts';
 
 /** How to keep the nodes. */
 interface KeepSettings {
@@ -20,33 +17,18 @@ interface KeepSettings {
 }
 
 /** Says how to reach the nodes, and reports those that end during a duration. Returns the exit code. */
-export async function keepNodes(
+export function keepNodes(
   provider: LocalNodes,
   { duration, ui, serveArguments }: KeepSettings,
   signal: AbortSignal,
 ): Promise<number> {
   const { nodes, token, origin } = provider.current();
-  const folder = await mkdtemp(join(tmpdir(), 'gossip-')).catch((cause) => {
-    throw new GossipError(
-      'failed',
-      `--keep cannot store the token: ${cause.message}; set TMPDIR to a folder that you may write to`,
-      { cause },
-    );
-  });
-  // Closing the terminal should also remove the token.
-  const hangUp = (): boolean => process.emit('SIGTERM', 'SIGTERM');
-  process.on('SIGHUP', hangUp);
-  let isKeeping = true;
-  try {
-    const save = async (name: string, text: string): Promise<string> => {
-      await writeFile(join(folder, name), text, { mode: 0o600 });
-      return `cat ${shellWord(join(folder, name))}`;
-    };
+  return withPrivateFiles('--keep', async (save) => {
     const addresses = nodes.map(({ address }) => address);
     const commands = listAccessCommands(
       addresses[0],
-      await save('addresses', addresses.join()),
-      await save('token', token),
+      `cat ${shellWord(await save('addresses', addresses.join()))}`,
+      `cat ${shellWord(await save('token', token))}`,
       { isPowerShell: usesWindowsShell(), serveArguments },
     );
     notice(
@@ -54,18 +36,16 @@ export async function keepNodes(
     );
     for (const command of commands) console.error(`  ${command}`);
     if (ui !== null) {
-      ui.allowSteps(provider);
+      ui.show(provider, null);
       notice(`step the nodes at ${ui.url}`);
     }
-    provider.onExit((text) => {
+    let isKeeping = true;
+    void provider.onExit((text) => {
       // Ctrl-C also reaches the nodes.
       if (isKeeping && !signal.aborted) notice(text);
     });
     await sleep(microseconds(duration) / 1000, undefined, { signal });
-    return 0;
-  } finally {
     isKeeping = false;
-    process.off('SIGHUP', hangUp);
-    await rm(folder, { recursive: true, force: true });
-  }
+    return 0;
+  });
 }

@@ -1,4 +1,4 @@
-/** The web UI that a command with `--keep` serves for its local node services. */
+/** The web UI that `--keep` and `gossip cluster` serve for their local node services. */
 import { randomBytes } from 'node:crypto';
 import { errorText, type Message, msg } from '../../../base/errors/index.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
@@ -14,8 +14,8 @@ export interface NodesUi {
   readonly url: string;
   /** Returns the same nodes, which the web UI follows from graph to graph without changing them. */
   watch(provider: LocalNodes): LocalNodes;
-  /** Lets visitors step the current nodes. */
-  allowSteps(provider: LocalNodes): void;
+  /** Shows the current nodes. Visitors may step them, unless there is a reason against it. */
+  show(provider: LocalNodes, readOnlyReason: string | null): void;
   stop(): Promise<void>;
 }
 
@@ -31,10 +31,15 @@ const WHILE_RUNNING = 'the simulation is running: you can step the nodes once it
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 500;
 
-/** Serves the web UI on a free port. If that fails, says why and returns null, because the runs do not depend on it. */
+/**
+ * Serves the web UI on a free port. If that fails, says why and returns null, because the nodes do not depend on it.
+ *
+ * @param command how that message names the flag or command that wants the web UI
+ */
 export async function serveNodesUi(
   shown: ResultsAndCode,
   notice: (text: Message) => void,
+  command = '--keep',
 ): Promise<NodesUi | null> {
   // The nodes have another token, which would also let a visitor stop and configure them.
   const token = randomBytes(16).toString('hex');
@@ -55,7 +60,7 @@ export async function serveNodesUi(
         log: jsonLog,
       }),
     )
-    .catch((error) => notice(msg`--keep continues without the web UI: ${errorText(error)}`));
+    .catch((error) => notice(msg`${command} continues without the web UI: ${errorText(error)}`));
   if (!server) return null;
   const url = `http://${HOST}:${server.port}/#/hosts?token=${token}`;
   let isAnnounced = false;
@@ -76,17 +81,17 @@ export async function serveNodesUi(
     url,
     watch: (provider) => ({
       ...provider,
-      async connect(origin, signal) {
+      async connect(...request) {
         // The nodes that are about to be replaced would otherwise appear as down.
         server.setHosts(null);
-        const nodes = await provider.connect(origin, signal);
+        const nodes = await provider.connect(...request);
         show(provider, WHILE_RUNNING);
         if (!isAnnounced) notice(`watch the nodes at ${url}`);
         isAnnounced = true;
         return nodes;
       },
     }),
-    allowSteps: (provider) => show(provider, null),
+    show,
     stop: () => server.stop(STOP_DEADLINE_MS),
   };
 }
