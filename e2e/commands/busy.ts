@@ -83,6 +83,11 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
   // All of them have the same code.
   ...Object.fromEntries(Object.keys(FAMILIES).map((family) => [`generate ${family}`, []])),
   measure: [at(/takes about/, ({ folder }) => ['measure', join(folder, 'ring.txt'), '--exact'])],
+  cluster: [
+    at(/stuck/, () => ['cluster', KARATE, '--algorithm', 'loads']),
+    at(/stuck/, () => ['cluster', KARATE, '--algorithm', 'weighs', '--news', '1']),
+    at(/curl/, () => ['cluster', KARATE, '--nodes-per-host', '34']),
+  ],
   configure: [at(/stuck/, () => ['configure', KARATE, '--algorithm', 'loads'])],
   host: [at(/listening/, () => ['host', ...FREE_PORTS])],
   node: [

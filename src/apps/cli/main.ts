@@ -17,6 +17,7 @@ export const COMMANDS: Commands = {
   verify: async () => (await import('./verify/command.ts')).verifyCommand,
   serve: async () => (await import('./serve/command.ts')).serveCommand,
   page: async () => (await import('./page/command.ts')).pageCommand,
+  cluster: async () => (await import('./cluster/command.ts')).clusterCommand,
   configure: async () => (await import('./configure/command.ts')).configureCommand,
   node: async () => (await import('./node/command.ts')).loadNodeCommand(),
   host: async () => (await import('./node/command.ts')).hostCommand,
@@ -30,9 +31,16 @@ export const COMMANDS: Commands = {
 /** The headings of `gossip --help` and the commands under each, in the order of `COMMANDS`. */
 const GROUPS = {
   'Simulations:': ['run', 'best', 'compare', 'study', 'fuzz', 'plan', 'strategies', 'protocols'],
-  'Graphs:': ['generate', 'measure'],
-  'Results:': ['results', 'verify', 'serve', 'page'],
-  'Node services and hosts:': ['configure', 'node', 'host', 'runner', 'inspect', 'certificates'],
+  'Graphs and results:': ['generate', 'measure', 'results', 'verify', 'serve', 'page'],
+  'Node services and hosts:': [
+    'cluster',
+    'configure',
+    'node',
+    'host',
+    'runner',
+    'inspect',
+    'certificates',
+  ],
   'Kubernetes:': ['operator', 'logs'],
 };
 

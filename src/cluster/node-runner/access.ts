@@ -1,4 +1,4 @@
-import { shellWord } from '../../base/text/index.ts';
+import { shellWord, usesWindowsShell } from '../../base/text/index.ts';
 import { ROLE_NAMES } from '../tls/credentials.ts';
 import { TOKEN_HEADER } from '../transport/token.ts';
 
@@ -39,4 +39,23 @@ export function listAccessCommands(
       ...serveArguments.map(shellWord),
     ].join(' '),
   ];
+}
+
+/** Returns the content of the file of headers for `formatOfferCommand`. */
+export function formatOfferHeaders(token: string): string {
+  return `${TOKEN_HEADER}: ${token}\ncontent-type: application/json\n`;
+}
+
+/**
+ * Returns a command that offers a value to a node of this machine. The token appears in no output and in no list of
+ * processes, and no proxy sees it.
+ *
+ * @param headers the path of a file with the text of `formatOfferHeaders`
+ */
+export function formatOfferCommand(address: string, value: number, headers: string): string {
+  // In Windows PowerShell, curl is another command.
+  const curl = usesWindowsShell() ? 'curl.exe' : 'curl';
+  const url = `http://${address}/gossip.v1.NewsService/OfferValue`;
+  const words = ['--noproxy', '127.0.0.1', '-H', `@${headers}`, '-d', `{"value":${value}}`, url];
+  return [curl, ...words.map(shellWord)].join(' ');
 }

@@ -1,0 +1,116 @@
+/** The flags of `gossip cluster`. It has only those settings of a simulation that node services with a period use. */
+import { type Command, InvalidArgumentError } from 'commander';
+import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import { PERIOD_RANGE, parsePeriod } from '../../../cluster/node-service/clock/period.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import { STRATEGIES_FLAG } from '../flags/code-folders.ts';
+import { createChoiceOption, integerFlag } from '../flags/flags.ts';
+import { readingOptions } from '../flags/reading-flags.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { settingOptions } from '../flags/setting-flags.ts';
+import { TOPICS } from '../help/topics.ts';
+
+/** The flags, as commander parses them. */
+export interface ClusterFlags extends Omit<RunFlags, 'format' | 'jobs'> {
+  readonly period?: string;
+  readonly nodesPerHost?: number;
+  readonly news?: number;
+  /** A share of the nodes. */
+  readonly down?: number;
+  /** In periods. */
+  readonly runningFor?: number;
+  readonly format?: 'table' | 'json';
+}
+
+/** The default periods: one that a person can follow, and one for timing. */
+export const PERIODS = { watching: '1s', timing: '200ms' } as const;
+/** The limit of --running-for, in periods. */
+export const MAX_RUNNING_FOR = 10_000;
+/** The limit of --down, as a share of the nodes. */
+export const MAX_DOWN = 0.9;
+const MAX_NEWS = 1000;
+
+/** The help of the settings whose usual one mentions what this command lacks. */
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  '--algorithm':
+    'the strategy that chooses a node\'s partner, or with --news, several; "gossip strategies" lists them (default: default)',
+  '--parameter': 'another parameter of the strategy',
+  '--nodes': 'start this many nodes that all know each other, without a graph file',
+  '--connect':
+    'how to handle a disconnected graph: "largest" keeps only the largest connected component; "edges" joins the components with random edges (default: largest)',
+};
+
+/** Adds the options of `ClusterFlags`. */
+export function clusterOptions(command: Command): Command {
+  command
+    .option(
+      '--period <duration>',
+      `time between the turns of a node, from 10ms to 1h (default: ${PERIODS.watching}, or ${PERIODS.timing} with --news)`,
+      periodFlag,
+    )
+    .option(
+      '--nodes-per-host <n>',
+      'number of nodes per process (default: 1, or more above 100 nodes or if they do not fit)',
+      integerFlag(1, 2 ** 32),
+    )
+    .option(
+      '--seed <n>',
+      "seed of the nodes' picks, of the nodes that are down, and of those that get news; the phases of the clocks always differ (default: random)",
+      integerFlag(0, Number.MAX_SAFE_INTEGER),
+    )
+    .optionsGroup('Timing news:')
+    .option(
+      '--news <n>',
+      `time this many pieces of news for each algorithm, up to ${MAX_NEWS}, and exit`,
+      integerFlag(1, MAX_NEWS),
+    )
+    .option(
+      '--down <share>',
+      `share of the nodes that are down, from 0 to ${MAX_DOWN}; they are drawn again for each start of the cluster (default: 0)`,
+      downFlag,
+    )
+    .option(
+      '--running-for <periods>',
+      `periods from each start to its first piece of news, up to ${MAX_RUNNING_FOR} (default: ${RUNNING_FOR})`,
+      integerFlag(1, MAX_RUNNING_FOR),
+    )
+    .addOption(
+      createChoiceOption('--format <format>', 'output format', ['table', 'json'], 'table'),
+    );
+  settingOptions(command, 'algorithms', [
+    'algorithm',
+    'factor',
+    'favor',
+    'priorPartnerFactor',
+    'weightingParamA',
+  ]).option(...STRATEGIES_FLAG);
+  settingOptions(command, 'messages', ['parameters']);
+  readingOptions(settingOptions(command, 'graphs', ['nodes', 'connect', 'communities']));
+  for (const option of command.options) {
+    option.description =
+      DESCRIPTIONS[option.long!] ?? option.description.replace(/; multiple values[^(]*/, ' ');
+    if (option.long === '--parameter') option.helpGroup(TOPICS.algorithms);
+  }
+  return command;
+}
+
+/** Throws GossipError `input` if a flag needs --news, which is missing. */
+export function rejectTimingFlags(flags: ClusterFlags): void {
+  const given = (['down', 'runningFor', 'format'] as const).find(
+    (name) => flags[name] !== undefined,
+  );
+  if (given === undefined || flags.news !== undefined) return;
+  throw inputError(`${toFlag(given)} applies only to timing news: add --news 20, or remove it`);
+}
+
+function periodFlag(text: string): string {
+  if (parsePeriod(text) !== null) return text;
+  throw new InvalidArgumentError(`It must be ${PERIOD_RANGE}.`);
+}
+
+function downFlag(text: string): number {
+  const share = Number(text);
+  if (share >= 0 && share <= MAX_DOWN) return share;
+  throw new InvalidArgumentError(`It must be a share from 0 to ${MAX_DOWN}, such as 0.1.`);
+}

@@ -1,0 +1,50 @@
+import { inputError } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { openPlanner } from '../run/plan-from-flags.ts';
+import { notice } from '../terminal/print.ts';
+import type { ClusterFlags } from './flags.ts';
+
+/**
+ * Returns one plan for each algorithm, all on the same graph and with one value for each parameter. Prints their
+ * warnings. Start values are random, so that none is below 0.
+ *
+ * @throws GossipError `input` if the flags and files ask for anything else
+ */
+export async function planCluster(
+  paths: readonly string[],
+  // In a plan, these two would ask for simulations that node services refuse.
+  { period, runningFor, ...flags }: ClusterFlags,
+): Promise<SimulationPlan[]> {
+  const planWith = await openPlanner(paths, { ...flags, format: 'table', jobs: 1 });
+  const [{ simulation }] = await planWith({});
+  if (!simulation.isPlain)
+    throw inputError(
+      `${paths[0]} has a Simulation, whose settings are for runs: pass a file with only a graph`,
+    );
+  const plans = (await planWith({ start: 'random' })).map(({ plan }) => plan);
+  const [{ graphs }] = plans;
+  if (graphs.length > 1)
+    throw inputError(
+      `a cluster has one graph, but ${paths[0]} has ${formatCount(graphs.length, 'graph')}: pass a file with one`,
+    );
+  const algorithms = new Set(plans.map(({ algorithm }) => algorithm.name));
+  if (algorithms.size < plans.length || plans.some(({ executions }) => executions.length > 1))
+    throw inputError(
+      'only --algorithm may have several values: give one value for each parameter, and for each other flag',
+    );
+  if (plans.length > 1 && flags.news === undefined)
+    throw inputError(
+      `a cluster runs one algorithm, but --algorithm has ${plans.length}: name one, or add --news 20 to time each`,
+    );
+  for (const warning of new Set(plans.flatMap(listWarnings))) notice(warning);
+  return plans;
+}
+
+function listWarnings({ algorithm, warnings }: SimulationPlan) {
+  if (!algorithm.strategy.measures.includes('plannedRounds')) return warnings;
+  return [
+    ...warnings,
+    `${algorithm.name} has no plan for nodes on their own clocks: a timetable covers only the first turns, in an order that a runner keeps; choose another --algorithm, such as overdue_reach`,
+  ];
+}

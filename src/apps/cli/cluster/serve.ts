@@ -1,0 +1,76 @@
+/** `gossip cluster` without --news. */
+import { once } from 'node:events';
+import { GossipError, type Message } from '../../../base/errors/index.ts';
+import { formatOfferCommand, formatOfferHeaders } from '../../../cluster/node-runner/access.ts';
+import { createLocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import { createMeasurer } from '../../../simulation/index.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
+import { codeFolders } from '../flags/code-folders.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
+import { serveNodesUi } from '../run/nodes-ui.ts';
+import { packLocalNodes } from '../run/on-node-services.ts';
+import { withPrivateFiles } from '../run/private-files.ts';
+import { notice } from '../terminal/print.ts';
+import { createProgress } from '../terminal/progress.ts';
+import { type ClusterFlags, PERIODS } from './flags.ts';
+import { renderForCluster } from './messages.ts';
+
+const COMMAND = 'gossip cluster';
+const READ_ONLY_REASON = 'these nodes take their own turns';
+/** Random start values are not negative. */
+const FIRST_NEWS = -1;
+
+/**
+ * Runs the nodes of a plan and the web UI, until the signal aborts.
+ *
+ * @throws the signal's reason, or GossipError `failed` if the nodes do not start or have all ended
+ */
+export async function serveCluster(
+  plan: SimulationPlan,
+  flags: ClusterFlags,
+  signal: AbortSignal,
+): Promise<never> {
+  const { period = PERIODS.watching } = flags;
+  const say = (text: Message): void => notice(renderForCluster(text));
+  const packing = packLocalNodes([plan], flags);
+  const [graph] = plan.graphs;
+  const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice: say });
+  const measures = await measurer.measure(graph, plan.algorithm.strategy.measures, plan.seed);
+  const storage = createDirectoryStorage(DEFAULT_RESULTS);
+  const shown = { results: DEFAULT_RESULTS, storage, ...codeFolders(flags) };
+  const ui = await serveNodesUi(shown, say, COMMAND);
+  const progress = await createProgress(1, 'clusters');
+  const provider = createLocalNodes(
+    packing,
+    {
+      notice: (text) => progress.say(`gossip: ${renderForCluster(text)}`),
+      onStarting: progress.pause,
+    },
+    { GOSSIP_PERIOD: period },
+  );
+  try {
+    const [first] = await provider
+      .connect({ plan, graph, measures }, signal)
+      .finally(progress.stop);
+    ui?.show(provider, READ_ONLY_REASON);
+    return await withPrivateFiles(COMMAND, async (save) => {
+      const headers = await save('headers', formatOfferHeaders(provider.current().token));
+      say(
+        `${graph.source.name} runs as ${provider.describe()}, with ${plan.algorithm.name} and a period of ${period}, until you press Ctrl-C`,
+      );
+      if (ui !== null) say(`watch the nodes at ${ui.url}`);
+      say('nodes keep the smallest value, so to give them news, offer one below all earlier ones:');
+      console.error(`  ${formatOfferCommand(first.address, FIRST_NEWS, headers)}`);
+      const allEnded = provider.onExit((text) => {
+        // Ctrl-C also reaches the nodes.
+        if (!signal.aborted) say(text);
+      });
+      if (!signal.aborted) await Promise.race([allEnded, once(signal, 'abort')]);
+      signal.throwIfAborted();
+      throw new GossipError('failed', 'all nodes are down');
+    });
+  } finally {
+    await Promise.all([ui?.stop(), provider.close()]);
+  }
+}

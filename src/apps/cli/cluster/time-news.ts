@@ -1,0 +1,128 @@
+/** `gossip cluster --news`. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
+import { GossipError, inputError, type Message, msg } from '../../../base/errors/index.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import { type MeasuredStart, measureStart, type Timing } from '../../../cluster/news/measure.ts';
+import { predictStart } from '../../../cluster/news/predict.ts';
+import { drawScenarios, type Scenario } from '../../../cluster/news/scenario.ts';
+import { createLocalNodes, type LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import { parsePeriod } from '../../../cluster/node-service/clock/period.ts';
+import { createInterruptibleSetup, createMeasurer } from '../../../simulation/index.ts';
+import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import type { MeasuredPlanGraph } from '../../../simulation/run/executors/executor.ts';
+import { packLocalNodes } from '../run/on-node-services.ts';
+import { createProgress } from '../terminal/progress.ts';
+import type { Timings } from './answer.ts';
+import { type ClusterFlags, PERIODS } from './flags.ts';
+import { renderForCluster } from './messages.ts';
+
+/** The simulated runs for each algorithm, which are divided among its starts. Each has all the news of its start. */
+const PREDICTED_RUNS = 400;
+/** How long the end of a process may be reported after a call to it has failed, in milliseconds. */
+const EXIT_DELAY_MS = 500;
+
+/**
+ * Times news with each plan on real nodes, and then predicts the same, with a progress bar.
+ *
+ * @throws GossipError `input` if the nodes cannot run here, `failed` if one fails, or an error if the signal aborts
+ */
+export async function timeNews(
+  plans: readonly SimulationPlan[],
+  flags: ClusterFlags & { readonly news: number },
+  signal: AbortSignal,
+): Promise<Timings> {
+  const { news, down = 0, period = PERIODS.timing, runningFor = RUNNING_FOR } = flags;
+  const packing = packLocalNodes(plans, flags);
+  const [{ seed, graphs }] = plans;
+  const { source } = graphs[0];
+  const { nodeCount } = source.graph;
+  const scenarios = drawScenarios(source.graph, news, countDown(down, nodeCount), seed);
+  const progress = await createProgress(news * plans.length, 'pieces of news');
+  const notice = (text: Message): void => progress.say(`gossip: ${renderForCluster(text)}`);
+  const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice });
+  const provider = createLocalNodes(
+    packing,
+    { notice, onStarting: progress.pause },
+    { GOSSIP_PERIOD: period },
+  );
+  try {
+    // A strategy that fails should do so before any node starts.
+    const prepared = [];
+    for (const plan of plans) {
+      const [graph] = plan.graphs;
+      const measures = await measurer.measure(graph, plan.algorithm.strategy.measures, seed);
+      const options = { measurer, notice };
+      const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
+      prepared.push({ plan, graph, measures, host: setup.host });
+    }
+    const periodMs = parsePeriod(period)!;
+    const timing = { periodMs, runningFor, signal, onPiece: () => progress.step() };
+    const onStart = () => progress.pause(null);
+    const measured = await measureAll(provider, prepared, scenarios, timing, onStart);
+    // Predictions would take the processor from the nodes.
+    await provider.close();
+    progress.pause('predicting');
+    const runs = Math.ceil(PREDICTED_RUNS / scenarios.length);
+    const algorithms = [];
+    for (const [index, { plan, host }] of prepared.entries()) {
+      const starts = [];
+      for (const [at, start] of measured[index].entries()) {
+        const predicted = await predictStart(host, scenarios[at], start.pieces, runs, signal);
+        starts.push({ ...start, predicted });
+      }
+      algorithms.push({ algorithm: plan.algorithm.name, parameters: plan.executions[0], starts });
+    }
+    return { source, seed, periodMs, processes: packing.processes, scenarios, algorithms };
+  } finally {
+    progress.stop();
+    await provider.close();
+  }
+}
+
+/** Returns the number of nodes that --down stops. Throws GossipError `input` if that is none, or leaves under two. */
+function countDown(share: number, nodeCount: number): number {
+  const count = Math.round(share * nodeCount);
+  const given = `--down ${share} of ${formatCount(nodeCount, 'node')}`;
+  if (nodeCount - count < 2)
+    throw inputError(`${given} leaves fewer than 2: use a smaller share, or remove the flag`);
+  if (share > 0 && count === 0)
+    throw inputError(`${given} rounds to 0 nodes: use a larger share, or remove the flag`);
+  return count;
+}
+
+/** Returns the starts of each algorithm. Algorithms take turns, so that a change in the machine's load affects all. */
+async function measureAll(
+  provider: LocalNodes,
+  origins: readonly MeasuredPlanGraph[],
+  scenarios: readonly Scenario[],
+  timing: Timing,
+  onStart: () => void,
+): Promise<MeasuredStart[][]> {
+  const death = new AbortController();
+  const signal = AbortSignal.any([timing.signal, death.signal]);
+  const measured: MeasuredStart[][] = origins.map(() => []);
+  let isWatching = false;
+  try {
+    for (const scenario of scenarios) {
+      const { seed, down } = scenario;
+      for (const [index, origin] of origins.entries()) {
+        const plan = { ...origin.plan, seed };
+        const nodes = await provider.connect({ ...origin, plan }, signal, down);
+        // All starts use the same processes.
+        if (!isWatching) void provider.onExit((text) => death.abort(text));
+        isWatching = true;
+        onStart();
+        const all = [...Array(origin.graph.source.graph.nodeCount).keys()];
+        const up = all.filter((node) => !down.includes(node));
+        const clients = new Map(up.map((node, at) => [node, nodes[at].client]));
+        measured[index].push(await measureStart(clients, scenario, { ...timing, signal }));
+      }
+    }
+    return measured;
+  } catch (error) {
+    await sleep(EXIT_DELAY_MS, undefined, { signal }).catch(() => {});
+    if (!death.signal.aborted) throw error;
+    throw new GossipError('failed', msg`cannot time news, because ${death.signal.reason}`);
+  }
+}
