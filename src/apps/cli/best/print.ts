@@ -4,16 +4,16 @@ import { wrap } from '../../../analysis/answer/format.ts';
 import { createBestAnswer } from '../../../analysis/best/answer.ts';
 import type { Candidate, Search } from '../../../analysis/best/public.ts';
 import { toConfirmation } from '../../../analysis/best/search.ts';
-import { GossipError } from '../../../base/errors/index.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
-import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toSettings } from '../flags/setting-flags.ts';
 import { plainTable } from '../terminal/table.ts';
+import { fitsNodeServices } from './fits-node-services.ts';
+import { formatClusterCommand } from './real-cluster.ts';
 
 /** The length of the longest built-in name, with which the table still fits 100 columns. */
 const NAME_WIDTH = 50;
@@ -28,13 +28,14 @@ export function printBest(
   const answer = createBestAnswer(search, completed, spellFlag);
   const commandOf = (row: Candidate) =>
     formatCommand(toConfirmation(row, search.repetitions), paths, flags);
-  const runsOnNodeServices = fitsNodeServices(
-    completed.find(({ plan }) => plan.folder === answer.best.folder)!,
-  );
+  const { plan } = completed.find(({ plan }) => plan.folder === answer.best.folder)!;
+  const runsOnNodeServices = fitsNodeServices(plan);
+  const clusterCommand = formatClusterCommand(answer.best, plan, paths, flags);
   if (flags.format === 'json') {
     const finalists = answer.finalists.map((row) => ({ ...row, command: commandOf(row) }));
     const command = commandOf(answer.best);
-    console.log(JSON.stringify({ ...answer, finalists, command, runsOnNodeServices }, null, 2));
+    const json = { ...answer, finalists, command, runsOnNodeServices, clusterCommand };
+    console.log(JSON.stringify(json, null, 2));
     return;
   }
   const paragraph = (sentences: readonly string[]) =>
@@ -50,6 +51,8 @@ export function printBest(
       `${notes}\n  ${commandOf(answer.best)}`,
     ].join('\n\n'),
   );
+  if (clusterCommand !== undefined)
+    console.log(`Time it on real nodes, with their own clocks:\n  ${clusterCommand}`);
 }
 
 function formatCommand(
@@ -75,16 +78,6 @@ function formatCommand(
     seed,
   };
   return ['gossip run', ...paths.map(shellPath), spellFlag(settings), ...folders].join(' ');
-}
-
-function fitsNodeServices({ plan }: CompletedSimulation): boolean {
-  try {
-    validateForNodeServices(plan);
-    return true;
-  } catch (error) {
-    if (error instanceof GossipError) return false;
-    throw error;
-  }
 }
 
 /** Lays out the table. The flags of an algorithm continue below its name. */

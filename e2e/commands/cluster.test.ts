@@ -1,0 +1,151 @@
+/** `gossip cluster` with real processes. */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { commandLine, inFolder, wordsOf } from '../../src/apps/cli/command.fixture.ts';
+import { needs } from '../../src/base/needs.fixture.ts';
+
+const HANG_MS = 120_000;
+const TEMPORARY = 'my files';
+const FILES = {
+  'ring.txt': 'a b\nb c\nc d\nd a\n',
+  'path.txt': 'a b\nb c\nc d\nd e\ne f\n',
+  'mine/alike.js': `export default { summary: 's', measures: [], parameters: {}, weigh(view, _, out) { out.fill(1, 0, view.degree); } };`,
+  [`${TEMPORARY}/other`]: '',
+};
+
+async function until(what, holds) {
+  const end = performance.now() + HANG_MS;
+  while (!(await holds())) {
+    assert.ok(performance.now() < end, `gave up waiting until ${what}`);
+    await sleep(50);
+  }
+}
+
+/** Starts a command in a folder with `FILES`, and kills it after `use`. */
+function withCommand(line, use) {
+  return inFolder(FILES, async (folder) => {
+    const env = { ...process.env, TMPDIR: join(folder, TEMPORARY) };
+    const child = spawn(...commandLine(...line.split(' ')), { cwd: folder, env });
+    const said = { stdout: '', stderr: '' };
+    for (const name of Object.keys(said)) child[name].on('data', (text) => (said[name] += text));
+    const ended = once(child, 'close').then(([code]) => code);
+    try {
+      return await use({ child, said, ended, folder });
+    } finally {
+      child.kill('SIGKILL');
+      await ended;
+    }
+  });
+}
+
+const outputOf = (line) =>
+  withCommand(line, async ({ said, ended }) => {
+    assert.is(await ended, 0, said.stderr);
+    return said;
+  });
+
+/** Returns the ids of a process's children. */
+function listChildren({ pid }) {
+  const rows = execFileSync('ps', ['-A', '-o', 'pid=,ppid='], { encoding: 'utf8' }).split('\n');
+  const pairs = rows.map((row) => row.trim().split(/\s+/).map(Number));
+  return pairs.filter(([, parent]) => parent === pid).map(([child]) => child);
+}
+
+function assertNothingIsLeft(folder, children) {
+  for (const pid of children) assert.throws(() => process.kill(pid, 0));
+  assert.equal(readdirSync(folder).sort(), ['mine', TEMPORARY, 'path.txt', 'ring.txt']);
+  const temporary = readdirSync(join(folder, TEMPORARY));
+  assert.not(temporary.some((name) => name.startsWith('gossip-')));
+}
+
+needs(
+  test,
+  'POSIX',
+  'curl',
+)('the printed curl line gives news, also beside a dead node', () =>
+  withCommand('cluster ring.txt --period 50ms', async ({ child, said, ended, folder }) => {
+    await until('it prints curl', () => /OfferValue\n/.test(said.stderr));
+    const [curl] = /curl .*/.exec(said.stderr);
+    const headers = readFileSync(/'@(.*?)'/.exec(curl)[1], 'utf8');
+    const [, token] = /gossip-token: (.+)/.exec(headers);
+    const shell = (line) => JSON.parse(execFileSync('sh', ['-c', line], { stdio: 'pipe' }));
+    const offer = (value) => shell(curl.replace('"value":-1', `"value":${value}`)).value;
+    assert.ok(offer(2 ** 31 - 1) > -1);
+    assert.equal(shell(curl), { value: -1 });
+    assert.ok((await fetch(/watch the nodes at (.*)/.exec(said.stderr)[1])).ok);
+
+    const children = listChildren(child);
+    assert.is(children.length, 4);
+    process.kill(children[2], 'SIGKILL');
+    await until('it reports the node', () => /is down: its process was killed/.test(said.stderr));
+    assert.is(offer(-2), -2);
+
+    child.kill('SIGINT');
+    assert.is(await ended, 130);
+    assert.is(said.stderr.match(/is down/g).length, 1);
+    assert.not.match(said.stdout + said.stderr, token);
+    assert.not.match(said.stderr, 'does not answer');
+    assertNothingIsLeft(folder, children);
+  }),
+);
+
+needs(test, 'POSIX')('ends when all nodes are down', () =>
+  withCommand('cluster ring.txt --nodes-per-host 4', async ({ child, said, ended, folder }) => {
+    await until('it prints curl', () => /curl /.test(said.stderr));
+    const children = listChildren(child);
+    process.kill(children[0], 'SIGKILL');
+    assert.is(await ended, 1);
+    assert.match(said.stderr, /3 other nodes are down: .*\ngossip: all nodes are down\n$/);
+    assertNothingIsLeft(folder, children);
+  }),
+);
+
+test('times each algorithm in the same starts, among the survivors that news can reach', async () => {
+  const { stdout, stderr } = await outputOf(
+    'cluster path.txt --algorithm alike,timetable --strategies mine --news 6 --down 0.2 --period 20ms --running-for 5 --nodes-per-host 3 --seed 1 --format json',
+  );
+  assert.match(stderr, 'timetable has no plan');
+  const { algorithms, starts, baseline, processes } = JSON.parse(stdout);
+  assert.equal([baseline, processes], ['alike', 2]);
+  assert.ok(starts.every(({ down }) => down.length === 1));
+  assert.ok(starts.some(({ cutOff }) => cutOff.length > 0));
+  for (const { pieces, periods, interval, predicted } of algorithms) {
+    assert.equal(
+      pieces.map(({ length }) => length),
+      [2, 1, 1, 1, 1],
+    );
+    assert.ok(pieces[0][1].age > pieces[0][0].age);
+    assert.ok(interval.low < periods && periods < interval.high && predicted > 0);
+  }
+});
+
+needs(test, 'POSIX')('fails if a node dies while it times news', () =>
+  withCommand('cluster --nodes 2 --news 1 --running-for 10000', async (running) => {
+    const { child, said, ended, folder } = running;
+    await until('it has two children', () => listChildren(child).length === 2);
+    const children = listChildren(child);
+    // An earlier death fails the start of the nodes instead.
+    await sleep(3000);
+    process.kill(children[1], 'SIGKILL');
+    assert.is(await ended, 1);
+    assert.match(said.stderr, 'process was killed by SIGKILL');
+    assert.is(said.stdout, '');
+    assertNothingIsLeft(folder, children);
+  }),
+);
+
+test('the last line of gossip best --running-for runs', async () => {
+  const best = await outputOf('best path.txt --running-for 5 --crash 1@1 --effort 0.05 --seed 1');
+  const [program, ...args] = wordsOf(best.stdout.trimEnd().split('\n').at(-1).trim());
+  assert.equal([program, args[0]], ['gossip', 'cluster']);
+  const { stdout } = await outputOf(`${args.join(' ')} --period 10ms --nodes-per-host 6`);
+  assert.match(stdout, /^default +\d/m);
+  assert.match(stdout, 'over 20 pieces of news in 5 starts');
+});
+
+test.run();
