@@ -28,6 +28,11 @@ suite_bench-sockets() {
   measure 'half an hour of runs and watchers' npm run --silent bench -- --soak
 }
 
+suite bench-news long 13 '' 'news among node services on their own clocks, beside its prediction'
+suite_bench-news() {
+  measure 'karate and 150 packed nodes, healthy and with a tenth down' node bench/news.ts
+}
+
 suite bench-live long 4 '' 'messages per second that a live host sustains, beside bare Node'
 suite_bench-live() {
   measure 'a live host beside bare Node' node bench/live.ts
