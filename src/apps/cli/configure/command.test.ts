@@ -1,15 +1,17 @@
-import { execFileSync } from 'node:child_process';
+import { exec, execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
 import { needs } from '../../../base/needs.fixture.ts';
+import { until } from '../../../cluster/host/server/live.fixture.ts';
 import { readNodeOptions } from '../../../cluster/node-service/environment.ts';
 import { serveTestNode } from '../../../cluster/node-service/served-node.fixture.ts';
 import { createMemoryTransport } from '../../../cluster/node-service/transport.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
 import { filesBelow, gossip, gossipWith, inFolder } from '../command.fixture.ts';
 import { readVariables } from '../node/variables.ts';
 
@@ -354,5 +356,98 @@ test('a large Compose file gets a notice of its memory, and about one health che
   const intervals = [small, large].map(({ stdout }) => /interval: (.*)/.exec(stdout)[1]);
   assert.equal(intervals, ['60s', '200s']);
 });
+
+needs(
+  test,
+  'bash',
+  'curl',
+)('with --period, nodes spread the news of the printed command, without a runner', () =>
+  inFolder({}, async (folder) => {
+    const flags = ['--period', '20 ms', '--seed', '1', '--format', 'env', '--output', folder];
+    const advice = await succeed('configure', GRAPH, '--algorithm', 'untold', ...flags);
+    assert.not.match(advice, 'runner');
+    const files = readdirSync(folder).sort();
+    assert.equal(
+      files,
+      LABELS.map((_, node) => `node-${node}.env`),
+    );
+    const transport = createMemoryTransport();
+    const nodes = [];
+    const starts = [];
+    try {
+      for (const file of files) {
+        const [variables] = await readVariables(join(folder, file), {});
+        starts.push(Number(variables.NODE_VALUE));
+        nodes.push(await serveTestNode(variables, { transport, log() {} }));
+      }
+      const curl = /curl .*/.exec(advice)[0].replace(':8101/', `:${nodes[0].port}/`);
+      const { stdout } = await promisify(exec)(curl, { shell: 'bash' });
+      const news = Math.min(...starts) - 1;
+      assert.is(stdout, `{"value":${news}}\n`);
+      for (const { controller } of nodes) controller.clock.start();
+      const hasSpread = () => nodes.every(({ controller }) => controller.node.value() === news);
+      await within('the news spreads', until(hasSpread));
+    } finally {
+      await Promise.all(nodes.map((node) => node.stop()));
+    }
+  }),
+);
+
+test('with --period, Compose and JSON have nothing of a runner or of results', () =>
+  inFolder(CUSTOM, async (folder) => {
+    const flags = ['configure', GRAPH, ...customFlags(folder), '--seed', '1', '--period', '0.2s'];
+    const { nodes, ...others } = JSON.parse(await succeed(...flags, '--format', 'json'));
+    assert.equal(others, { seed: 1 });
+    const text = await succeed(...flags, '--first-port', '7000');
+    assert.not.match(text, /runner|simulation|results|allow-step|depends_on|REPETITIONS/);
+    assert.match(text, /^# +curl .* http:\/\/127.0.0.1:7001\/gossip.v1.NewsService\/OfferValue$/m);
+    const { services, configs } = parse(text);
+    assert.equal(Object.keys(configs), ['strategy-0']);
+    for (const [index, { variables }] of nodes.entries()) {
+      assert.is(variables.GOSSIP_PERIOD, '200ms');
+      assert.is(services[`node-${index}`].environment.GOSSIP_PERIOD, '200ms');
+    }
+  }));
+
+test('with --period, refuses what needs a runner', async () => {
+  for (const [flags, message] of [
+    ['--period 1ms', 'a duration from 10ms to 1h'],
+    ['--period manual', 'a duration from 10ms to 1h'],
+    ['--period 1s,2s', 'a duration from 10ms to 1h'],
+    ['--period 1s --format kubernetes', 'use --format compose, env or json'],
+    ['--period 1s --latency 5ms', 'do not support timed simulations'],
+    ['--period 1s --algorithm weighted_factor --factor 1,2', 'only one value for factor'],
+    ...[
+      '--repetitions 2',
+      '--redraw run',
+      '--max-rounds 5',
+      '--tolerance 0.1',
+      '--visualize',
+      '--name a',
+      '--results s3://runs',
+    ].map((flag) => [
+      `--period 1s ${flag}`,
+      `${flag.split(' ')[0]} does not apply to nodes with --period`,
+    ]),
+  ]) {
+    const { code, stderr } = await gossip('configure', GRAPH, ...flags.split(' '));
+    assert.match(stderr, message);
+    assert.is(code, 2);
+  }
+});
+
+test("with --period, warns of a timetable, and of a Simulation's fields for runs", () =>
+  inFolder({}, async (folder) => {
+    await succeed('configure', GRAPH, '--format', 'env', '--output', folder);
+    for (const [args, warnings] of [
+      [[GRAPH], []],
+      [[GRAPH, '--algorithm', 'timetable'], ['has no plan']],
+      [[join(folder, 'simulation.yaml')], ['they ignore']],
+    ]) {
+      const { code, stderr } = await gossip('configure', ...args, '--period', '1s');
+      assert.is(code, 0, stderr);
+      assert.equal([...(stderr.match(/has no plan|they ignore/g) ?? [])], warnings);
+    }
+  }));
 
 test.run();

@@ -2,6 +2,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { isName } from '../../../base/schema/index.ts';
 import { HOST_PORT } from '../../../cluster/kubernetes/operator/names.ts';
+import { PERIOD_RANGE } from '../../../cluster/node-service/clock/period.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import type { PlannedGraph, SimulationPlan } from '../../../simulation/plan/index.ts';
 import { requireOneGraph, UNSUPPORTED_SETTINGS } from '../../../simulation/plan/node-services.ts';
@@ -19,8 +20,14 @@ import { TOPICS } from '../help/topics.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
 import { writeTexts } from '../terminal/write-texts.ts';
-import { formatCompose, WEB_PORT, warnOfSharedProject, warnOfSize } from './compose.ts';
-import { writeFolder } from './folder.ts';
+import {
+  formatCompose,
+  formatComposeWithPeriod,
+  WEB_PORT,
+  warnOfSharedProject,
+  warnOfSize,
+} from './compose.ts';
+import { writeFolder, writeFolderWithPeriod } from './folder.ts';
 import {
   describeNodes,
   FIRST_LOCAL_PORT,
@@ -30,6 +37,7 @@ import {
   MAX_PORT,
   PEER_PORT_OFFSET,
 } from './nodes.ts';
+import { checkForOwnClocks, parsePeriodFlag, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
@@ -37,6 +45,7 @@ type Format = (typeof FORMATS)[number];
 
 interface ConfigureFlags extends Omit<RunFlags, 'format' | 'jobs'> {
   readonly format: Format;
+  readonly period?: string;
   readonly output?: string;
   readonly projectName?: string;
   readonly firstPort?: number;
@@ -71,12 +80,14 @@ export function configureCommand(done: (code: number) => void): Command {
       'gossip configure graph.txt --project-name nodes --output nodes.yaml',
       'gossip configure graph.txt --format kubernetes --keep 10min',
       'gossip configure graph.txt --seed 1 --format env --output nodes',
+      'gossip configure graph.txt --period 1s --output compose.yaml',
     )
     .shortHelp({
       flags: {
         '--algorithm': 'whom nodes pick (default: any neighbor)',
         '--repetitions': 'number of runs (default: 30)',
         '--seed': 'the same seed gives the same runs',
+        '--period': 'nodes take their own turns: no runner',
         '--strategies': 'folder with custom strategies',
         '--format': 'compose, kubernetes, env or json',
         '--output': 'file to write; with env, a folder',
@@ -89,22 +100,24 @@ export function configureCommand(done: (code: number) => void): Command {
     });
   simulationOptions(command).option(...STRATEGIES_FLAG);
   settingOptions(command, 'output');
-  hideUnsupportedSettings(command);
+  adaptSettings(command);
   return formatOptions(command).action(async (paths: string[], flags: ConfigureFlags) => {
     await configure(paths, flags);
     done(0);
   });
 }
 
-/** These flags are still parsed, so that their defaults are accepted, and other values get a reason. */
-function hideUnsupportedSettings({ options }: Command): void {
+/** Hidden flags are still parsed, so that their defaults are accepted, and other values get a reason. */
+function adaptSettings({ options }: Command): void {
   const unsupported = UNSUPPORTED_SETTINGS.flatMap(([name]) => listAttributeNames(name));
   for (const option of options) {
-    if (unsupported.includes(option.attributeName())) option.hideHelp();
-    else if (option.long === '--parameter') {
+    if (option.long === '--period') {
+      option.description = `with --format compose, env or json, write nodes that take their own turns, and no runner; the time between two turns of a node is ${PERIOD_RANGE} (default: a runner starts each turn)`;
+      option.argParser(parsePeriodFlag).helpGroup(TOPICS.runs);
+    } else if (option.long === '--parameter') {
       option.description = 'parameter of a custom strategy';
       option.helpGroup(TOPICS.algorithms);
-    }
+    } else if (unsupported.includes(option.attributeName())) option.hideHelp();
   }
 }
 
@@ -154,23 +167,27 @@ function formatOptions(command: Command): Command {
 }
 
 async function configure(paths: readonly string[], flags: ConfigureFlags): Promise<void> {
-  const { format, output, hostNames, firstPort, results, tls } = flags;
+  const { format, period, output, hostNames, firstPort, results, tls } = flags;
   validateFlags(flags);
-  const all = await planFromFlags(paths, { ...flags, format: 'table', jobs: 1 });
+  // As a setting, the period would ask for a timed simulation.
+  const all = await planFromFlags(paths, { ...flags, period: undefined, format: 'table', jobs: 1 });
   const graph = requireOneGraph(all.map(({ plan }) => plan));
   const [planned] = all;
   const { plan } = planned;
   plan.warnings.forEach(notice);
+  if (period) checkForOwnClocks(planned);
   if (format === 'kubernetes') {
     const fields = deploymentFlags({ ...flags, deployment: 'node-services' });
     const options = { ...codeFolders(flags), deployment: { ...fields, ...(tls && { tls }) } };
     return writeTexts(output, [formatClusterResources(planned, options)]);
   }
   const origin = await measureGraph(plan, graph);
-  const resources = formatResources(planned);
   const { nodeCount } = graph.source.graph;
   if (format === 'compose') {
-    await writeTexts(output, [await formatCompose(origin, resources, flags)]);
+    const text = period
+      ? await formatComposeWithPeriod(origin, period, flags)
+      : await formatCompose(origin, formatResources(planned), flags);
+    await writeTexts(output, [text]);
     warnOfSize(nodeCount);
     return warnOfSharedProject(output, flags.projectName);
   }
@@ -179,15 +196,23 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
     hostNames === undefined
       ? listLocalAddresses(nodeCount, firstPort)
       : listNamedAddresses(nodeCount, hostNames, firstPort),
+    period,
   );
-  if (format === 'env') return writeFolder(output ?? DEFAULT_FOLDER, nodes, resources, results);
+  if (format === 'env') {
+    const folder = output ?? DEFAULT_FOLDER;
+    if (period) return writeFolderWithPeriod(folder, nodes, period);
+    return writeFolder(folder, nodes, formatResources(planned), results);
+  }
   const { name, id, seed } = plan;
-  const data = { simulation: name, id, seed, nodes, resources };
+  const data = period
+    ? { seed, nodes }
+    : { simulation: name, id, seed, nodes, resources: formatResources(planned) };
   return writeTexts(output, [`${JSON.stringify(data, null, 2)}\n`]);
 }
 
 function validateFlags(flags: ConfigureFlags): void {
-  const { format, results } = flags;
+  const { format, period, results } = flags;
+  if (period) rejectRunnerFlags(flags);
   for (const [flag, formats] of Object.entries(FORMATS_OF_FLAGS)) {
     if (!Object.hasOwn(flags, flag) || formats.includes(format)) continue;
     throw inputError(

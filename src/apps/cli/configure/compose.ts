@@ -2,6 +2,7 @@
 import { basename, dirname, posix, resolve } from 'node:path';
 import { readSources } from '../../../base/plugins/sources.ts';
 import { formatYaml } from '../../../base/text/yaml.ts';
+import { HOST_PORT } from '../../../cluster/kubernetes/operator/names.ts';
 import { createNodeVariables } from '../../../cluster/node-runner/node-variables.ts';
 import { formatAddress } from '../../../cluster/transport/address.ts';
 import { labelOf } from '../../../graph/index.ts';
@@ -12,10 +13,15 @@ import type { MeasuredPlanGraph } from '../../../simulation/run/executors/execut
 import { PORTABLE_VARIABLES } from '../../../simulation/storage/minio-settings.ts';
 import { notice } from '../terminal/print.ts';
 import { INDEX, listNamedAddresses } from './nodes.ts';
+import { formatOffer, withPeriod } from './own-clocks.ts';
 
 /** The port of the web UI in its container, and by default on the machine. */
 export const WEB_PORT = 8080;
 const IMAGE = 'localhost/gossip:dev';
+const IMAGE_VARIABLE = `\${GOSSIP_IMAGE:-${IMAGE}}`;
+const HOW_TO_BUILD = `# First build the image in a clone of Gossip, or set GOSSIP_IMAGE to one that you have built:
+#   docker build --tag ${IMAGE} .
+# Then, with this file as compose.yaml in the current folder, or with its path in COMPOSE_FILE:`;
 const SIMULATION = '/simulation.yaml';
 const STRATEGIES = '/code/strategies';
 /** The working directory of the image. A new volume there belongs to the image's user. */
@@ -36,7 +42,7 @@ export interface ComposeOptions {
 }
 
 /**
- * Returns the text of the Compose file.
+ * Returns the text of a Compose file with a runner.
  *
  * @param resources the file from which the runner plans the simulation
  */
@@ -45,61 +51,100 @@ export async function formatCompose(
   resources: string,
   { projectName, firstPort, results }: ComposeOptions,
 ): Promise<string> {
-  const { plan, graph } = origin;
-  const addresses = listNamedAddresses(graph.source.graph.nodeCount, `node-${INDEX}`);
-  const code = await readCode(plan.algorithm);
-  const mounts = code.map(({ target }, index) => ({ source: `strategy-${index}`, target }));
-  const image = `\${GOSSIP_IMAGE:-${IMAGE}}`;
-  const gossip = { image, ...(code.length > 0 && { configs: mounts }) };
-  const flags = [
-    `--hosts=${addresses.map(formatAddress)}`,
-    ...(code.length > 0 ? [`--strategies=${STRATEGIES}`] : []),
-    ...(results ? [`--results=${escapeDollars(results)}`] : []),
-  ];
+  const { nodes, mounts, configs, flags, createWeb, url } = await createParts(origin, firstPort);
+  const runFlags = [...flags, ...(results ? [`--results=${escapeDollars(results)}`] : [])];
   // Compose takes a variable without a value from its own environment, so the file holds no secret.
   const storage = results ? { environment: PORTABLE_VARIABLES } : { volumes: [`results:${HOME}`] };
-  const nodes = createNodeVariables(origin, addresses, STRATEGIES).map((environment, node) => {
+  const runner = {
+    image: IMAGE_VARIABLE,
+    command: ['runner', SIMULATION, '--deployment=node-services', ...runFlags],
+    configs: [{ source: 'simulation', target: SIMULATION }, ...mounts],
+    ...storage,
+    depends_on: Object.fromEntries(
+      Object.keys(nodes).map((host) => [host, { condition: 'service_healthy' }]),
+    ),
+  };
+  const file = {
+    name: projectName,
+    services: { runner, web: createWeb(['--allow-step', ...runFlags], storage), ...nodes },
+    volumes: results ? undefined : { results: {} },
+    configs: { simulation: { content: escapeDollars(resources) }, ...configs },
+  };
+  return formatHeader(url, results !== undefined) + formatYaml(file);
+}
+
+/** Returns the text of a Compose file whose nodes take their own turns. No service depends on another, or restarts. */
+export async function formatComposeWithPeriod(
+  origin: MeasuredPlanGraph,
+  period: string,
+  { projectName, firstPort }: ComposeOptions,
+): Promise<string> {
+  const { nodes, configs, flags, createWeb, url, nodeAddress } = await createParts(
+    origin,
+    firstPort,
+    period,
+  );
+  const variables = Object.values(nodes).map(({ environment }) => environment);
+  const file = { name: projectName, services: { web: createWeb(flags), ...nodes }, configs };
+  return `# A node service for each node of a graph, with a period of ${period}, and the web UI. Written by gossip configure.
+#
+${HOW_TO_BUILD}
+#   docker compose up --detach --wait             starts the nodes; watch them at ${url}/#/hosts
+#   docker compose kill node-1                    crashes a node, and the others go on
+#   docker compose start node-1                   brings it back with its start value
+#   docker compose down                           removes the containers
+# To give node-0 news, which is a value below the minimum of all nodes, and to look at another node:
+#   ${formatOffer(nodeAddress, variables)}
+#   docker compose run --rm web inspect node-1:${HOST_PORT}
+#
+# The nodes require no token, and an offer lowers their value permanently. Keep the ports on 127.0.0.1.
+${formatYaml(file)}`;
+}
+
+/** Creates what both kinds of files have. `flags` tell a runner or the web UI about the nodes. */
+async function createParts(origin: MeasuredPlanGraph, firstPort?: number, period?: string) {
+  const { graph } = origin.graph.source;
+  const addresses = listNamedAddresses(graph.nodeCount, `node-${INDEX}`);
+  const code = await readCode(origin.plan.algorithm);
+  const hasCode = code.length > 0;
+  const mounts = code.map(({ target }, index) => ({ source: `strategy-${index}`, target }));
+  const files = code.map(({ text }, index) => [
+    mounts[index].source,
+    { content: escapeDollars(text) },
+  ]);
+  const gossip = { image: IMAGE_VARIABLE, ...(hasCode && { configs: mounts }) };
+  const nodeAddress = `127.0.0.1:${firstPort ? firstPort + 1 : HOST_PORT}`;
+  const nodes = createNodeVariables(origin, addresses, STRATEGIES).map((variables, node) => {
     const { host, port } = addresses[node];
     const service = {
       ...gossip,
       command: ['node'],
-      labels: { 'io.gossip.label': escapeDollars(labelOf(graph.source.graph, node)) },
-      environment,
+      labels: { 'io.gossip.label': escapeDollars(labelOf(graph, node)) },
+      environment: period ? withPeriod(variables, period) : variables,
       healthcheck: createHealthCheck(port, addresses.length),
-      ...(node === 0 && { ports: [`127.0.0.1:${firstPort ? firstPort + 1 : port}:${port}`] }),
+      ...(node === 0 && { ports: [`${nodeAddress}:${port}`] }),
     };
-    return [host, service];
+    return [host, service] as const;
   });
-  const runner = {
-    image,
-    command: ['runner', SIMULATION, '--deployment=node-services', ...flags],
-    configs: [{ source: 'simulation', target: SIMULATION }, ...mounts],
-    ...storage,
-    depends_on: Object.fromEntries(
-      addresses.map(({ host }) => [host, { condition: 'service_healthy' }]),
-    ),
-  };
   const webPort = firstPort ?? WEB_PORT;
   const url = `http://localhost:${webPort}`;
-  const web = {
-    ...gossip,
-    command: ['serve', '--host=0.0.0.0', `--public-url=${url}`, '--allow-step', ...flags],
-    ...storage,
-    ports: [`127.0.0.1:${webPort}:${WEB_PORT}`],
+  return {
+    nodes: Object.fromEntries(nodes),
+    nodeAddress,
+    url,
+    mounts,
+    configs: hasCode ? Object.fromEntries(files) : undefined,
+    flags: [
+      `--hosts=${addresses.map(formatAddress)}`,
+      ...(hasCode ? [`--strategies=${STRATEGIES}`] : []),
+    ],
+    createWeb: (flags: readonly string[], storage?: object) => ({
+      ...gossip,
+      command: ['serve', '--host=0.0.0.0', `--public-url=${url}`, ...flags],
+      ...storage,
+      ports: [`127.0.0.1:${webPort}:${WEB_PORT}`],
+    }),
   };
-  const files = [
-    ['simulation', resources],
-    ...code.map(({ text }, index) => [mounts[index].source, text]),
-  ];
-  const file = {
-    name: projectName,
-    services: { runner, web, ...Object.fromEntries(nodes) },
-    volumes: results ? undefined : { results: {} },
-    configs: Object.fromEntries(
-      files.map(([name, text]) => [name, { content: escapeDollars(text) }]),
-    ),
-  };
-  return formatHeader(url, results !== undefined) + formatYaml(file);
 }
 
 /** Warns if a container for each node needs much of a typical machine's memory. */
@@ -136,9 +181,7 @@ function formatHeader(url: string, usesS3: boolean): string {
 # from a container, in which localhost is the container itself.`;
   return `# A node service for each node of a graph, their runner, and the web UI. Written by gossip configure.
 #
-# First build the image in a clone of Gossip, or set GOSSIP_IMAGE to one that you have built:
-#   docker build --tag ${IMAGE} .
-# Then, with this file as compose.yaml in the current folder, or with its path in COMPOSE_FILE:
+${HOW_TO_BUILD}
 #   docker compose up                             runs the simulation; the web UI is at ${url}
 ${usesS3 ? inS3 : inVolume}
 #

@@ -6,6 +6,12 @@ import { formatCount, shellPath, shellWord, visibleLine } from '../../../base/te
 import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
 import { notice } from '../terminal/print.ts';
 import type { DescribedNode } from './nodes.ts';
+import { formatOffer } from './own-clocks.ts';
+
+interface TextFile {
+  readonly path: string;
+  readonly text: string;
+}
 
 /** The longest line that `docker --env-file` reads, without its line break. Source: pkg/kvfile of docker/cli. */
 const MAX_DOCKER_LINE_BYTES = 65_535;
@@ -21,24 +27,8 @@ export async function writeFolder(
   resources: string,
   results?: string,
 ): Promise<void> {
-  const files = nodes.map(({ label, variables }, node) => ({
-    path: join(folder, `node-${node}.env`),
-    text: `# ${visibleLine(JSON.stringify(label))}\n${formatVariables(variables)}`,
-  }));
-  const simulation = join(folder, 'simulation.yaml');
-  try {
-    await mkdir(folder, { recursive: true });
-    // The files of an earlier graph would start nodes that do not belong to this one.
-    if ((await readdir(folder)).length > 0) throw new Error('it is not empty');
-    for (const { path, text } of files) await writeFile(path, text);
-    await writeFile(simulation, resources);
-  } catch (cause) {
-    throw inputError(
-      `cannot write to the folder ${folder}: ${(cause as Error).message}; give a new or empty folder with --output`,
-      { cause },
-    );
-  }
-  warnAboutDocker(files);
+  const simulation = { path: join(folder, 'simulation.yaml'), text: resources };
+  await writeFiles(folder, nodes, [simulation]);
   const { STRATEGY_DIR } = nodes[0].variables;
   const flags = [
     '--deployment node-services',
@@ -47,12 +37,57 @@ export async function writeFolder(
     `--hosts ${shellWord(nodes.map(({ address }) => address).join())}`,
   ];
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')}. Start each node, and then the runner:
-  gossip node --variables ${shellPath(files[0].path)}
-  gossip runner ${shellPath(simulation)} ${flags.join(' ')}`);
+  gossip node --variables ${shellPath(locateVariables(folder, 0))}
+  gossip runner ${shellPath(simulation.path)} ${flags.join(' ')}`);
+}
+
+/** Writes a file for each node that takes its own turns, and prints how to use them. */
+export async function writeFolderWithPeriod(
+  folder: string,
+  nodes: readonly DescribedNode[],
+  period: string,
+): Promise<void> {
+  await writeFiles(folder, nodes);
+  const addresses = nodes.map(({ address }) => address);
+  const variables = nodes.map((node) => node.variables);
+  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Start each node:
+  gossip node --variables ${shellPath(locateVariables(folder, 0))}
+Give one of them news, which is a value below their minimum:
+  ${formatOffer(addresses[0], variables)}
+Look at another one, or at all of them under Nodes in the web UI:
+  gossip inspect ${shellWord(addresses.at(-1)!)}
+  gossip serve --hosts ${shellWord(addresses.join())}`);
+}
+
+function locateVariables(folder: string, node: number): string {
+  return join(folder, `node-${node}.env`);
+}
+
+async function writeFiles(
+  folder: string,
+  nodes: readonly DescribedNode[],
+  others: readonly TextFile[] = [],
+): Promise<void> {
+  const files = nodes.map(({ label, variables }, node) => ({
+    path: locateVariables(folder, node),
+    text: `# ${visibleLine(JSON.stringify(label))}\n${formatVariables(variables)}`,
+  }));
+  try {
+    await mkdir(folder, { recursive: true });
+    // The files of an earlier graph would start nodes that do not belong to this one.
+    if ((await readdir(folder)).length > 0) throw new Error('it is not empty');
+    for (const { path, text } of [...files, ...others]) await writeFile(path, text);
+  } catch (cause) {
+    throw inputError(
+      `cannot write to the folder ${folder}: ${(cause as Error).message}; give a new or empty folder with --output`,
+      { cause },
+    );
+  }
+  warnAboutDocker(files);
 }
 
 /** Warns about lines that shells and `gossip node --variables` read correctly, but Docker does not. */
-function warnAboutDocker(files: readonly { path: string; text: string }[]): void {
+function warnAboutDocker(files: readonly TextFile[]): void {
   const quotedNames = files.flatMap(({ text }) => text.match(/^\w+(?==')/gm) ?? []);
   for (const name of new Set(quotedNames))
     notice(

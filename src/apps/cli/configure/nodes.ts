@@ -11,6 +11,7 @@ import type { Variables } from '../../../cluster/node-service/variables.ts';
 import { formatAddress } from '../../../cluster/transport/address.ts';
 import { labelOf } from '../../../graph/index.ts';
 import type { MeasuredPlanGraph } from '../../../simulation/run/executors/executor.ts';
+import { withPeriod } from './own-clocks.ts';
 
 /** What stands for a node's index in a pattern of host names. */
 export const INDEX = '{index}';
@@ -59,16 +60,17 @@ export function listNamedAddresses(
   }));
 }
 
-/** Describes nodes that find a custom strategy where this command did. */
+/** Describes nodes that find a custom strategy where this command did. Without a period, they wait for a runner. */
 export function describeNodes(
   origin: MeasuredPlanGraph,
   addresses: readonly NodeAddress[],
+  period?: string,
 ): DescribedNode[] {
   return createNodeVariables(origin, addresses, resolve(dirname(origin.plan.algorithm.file))).map(
     (variables, node) => ({
       label: labelOf(origin.graph.source.graph, node),
       address: formatAddress(addresses[node]),
-      variables,
+      variables: period ? withPeriod(variables, period) : variables,
     }),
   );
 }

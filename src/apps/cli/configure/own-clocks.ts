@@ -1,0 +1,66 @@
+/** What `gossip configure --period` refuses, warns about and writes for nodes that take their own turns. */
+import { InvalidArgumentError } from 'commander';
+import { inputError } from '../../../base/errors/index.ts';
+import { durationText } from '../../../base/schema/units.ts';
+import { formatCount } from '../../../base/text/index.ts';
+import { PERIOD_RANGE, parsePeriod } from '../../../cluster/node-service/clock/period.ts';
+import type { Variables } from '../../../cluster/node-service/variables.ts';
+import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
+import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import { notice } from '../terminal/print.ts';
+
+/** The settings of node services that only a runner uses. */
+const RUNNER_SETTINGS = ['repetitions', 'redraw', 'maxRounds', 'tolerance', 'visualize'];
+const MIN_VALUE = -(2 ** 31);
+
+/** Parses the value of --period. Returns its canonical form, which needs no quotes in any file. */
+export function parsePeriodFlag(text: string): string {
+  const period = parsePeriod(text);
+  if (period === null) throw new InvalidArgumentError(`It must be ${PERIOD_RANGE}.`);
+  return durationText(period * 1000);
+}
+
+/** Throws GossipError `input` for flags that need a runner. */
+export function rejectRunnerFlags(flags: { readonly format: string }): void {
+  if (flags.format === 'kubernetes')
+    throw inputError(
+      '--period does not apply to --format kubernetes, because the operator always starts a runner: remove the flag, or use --format compose, env or json',
+    );
+  const given = [...RUNNER_SETTINGS, 'name', 'results'].find((name) => Object.hasOwn(flags, name));
+  if (given === undefined) return;
+  throw inputError(
+    `${toFlag(given)} does not apply to nodes with --period, which have no runner and store no runs: remove one of the two flags`,
+  );
+}
+
+/** Warns about the parts of a simulation that such nodes cannot follow. Throws GossipError `input` for a sweep. */
+export function checkForOwnClocks({ simulation, plan }: PlannedSimulation): void {
+  const { executions, algorithm } = plan;
+  const swept = Object.keys(executions[0]).filter((name) =>
+    executions.some((parameters) => parameters[name] !== executions[0][name]),
+  );
+  if (swept.length > 0)
+    throw inputError(
+      `nodes with --period have no runner to sweep ${formatCount(executions.length, 'combination')} of parameters: give only one value for ${swept.join(' and ')}, or remove --period`,
+    );
+  if (!simulation.isPlain)
+    notice(
+      `nodes with --period have no runner and store no runs, so they ignore these fields of a Simulation: ${RUNNER_SETTINGS.join(', ')} and simulationProperties`,
+    );
+  if (algorithm.strategy.measures.includes('plannedRounds'))
+    notice(
+      `${algorithm.name} has no plan for nodes with --period: a timetable covers only the first turns, in an order that a runner keeps; choose another --algorithm, such as overdue_reach`,
+    );
+}
+
+/** Turns the variables of a node that a runner drives into those of a node with this period. */
+export function withPeriod({ REPETITIONS, ...variables }: Variables, period: string): Variables {
+  return { ...variables, GOSSIP_PERIOD: period };
+}
+
+/** Returns a curl command that offers a value below the start values of all nodes, if an int32 can be. */
+export function formatOffer(address: string, nodes: readonly Variables[]): string {
+  const minimum = Math.min(...nodes.map(({ NODE_VALUE }) => Number(NODE_VALUE)));
+  const body = JSON.stringify({ value: Math.max(minimum - 1, MIN_VALUE) });
+  return `curl -H 'Content-Type: application/json' -d '${body}' -w '\\n' http://${address}/gossip.v1.NewsService/OfferValue`;
+}
