@@ -31,7 +31,13 @@ import {
 } from '../flags/tls-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { liveLine, liveText, shouldPrint } from '../terminal/live-status.ts';
-import { NEXT_PICK_NOTE, nodeLine, nodeText, weightText } from '../terminal/node-state.ts';
+import {
+  isWorthLine,
+  NEXT_PICK_NOTE,
+  nodeLine,
+  nodeText,
+  weightText,
+} from '../terminal/node-state.ts';
 import { notice } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
 
@@ -50,13 +56,13 @@ export function inspectCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('inspect')
     .summary('show a running node service, or the nodes of a host')
     .description(
-      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights. If it takes its own turns, show its period and its turns instead of the history, and when each neighbor last answered, by the clock of the node.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
     )
     .argument('<address>', 'address of the host or node service, as host:port or as a URL')
     .addOption(
       new Option(
         '--watch',
-        'print a line after every round (once per second in a live run, and when the state of a node service has changed), until the host stops',
+        'print a line after every round (once per second in a live run, and when the state of a node service has changed; for a node that takes its own turns, the table format omits changes other than those of its value and of the neighbors that answer), until the host stops',
       ).conflicts('why'),
     )
     .option(
@@ -117,8 +123,12 @@ async function inspectNode(
   }
   return untilInterrupted(async (signal) => {
     try {
-      for await (const state of pollNode(node, signal))
-        console.log(format === 'json' ? toJsonText(state) : nodeLine(state));
+      let before: NodeState | undefined;
+      for await (const state of pollNode(node, signal)) {
+        if (format === 'json') console.log(toJsonText(state));
+        else if (isWorthLine(state, before)) console.log(nodeLine(state));
+        before = state;
+      }
     } catch (error) {
       if (!(error instanceof GossipError)) throw error;
       notice(`the node at ${node.address} has stopped answering`);

@@ -1,6 +1,7 @@
 /** Formats the state of a node service for `gossip inspect`. */
 import { parametersText } from '../../../analysis/compare/samples.ts';
-import type { NodeNeighbor, NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
+import type { NodeClock, NodeNeighbor, NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
+import { durationText } from '../../../base/schema/units.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import {
   describeHistory,
@@ -8,6 +9,12 @@ import {
   picksHighest,
 } from '../../../cluster/node-service/state.ts';
 import { plainTable } from './table.ts';
+
+type Column = readonly [
+  heading: string,
+  alignment: 'left' | 'right',
+  cell: (neighbor: NodeNeighbor, slot: number) => string,
+];
 
 /** Explains the asterisk after a weight, for nodes that pick the highest weights. */
 export const NEXT_PICK_NOTE =
@@ -22,41 +29,121 @@ export function weightText({
   return strategyWeight !== undefined && weight > 0 ? `${text} *` : text;
 }
 
-/** Returns the value, the history, and a table of the neighbors with their weights. */
+/** Returns the value, the history, and a table of the neighbors with their weights and, with a clock, their answers. */
 export function nodeText(address: string, state: NodeState): string {
-  const { name, algorithm, executions, execution, neighbors } = state;
+  const { name, algorithm, executions, execution, clock } = state;
   const parameters = parametersText(JSON.parse(executions[execution - 1]));
   return [
     visibleLine(`Node ${name} at ${address}: ${algorithm} ${parameters}`.trim()),
-    nodeLine(state),
-    `history: ${describeHistory(state)}`,
+    ...(clock ? clockLines(state, clock) : [nodeLine(state), `history: ${describeHistory(state)}`]),
     '',
-    neighborsText(neighbors),
+    neighborsText(state),
   ].join('\n');
 }
 
-function neighborsText(neighbors: readonly NodeNeighbor[]): string {
-  const rows = neighbors.map((neighbor) => [visibleLine(neighbor.name), weightText(neighbor)]);
-  if (picksHighest(neighbors))
-    return `${plainTable(['neighbor', 'weight'], rows, ['left', 'left'])}\n\n${NEXT_PICK_NOTE}`;
-  const probabilities = pickProbabilities(neighbors);
-  return plainTable(
-    ['neighbor', 'weight', 'probability'],
-    rows.map((row, slot) => [...row, `${(100 * probabilities[slot]).toFixed(1)} %`]),
-    ['left', 'right', 'right'],
+/** Leaves out the history, in which a node that never stops soon has only its current value. */
+function clockLines(state: NodeState, clock: NodeClock): string[] {
+  const { neighbors, problem } = state;
+  const period =
+    clock.periodMs === undefined
+      ? 'its program starts each turn'
+      : `period ${durationText(clock.periodMs * 1000)}`;
+  const isInTable = neighbors.some(
+    (neighbor) => neighbor.problem && problem.endsWith(neighbor.problem),
   );
+  return [
+    `${period}; ${turnsText(state, clock)}`,
+    valueText(state, clock),
+    ...(problem === '' || isInTable ? [] : [visibleLine(problem)]),
+  ];
 }
 
-/** Returns the run and the value in one line, with the latest problem, if any. */
-export function nodeLine({
+function turnsText({ turns = 0 }: NodeState, { missedTurns }: NodeClock): string {
+  return `${formatCount(turns, 'turn')} taken, ${missedTurns.toLocaleString('en')} missed`;
+}
+
+function valueText({ value }: NodeState, { changedAtMs }: NodeClock): string {
+  return `value ${value} since ${timeText(changedAtMs)}`;
+}
+
+/** A time is not shown as an age, because the node's machine may have another time than this one. */
+function timeText(milliseconds: number): string {
+  const text: string | null = new Date(milliseconds).toJSON();
+  return text?.replace(/T(.*)\.\d+Z/, ' $1 UTC') ?? 'an invalid time';
+}
+
+function neighborsText({ neighbors, clock }: NodeState): string {
+  const isRanked = picksHighest(neighbors);
+  const probabilities = pickProbabilities(neighbors);
+  const columns: Column[] = [
+    ['neighbor', 'left', ({ name }) => visibleLine(name)],
+    ['weight', isRanked ? 'left' : 'right', weightText],
+  ];
+  if (!isRanked)
+    columns.push([
+      'probability',
+      'right',
+      (_, slot) => `${(100 * probabilities[slot]).toFixed(1)} %`,
+    ]);
+  if (clock) columns.push(['last answered a call', 'left', answerText]);
+  const table = plainTable(
+    columns.map(([heading]) => heading),
+    neighbors.map((neighbor, slot) => columns.map(([, , cell]) => cell(neighbor, slot))),
+    columns.map(([, alignment]) => alignment),
+  );
+  // A reason is too long for a column.
+  const reasons = listSilent(neighbors).map(({ name, problem }) =>
+    visibleLine(`${name} does not answer: ${problem}`),
+  );
+  return [table, reasons.join('\n'), isRanked && NEXT_PICK_NOTE].filter(Boolean).join('\n\n');
+}
+
+function answerText({ answeredAtMs, problem }: NodeNeighbor): string {
+  if (answeredAtMs !== undefined) return timeText(answeredAtMs);
+  return problem === undefined ? 'not yet' : 'never';
+}
+
+function listSilent(neighbors: readonly NodeNeighbor[]): NodeNeighbor[] {
+  return neighbors.filter(({ problem }) => problem !== undefined);
+}
+
+/** Returns the value in one line, with the run or the turns, and the latest problem, if any. */
+export function nodeLine(state: NodeState): string {
+  const { clock, problem } = state;
+  const parts = clock ? summarizeClock(state, clock) : summarizeRun(state);
+  return [...parts, visibleLine(problem)].filter(Boolean).join('; ');
+}
+
+function summarizeRun({
   executions,
   execution,
   repetition,
   value,
   participations,
-  problem,
-}: NodeState): string {
-  const run = `${executions.length > 1 ? `execution ${execution}, ` : ''}repetition ${repetition}`;
-  const line = `${run}; value ${value} after ${formatCount(participations, 'exchange')}`;
-  return problem === '' ? line : `${line}; ${visibleLine(problem)}`;
+}: NodeState): string[] {
+  return [
+    `${executions.length > 1 ? `execution ${execution}, ` : ''}repetition ${repetition}`,
+    `value ${value} after ${formatCount(participations, 'exchange')}`,
+  ];
+}
+
+function summarizeClock(state: NodeState, clock: NodeClock): string[] {
+  const { neighbors } = state;
+  const silent = listSilent(neighbors).length;
+  return [
+    valueText(state, clock),
+    turnsText(state, clock),
+    silent > 0 ? `${silent} of ${formatCount(neighbors.length, 'neighbor')} silent` : '',
+  ];
+}
+
+/**
+ * Whether a changed state deserves a line of `--watch`. The state of a node with a clock changes with every turn, so
+ * only its value and its problems count.
+ */
+export function isWorthLine(state: NodeState, before?: NodeState): boolean {
+  if (before === undefined || state.clock === undefined) return true;
+  const summarize = ({ value, neighbors, problem }: NodeState): string =>
+    JSON.stringify([value, problem, listSilent(neighbors).map(({ name }) => name)]);
+  return summarize(state) !== summarize(before);
 }

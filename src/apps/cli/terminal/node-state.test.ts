@@ -1,0 +1,64 @@
+import { create } from '@bufbuild/protobuf';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
+import { isWorthLine, nodeLine, nodeText } from './node-state.ts';
+
+const NOON = Date.UTC(2030, 0, 2, 12);
+const STATE = {
+  name: 'a',
+  algorithm: 'default',
+  executions: ['{}'],
+  execution: 1,
+  repetition: 1,
+  value: 3,
+  turns: 1200,
+  clock: { periodMs: 200, missedTurns: 2, changedAtMs: NOON },
+  neighbors: [
+    { name: 'b', weight: 2, answeredAtMs: NOON + 5000 },
+    { name: 'c', weight: 1, answeredAtMs: NOON, problem: 'refused' },
+    { name: 'd', weight: 1 },
+  ],
+  problem: 'a got no answer from c: refused',
+};
+const createState = (changes = {}) => create(NodeStateSchema, { ...STATE, ...changes });
+
+test('shows the times of a node with a period as that node has them', () => {
+  assert.fixture(
+    nodeText('a:1', createState()),
+    `Node a at a:1: default
+period 200ms; 1,200 turns taken, 2 missed
+value 3 since 2030-01-02 12:00:00 UTC
+
+neighbor  weight  probability  last answered a call
+────────  ──────  ───────────  ───────────────────────
+b              2       50.0 %  2030-01-02 12:00:05 UTC
+c              1       25.0 %  2030-01-02 12:00:00 UTC
+d              1       25.0 %  not yet
+
+c does not answer: refused`,
+  );
+  assert.match(nodeText('a:1', createState({ clock: {} })), '\nits program starts each turn; ');
+  assert.is(
+    nodeLine(createState()),
+    'value 3 since 2030-01-02 12:00:00 UTC; 1,200 turns taken, 2 missed; 1 of 3 neighbors silent; a got no answer from c: refused',
+  );
+});
+
+test("shows a problem that is no neighbor's, escapes control characters, and survives any time", () => {
+  const neighbors = [{ name: 'b', answeredAtMs: Infinity, problem: '\x1b[2J' }];
+  const text = nodeText('a:1', createState({ neighbors, problem: 'the strategy \x1b failed' }));
+  assert.match(text, /^the strategy \S+ failed$/m);
+  assert.match(text, 'an invalid time');
+  assert.not.match(text, '\x1b');
+});
+
+test('--watch skips the turns of a node with a period that change nothing else', () => {
+  const before = createState();
+  assert.ok(isWorthLine(before));
+  assert.not.ok(isWorthLine(createState({ turns: 1201, participations: 9 }), before));
+  for (const changes of [{ value: 2 }, { neighbors: [{ name: 'c' }] }, { clock: undefined }])
+    assert.ok(isWorthLine(createState(changes), before));
+});
+
+test.run();
