@@ -209,7 +209,7 @@ suite_package() {
   alone lines 'the installed package' e2e/package/check
 }
 
-suite compose all 6 'containers chromium go' 'compose.yaml and generated files on real containers: the answer, MinIO, the web UI and the ports'
+suite compose all 6 'containers chromium go' 'compose.yaml and generated files on real containers: the answer, MinIO, the web UI, the ports and a killed node'
 suite_compose() {
   # With Docker, it takes fixed ports.
   alone lines 'compose.yaml' e2e/compose/run
