@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # e2e/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
-# from the published proto. grpcurl also plays a round of gossip.v1, which grpcio reads through reflection. Then it runs
-# mixed-nodes.ts. If Deno is installed, it tests `deno serve` with the same handlers, and runs connections.ts and
-# rejections.ts.
+# from the published proto. grpcurl and curl offer values. grpcurl also plays a round of gossip.v1, which grpcio reads
+# through reflection. Then it runs mixed-nodes.ts. If Deno is installed, it tests `deno serve` with the same handlers,
+# and runs connections.ts and rejections.ts.
 # It installs the clients into a separate folder, and exits with 1 if anything fails.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -35,10 +35,12 @@ same() {
   echo "ok    $what"
 }
 
-# start NAME NEIGHBOR VALUE PORT: starts a node with the address NAME.
+# start NAME NEIGHBOR VALUE PORT [FLAG…]: starts a node with the address NAME.
 start() {
+  # An earlier node may have had this name.
+  : >"$work/$1.log"
   HOSTNAME=$1 NEIGHBORS=$2 NODE_VALUE=$3 ALGORITHM=default REPETITIONS=1 RANDOM_INITIALIZATION=False \
-    "${gossip[@]}" node --port "$4" --peer-port 11091 2>"$work/$1.log" &
+    "${gossip[@]}" node --port "$4" --peer-port 11091 "${@:5}" 2>"$work/$1.log" &
   listens "$1"
 }
 
@@ -64,7 +66,7 @@ start "$net.3" "$net.2" 3 11052
 second=$started
 
 call() { "$grpcurl" -plaintext "$@"; }
-services='gossip.Gossip gossip.v1.NeighborService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
+services='gossip.Gossip gossip.v1.NeighborService gossip.v1.NewsService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
 same 'grpcurl list' "$services" call "$net.2:11051" list
 same 'grpcurl list gossip.Gossip' \
   'gossip.Gossip.CurrentValue gossip.Gossip.Gossip gossip.Gossip.History gossip.Gossip.Reset gossip.Gossip.StopApplication' \
@@ -94,6 +96,41 @@ wait "$first" || failed "the first node left with $?"
 wait "$second" || failed "the second node left with $?"
 echo 'ok    both nodes exited with 0'
 
+# refused WHAT TEXT COMMAND…: the command fails, and its output has the text.
+refused() {
+  ! "${@:3}" >"$work/refused" 2>&1 && grep -q "$2" "$work/refused" || failed "$1: $(cat "$work/refused")"
+  echo "ok    $1"
+}
+
+offer=gossip.v1.NewsService/OfferValue
+token=(-H 'gossip-token: secret')
+# curl_offer VALUE [FLAG…]
+curl_offer() {
+  curl --silent --show-error --fail-with-body --max-time 120 -H 'Content-Type: application/json' -d "{\"value\": $1}" \
+    "${@:2}" "http://$net.6:11055/$offer"
+}
+# stop_node [FLAG…]
+stop_node() {
+  same 'grpcurl StopApplication' '{}' call "$@" "$net.6:11055" gossip.Gossip/StopApplication
+  wait "$started" || failed "the node with a period left with $?"
+}
+
+GOSSIP_PERIOD=1h start "$net.6" "$net.7" 7 11055 --host "$net.6"
+refused 'OfferValue is refused to a foreign page whose name resolves to the node' 403 \
+  curl_offer -1 -H 'Origin: http://other.example' -H 'Host: other.example'
+same 'curl OfferValue without a token' '{"value": 5}' curl_offer 5
+stop_node
+
+GOSSIP_PERIOD=1h REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" "$net.7" 7 11055
+refused 'curl OfferValue needs the token' unauthenticated curl_offer -1
+refused 'grpcurl OfferValue needs the token' Unauthenticated call -d '{"value": -1}' "$net.6:11055" $offer
+refused 'grpcurl OfferValue needs a value' InvalidArgument call "${token[@]}" "$net.6:11055" $offer
+refused 'grpcurl Gossip is refused with a period' FailedPrecondition call "${token[@]}" "$net.6:11055" gossip.Gossip/Gossip
+same 'curl OfferValue' '{"value": 5}' curl_offer 5 "${token[@]}"
+same 'grpcurl OfferValue' '{"value": 0}' call "${token[@]}" -d '{"value": 0}' "$net.6:11055" $offer
+same 'curl OfferValue, of a larger value' '{"value": 0}' curl_offer 5 "${token[@]}"
+stop_node "${token[@]}"
+
 GOSSIP_TOKEN=secret "${gossip[@]}" node --host "$net.5" --port 11054 --peer-port 11091 2>"$work/host.log" &
 listens host
 host=$started
@@ -104,9 +141,7 @@ same 'grpcurl list, of a host' "$services" call "$net.5:11054" list
 same 'grpcurl describe, of a host' \
   'gossip.v1.NodeRange is a message: message NodeRange { uint32 first = 1; uint32 end = 2; }' \
   call "$net.5:11054" describe gossip.v1.NodeRange
-! call "$net.5:11054" gossip.v1.HostService/Values >"$work/refused" 2>&1 || failed 'a host answers without its token'
-grep -q Unauthenticated "$work/refused" || failed "without the token: $(cat "$work/refused")"
-echo 'ok    a host rejects grpcurl without its token'
+refused 'a host rejects grpcurl without its token' Unauthenticated call "$net.5:11054" gossip.v1.HostService/Values
 pair='"nodes": {"first": 0, "end": 2}'
 same 'grpcurl Configure' '{}' to Configure "{\"epoch\": 1, \"graph\": {\"degrees\": [1, 1], \"neighbors\": [1, 0]},
   \"graphWords\": [1, 2, 3, 4], \"seed\": 1, \"memory\": \"MEMORY_NONE\", \"aggregate\": \"AGGREGATE_MINIMUM\",

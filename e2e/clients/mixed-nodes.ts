@@ -1,10 +1,15 @@
 // node e2e/clients/mixed-nodes.ts PYTHON STUB_FOLDER: checks that graphs of current, released and original nodes give the
-// same results under the current and the released runner. grpc.sh provides the arguments.
+// same results under the current and the released runner, and that a node with a period can have them as neighbors.
+// grpc.sh provides the arguments.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createClient } from '@connectrpc/connect';
+import { createGrpcTransport } from '@connectrpc/connect-node';
 import { filesBelow, gossip, timeless } from '../../src/apps/cli/command.fixture.ts';
+import { Gossip, NewsService, NodeService } from '../../src/apps/library/client.ts';
 import { complete } from '../../src/graph/generators/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
 import { startNodeGraph } from '../../testing/node-graph.ts';
@@ -14,6 +19,7 @@ import { temporaryFolder } from '../../testing/temporary-folder.ts';
 /** A release with unary calls and unframed messages. */
 const RELEASE = '753e9477';
 const RUNS = 20;
+const DEADLINE = 120_000;
 /** A ring of six with two chords, on which nodes of the same kind and of different kinds are neighbors. */
 const GRAPH = graphFromEdges(
   6,
@@ -81,6 +87,48 @@ for (const [setting, message] of [
 ]) {
   await check(`a released node is refused for ${setting} before anything is stored`, () =>
     checkRefusal(setting, message),
+  );
+}
+
+async function waitForValue(client, value) {
+  for (
+    const end = Date.now() + DEADLINE;
+    (await client.currentValue({})).value !== value;
+    await sleep(50)
+  )
+    assert(Date.now() < end, `the value ${value} does not arrive`);
+}
+
+/** The first node starts with 100, and its neighbor with 99. */
+async function checkNeighborOfClock(program) {
+  const withPeriod = ['env', 'GOSSIP_PERIOD=50ms', ...current];
+  const { nodes, kill } = await startNodeGraph(complete(2), [withPeriod, program], {
+    PYTHONPATH,
+    REPETITIONS: '1',
+  });
+  const [first, neighbor] = nodes.map(({ port }) =>
+    createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` }),
+  );
+  try {
+    await waitForValue(createClient(Gossip, first), 99);
+    await createClient(NewsService, first).offerValue({ value: 5 });
+    await waitForValue(createClient(Gossip, neighbor), 5);
+    await createClient(Gossip, neighbor).gossip({});
+    const metrics = await (await fetch(`http://127.0.0.1:${nodes[0].port}/metrics`)).text();
+    assert.match(metrics, /^gossip_exchanges_total\{outcome="answered".*\} 1$/m);
+    const { node } = await createClient(NodeService, first).inspectNode({});
+    return node.problem === '' ? [] : [node.problem];
+  } finally {
+    kill();
+  }
+}
+
+for (const [what, program] of [
+  ['a released node', released],
+  ['an original node', original],
+]) {
+  await check(`${what} and a node with a period call each other`, () =>
+    checkNeighborOfClock(program),
   );
 }
 process.exitCode = exitCode();

@@ -1,6 +1,6 @@
-// node e2e/clients/connect-web/node-service.ts: a page in a headless Chromium has a node service exchange and reads its
-// history, on each entry. Without the token, or from an origin that is not allowed, it must neither read nor change it.
-// Needs Chromium and Deno on PATH.
+// node e2e/clients/connect-web/node-service.ts: a page in a headless Chromium has a node service exchange, reads its
+// history and offers it a value, on each entry. Without the token, or from an origin that is not allowed, it must neither
+// read nor change it. Needs Chromium and Deno on PATH.
 import * as assert from 'node:assert/strict';
 import { withPeer } from '../../../src/cluster/node-service/served-node.fixture.ts';
 import { launchChromium } from '../../../testing/chromium.ts';
@@ -17,6 +17,12 @@ const listed = await servePage(() => bundle);
 const stranger = await servePage(() => bundle);
 const browser = await launchChromium();
 
+async function readPage(origin: string, query: Record<string, string>) {
+  const page = await openPage(browser, origin, query);
+  await page.until((said) => said.length > 0);
+  return page.said;
+}
+
 async function checkEntries({ port }: { port: number }): Promise<void> {
   for (const entry of ENTRIES) {
     const node = await startEntry(entry, {
@@ -28,20 +34,30 @@ async function checkEntries({ port }: { port: number }): Promise<void> {
       GOSSIP_TOKEN: TOKEN,
     });
     try {
-      for (const [protocol, history] of Object.entries({
-        'gRPC-web': [7, 3],
-        Connect: [7, 3, 3],
-      })) {
-        for (const [{ origin }, token, expected] of [
-          [stranger, TOKEN, { error: '[unknown] Failed to fetch' }],
-          [listed, '', { error: REFUSAL }],
-          [listed, 'wrong', { error: REFUSAL }],
-          [listed, TOKEN, { history }],
+      for (const [protocol, history, value] of [
+        ['gRPC-web', [7, 3], 2],
+        ['Connect', [7, 3, 2, 2], 0],
+      ] as const) {
+        const query = { host: node.url, protocol };
+        for (const [{ origin }, token, error] of [
+          [stranger, TOKEN, '[unknown] Failed to fetch'],
+          [listed, '', REFUSAL],
+          [listed, 'wrong', REFUSAL],
         ] as const) {
-          const page = await openPage(browser, origin, { host: node.url, protocol, token });
-          await page.until((said) => said.length > 0);
-          assert.deepEqual(page.said, [{ call: 'InspectNode', ...expected }]);
+          assert.deepEqual(await readPage(origin, { ...query, token }), [
+            { call: 'InspectNode', error },
+          ]);
+          assert.deepEqual(await readPage(origin, { ...query, token, offer: '-1' }), [
+            { call: 'OfferValue', error },
+          ]);
         }
+        const allowed = { ...query, token: TOKEN };
+        assert.deepEqual(await readPage(listed.origin, allowed), [
+          { call: 'InspectNode', history },
+        ]);
+        assert.deepEqual(await readPage(listed.origin, { ...allowed, offer: `${value}` }), [
+          { call: 'OfferValue', value },
+        ]);
         console.log(`${entry}, ${protocol}: only an allowed origin with the token uses the node`);
       }
     } finally {

@@ -1,9 +1,16 @@
 // The page that e2e/clients/connect-web/check.ts opens with ?protocol=…&host=…&token=…&last=…. It reads the host's values,
 // watches until the host stops, and reads the values again after the round `last`. It prints everything to the console,
-// one line of JSON each. node-service.ts opens it without `last`, and then it has a node service exchange once.
+// one line of JSON each. node-service.ts opens it without `last`, and then it has a node service exchange once, or with
+// `offer`, offers it that value.
 import { ConnectError, createClient } from '@connectrpc/connect';
 import { createConnectTransport, createGrpcWebTransport } from '@connectrpc/connect-web';
-import { Gossip, HostService, type host, NodeService } from '../../../src/apps/library/client.ts';
+import {
+  Gossip,
+  HostService,
+  type host,
+  NewsService,
+  NodeService,
+} from '../../../src/apps/library/client.ts';
 
 /** A line of output. */
 export type Said =
@@ -12,7 +19,8 @@ export type Said =
   | { readonly call: 'Watch'; readonly delivered: number; readonly isOver: boolean }
   | { readonly call: 'Watch'; readonly ended: true }
   | { readonly call: 'InspectNode'; readonly history?: readonly number[] }
-  | { readonly call: 'Values' | 'Watch' | 'InspectNode'; readonly error: string };
+  | { readonly call: 'OfferValue'; readonly value?: number }
+  | { readonly call: 'Values' | 'Watch' | 'InspectNode' | 'OfferValue'; readonly error: string };
 
 /** A node as the page receives it. */
 export interface Seen {
@@ -35,7 +43,17 @@ const headers = {
 if (asked.has('last')) {
   await values();
   await watch(Number(asked.get('last')));
-} else await exchange();
+} else if (asked.has('offer')) await offer(Number(asked.get('offer')));
+else await exchange();
+
+async function offer(value: number): Promise<void> {
+  try {
+    const kept = await createClient(NewsService, transport).offerValue({ value }, { headers });
+    say({ call: 'OfferValue', value: kept.value });
+  } catch (error) {
+    say({ call: 'OfferValue', error: ConnectError.from(error).message });
+  }
+}
 
 async function exchange(): Promise<void> {
   try {
