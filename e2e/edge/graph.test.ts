@@ -6,12 +6,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-web';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossipWith } from '../../src/apps/cli/command.fixture.ts';
-import { Gossip } from '../../src/apps/library/client.ts';
+import { Gossip, NewsService } from '../../src/apps/library/client.ts';
 import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
@@ -188,6 +189,33 @@ test('a Worker that gets an answer from no node names the flag for zones, unless
     assert.match(state, 'answered HTTP 404');
     assert.is(state.includes('add global_fetch_strictly_public'), flags.length > 0, state);
   }
+});
+
+test("a Worker's alarm takes its turns, and goes on after a restart without any request", async () => {
+  const options = { headers: { 'gossip-token': 'owner' } };
+  const connect = (service, name) =>
+    createClient(service, createConnectTransport({ baseUrl: URLS[name] }));
+  const startWorker = () => NODES.a(`b=${URLS.b}`, '--var', 'GOSSIP_PERIOD:manual');
+
+  async function waitUntil(isReady) {
+    const end = Date.now() + HANG_MS;
+    while (!isReady(JSON.parse(await gossip('inspect', URLS.b, '--format', 'json')))) {
+      assert.ok(Date.now() < end, 'the Worker does not call b');
+      await sleep(200);
+    }
+  }
+
+  await kill('a');
+  await startWorker();
+  await connect(NewsService, 'a').offerValue({ value: -1 }, options);
+  await waitUntil(({ value }) => value === -1);
+  await kill('a');
+  await connect(NewsService, 'b').offerValue({ value: -2 }, options);
+  const before = JSON.parse(await gossip('inspect', URLS.b, '--format', 'json'));
+  await startWorker();
+  // The second turn shows that the first one has ended, and has set the alarm again.
+  await waitUntil(({ participations }) => participations >= before.participations + 2);
+  assert.match(await gossip('inspect', URLS.a), /^its program starts each turn; .*\nvalue -2 /m);
 });
 
 test.run();

@@ -1,19 +1,30 @@
-// A node service in a Cloudflare Durable Object. wrangler.jsonc has its variables.
-import { createNodeService, type RunningNode, readNodeOptions } from 'gossip/service';
+// A node service in a Cloudflare Durable Object. wrangler.jsonc has its variables. With GOSSIP_PERIOD=manual, it needs no
+// runner: from its first request on, an alarm starts its turns. Unlike a timer, an alarm outlasts an eviction.
+import { createNodeService, type EmbeddedNode, readNodeOptions } from 'gossip/service';
 
 // The parts of Cloudflare's API that this file uses. `wrangler types` generates all of them.
 type Env = { HOSTNAME: string; NODE: { getByName(name: string): GossipNode } };
-type State = {
-  storage: { kv: { get(key: string): string | undefined; put(key: string, value: string): void } };
+type Storage = {
+  kv: { get(key: string): string | undefined; put(key: string, value: string): void };
+  getAlarm(): Promise<number | null>;
+  setAlarm(time: number): Promise<void>;
 };
+
+const PERIOD_MS = 1000;
 
 /** Cloudflare runs at most one instance of this object, and evicts it when it is idle. */
 export class GossipNode {
-  readonly #node: Promise<RunningNode>;
+  readonly #node: Promise<EmbeddedNode>;
+  readonly #storage: Storage;
+  readonly #usesAlarm: boolean;
 
-  constructor({ storage: { kv } }: State, env: Env) {
+  constructor({ storage }: { storage: Storage }, env: Env) {
+    const { kv } = storage;
+    const options = readNodeOptions(env);
+    this.#storage = storage;
+    this.#usesAlarm = options.period === 'manual';
     this.#node = createNodeService({
-      ...readNodeOptions(env),
+      ...options,
       storage: { load: () => kv.get('state'), save: (state) => kv.put('state', state) },
       // There is no process to end, so the node stays ready for the next runner.
       onStop() {},
@@ -21,7 +32,16 @@ export class GossipNode {
   }
 
   async fetch(request: Request): Promise<Response> {
+    if (this.#usesAlarm && (await this.#storage.getAlarm()) === null)
+      await this.#storage.setAlarm(Date.now() + PERIOD_MS);
     return (await this.#node).fetch(request);
+  }
+
+  async alarm(): Promise<void> {
+    // An earlier deployment may have set the alarm.
+    if (!this.#usesAlarm) return;
+    await this.#storage.setAlarm(Date.now() + PERIOD_MS);
+    await (await this.#node).gossip();
   }
 }
 
