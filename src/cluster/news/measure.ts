@@ -5,6 +5,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import { formatCount, quoted } from '../../base/text/index.ts';
 import type { NodeClient } from '../node-service/client.ts';
+import { MAX_VALUE } from '../node-service/transport.ts';
 import { countMaxPeriods, type Scenario } from './scenario.ts';
 
 /** How one piece of news spread. */
@@ -37,8 +38,6 @@ export interface Timing {
 const QUIET_PERIODS = 10;
 /** The share of the nodes that are asked at once. More would disturb them, and fewer take long on an overloaded machine. */
 const WATCHED_SHARE = 1 / 32;
-/** No node keeps this value. */
-const MAX_VALUE = 2 ** 31 - 1;
 
 /**
  * Offers a smaller value to each source of a scenario in turn, and waits until it has spread. Nodes note when their

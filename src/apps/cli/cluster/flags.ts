@@ -2,10 +2,10 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
 import { inputError } from '../../../base/errors/index.ts';
-import { PERIOD_RANGE, parsePeriod } from '../../../cluster/node-service/clock/period.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
+import { parsePeriodFlag } from '../flags/period-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { settingOptions } from '../flags/setting-flags.ts';
@@ -47,7 +47,7 @@ export function clusterOptions(command: Command): Command {
     .option(
       '--period <duration>',
       `time between the turns of a node, from 10ms to 1h (default: ${PERIODS.watching}, or ${PERIODS.timing} with --news)`,
-      periodFlag,
+      parsePeriodFlag,
     )
     .option(
       '--nodes-per-host <n>',
@@ -102,11 +102,6 @@ export function rejectTimingFlags(flags: ClusterFlags): void {
   );
   if (given === undefined || flags.news !== undefined) return;
   throw inputError(`${toFlag(given)} applies only to timing news: add --news 20, or remove it`);
-}
-
-function periodFlag(text: string): string {
-  if (parsePeriod(text) !== null) return text;
-  throw new InvalidArgumentError(`It must be ${PERIOD_RANGE}.`);
 }
 
 function downFlag(text: string): number {

@@ -1,5 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
+import { warnOfTimetable } from '../../../cluster/node-service/clock/period.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { openPlanner } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
@@ -42,9 +43,5 @@ export async function planCluster(
 }
 
 function listWarnings({ algorithm, warnings }: SimulationPlan) {
-  if (!algorithm.strategy.measures.includes('plannedRounds')) return warnings;
-  return [
-    ...warnings,
-    `${algorithm.name} has no plan for nodes on their own clocks: a timetable covers only the first turns, in an order that a runner keeps; choose another --algorithm, such as overdue_reach`,
-  ];
+  return [...warnings, ...warnOfTimetable(algorithm.name, algorithm.strategy)];
 }

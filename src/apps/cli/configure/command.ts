@@ -13,6 +13,7 @@ import { parseS3Address } from '../../../simulation/storage/s3-address.ts';
 import { codeFolders, STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
 import { deploymentFlags, parseKeepFlag } from '../flags/on-kubernetes-flags.ts';
+import { parsePeriodFlag } from '../flags/period-flag.ts';
 import { type RunFlags, simulationOptions } from '../flags/run-flags.ts';
 import { listAttributeNames, settingOptions } from '../flags/setting-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
@@ -37,7 +38,7 @@ import {
   MAX_PORT,
   PEER_PORT_OFFSET,
 } from './nodes.ts';
-import { checkForOwnClocks, parsePeriodFlag, rejectRunnerFlags } from './own-clocks.ts';
+import { checkForOwnClocks, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;

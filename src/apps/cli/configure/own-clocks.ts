@@ -1,9 +1,12 @@
 /** What `gossip configure --period` refuses, warns about and writes for nodes that take their own turns. */
-import { InvalidArgumentError } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
-import { durationText } from '../../../base/schema/units.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { PERIOD_RANGE, parsePeriod } from '../../../cluster/node-service/clock/period.ts';
+import {
+  PERIOD_RANGE,
+  parsePeriod,
+  warnOfTimetable,
+} from '../../../cluster/node-service/clock/period.ts';
+import { MIN_VALUE } from '../../../cluster/node-service/transport.ts';
 import type { Variables } from '../../../cluster/node-service/variables.ts';
 import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
@@ -11,14 +14,6 @@ import { notice } from '../terminal/print.ts';
 
 /** The settings of node services that only a runner uses. */
 const RUNNER_SETTINGS = ['repetitions', 'redraw', 'maxRounds', 'tolerance', 'visualize'];
-const MIN_VALUE = -(2 ** 31);
-
-/** Parses the value of --period. Returns its canonical form, which needs no quotes in any file. */
-export function parsePeriodFlag(text: string): string {
-  const period = parsePeriod(text);
-  if (period === null) throw new InvalidArgumentError(`It must be ${PERIOD_RANGE}.`);
-  return durationText(period * 1000);
-}
 
 /** Throws GossipError `input` for flags that need a runner. */
 export function rejectRunnerFlags(flags: { readonly format: string }): void {
@@ -47,10 +42,7 @@ export function checkForOwnClocks({ simulation, plan }: PlannedSimulation): void
     notice(
       `nodes with --period have no runner and store no runs, so they ignore these fields of a Simulation: ${RUNNER_SETTINGS.join(', ')} and simulationProperties`,
     );
-  if (algorithm.strategy.measures.includes('plannedRounds'))
-    notice(
-      `${algorithm.name} has no plan for nodes with --period: a timetable covers only the first turns, in an order that a runner keeps; choose another --algorithm, such as overdue_reach`,
-    );
+  for (const warning of warnOfTimetable(algorithm.name, algorithm.strategy)) notice(warning);
 }
 
 /** Turns the variables of a node that a runner drives into those of a node with this period. */

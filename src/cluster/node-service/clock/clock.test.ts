@@ -159,7 +159,10 @@ test('a late reply does not make untold believe that the neighbor has newer news
 test('warns of a timetable, and of a sweep', async () => {
   const measures = { degree: [1, 1], commonNeighbors: [0, 0], plannedRounds: [1, 2] };
   const planned = await start(refuse, { algorithm: 'timetable', measures });
-  assert.match(planned.lines.join(), 'algorithm timetable has no plan for a node with period');
+  assert.match(
+    planned.lines.join(),
+    'algorithm timetable has no plan for nodes on their own clocks',
+  );
   const sweep = { algorithm: 'default_memory', parameters: { priorPartnerFactor: [0.1, 0.2] } };
   assert.match((await start(refuse, sweep)).lines.join(), 'give each parameter one value');
 });
