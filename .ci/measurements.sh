@@ -28,9 +28,10 @@ suite_bench-sockets() {
   measure 'half an hour of runs and watchers' npm run --silent bench -- --soak
 }
 
-suite bench-news long 13 '' 'news among node services on their own clocks, beside its prediction'
+suite bench-news long 25 '' 'news among node services on their own clocks, beside its prediction, and their heap over ten minutes'
 suite_bench-news() {
   measure 'karate and 150 packed nodes, healthy and with a tenth down' node bench/news.ts
+  measure 'the heap and the missed turns of 1,000 packed nodes' node bench/endurance.ts
 }
 
 suite bench-live long 4 '' 'messages per second that a live host sustains, beside bare Node'
