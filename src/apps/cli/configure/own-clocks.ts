@@ -1,11 +1,7 @@
 /** What `gossip configure --period` refuses, warns about and writes for nodes that take their own turns. */
 import { inputError } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import {
-  PERIOD_RANGE,
-  parsePeriod,
-  warnOfTimetable,
-} from '../../../cluster/node-service/clock/period.ts';
+import { warnOfTimetable } from '../../../cluster/node-service/clock/period.ts';
 import { MIN_VALUE } from '../../../cluster/node-service/transport.ts';
 import type { Variables } from '../../../cluster/node-service/variables.ts';
 import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
