@@ -1,7 +1,7 @@
 /**
  * node bench/endurance.ts [MINUTES]: runs 1,000 node services with a period of 2 s in one process, by default for 10
  * minutes, and gives them news throughout. Prints their heap and their missed turns each minute. Exits with 1 if they
- * miss 2 % of their turns, or if their heap grows by 10 % after the second minute.
+ * miss 2 % of their turns, if their heap grows by 10 % after the second minute, or if news stays with a minority.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -62,6 +62,7 @@ for (let minute = 1; minute <= MINUTES; minute++) {
   }
   heaps[minute] = await measureHeap();
   const { taken, missed, informed } = await inspectAll(news);
+  if (informed < nodes.length / 2) throw new Error(`only ${informed} nodes have the latest news`);
   missedShare = missed / (taken + missed);
   console.log(
     `minute ${minute}: heap ${(heaps[minute] / 2 ** 20).toFixed(1)} MiB, ${taken} turns taken, ${missed} missed, ${informed} nodes have the latest news`,

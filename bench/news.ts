@@ -5,11 +5,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NewsAnswer, NewsRow } from '../src/apps/cli/cluster/answer.ts';
+import { MAX_MISSED_SHARE } from '../src/apps/cli/cluster/print.ts';
 import { commandLine, KARATE } from '../src/apps/cli/command.fixture.ts';
 
 const MAX_DEVIATION = 0.12;
-/** The command calls its times unreliable above this share of missed turns. */
-const MAX_MISSED_SHARE = 0.01;
 const ALGORITHMS = ['default', 'untold', 'untold_betweenness'];
 const CONDITIONS = { healthy: '0', down: '0.1' };
 /** Over four times the mean degree of both graphs, after which strategies have settled. */

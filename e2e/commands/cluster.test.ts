@@ -8,23 +8,20 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, inFolder, wordsOf } from '../../src/apps/cli/command.fixture.ts';
 import { needs } from '../../src/base/needs.fixture.ts';
+import { until } from '../../testing/until.ts';
 
-const HANG_MS = 120_000;
 const TEMPORARY = 'my files';
+const failingIf = (condition) =>
+  `export default { summary: 's', measures: [], parameters: {}, learning: { numbers: { told: 0, node: 0, neighbor: 0 } }, weigh(view, _, out) { if (${condition}) throw new Error('boom'); out.fill(1, 0, view.degree); } };`;
 const FILES = {
   'ring.txt': 'a b\nb c\nc d\nd a\n',
   'path.txt': 'a b\nb c\nc d\nd e\ne f\n',
   'mine/alike.js': `export default { summary: 's', measures: [], parameters: {}, weigh(view, _, out) { out.fill(1, 0, view.degree); } };`,
+  'mine/broken.js': failingIf('true'),
+  // Only the nodes' processes have this variable.
+  'mine/unportable.js': failingIf('process.env.REQUIRE_TOKEN'),
   [`${TEMPORARY}/other`]: '',
 };
-
-async function until(what, holds) {
-  const end = performance.now() + HANG_MS;
-  while (!(await holds())) {
-    assert.ok(performance.now() < end, `gave up waiting until ${what}`);
-    await sleep(50);
-  }
-}
 
 /** Starts a command in a folder with `FILES`, and kills it after `use`. */
 function withCommand(line, use) {
@@ -147,5 +144,28 @@ test('the last line of gossip best --running-for runs', async () => {
   assert.match(stdout, /^default +\d/m);
   assert.match(stdout, 'over 20 pieces of news in 5 starts');
 });
+
+test('reports a strategy that fails on the nodes', () =>
+  withCommand(
+    'cluster ring.txt --strategies mine --algorithm unportable --period 20ms --nodes-per-host 4',
+    ({ said }) =>
+      until('it reports the strategy', () => /the strategy of \w failed: .*boom/.test(said.stderr)),
+  ));
+
+for (const [algorithm, message] of [
+  ['unportable', /cannot time unportable, because the strategy of \w failed: .*boom/],
+  // With this period, an error that came only after the measurement would take days.
+  ['default,broken --period 1h', /boom\n.*broken\.js/],
+]) {
+  test(`times nothing with ${algorithm}`, () =>
+    withCommand(
+      `cluster ring.txt --strategies mine --news 1 --nodes-per-host 4 --algorithm ${algorithm}`,
+      async ({ said, ended }) => {
+        await until('it fails', () => message.test(said.stderr));
+        assert.is.not(await ended, 0);
+        assert.is(said.stdout, '');
+      },
+    ));
+}
 
 test.run();

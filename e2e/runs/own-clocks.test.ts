@@ -1,10 +1,10 @@
 /** Node services with a period, each in its own process, of which some are killed, frozen and restarted. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../src/base/needs.fixture.ts';
 import { startNode } from '../../src/cluster/node-service/served-node.fixture.ts';
 import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
+import { until } from '../../testing/until.ts';
 
 /** News from a can reach z through any of the three nodes between them. */
 const NEIGHBORS = {
@@ -15,15 +15,6 @@ const NEIGHBORS = {
   z: ['killed', 'frozen', 'healthy'],
 };
 const NAMES = Object.keys(NEIGHBORS);
-const HANG_MS = 120_000;
-
-async function until(what, holds) {
-  const end = performance.now() + HANG_MS;
-  while (!(await holds())) {
-    assert.ok(performance.now() < end, `gave up waiting until ${what}`);
-    await sleep(50);
-  }
-}
 
 for (const [wire, algorithm] of [
   ['TCP', 'untold'],

@@ -52,6 +52,7 @@ const SERVERS = {
 /** Other methods get an empty message. */
 const MESSAGES = {
   'gossip.v1.NeighborService/Exchange': { name: 'sim-g0-n2', value: 1 },
+  'gossip.v1.NewsService/OfferValue': { value: 1 },
   'gossip.v1.NodeService/ConfigureNode': { seed: 1n },
   'gossip.v1.StepService/TakeSteps': { step: Step.GOSSIP },
   'grpc.health.v1.Health/Watch': { service: 'grpc.health.v1.Health' },

@@ -44,7 +44,8 @@ const WATCHED_SHARE = 1 / 32;
  * value changes, so the pace of the calls does not enter the result.
  *
  * @param clients of the nodes that are up, by their indexes in the graph
- * @throws GossipError `failed` if a node does not answer or does not get the news, or an error if the signal aborts
+ * @throws GossipError `failed` if a node does not answer or does not get the news, or if its strategy fails, or an
+ * error if the signal aborts
  */
 export async function measureStart(
   clients: ReadonlyMap<number, NodeClient>,
@@ -57,7 +58,10 @@ export async function measureStart(
 
   async function inspect(node: number): Promise<NodeState> {
     signal.throwIfAborted();
-    return (await clients.get(node)!.inspectNode({})).node!;
+    const state = (await clients.get(node)!.inspectNode({})).node!;
+    const problem = state.clock!.strategyProblem;
+    if (problem === undefined) return state;
+    throw new GossipError('failed', `cannot time ${state.algorithm}, because ${problem}`);
   }
 
   /** Returns the state of a node once it holds at most this value. `end` is a time of `performance.now()`. */

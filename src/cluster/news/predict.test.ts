@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete } from '../../graph/generators/index.ts';
 import { BASE } from '../../model/configuration.fixture.ts';
-import { predictStart } from './predict.ts';
+import { countRuns, predictStart } from './predict.ts';
 
 const PAIR = { seed: 1, down: [], reachable: [0, 1], sources: [0, 1] };
 const piecesAt = (...ages) => ages.map((age) => ({ age, periods: 0 }));
@@ -34,6 +34,14 @@ test('news that cannot reach a node takes forever', async () => {
   const weights = Float64Array.of(1, 0, 1, 0, 1, 0);
   const scenario = { ...PAIR, down: [0], reachable: [1, 2], sources: [1] };
   assert.is(await predictStart({ ...BASE, weights }, scenario, piecesAt(1), 1), Infinity);
+});
+
+test('a large, dense graph gets fewer runs, but some for each start', () => {
+  const starts = new Array(5).fill({ pieces: piecesAt(40, 90) });
+  assert.equal(
+    [10, 300, 1000].map((nodes) => countRuns(complete(nodes), starts)),
+    [80, 7, 4],
+  );
 });
 
 test.run();

@@ -9,8 +9,27 @@ import { createGeneral } from '../../engine/rounds/general.ts';
 import type { FaultSettings } from '../../model/faults/settings.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { forget } from '../../model/partners/memory.ts';
-import type { TimedPiece } from './measure.ts';
+import type { MeasuredStart, TimedPiece } from './measure.ts';
 import { countMaxPeriods, type Scenario } from './scenario.ts';
+
+/** The runs of all starts of an algorithm together, unless they would cost more than `BUDGET`. */
+const RUNS = 400;
+/** In turns, which take some seconds. A turn that weighs `NEIGHBORS_PER_TURN` neighbors counts twice. */
+const BUDGET = 1e7;
+const NEIGHBORS_PER_TURN = 30;
+/** With this many runs of each start, a prediction has half the standard error of its measurement. */
+const MIN_RUNS = 4;
+
+/** Returns how often to simulate each of an algorithm's starts. */
+export function countRuns(
+  { nodeCount, neighbors }: HostConfiguration['graph'],
+  starts: readonly MeasuredStart[],
+): number {
+  const lastPieces = starts.map(({ pieces }) => pieces.at(-1)!);
+  const rounds = mean(lastPieces.map(({ age, periods }) => age + periods));
+  const costOfRun = rounds * (nodeCount + neighbors.length / NEIGHBORS_PER_TURN);
+  return Math.max(MIN_RUNS, Math.ceil(Math.min(RUNS, BUDGET / costOfRun) / starts.length));
+}
 
 /**
  * Returns the mean periods that a piece of news needs in some simulated runs, or Infinity if one got stuck.

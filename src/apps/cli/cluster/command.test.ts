@@ -16,7 +16,7 @@ for (const [line, expected] of [
   ['karate --news 1 --down 1', 'It must be a share from 0 to 0.9'],
   ['karate --news 1 --down 0.01', 'rounds to 0 nodes'],
   ['--nodes 2 --news 1 --down 0.5', 'leaves fewer than 2'],
-  ['--nodes 1001', 'at most 1,000 node services can run: simulate it with gossip run,'],
+  ['--nodes 1001', 'at most 1,000 node services can run: simulate it with gossip run\n'],
   ['karate --loss 0.1', "unknown option '--loss'"],
   ['maelstrom', 'has a Simulation'],
 ]) {

@@ -6,7 +6,7 @@ import { plainTable } from '../terminal/table.ts';
 import type { NewsAnswer, NewsRow } from './answer.ts';
 
 /** If the nodes miss a larger share of their turns, the times say more about the machine than about the algorithm. */
-const MAX_MISSED_SHARE = 0.01;
+export const MAX_MISSED_SHARE = 0.01;
 
 const fixed = (value: number): string => value.toFixed(2);
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;

@@ -1,8 +1,10 @@
 /** `gossip cluster` without --news. */
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { GossipError, type Message } from '../../../base/errors/index.ts';
 import { formatOfferCommand, formatOfferHeaders } from '../../../cluster/node-runner/access.ts';
 import { createLocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import type { ConnectedNode } from '../../../cluster/node-service/client.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
@@ -20,6 +22,8 @@ const COMMAND = 'gossip cluster';
 const READ_ONLY_REASON = 'these nodes take their own turns';
 /** Random start values are not negative. */
 const FIRST_NEWS = -1;
+/** The pause between two calls that ask a node about its strategy, in milliseconds. */
+const CHECK_INTERVAL_MS = 100;
 
 /**
  * Runs the nodes of a plan and the web UI, until the signal aborts.
@@ -49,10 +53,9 @@ export async function serveCluster(
     },
     { GOSSIP_PERIOD: period },
   );
+  const ended = new AbortController();
   try {
-    const [first] = await provider
-      .connect({ plan, graph, measures }, signal)
-      .finally(progress.stop);
+    const nodes = await provider.connect({ plan, graph, measures }, signal).finally(progress.stop);
     ui?.show(provider, READ_ONLY_REASON);
     return await withPrivateFiles(COMMAND, async (save) => {
       const headers = await save('headers', formatOfferHeaders(provider.current().token));
@@ -61,16 +64,35 @@ export async function serveCluster(
       );
       if (ui !== null) say(`watch the nodes at ${ui.url}`);
       say('nodes keep the smallest value, so to give them news, offer one below all earlier ones:');
-      console.error(`  ${formatOfferCommand(first.address, FIRST_NEWS, headers)}`);
+      console.error(`  ${formatOfferCommand(nodes[0].address, FIRST_NEWS, headers)}`);
       const allEnded = provider.onExit((text) => {
         // Ctrl-C also reaches the nodes.
         if (!signal.aborted) say(text);
       });
+      if (plan.algorithm.sha256 !== null) void reportStrategyProblem(nodes, say, ended.signal);
       if (!signal.aborted) await Promise.race([allEnded, once(signal, 'abort')]);
       signal.throwIfAborted();
       throw new GossipError('failed', 'all nodes are down');
     });
   } finally {
+    ended.abort();
     await Promise.all([ui?.stop(), provider.close()]);
+  }
+}
+
+/** Asks the nodes in turn until the strategy of one has failed, which only its own log would show. */
+async function reportStrategyProblem(
+  nodes: readonly ConnectedNode[],
+  say: (text: Message) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  for (let node = 0; !signal.aborted; node = (node + 1) % nodes.length) {
+    const response = await nodes[node].client.inspectNode({}).catch(() => null);
+    const problem = response?.node?.clock?.strategyProblem;
+    if (problem !== undefined) {
+      say(`${problem}; in such turns, nodes treat all neighbors alike`);
+      return;
+    }
+    await sleep(CHECK_INTERVAL_MS);
   }
 }

@@ -1,10 +1,21 @@
 /** `gossip cluster --news`. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
-import { GossipError, inputError, type Message, msg } from '../../../base/errors/index.ts';
+import {
+  GossipError,
+  inputError,
+  type Message,
+  msg,
+  withErrorPlace,
+} from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { type MeasuredStart, measureStart, type Timing } from '../../../cluster/news/measure.ts';
-import { predictStart } from '../../../cluster/news/predict.ts';
+import {
+  type MeasuredStart,
+  measureStart,
+  type TimedPiece,
+  type Timing,
+} from '../../../cluster/news/measure.ts';
+import { countRuns, predictStart } from '../../../cluster/news/predict.ts';
 import { drawScenarios, type Scenario } from '../../../cluster/news/scenario.ts';
 import { createLocalNodes, type LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import { parsePeriod } from '../../../cluster/node-service/clock/period.ts';
@@ -17,8 +28,6 @@ import type { Timings } from './answer.ts';
 import { type ClusterFlags, PERIODS } from './flags.ts';
 import { renderForCluster } from './messages.ts';
 
-/** The simulated runs for each algorithm, which are divided among its starts. Each has all the news of its start. */
-const PREDICTED_RUNS = 400;
 /** How long the end of a process may be reported after a call to it has failed, in milliseconds. */
 const EXIT_DELAY_MS = 500;
 
@@ -47,14 +56,20 @@ export async function timeNews(
     { GOSSIP_PERIOD: period },
   );
   try {
-    // A strategy that fails should do so before any node starts.
     const prepared = [];
     for (const plan of plans) {
       const [graph] = plan.graphs;
       const measures = await measurer.measure(graph, plan.algorithm.strategy.measures, seed);
       const options = { measurer, notice };
       const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
-      prepared.push({ plan, graph, measures, host: setup.host });
+      const predict = (scenario: Scenario, pieces: readonly TimedPiece[], runs: number) =>
+        withErrorPlace(plan.algorithm.name, () =>
+          predictStart(setup.host, scenario, pieces, runs, signal),
+        );
+      // A strategy that fails should do so before any node starts.
+      const trial = { ...scenarios[0], sources: scenarios[0].sources.slice(0, 1) };
+      await predict(trial, [{ age: Math.min(runningFor, RUNNING_FOR), periods: 0 }], 1);
+      prepared.push({ plan, graph, measures, predict });
     }
     const periodMs = parsePeriod(period)!;
     const timing = { periodMs, runningFor, signal, onPiece: () => progress.step() };
@@ -62,13 +77,13 @@ export async function timeNews(
     const measured = await measureAll(provider, prepared, scenarios, timing, onStart);
     // Predictions would take the processor from the nodes.
     await provider.close();
-    progress.pause('predicting');
-    const runs = Math.ceil(PREDICTED_RUNS / scenarios.length);
     const algorithms = [];
-    for (const [index, { plan, host }] of prepared.entries()) {
+    for (const [index, { plan, predict }] of prepared.entries()) {
+      const runs = countRuns(source.graph, measured[index]);
       const starts = [];
       for (const [at, start] of measured[index].entries()) {
-        const predicted = await predictStart(host, scenarios[at], start.pieces, runs, signal);
+        progress.pause(`predicting ${plan.algorithm.name}: start ${at + 1} of ${scenarios.length}`);
+        const predicted = await predict(scenarios[at], start.pieces, runs);
         starts.push({ ...start, predicted });
       }
       algorithms.push({ algorithm: plan.algorithm.name, parameters: plan.executions[0], starts });

@@ -47,7 +47,10 @@ c does not answer: refused`,
 
 test("shows a problem that is no neighbor's, escapes control characters, and survives any time", () => {
   const neighbors = [{ name: 'b', answeredAtMs: Infinity, problem: '\x1b[2J' }];
-  const text = nodeText('a:1', createState({ neighbors, problem: 'the strategy \x1b failed' }));
+  const text = nodeText(
+    'a:1',
+    createState({ neighbors, clock: { strategyProblem: 'the strategy \x1b failed' } }),
+  );
   assert.match(text, /^the strategy \S+ failed$/m);
   assert.match(text, 'an invalid time');
   assert.not.match(text, '\x1b');

@@ -43,18 +43,15 @@ export function nodeText(address: string, state: NodeState): string {
 
 /** Leaves out the history, in which a node that never stops soon has only its current value. */
 function clockLines(state: NodeState, clock: NodeClock): string[] {
-  const { neighbors, problem } = state;
+  const { strategyProblem } = clock;
   const period =
     clock.periodMs === undefined
       ? 'its program starts each turn'
       : `period ${durationText(clock.periodMs * 1000)}`;
-  const isInTable = neighbors.some(
-    (neighbor) => neighbor.problem && problem.endsWith(neighbor.problem),
-  );
   return [
     `${period}; ${turnsText(state, clock)}`,
     valueText(state, clock),
-    ...(problem === '' || isInTable ? [] : [visibleLine(problem)]),
+    ...(strategyProblem === undefined ? [] : [visibleLine(strategyProblem)]),
   ];
 }
 

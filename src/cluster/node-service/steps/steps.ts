@@ -140,6 +140,7 @@ function inspectNode({
         periodMs: clock.period ?? undefined,
         missedTurns: clock.turns.missed % COUNT_MODULUS,
         changedAtMs: node.changedAt(),
+        strategyProblem: node.failure() || undefined,
       },
     }),
   };
