@@ -57,6 +57,7 @@ import {
 } from './epidemic.ts';
 import { weigh } from './findings/finding.ts';
 import { warnOfYoungClusters } from './running-cluster.ts';
+import { warnOfTimetables } from './timetable.ts';
 import type { Wording } from './wording.ts';
 
 /**
@@ -216,19 +217,7 @@ export const ROUNDS_WORDING: Wording = {
     ...warnOfSourceDown(rows),
     ...warnOfOutbreaks(rows),
   ],
-  caveats: (rows) =>
-    warnings(
-      'wrong-mean',
-      ...rows
-        .filter(
-          ({ settings, behavior }) =>
-            settings.aggregate === 'mean' && !findsMean(behavior.protocol),
-        )
-        .map(
-          ({ behavior }) =>
-            `With the protocol "${behavior.protocol}", nodes agree on a value that can differ greatly from the mean.`,
-        ),
-    ),
+  caveats: (rows) => [...warnOfWrongMean(rows), ...warnOfTimetables(rows)],
   notes: (rows, statistics) => [
     ...warnings('cut-off', ...cutOffSentences(rows)),
     ...warnings(
@@ -287,8 +276,22 @@ export const ROUNDS_WORDING: Wording = {
   },
 };
 
+function warnOfWrongMean(rows: readonly OutcomeRow[]): Note[] {
+  return warnings(
+    'wrong-mean',
+    ...rows
+      .filter(
+        ({ settings, behavior }) => settings.aggregate === 'mean' && !findsMean(behavior.protocol),
+      )
+      .map(
+        ({ behavior }) =>
+          `With the protocol "${behavior.protocol}", nodes agree on a value that can differ greatly from the mean.`,
+      ),
+  );
+}
+
 /** Without faults, runs are cut off only on a disconnected graph. A single row says so itself. */
-export function warnOfDisconnection(rows: readonly OutcomeRow[]): Note[] {
+function warnOfDisconnection(rows: readonly OutcomeRow[]): Note[] {
   const total = (count: (row: OutcomeRow) => number) =>
     rows.reduce((sum, row) => sum + count(row), 0);
   const cutOff = total((row) => (hasFault(row, 'crash') ? 0 : (row.cutOff ?? 0)));

@@ -46,17 +46,11 @@ export interface AnswerParts {
   readonly notes: readonly DraftNote[];
 }
 
-/**
- * Assembles the answer for the given rows. The conclusions that weigh most become its headline.
- *
- * @param design the variables in which the rows differ
- */
-export function assembleAnswer(
+/** Adds what these rows call for to the conclusions of a question, and returns all, the weightiest first. */
+export function orderConclusions(
   rows: readonly OutcomeRow[],
-  design: Design,
-  parts: AnswerParts,
-  spell: Spelling,
-): Answer {
+  parts: Pick<AnswerParts, 'objections' | 'objected' | 'conclusions'>,
+): Conclusion[] {
   const wording = wordingOf(rows[0]);
   const { objections } = parts;
   const leads = (wording.leads?.(rows, parts.objected) ?? []).filter(
@@ -78,6 +72,21 @@ export function assembleAnswer(
     ...weigh('restriction', restrictions),
     ...weigh('caveat', [...objections.slice(1), ...wording.caveats(rows)]),
   ].sort(byWeight);
+  return conclusions.map((conclusion) => ({ isEssential: isEssential(conclusion), ...conclusion }));
+}
+
+/**
+ * Assembles the answer for the given rows. The conclusions that weigh most become its headline.
+ *
+ * @param design the variables in which the rows differ
+ */
+export function assembleAnswer(
+  rows: readonly OutcomeRow[],
+  design: Design,
+  parts: AnswerParts,
+  spell: Spelling,
+): Answer {
+  const wording = wordingOf(rows[0]);
   const deciding = parts.conclusions
     .toSorted(byWeight)
     .slice(0, MAX_HEADLINE_SENTENCES)
@@ -96,11 +105,7 @@ export function assembleAnswer(
     ...wording.notes(rows, parts.statistics, deciding.length > 0 ? deciding : undefined),
     ...intervalNotes(rows, parts.tables),
   ];
-  const ordered = conclusions.map((conclusion) => ({
-    isEssential: isEssential(conclusion),
-    ...conclusion,
-  }));
-  return createAnswer(ordered, tables, notes, spell);
+  return createAnswer(orderConclusions(rows, parts), tables, notes, spell);
 }
 
 /** Marks the columns of the deciding statistics. Each brings those on the same subject along, as a mean does its quantiles. */
