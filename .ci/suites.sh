@@ -129,7 +129,7 @@ suite_audit() {
   lines 'rankings over 20 seeds' node e2e/audit/run.ts --relations winners --requests 3
 }
 
-suite best all 8 '' 'gossip best on six graphs with 20 seeds each: how close its picks are to the best, and whether its intervals cover'
+suite best all 10 '' 'gossip best on eight graphs with 20 seeds each: how close its picks are to the best, and whether its intervals cover'
 suite_best() {
   lines 'picks and intervals against 2,000 runs of each close candidate' node e2e/statistics/best.ts
 }

@@ -15,6 +15,7 @@ import { createMeasurer, simulateRows } from '../../src/simulation/index.ts';
 import { exitCode, report } from '../../testing/report.ts';
 
 const SEEDS = Number(process.argv[2] ?? 20);
+const CHURN = { churn: { share: 0.3, session: { mean: 5 }, pause: { mean: 5 } } };
 /** The timetable often wins by far, so half of the cases take its advantage away. */
 const CASES = [
   ['erdos-renyi', { nodeCount: 150, probability: 0.03 }, {}],
@@ -23,6 +24,8 @@ const CASES = [
   ['random-geometric', { nodeCount: 120, radius: 0.17 }, { schedule: 'shuffled' }],
   ['watts-strogatz', { nodeCount: 100, neighbors: 4, probability: 0.2 }, { faults: { loss: 0.2 } }],
   ['hypercube', { dimension: 7 }, { schedule: 'shuffled', start: 'source' }],
+  ['barabasi-albert', { nodeCount: 60, newEdges: 2 }, { start: 'source', faults: CHURN }],
+  ['barabasi-albert', { nodeCount: 60, newEdges: 3 }, { start: 'source', runningFor: 20 }],
 ];
 /** The repetitions of the reference are those of neither the trials nor the new runs. */
 const SCREENING = { first: 400_001, end: 400_061 };

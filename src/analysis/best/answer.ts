@@ -1,8 +1,7 @@
 /** Words the result of `gossip best`. */
 import { msg, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
-import type { Knowledge } from '../../model/strategies/describe-strategy.ts';
+import { KNOWLEDGE_LEVELS } from '../../model/strategies/describe-strategy.ts';
 import {
   type Answer,
   context,
@@ -14,33 +13,27 @@ import {
   warnings,
 } from '../answer/answer.ts';
 import { formatValue, textCell } from '../answer/format.ts';
-import { rankingObjections, rankingTables, rowsIn } from '../compare/answers/ranking.ts';
-import { ROUNDS_WORDING, warnOfDisconnection } from '../compare/answers/rounds.ts';
-import { type ComparedRow, rankedStatistic } from '../compare/compared-graph.ts';
-import { type Comparison, compareByRounds } from '../compare/comparison.ts';
-import { createNames } from '../compare/distinguish/names.ts';
+import type { Conclusion } from '../compare/answers/findings/finding.ts';
+import { rankingTables } from '../compare/answers/ranking.ts';
+import type { ComparedRow } from '../compare/compared-graph.ts';
+import { compareByRounds } from '../compare/comparison.ts';
 import { countStoppedAtLimit } from '../compare/ends.ts';
 import { buildCompletedSamples } from '../compare/samples.ts';
-import { isDefault, nameOf, rateKnowledge, toParameterSettings } from './candidates.ts';
+import { isDefault, isInPool, nameOf, toParameterSettings } from './candidates.ts';
+import { pickRows } from './picks.ts';
 import type { BestAnswer, BestRow, Finalist, Race, Search } from './public.ts';
-import { PRECISION, pickLeader, TIE } from './race.ts';
+import { PRECISION, TIE } from './race.ts';
+import { listReservations, listWarnings } from './reservations.ts';
 import { describeRunningCluster } from './running-sentence.ts';
 
 type BestData = Omit<BestAnswer, keyof Answer>;
 
-const COLUMNS = ['algorithm', 'rounds', 'max_load', 'speed_up'];
+const COLUMNS = ['algorithm', 'rounds', 'reached', 'max_load', 'speed_up'];
 /** The answer warns if the winner multiplies the load of the busiest node by more than this. */
 const HEAVY_LOAD = 3;
 
-/** The rows among which each race's pick is the best. */
-const POOLS: Readonly<Record<Race, (row: BestRow) => boolean>> = {
-  best: () => true,
-  bestKnowingNothing: ({ knows }) => knows === 'nothing',
-  bestOriginal: ({ algorithm }) => isIncludedInAll(algorithm, false),
-};
-
 /**
- * Creates the answer. The new runs decide among the finalists, so that the answer agrees with its table.
+ * Creates the answer.
  *
  * @param completed a simulation for each finalist, in their order
  */
@@ -49,34 +42,17 @@ export function createBestAnswer(
   completed: readonly Parameters<typeof buildCompletedSamples>[0][],
   spell: Spelling,
 ): BestAnswer {
+  const [{ plan }] = completed;
   const comparison = compareByRounds(completed.flatMap(buildCompletedSamples), {
     baseline: 'default',
   });
-  const [
-    {
-      rows,
-      conditions: { graph },
-    },
-  ] = comparison.graphs;
-  const finalists = rows.map((row) => {
+  const [compared] = comparison.graphs;
+  const { graph } = compared.conditions;
+  const finalists = compared.rows.map((row) => {
     const index = completed.findIndex(({ plan }) => plan.folder === row.folder);
     return { ...candidates[index], ...summarize(row) };
   });
-  const { unfinished } = finalists.find(isDefault)!;
-  const standings = finalists
-    .filter((row) => row.unfinished <= unfinished)
-    .map((row) => ({ row, mean: row.rounds, level: rateKnowledge(row, row.knows as Knowledge) }))
-    .sort((a, b) => a.mean - b.mean);
-  function pick(race: Race): BestRow {
-    const pool = standings.filter(({ row }) => POOLS[race](row));
-    const finished = pool.filter(({ row }) => row.unfinished === 0);
-    return pickLeader(finished.length > 0 ? finished : pool).row;
-  }
-  const picks = {
-    best: pick('best'),
-    bestKnowingNothing: pick('bestKnowingNothing'),
-    bestOriginal: pick('bestOriginal'),
-  };
+  const picks = pickRows(compared, finalists);
   const isAtBound = (race: string) =>
     (1 - PRECISION) * picks[race as Race].rounds < (search.lowerBound ?? 0);
   const unresolved = Object.entries(search.unresolved).map(([race, count]) => [
@@ -85,38 +61,54 @@ export function createBestAnswer(
   ]);
   const data = {
     graph,
-    seed: completed[0].plan.seed,
+    seed: plan.seed,
     ...picks,
     finalists,
     ...search,
     unresolved: Object.fromEntries(unresolved) as Search['unresolved'],
   };
-  const objections = rankingObjections(comparison);
-  const running =
-    objections.length > 0
-      ? []
-      : describeRunningCluster(picks.best, finalists, completed[0].plan.spec.start);
-  // A wrong result comes first, and then a gain that does not last.
-  const restrictions = [
-    ...warnOfDisconnection(rowsIn(comparison.graphs[0])),
-    ...running.filter(({ isEssential }) => isEssential),
-  ];
-  const conclusions =
-    objections.length > 0
-      ? findings('best', `On ${graph}, these runs do not show which algorithm is fastest.`)
-      : conclude(data).toSpliced(1, 0, ...restrictions);
+  const disputed = finalists.filter((_, index) => compared.rows[index].objection);
+  // The winner of a race has removed candidates that the table lacks, so no other row can take its place.
+  const isDecided = (race: Race) =>
+    !disputed.some((row) => isDefault(row) || row.won?.includes(race));
+  const isConclusive = isDecided('best');
+  const reservations = listReservations(comparison);
+  const running = isConclusive ? describeRunningCluster(picks.best, finalists, plan) : [];
+  const [first, ...others] = isConclusive
+    ? conclude(
+        data,
+        finalists.filter((row) => !disputed.includes(row)),
+        isDecided,
+      )
+    : findings('best', `On ${graph}, these runs do not show which algorithm is fastest.`);
+  const conclusions = [first, ...orderRestrictions(reservations, running, picks.best), ...others];
   const table = shorten(rankingTables(comparison)[0], finalists, spell);
   const notes = [
-    ...objections,
+    ...reservations,
     ...context(
       'compare',
-      objections.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
+      disputed.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
     ),
-    ...listWarnings(comparison, completed[0].plan.spec.runningFor),
-    ...running.filter(({ isEssential }) => !isEssential),
-    ...describeSearch(data, objections.length === 0),
+    ...listWarnings(comparison, plan),
+    ...running,
+    ...describeSearch(data, isConclusive),
   ];
   return { ...createAnswer(conclusions, [table], notes, spell), ...data };
+}
+
+/** Returns what should follow the winner in the headline: a wrong result, a gain that does not last, and its timetable. */
+function orderRestrictions(
+  reservations: readonly Conclusion[],
+  running: readonly DraftNote[],
+  best: BestRow,
+): DraftNote[] {
+  const timetable = reservations.filter(({ id }) => id === 'timetable');
+  const wrong = reservations.filter((note) => !timetable.includes(note));
+  return [
+    ...wrong.map((note) => ({ ...note, isEssential: true })),
+    ...running.filter(({ isEssential }) => isEssential),
+    ...(best.knows === KNOWLEDGE_LEVELS.at(-1) ? timetable : []),
+  ];
 }
 
 function summarize(row: ComparedRow): Omit<BestRow, keyof Finalist> {
@@ -157,54 +149,65 @@ function shorten(ranking: Table, finalists: readonly BestRow[], spell: Spelling)
   };
 }
 
-/** Returns a sentence about each pick. The first two are the headline. */
-function conclude(data: BestData): DraftNote[] {
-  const { graph, best, bestKnowingNothing, bestOriginal, finalists, unresolved } = data;
+/**
+ * Returns a sentence about each pick, the best first.
+ *
+ * @param rivals the rows without an objection
+ */
+function conclude(
+  data: BestData,
+  rivals: readonly BestRow[],
+  isDecided: (race: Race) => boolean,
+): DraftNote[] {
+  const { graph, best, bestKnowingNothing, unresolved } = data;
+
+  /** Says how a pick stands, in words that are true beside the table, in which another row may be ahead. */
+  function judge(race: Race): string {
+    const row = data[race];
+    if (row.unfinished > 0) return 'no finalist finished all its runs';
+    const lower = rivals.filter(
+      (rival) => isInPool(race, rival, rival.knows) && rival.rounds < row.rounds,
+    );
+    const ahead = lower.filter(({ unfinished }) => unfinished === 0);
+    const among = ahead.length < lower.length ? ' among those that always finished' : '';
+    const isTied = ahead.every(({ rounds }) => row.rounds <= (1 + TIE) * rounds);
+    if (!isTied) return `${nameOf(row)} led the trials, and no row is clearly faster${among}`;
+    const margin = ahead.length > 0 && `${100 * TIE} %`;
+    if (isDefault(row))
+      return `no candidate beat default${among}${margin ? ` by more than ${margin}` : ''}`;
+    const fastest = unresolved[race] > 0 ? 'the fastest found' : 'fastest';
+    return `${nameOf(row)} is ${fastest}${among}${margin ? `, to within ${margin}` : ''}`;
+  }
 
   function claim(race: Race): string {
     const row = data[race];
-    if (row.unfinished > 0) return 'no finalist finished all its runs.';
-    const lower = finalists.filter((rival) => POOLS[race](rival) && rival.rounds < row.rounds);
-    const margin = lower.some(({ unfinished }) => unfinished === 0)
-      ? `${isDefault(row) ? ' by more than' : ', to within'} ${100 * TIE} %`
-      : '';
-    const among = lower.some(({ unfinished }) => unfinished > 0)
-      ? ' among those that always finished'
-      : '';
-    const verdict = isDefault(row)
-      ? `no candidate beat default${among}`
-      : `${nameOf(row)} is ${unresolved[race] > 0 ? 'the fastest found' : 'fastest'}${among}`;
-    const doubt = (row.speedUp?.interval?.low ?? Infinity) <= 1 ? ', which may be chance' : '';
+    if (row.unfinished > 0) return `${judge(race)}.`;
     const ratio = !isDefault(row) && row.speedUp && `${row.speedUp.ratio.toFixed(2)} times as fast`;
     const numbers =
       race === 'best'
         ? [`${formatValue(row.rounds)} rounds`, ratio && `${ratio} as default`]
         : [ratio];
-    return `${[verdict + margin, numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}${doubt}.`;
+    return `${[judge(race), numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}${doubt(row)}.`;
   }
 
-  return findings(
-    'best',
-    `On ${graph}, ${claim('best')}`,
-    bestKnowingNothing === best
-      ? !isDefault(best) && 'Its nodes need no knowledge of the graph.'
-      : `If nodes know nothing of the graph, ${claim('bestKnowingNothing')}`,
-    bestOriginal !== best && `Of the original's 28 algorithms, ${claim('bestOriginal')}`,
-  );
+  const describe = (race: Race, opening: string) =>
+    data[race] !== best && isDecided(race) && `${opening}, ${claim(race)}`;
+  const [first] = findings('best', `On ${graph}, ${claim('best')}`);
+  return [
+    { ...first, briefs: [`On ${graph}, ${judge('best')}${doubt(best)}.`] },
+    ...findings(
+      'best',
+      bestKnowingNothing === best &&
+        !isDefault(best) &&
+        `With ${nameOf(best)}, nodes need no knowledge of the graph.`,
+      describe('bestKnowingNothing', 'If nodes know nothing of the graph'),
+      describe('bestOriginal', "Of the original's 28 algorithms"),
+    ),
+  ];
 }
 
-/** Returns the warnings of the ranking, except the one about random start values, which are the default here. */
-function listWarnings(comparison: Comparison, runningFor?: number) {
-  const [table] = comparison.graphs;
-  // Candidates with state have raced after these rounds, even if none of them is in the table.
-  const rows = rowsIn(table).map((row) => ({ ...row, earlierRounds: runningFor || undefined }));
-  const { caveats, notes, tableNotes } = ROUNDS_WORDING;
-  return [
-    ...warnings('parts', ...createNames(comparison).connections),
-    ...caveats(rows),
-    ...notes(rows, [rankedStatistic(table)]),
-    ...tableNotes(rows, []),
-  ].filter(({ level, id }) => level === 'warning' && id !== 'random-start');
+function doubt({ speedUp }: BestRow): string {
+  return (speedUp?.interval?.low ?? Infinity) <= 1 ? ', which may be chance' : '';
 }
 
 function describeSearch(data: BestData, isConclusive: boolean) {
@@ -234,7 +237,7 @@ function describeSearch(data: BestData, isConclusive: boolean) {
     ),
     ...context(
       'trials',
-      `${isConclusive ? `${trials} found none ${faster} than all of these. ` : ''}The table is from ${repetitions} new runs each.`,
+      `${isConclusive && best.unfinished === 0 ? `${trials} found none ${faster} than all of these. ` : ''}The table is from ${repetitions} new runs each.`,
     ),
     ...warnings(
       'budget',

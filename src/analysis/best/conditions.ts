@@ -1,6 +1,6 @@
 /** The conditions under which `gossip best` searches: one graph, and one value of each setting. */
 
-import { inputError, type Message, msg, setting } from '../../base/errors/index.ts';
+import { inputError, type Message, msg, partsOf, setting } from '../../base/errors/index.ts';
 import { drawSeed } from '../../base/random/seeds.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { formatCount } from '../../base/text/index.ts';
@@ -9,6 +9,8 @@ import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
+import { getComponents } from '../../simulation/networks/connected-graph.ts';
+import { MAX_COMPLETE_NODES } from '../../simulation/networks/nodes-graph.ts';
 import { hasRandomStart } from '../../simulation/networks/start.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { CONDITIONS } from './public.ts';
@@ -52,8 +54,28 @@ export async function completeConditions(
     throw refuse(
       msg`the search is in rounds, but this fault needs a timed simulation: remove ${setting(`faults.${timed[0]}`)}`,
     );
+  if ([given.nodes].flat().some((nodes) => Number(nodes) > MAX_COMPLETE_NODES))
+    throw inputError(
+      msg`a complete graph may have at most ${formatCount(MAX_COMPLETE_NODES, 'node')}: lower ${setting('nodes')}, or pass a sparse graph from "gossip generate"`,
+    );
   const isRumor = (source ?? sources ?? runningFor) !== undefined;
   return { seed, ...(values === undefined && { start: start ?? (isRumor ? 'source' : 'random') }) };
+}
+
+/** Whether a message names only settings that the search takes, so that its advice works there. */
+export function namesOnlyConditions(message: Message): boolean {
+  const paths = partsOf(message).flatMap((part) => {
+    if (typeof part === 'string') return [];
+    return typeof part.setting === 'string' ? part.setting : Object.keys(part.setting);
+  });
+  return paths.every((path) => CONDITIONS.some((name) => name === path.split('.')[0]));
+}
+
+/** Says what to do about runs that stop at the round limit. On a disconnected graph, no limit is high enough. */
+export function adviseOnUnfinished({ graphs: [{ source }] }: SimulationPlan): Message {
+  const { count } = getComponents(source.graph);
+  if (count === 1) return msg`raise ${setting('maxRounds')}`;
+  return msg`the graph has ${count} components, so use ${setting({ connect: 'largest' })}`;
 }
 
 /**

@@ -57,6 +57,8 @@ export interface RunningTrials {
 
 /** A winner of a race, or `default`. */
 export interface Finalist extends Candidate {
+  /** The races that it won in the trials. The new runs can still refute that. */
+  readonly won?: readonly Race[];
   /** Its speed-up in trials with shuffled turns; null for `default`, and unless turns are ascending. */
   readonly shuffledSpeedUp: number | null;
   /** Absent if `default` is the only finalist, or if `runningFor` or a schedule other than shuffled was given. */

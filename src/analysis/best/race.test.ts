@@ -48,4 +48,39 @@ test('an entrant that fails cannot win, even after it has removed the winner', a
   assert.is(winner, 1);
 });
 
+/** Races entrants that are functions from a run to its rounds, or to null if it fails. Returns the runs of each. */
+async function raceExactly(entrants, budget, levels = []) {
+  const runsOf = entrants.map(() => 0);
+  const { winner } = await race(entrants, budget, {
+    draw: async (alive, runs) =>
+      alive.map((entrant) => {
+        const index = entrants.indexOf(entrant);
+        runsOf[index] = Math.max(runsOf[index], runs);
+        const rounds = Array.from({ length: runs }, (_, run) => entrant(run));
+        return rounds.includes(null) ? null : rounds;
+      }),
+    cost: () => 1,
+    level: (entrant) => levels[entrants.indexOf(entrant)] ?? 0,
+  });
+  return { winner: entrants.indexOf(winner), runs: runsOf };
+}
+
+test('entrants return when the leader that removed them fails, within the same budget', async () => {
+  const entrants = [() => 10, (run) => (run < 15 ? 8 : null), (run) => (run % 2 ? 2 : 26)];
+  for (const budget of [100, 1000, 1e6]) {
+    const { winner, runs } = await raceExactly(entrants, budget);
+    assert.is(winner, 0);
+    assert.ok(runs.reduce((sum, count) => sum + count) <= budget, `${runs}`);
+  }
+});
+
+test('a slightly slower rival stays in the race only if it would win a tie', async () => {
+  // In the first eight runs, it is slower by 1.05 %, which is within their noise of 1 %. Later, it is as fast.
+  const rival = (run) => (run < 8 ? 1010.5 + (run % 2 ? 2 : -2) : 1000);
+  const raceWith = (levels) => raceExactly([() => 1000, rival], 1e4, levels);
+  assert.is((await raceWith([1, 0])).winner, 1);
+  assert.equal(await raceWith([0, 1]), { winner: 0, runs: [8, 8] });
+  assert.equal(await raceExactly([() => 1000, () => 1000], 1e4), { winner: 0, runs: [8, 8] });
+});
+
 test.run();

@@ -10,7 +10,7 @@ export const TIE = 0.01;
 /** The share by which an entrant that the race has not ruled out may still be faster than the winner. */
 export const PRECISION = 0.02;
 /** The level of each one-sided test. There are many of them, so the pick has no confidence level. */
-const LEVEL = 0.01;
+export const LEVEL = 0.01;
 /** The runs of each entrant in the first stage. */
 export const FIRST_RUNS = { min: 2, max: 8 };
 
@@ -42,6 +42,9 @@ interface Standing<Entrant> {
  * Doubles the runs of the remaining entrants until one is left. A stage may cost half of the remaining budget, or all
  * of it for the last two entrants. The first stage is always run.
  *
+ * If an entrant fails after it has led, the race is repeated without it, so that those it removed return. Runs that
+ * were drawn before cost nothing then.
+ *
  * @param pool at least one of them must always be able to win. Of exactly equal entrants, the first wins
  */
 export async function race<Entrant>(
@@ -51,45 +54,60 @@ export async function race<Entrant>(
 ): Promise<RaceResult<Entrant>> {
   const { draw, cost, level } = rules;
   const perRun = pool.reduce((sum, entrant) => sum + cost(entrant), 0);
-  let runs = Math.max(FIRST_RUNS.min, Math.min(FIRST_RUNS.max, Math.floor(budget / 2 / perRun)));
-  let newRuns = runs;
+  const affordable = Math.floor(budget / 2 / perRun);
+  const firstRuns = Math.max(FIRST_RUNS.min, Math.min(FIRST_RUNS.max, affordable));
+  const paidRuns = new Map<Entrant, number>();
+  const failed = new Set<Entrant>();
   let left = budget;
-  let alive = pool;
-  let unresolved = 0;
-  for (;;) {
-    const drawn = await draw(alive, runs);
-    const standings = alive
-      .flatMap((entrant, index) => {
-        const rounds = drawn[index];
-        return rounds === null
-          ? []
-          : { entrant, rounds, mean: mean(rounds), level: level(entrant) };
-      })
-      .sort((a, b) => a.mean - b.mean);
-    // Those that had beaten all others have failed, so the others get another chance.
-    if (standings.length === 0)
-      return race(
-        pool.filter((entrant) => !alive.includes(entrant)),
-        budget,
-        rules,
-      );
-    for (const { entrant, mean } of standings) left -= newRuns * cost(entrant, mean);
 
-    const leader = pickLeader(standings);
-    const mayLead = createLeadTest(leader);
-    const rivals = standings.filter(
-      (rival) => rival !== leader && mayLead(rival, rival.level < leader.level ? -TIE : TIE),
-    );
-    let planned = runs * cost(leader.entrant, leader.mean);
-    const kept = rivals.filter(({ entrant, mean }, index) => {
-      planned += runs * cost(entrant, mean);
-      return planned <= (index === 0 ? left : left / 2);
-    });
-    unresolved += rivals.slice(kept.length).filter((rival) => mayLead(rival, PRECISION)).length;
-    if (kept.length === 0) return { winner: leader.entrant, unresolved };
-    alive = pool.filter((entrant) => [leader, ...kept].some((one) => one.entrant === entrant));
-    newRuns = runs;
-    runs *= 2;
+  /** Returns what it costs to bring an entrant to this many runs. */
+  function price(entrant: Entrant, runs: number, rounds?: number): number {
+    return Math.max(runs - (paidRuns.get(entrant) ?? 0), 0) * cost(entrant, rounds);
+  }
+
+  /** Returns the standings of those that have not failed, the fastest first. */
+  async function runStage(alive: readonly Entrant[], runs: number): Promise<Standing<Entrant>[]> {
+    const drawn = await draw(alive, runs);
+    const standings: Standing<Entrant>[] = [];
+    for (const [index, entrant] of alive.entries()) {
+      const rounds = drawn[index];
+      left -= price(entrant, runs, rounds === null ? undefined : mean(rounds));
+      paidRuns.set(entrant, Math.max(runs, paidRuns.get(entrant) ?? 0));
+      if (rounds === null) failed.add(entrant);
+      else standings.push({ entrant, rounds, mean: mean(rounds), level: level(entrant) });
+    }
+    return standings.sort((a, b) => a.mean - b.mean);
+  }
+
+  /** Returns null if one of its leaders has failed. */
+  async function runStages(): Promise<RaceResult<Entrant> | null> {
+    const leaders: Entrant[] = [];
+    let alive = pool.filter((entrant) => !failed.has(entrant));
+    let unresolved = 0;
+    for (let runs = firstRuns; ; runs *= 2) {
+      const standings = await runStage(alive, runs);
+      if (leaders.some((entrant) => failed.has(entrant))) return null;
+      const leader = pickLeader(standings);
+      leaders.push(leader.entrant);
+      const mayLead = createLeadTest(leader);
+      // A rival with a lower level wins even if it is slightly slower.
+      const rivals = standings.filter(
+        (rival) => rival !== leader && mayLead(rival, rival.level < leader.level ? -TIE : TIE),
+      );
+      let planned = price(leader.entrant, 2 * runs, leader.mean);
+      const kept = rivals.filter(({ entrant, mean }, index) => {
+        planned += price(entrant, 2 * runs, mean);
+        return planned <= Math.max(index === 0 ? left : left / 2, 0);
+      });
+      unresolved += rivals.slice(kept.length).filter((rival) => mayLead(rival, PRECISION)).length;
+      if (kept.length === 0) return { winner: leader.entrant, unresolved };
+      alive = pool.filter((entrant) => [leader, ...kept].some((one) => one.entrant === entrant));
+    }
+  }
+
+  for (;;) {
+    const result = await runStages();
+    if (result !== null) return result;
   }
 }
 

@@ -1,7 +1,9 @@
 /** Words what is left of the winner's gain in a running cluster. */
 import { msg, setting } from '../../base/errors/index.ts';
+import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { context, type DraftNote, warnings } from '../answer/answer.ts';
 import { isDefault, nameOf } from './candidates.ts';
+import { adviseOnUnfinished } from './conditions.ts';
 import type { Finalist } from './public.ts';
 import { RUNNING_FOR } from './running-cluster.ts';
 
@@ -11,14 +13,15 @@ const OPENING = `After ${RUNNING_FOR} rounds in a running cluster,`;
 /**
  * Returns the sentence, if there were such trials. It is essential if they show no gain.
  *
- * @param start the setting of the search, which the trials kept
+ * @param plan of `default` in the search, whose start the trials kept
  */
 export function describeRunningCluster(
   best: Finalist,
   finalists: readonly Finalist[],
-  start: string | undefined,
+  plan: SimulationPlan,
 ): DraftNote[] {
   if (best.inRunningCluster === undefined || isDefault(best)) return [];
+  const { start } = plan.spec;
   const { runs, unfinished, speedUp, beatenBy } = best.inRunningCluster;
   const { low, high } = speedUp.interval ?? { low: 0, high: Infinity };
   const unfinishedOfDefault = finalists.find(isDefault)!.inRunningCluster!.unfinished;
@@ -31,7 +34,7 @@ export function describeRunningCluster(
   if (unfinishedOfDefault > 0 || (unfinished > 0 && high >= 1))
     return warnings(
       ID,
-      msg`${OPENING} the gain of ${nameOf(best)} is unknown, since ${unfinished + unfinishedOfDefault} of ${2 * runs} trials of it and default did not finish: raise ${setting('maxRounds')}.`,
+      msg`${OPENING} the gain of ${nameOf(best)} is unknown, since ${unfinished + unfinishedOfDefault} of ${2 * runs} trials of it and default did not finish: ${adviseOnUnfinished(plan)}.`,
     );
   const ratio = `${unfinished > 0 ? 'at most ' : ''}${speedUp.ratio.toFixed(2)} times as fast`;
   if (low > 1)

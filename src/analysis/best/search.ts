@@ -3,25 +3,25 @@
  * the caller simulates, because the winner of a race has usually been lucky in it.
  */
 
-import { inputError, msg, setting } from '../../base/errors/index.ts';
+import { inputError, msg } from '../../base/errors/index.ts';
 import { mapValues, type Settings } from '../../base/schema/record.ts';
-import { mean } from '../../base/statistics/index.ts';
+import { binomialTail, mean } from '../../base/statistics/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { countFloodingRounds } from '../../engine/rounds/flooding.ts';
-import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
 import { knowledge } from '../../model/strategies/describe-strategy.ts';
-import { getComponents } from '../../simulation/networks/connected-graph.ts';
 import { warnOfStrategy } from '../../simulation/plan/notices.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulation/plan/plan.ts';
 import { costOf, countNewRuns, planBudget } from './budget.ts';
-import { rateKnowledge, toParameterSettings } from './candidates.ts';
-import type { Candidate, Search } from './public.ts';
-import { type RaceRules, race } from './race.ts';
+import { isInPool, rateKnowledge, toParameterSettings } from './candidates.ts';
+import { adviseOnUnfinished } from './conditions.ts';
+import type { Candidate, Race, Search } from './public.ts';
+import { LEVEL, type RaceRules, race } from './race.ts';
 import { summarizeRunningTrials, toRunningCluster } from './running-cluster.ts';
 import {
   countUnfinished,
   createTrials,
   listRounds,
+  type Trial,
   type TrialExecution,
   type Trials,
 } from './trials.ts';
@@ -82,13 +82,8 @@ export async function searchBest(
   const { maxRounds } = basePlan;
   const [pilot] = await createTrials(options).draw([basePlan], PILOT_RUNS);
   if (!pilot.some(({ isFinished }) => isFinished)) {
-    const { count } = getComponents(basePlan.graphs[0].source.graph);
-    const fix =
-      count > 1
-        ? msg`the graph has ${count} components, so use ${setting({ connect: 'largest' })}`
-        : msg`raise ${setting('maxRounds')}`;
     throw inputError(
-      msg`default did not finish in ${formatCount(maxRounds, 'round')}, so there is nothing to compare with: ${fix}`,
+      msg`default did not finish in ${formatCount(maxRounds, 'round')}, so there is nothing to compare with: ${adviseOnUnfinished(basePlan)}`,
     );
   }
   const limit = Math.min(maxRounds, LIMIT_FACTOR * Math.max(...listRounds(pilot)));
@@ -110,14 +105,14 @@ export async function searchBest(
     options.onProgress?.(Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original)));
   });
   const rules = createRules(trials, baseline, usualRounds);
-  const blind = entrants.filter((entrant) => rules.level(entrant) <= 0);
-  const original = entrants.filter(({ plan: { algorithm } }) =>
-    isIncludedInAll(algorithm.name, false),
-  );
+  const listPool = (name: Race) =>
+    entrants.filter(({ candidate, plan }) =>
+      isInPool(name, candidate, knowledge(plan.algorithm.strategy)),
+    );
   const races = {
-    best: await race(entrants, budget, rules),
-    bestKnowingNothing: await race(blind, SHARE.blind * budget, rules),
-    bestOriginal: await race(original, SHARE.original * budget, rules),
+    best: await race(listPool('best'), budget, rules),
+    bestKnowingNothing: await race(listPool('bestKnowingNothing'), SHARE.blind * budget, rules),
+    bestOriginal: await race(listPool('bestOriginal'), SHARE.original * budget, rules),
   };
   const finalists = [...new Set([baseline, ...Object.values(races).map(({ winner }) => winner)])];
 
@@ -143,6 +138,7 @@ export async function searchBest(
   return {
     finalists: finalists.map(({ candidate }, index) => ({
       ...candidate,
+      won: (Object.keys(races) as Race[]).filter((name) => races[name].winner === finalists[index]),
       shuffledSpeedUp: isOrdered && index > 0 ? means[0] / means[index] : null,
       ...(inRunning && { inRunningCluster: inRunning[index] }),
     })),
@@ -161,7 +157,13 @@ export async function searchBest(
   };
 }
 
-/** An entrant that fails to finish more often than the baseline cannot win. */
+/** Tests whether trials stop at the limit significantly more often than their pairs, with McNemar's exact test. */
+function failsMoreOften(trials: readonly Trial[], control: readonly Trial[]): boolean {
+  const differing = trials.filter(({ isFinished }, run) => isFinished !== control[run].isFinished);
+  return binomialTail(countUnfinished(differing), differing.length, 0.5) < LEVEL;
+}
+
+/** An entrant that fails to finish significantly more often than the baseline cannot win. */
 function createRules(trials: Trials, baseline: Entrant, usualRounds: number): RaceRules<Entrant> {
   return {
     async draw(entrants, runs) {
@@ -169,12 +171,9 @@ function createRules(trials: Trials, baseline: Entrant, usualRounds: number): Ra
         entrants.map(({ plan }) => plan),
         runs,
       );
-      const [control = []] = drawn.some(countUnfinished)
-        ? await trials.draw([baseline.plan], runs)
-        : [];
-      return drawn.map((all) =>
-        countUnfinished(all) > countUnfinished(control) ? null : listRounds(all),
-      );
+      if (!drawn.some(countUnfinished)) return drawn.map(listRounds);
+      const [control] = await trials.draw([baseline.plan], runs);
+      return drawn.map((all) => (failsMoreOften(all, control) ? null : listRounds(all)));
     },
     cost: ({ plan }, rounds = usualRounds) => costOf(plan, rounds),
     level: ({ candidate, plan }) => rateKnowledge(candidate, knowledge(plan.algorithm.strategy)),

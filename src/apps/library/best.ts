@@ -101,7 +101,8 @@ export async function best(
   const plans = [];
   for (const finalist of search.finalists)
     plans.push((await planWith(toConfirmation(finalist, search.repetitions))).plans.at(-1)!);
-  warnings.push(...plans.flatMap((plan) => plan.warnings));
+  // Other plans repeat the warnings of default's, or advise parameters, which the search chooses.
+  warnings.push(...plans[0].warnings);
   const { completed, simulation } = await runPlans(
     { ...all, plans, warnings },
     { sample, signal, measurer },

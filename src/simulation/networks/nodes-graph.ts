@@ -37,7 +37,7 @@ export interface NodesShape {
  * neighbor takes 4 bytes.
  */
 const MAX_NEIGHBORS = 100_000_000;
-const MAX_COMPLETE_NODES = Math.sqrt(MAX_NEIGHBORS);
+export const MAX_COMPLETE_NODES = Math.sqrt(MAX_NEIGHBORS);
 
 /** Returns the name of the generated graph. It is the same for all protocols, so that their runs can be compared. */
 export function nodesName(nodes: number): string {

@@ -7,7 +7,6 @@ import { toConfirmation } from '../../../analysis/best/search.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
-import type { CompletedSimulation } from '../../../simulation/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toSettings } from '../flags/setting-flags.ts';
@@ -21,7 +20,7 @@ const NAME_WIDTH = 50;
 /** Prints the answer as text or JSON. */
 export function printBest(
   search: Search,
-  completed: readonly CompletedSimulation[],
+  completed: Parameters<typeof createBestAnswer>[1],
   paths: readonly string[],
   flags: RunFlags,
 ): void {
