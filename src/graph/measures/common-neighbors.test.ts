@@ -29,4 +29,9 @@ test('equals the size of the intersection of both lists of neighbors', () => {
   fc.assert(property, { seed: 1 });
 });
 
+test('counts once for each graph', () => {
+  const graph = complete(5);
+  assert.is(countCommonNeighbors(graph), countCommonNeighbors(graph));
+});
+
 test.run();
