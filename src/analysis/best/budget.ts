@@ -9,6 +9,19 @@ import { FIRST_RUNS } from './race.ts';
 const BUDGET = 1e8;
 /** What it costs to start and end a run, and an exchange of a strategy that learns. */
 const COST = { run: 600, learning: 4 };
+/** `COST` covers the work for this many neighbors of each node, on average. */
+const COVERED_DEGREE = 16;
+/**
+ * What each further neighbor costs in a run, and in each of its rounds. An exchange is worth about 16 copied weights, or 8
+ * computed ones. Memory copies all weights back before a run, and complex memory also whenever a node's value changes. A
+ * strategy that learns ranks, clears and rates all neighbors before a run, and weighs them in every turn.
+ */
+const NEIGHBOR_COST = {
+  none: { run: 0, round: 0 },
+  plain: { run: 1 / 16, round: 0 },
+  complex: { run: 1 / 16, round: 1 / 16 },
+  learning: { run: 1 / 4, round: 1 / 8 },
+};
 /** The earlier rounds of a running cluster raise the budget by at most this factor. */
 const MAX_GROWTH = 3;
 /** The first stage of a race is always run. Its earlier rounds may cost this many budgets. */
@@ -17,25 +30,49 @@ const NEW_RUNS = { min: 10, max: 200 };
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
-function costOfRound({ graphs: [{ source }], behavior, algorithm }: SimulationPlan): number {
+/** Returns what the exchanges of one round cost. */
+function costOfExchanges({ graphs: [{ source }], behavior, algorithm }: SimulationPlan): number {
   const { nodeCount, edgeCount } = source.graph;
   const exchanges = Math.min(nodeCount * (behavior?.fanOut ?? 1), 2 * edgeCount);
   return exchanges * (algorithm.strategy.learning ? COST.learning : 1);
 }
 
+/** Returns what the neighbors beyond `COVERED_DEGREE` add to a run of `rounds` rounds. */
+function costOfNeighbors(
+  { graphs: [{ source }], algorithm }: SimulationPlan,
+  rounds: number,
+): number {
+  const { nodeCount, edgeCount } = source.graph;
+  const neighbors = Math.max(0, 2 * edgeCount - COVERED_DEGREE * nodeCount);
+  const { run, round } = NEIGHBOR_COST[algorithm.strategy.learning ? 'learning' : algorithm.memory];
+  return neighbors * (run + rounds * round);
+}
+
+const countEarlier = ({ spec, algorithm }: SimulationPlan) => countEarlierRounds(spec, algorithm);
+
+function costOfRun(plan: SimulationPlan, rounds: number): number {
+  return COST.run + rounds * costOfExchanges(plan) + costOfNeighbors(plan, rounds);
+}
+
 function costOfEarlierRounds(plan: SimulationPlan): number {
-  return countEarlierRounds(plan.spec, plan.algorithm) * costOfRound(plan);
+  return costOfRun(plan, countEarlier(plan)) - costOfRun(plan, 0);
+}
+
+/** Returns what one run of each plan costs without earlier rounds, if its exchanges cost as much as those of the first. */
+function costOfEach(plans: readonly SimulationPlan[], rounds: number): number {
+  const neighbors = sum(plans.map((plan) => costOfNeighbors(plan, rounds)));
+  return plans.length * costOfRun(plans[0], rounds) + neighbors;
 }
 
 /** Returns what a run of `rounds` counted rounds costs, together with its earlier rounds. */
 export function costOf(plan: SimulationPlan, rounds: number): number {
-  return COST.run + rounds * costOfRound(plan) + costOfEarlierRounds(plan);
+  return costOfRun(plan, rounds) + costOfEarlierRounds(plan);
 }
 
 /**
  * Returns the budget of a race among the plans, `default` first, whose runs take about `rounds`.
  *
- * @throws GossipError `input` if the earlier rounds alone would exceed it many times
+ * @throws GossipError `input` if the exchanges of the earlier rounds alone would exceed it many times
  */
 export function planBudget(
   plans: readonly SimulationPlan[],
@@ -45,9 +82,10 @@ export function planBudget(
   const earlier = sum(plans.map(costOfEarlierRounds));
   const whole = sum(plans.map((plan) => costOf(plan, rounds)));
   const growth = Math.min(MAX_GROWTH, whole / (whole - earlier));
-  const usual = growth * Math.max(BUDGET, 4 * plans.length * costOf(plans[0], rounds));
-  // A low effort asks for a short search, not for a refusal.
-  const overrun = (FIRST_RUNS.min * earlier) / (MAX_OVERRUN * usual * Math.max(1, effort));
+  const usual = growth * Math.max(BUDGET, 4 * costOfEach(plans, rounds));
+  // A dense graph or a low effort makes the search shorter, and is no reason to refuse it.
+  const exchanges = sum(plans.map((plan) => countEarlier(plan) * costOfExchanges(plan)));
+  const overrun = (FIRST_RUNS.min * exchanges) / (MAX_OVERRUN * usual * Math.max(1, effort));
   if (overrun > 1) {
     const { runningFor } = plans[0].spec;
     const limit = formatCount(Math.floor(runningFor! / overrun), 'round');
@@ -64,6 +102,6 @@ export function countNewRuns(
   rounds: number,
   budget: number,
 ): number {
-  const cost = plans.length * costOf(plans[0], rounds) + sum(plans.map(costOfEarlierRounds));
+  const cost = costOfEach(plans, rounds) + sum(plans.map(costOfEarlierRounds));
   return Math.max(NEW_RUNS.min, Math.min(NEW_RUNS.max, Math.floor(budget / cost)));
 }
