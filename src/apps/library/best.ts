@@ -87,15 +87,14 @@ export async function best(
   warnings.push(...warnOfEntrants(entrants));
   const measurer = createMeasurer({ sample, signal }, (text: Message) => void warnings.push(text));
   const { executeAll } = createExecutor();
+  const quiet = { measurer, notice() {}, latest: {} };
   const search = await searchBest(entrants, {
     effort,
     triesRunningCluster: mayTryRunningCluster(options, basePlan),
     signal,
     executors: [{ executeAll: executeAll! }],
     createSetup: (plan) =>
-      createRunSetup(plan, { history: 'none' }, 0, 0, { measurer, notice() {} }, false, (work) =>
-        work(),
-      ),
+      createRunSetup(plan, { history: 'none' }, 0, 0, quiet, false, (work) => work()),
   });
 
   const plans = [];

@@ -108,8 +108,12 @@ export function createExecutor(): Executor {
     repetition: number,
     onRound?: OnRound,
   ): Promise<RunResult> {
-    if (configured !== setup) await host.configure(setup.host);
-    configured = setup;
+    if (configured !== setup) {
+      // If this fails, the host has lost its earlier configuration too.
+      configured = null;
+      await host.configure(setup.host);
+      configured = setup;
+    }
     return executeRun(host, setup.run, repetition, signal, onRound);
   }
 
