@@ -4,7 +4,8 @@
  *
  * rounds/ has four implementations of the simulation loop. They produce identical results, down to each random draw:
  * - general.ts supports all settings and simulates one exchange at a time. Read it first to understand the gossip rule.
- * - fast.ts simulates one run in WebAssembly that is compiled for the settings of its simulation.
+ * - fast.ts simulates one run in WebAssembly that is compiled for the settings of its simulation. With
+ *   fast-learning.ts, it also runs `timetable` and the `overdue` and `untold` strategies.
  * - lanes/ simulates plain push-pull exchanges in WebAssembly, several repetitions at a time.
  * - shards/ simulates a subset of the nodes, and exchanges messages with the other shards.
  *

@@ -3,12 +3,14 @@ import * as assert from 'uvu/assert';
 import { BASE } from '../../model/configuration.fixture.ts';
 import { PLAIN } from '../../model/node/settings.ts';
 import { PUSH_PULL } from '../../model/protocols/index.ts';
+import overdue from '../../model/strategies/builtin/overdue.ts';
 import { createExecutor } from '../../simulation/index.ts';
 import { chooseLoop } from './loops.ts';
 
 const LOSS = { loss: 0.1, outages: [], partitions: [] };
 const CUSTOM = { ...PLAIN, protocol: { ...PUSH_PULL } };
 const LEARNS = { ...PLAIN, createLearner: () => null };
+const RULE = { ...LEARNS, rule: { name: 'overdue' } };
 const SPLIT = { nodes: { kind: 'random', count: 1 }, from: 1, until: 2, isOneWay: false };
 
 test('chooses the fastest loop that supports all settings', () => {
@@ -26,6 +28,13 @@ test('chooses the fastest loop that supports all settings', () => {
     ['fast', { behavior: PLAIN }],
     ['fast', { behavior: CUSTOM, faults: LOSS }],
     ['fast', { behavior: CUSTOM, aggregate: 'mean' }],
+    ['fast-learning', { behavior: RULE, faults: { ...LOSS, partitions: [SPLIT] } }],
+    ['fast-learning', { behavior: RULE, aggregate: 'mean', schedule: 'shuffled', runningFor: 3 }],
+    ['learning', { behavior: { ...RULE, origin: { ...PLAIN.origin, fanOut: 2 } } }],
+    ['learning', { behavior: RULE, faults: { ...LOSS, partitions: [SPLIT, SPLIT] } }],
+    ['general', { behavior: RULE, schedule: 'synchronous' }],
+    ['general', { behavior: RULE, faults: LOSS, aggregate: 'mean' }],
+    ['general', { behavior: { ...RULE, protocol: CUSTOM.protocol } }],
     ['learning', { behavior: LEARNS }],
     ['learning', { behavior: { ...PLAIN.origin, learning: {} } }],
     ['learning', { behavior: LEARNS, aggregate: 'mean', schedule: 'shuffled' }],
@@ -43,7 +52,9 @@ test('chooses the fastest loop that supports all settings', () => {
     assert.is(chooseLoop({ ...BASE, ...settings }, 1000), loop, JSON.stringify(settings));
   }
   assert.is(chooseLoop(BASE, 1), 'fast');
-  assert.is(chooseLoop({ ...BASE, behavior: PLAIN.origin }, 1, true), 'learning');
+  const planned = { ...BASE, behavior: PLAIN.origin };
+  assert.is(chooseLoop(planned, 1, overdue), 'fast-learning');
+  assert.is(chooseLoop(planned, 1, { ...overdue }), 'learning');
 });
 
 test('a new setting, value or fault gets the general loop', () => {

@@ -10,9 +10,11 @@ import type { BehaviorSettings } from '../../model/node/settings.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/builtin-protocols.ts';
 import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import type { Setup } from '../../model/setup.ts';
+import { findRule } from '../../model/strategies/builtin-rules.ts';
+import type { Strategy } from '../../model/strategies/index.ts';
 
 /** The loops that keep all nodes in one process, fastest first. All produce the same results. */
-export type Loop = 'epidemic' | 'lanes' | 'fast' | 'learning' | 'general';
+export type Loop = 'epidemic' | 'lanes' | 'fast' | 'fast-learning' | 'learning' | 'general';
 
 /**
  * Describes which values of a setting a loop supports. `ANY` allows every value, a list allows the listed values, and a
@@ -107,18 +109,28 @@ const CUSTOMS: readonly Supported[] = [
   { ...CUSTOM, faults: undefined },
 ];
 
+const PUSH_PULL_BEHAVIOR = {
+  protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && name === 'push-pull',
+  fanOut: ANY,
+  learning: ANY,
+} as const;
 /** The settings that the `learning` loop supports, if the strategy learns. It tracks no `Balance` either. */
-const PUSH_PULL: Supported = {
-  ...CUSTOM,
-  behavior: {
-    protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && name === 'push-pull',
-    fanOut: ANY,
-    learning: ANY,
-  },
-};
+const PUSH_PULL: Supported = { ...CUSTOM, behavior: PUSH_PULL_BEHAVIOR };
 const LEARNING: readonly Supported[] = [
   { ...PUSH_PULL, aggregate: EXTREMES, faults: ANY },
   { ...PUSH_PULL, faults: undefined },
+];
+/**
+ * The settings that the `fast-learning` loop supports, if the strategy has a `BuiltinRule`. The `learning` loop must
+ * support them too, because it takes over without WebAssembly.
+ */
+const ONE_PARTNER: Supported = {
+  ...CUSTOM,
+  behavior: { ...PUSH_PULL_BEHAVIOR, fanOut: (count: number) => count === 1 },
+};
+const FAST_LEARNING: readonly Supported[] = [
+  { ...ONE_PARTNER, aggregate: EXTREMES },
+  { ...ONE_PARTNER, faults: undefined },
 ];
 
 /**
@@ -132,17 +144,25 @@ const MIN_LANE_NODES = 500;
  * graph, callers fall back to the next loop.
  *
  * @param runs the number of runs that are simulated together
- * @param learns whether the strategy learns from exchanges. Pass it for a setup that still lacks the strategy's data
+ * @param strategy pass it for a setup, which lacks the strategy's code and may still lack its data
  */
-export function chooseLoop(given: Setup | HostConfiguration, runs: number, learns = false): Loop {
+export function chooseLoop(
+  given: Setup | HostConfiguration,
+  runs: number,
+  strategy?: Strategy,
+): Loop {
   const { behavior } = given;
   const isLoaded = behavior !== undefined && 'origin' in behavior;
   const setup = isLoaded ? { ...given, behavior: behavior.origin } : given;
   const isSupportedBy = (loop: readonly Supported[]) =>
     loop.some((settings) => supports(settings, setup));
   const isCustom = isLoaded && !isBuiltIn(behavior);
-  if (learns || (isLoaded ? behavior.createLearner : behavior?.learning))
-    return !isCustom && isSupportedBy(LEARNING) ? 'learning' : 'general';
+  if (strategy?.learning || (isLoaded ? behavior.createLearner : behavior?.learning)) {
+    if (isCustom) return 'general';
+    const rule = isLoaded ? behavior.rule : strategy && findRule(strategy);
+    if (rule !== undefined && isSupportedBy(FAST_LEARNING)) return 'fast-learning';
+    return isSupportedBy(LEARNING) ? 'learning' : 'general';
+  }
   if (typeof behavior?.beta === 'number' && supports(EPIDEMIC, setup)) return 'epidemic';
   if (runs * setup.graph.nodeCount >= MIN_LANE_NODES && isSupportedBy(LANES)) return 'lanes';
   return isSupportedBy(isCustom ? CUSTOMS : [BUILT_IN, ...CUSTOMS]) ? 'fast' : 'general';

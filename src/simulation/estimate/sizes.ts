@@ -164,8 +164,7 @@ function describeEngineWork(
       loop: 'events',
       inTime: guessEvents(setup, computeViewSizes(plan), declaredCost(plan)),
     };
-  const learns = plan.algorithm.strategy.learning !== undefined;
-  return { loop: chooseLoop(setup, plan.spec.repetitions, learns) };
+  return { loop: chooseLoop(setup, plan.spec.repetitions, plan.algorithm.strategy) };
 }
 
 /** Returns the size of a graph's adjacency list and labels as JSON, in bytes. */

@@ -64,15 +64,7 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
   const { nodes, edges, inTime } = graph;
   if (inTime !== undefined)
     return RUN + (inTime.startSeconds ?? 0) + inTime.events * (inTime.secondsEach ?? EVENT);
-  const picks =
-    graph.loop === 'general' || graph.loop === 'learning'
-      ? graph.loop
-      : sizes.memory !== 'none'
-        ? 'memory'
-        : isWeighted(sizes)
-          ? 'weighted'
-          : 'uniform';
-  const [small, large] = EXCHANGE[picks];
+  const [small, large] = EXCHANGE[classifyExchanges(sizes, graph)];
   const share = Math.min(1, (2 * edges) / CACHED_SLOTS);
   const part = graph.loop === 'lanes' ? LANES_TIME_FACTOR : 1;
   const { earlierRounds = 0 } = sizes;
@@ -83,6 +75,12 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
     earlierRounds * 2 * edges * EARLIER_ROUND_SLOT +
     historySeconds(sizes, nodes, rounds)
   );
+}
+
+function classifyExchanges(sizes: SimulationSizes, { loop }: GraphSizes): keyof typeof EXCHANGE {
+  if (loop === 'general' || loop === 'learning' || loop === 'fast-learning') return loop;
+  if (sizes.memory !== 'none') return 'memory';
+  return isWeighted(sizes) ? 'weighted' : 'uniform';
 }
 
 function isWeighted({ measures, readsEdges = false }: SimulationSizes): boolean {

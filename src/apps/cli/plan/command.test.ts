@@ -50,6 +50,9 @@ test('names the loop that runs, and estimates its time', async () => {
     ['fast', '--crash 1@2'],
     ['fast', '--fan-out 2'],
     ['fast', HEAR_TWICE],
+    ['fast-learning', '--algorithm overdue_reach'],
+    ['fast-learning', '--algorithm untold --loss 0.1 --running-for 5'],
+    ['learning', '--algorithm untold --fan-out 2'],
     ['general', `${HEAR_TWICE} --algorithm default_memory`],
     ['shards', '--on processes --nodes-per-host 17'],
   ];
@@ -70,6 +73,8 @@ test('names the loop that runs, and estimates its time', async () => {
     const { playing, storing } = JSON.parse(stdout).simulations[0].time;
     return playing / storing;
   };
+  const untold = ['--algorithm', 'untold'];
+  assert.ok((await runTime(...untold, '--fan-out', '2')) > 4 * (await runTime(...untold)));
   const general = `${HEAR_TWICE} --algorithm default_memory`.split(' ');
   assert.ok(
     (await runTime('--protocols', PROTOCOLS, ...general)) > 4 * (await runTime('--crash', '1@2')),

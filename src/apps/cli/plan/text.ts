@@ -121,6 +121,7 @@ const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
   epidemic: 'only the active nodes take turns',
   lanes: 'WebAssembly if available, otherwise the general loop',
   fast: 'WebAssembly if available, otherwise the general loop',
+  'fast-learning': 'WebAssembly if available, otherwise the learning loop',
   learning: 'push-pull with a strategy that learns from exchanges',
   general: 'one exchange at a time; the faster loops do not support these settings',
   events: 'event by event, as a timed simulation',
