@@ -5,7 +5,12 @@ import { HERE, speedOf, startExecutor, writeGraph } from './rounds.ts';
 import { DEGREE } from './workload.ts';
 
 const BASELINE = 'default_complex_memory';
-const ALGORITHMS = ['overdue_reach', 'timetable', 'least_loaded --strategies examples/strategies'];
+const ALGORITHMS = [
+  'overdue_reach',
+  'timetable',
+  'untold',
+  'least_loaded --strategies examples/strategies',
+];
 const SIZES = [1000, 100_000];
 const PAIRS = 21;
 
