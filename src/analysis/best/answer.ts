@@ -19,6 +19,7 @@ import type { ComparedRow } from '../compare/compared-graph.ts';
 import { compareByRounds } from '../compare/comparison.ts';
 import { countStoppedAtLimit } from '../compare/ends.ts';
 import { buildCompletedSamples } from '../compare/samples.ts';
+import { MISS_TOLERANCE } from '../compare/support/claim.ts';
 import { isDefault, isInPool, nameOf, toParameterSettings } from './candidates.ts';
 import { pickRows } from './picks.ts';
 import type { BestAnswer, BestRow, Finalist, Race, Search } from './public.ts';
@@ -70,10 +71,11 @@ export function createBestAnswer(
   const disputed = finalists.filter((_, index) => compared.rows[index].objection);
   // The winner of a race has removed candidates that the table lacks, so no other row can take its place.
   const isDecided = (race: Race) =>
-    !disputed.some((row) => isDefault(row) || row.won?.includes(race));
+    !disputed.some((row) => row === picks[race] || row.won?.includes(race));
   const isConclusive = isDecided('best');
   const reservations = listReservations(comparison);
-  const running = isConclusive ? describeRunningCluster(picks.best, finalists, plan) : [];
+  const hasGain = isConclusive && picks.best.unfinished === 0 && !disputed.some(isDefault);
+  const running = hasGain ? describeRunningCluster(picks.best, finalists, plan) : [];
   const [first, ...others] = isConclusive
     ? conclude(
         data,
@@ -103,7 +105,13 @@ function orderRestrictions(
   best: BestRow,
 ): DraftNote[] {
   const timetable = reservations.filter(({ id }) => id === 'timetable');
-  const wrong = reservations.filter((note) => !timetable.includes(note));
+  // What is wrong with the winner matters more than what is wrong with a row that lost.
+  const missesNodes = (best.reached ?? 1) < 1 - MISS_TOLERANCE;
+  const isAboutWinner = ({ id, about }: Conclusion): boolean =>
+    id === 'wrong-mean' || (missesNodes && (id === 'reach' || about === 'reached'));
+  const wrong = reservations
+    .filter((note) => !timetable.includes(note))
+    .sort((a, b) => Number(isAboutWinner(b)) - Number(isAboutWinner(a)));
   return [
     ...wrong.map((note) => ({ ...note, isEssential: true })),
     ...running.filter(({ isEssential }) => isEssential),
@@ -193,8 +201,10 @@ function conclude(
   const describe = (race: Race, opening: string) =>
     data[race] !== best && isDecided(race) && `${opening}, ${claim(race)}`;
   const [first] = findings('best', `On ${graph}, ${claim('best')}`);
+  const briefs = [`On ${graph}, ${judge('best')}${doubt(best)}.`];
+  if (best.unfinished === 0) briefs.push(`On ${graph}, the pick is ${nameOf(best)}${doubt(best)}.`);
   return [
-    { ...first, briefs: [`On ${graph}, ${judge('best')}${doubt(best)}.`] },
+    { ...first, briefs },
     ...findings(
       'best',
       bestKnowingNothing === best &&

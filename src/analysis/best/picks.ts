@@ -56,13 +56,13 @@ export function pickRows(
   };
 }
 
-/** Leaves out the rows with an objection, and those with unfinished runs, as far as others remain. */
+/** Leaves out the rows with unfinished runs, and then those with an objection, as far as others remain. */
 function listEligible(pool: readonly Standing[]): readonly Standing[] {
   const { unfinished } = pool.find(({ row }) => isDefault(row))!.row;
   const conditions: ((standing: Standing) => boolean)[] = [
-    ({ compared }) => compared.objection === undefined,
     ({ row }) => row.unfinished <= unfinished,
     ({ row }) => row.unfinished === 0,
+    ({ compared }) => compared.objection === undefined,
   ];
   return conditions.reduce((kept, holds) => (kept.some(holds) ? kept.filter(holds) : kept), pool);
 }

@@ -42,12 +42,37 @@ for (const [line, sentence] of [
     }));
 }
 
-test('a wrong mean is named even if unfinished runs take the headline', async () => {
-  const { headline, notes } = await answerOf(
-    `er.txt --seed 2 --aggregate mean --churn 0.2:30/3 ${QUICK}`,
+for (const [rival, line, sentence] of [
+  ['unfinished runs', 'er.txt --seed 2 --aggregate mean --churn 0.2:30/3', /the right mean/],
+  [
+    'unfinished runs',
+    'er.txt --seed 1 --protocol push --aggregate mean --max-rounds 100',
+    /can differ greatly/,
+  ],
+  [
+    'an objection',
+    'cave.txt --seed 1 --protocol push-sum --aggregate mean --loss 0.1',
+    /^The share .* right mean/,
+  ],
+  ['long names', 'ba.txt --seed 3 --protocol pull --crash 0.1@2', /share of nodes reached/],
+]) {
+  test(`the winner's wrong result is in the headline despite ${rival}: ${line}`, async () => {
+    assert.match((await answerOf(`${line} ${QUICK}`)).headline[1], sentence);
+  });
+}
+
+test('an objection to default leaves the winner, without a speed-up', async () => {
+  const { headline, best } = await answerOf(`ba.txt --seed 3 --crash 0.6@2 ${QUICK}`);
+  assert.match(headline[0], `${best.algorithm} is `);
+  assert.equal([best.won.includes('best'), best.speedUp], [true, null]);
+});
+
+test('a row does not become the pick because unfinished runs spare it an objection', async () => {
+  const { headline, best } = await answerOf(
+    `er.txt --seed 2 --aggregate mean --loss 0.2 --max-rounds 30 ${QUICK}`,
   );
-  assert.match(headline[1], 'did not converge');
-  assert.match(notes.map(({ text }) => text).join(), 'end with the right mean');
+  assert.match(headline[0], 'do not show which algorithm is fastest');
+  assert.equal([best.algorithm, best.unfinished], ['overdue', 0]);
 });
 
 test('a single row says whom it missed', async () => {
