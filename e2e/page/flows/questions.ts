@@ -41,13 +41,13 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await page.keyboard.press('Home');
       await page.getByText(/in 1\.6 node-hours/).waitFor();
       await page.getByRole('link', { name: 'SWIM or Scuttlebutt?' }).click();
-      await answer(page, /s with SWIM .*s with Scuttlebutt .* sends \d+ times as many bytes/s);
+      await answer(page, /\d+ times as many bytes with Scuttlebutt .* as with SWIM/);
       wrong.push(
         ...(await differences(stage, page)),
         ...(await auditPage(tab, 'question-detectors')),
       );
       await page.getByRole('link', { name: 'A lower phi threshold' }).click();
-      await answer(page, /^With a phi threshold of 4 instead of 8/);
+      await effect(page, /^With a phi threshold of 4 instead of 8/);
       wrong.push(...(await differences(stage, page)));
       await page.getByRole('button', { name: /^Compare .* Phi threshold/ }).click();
       await page.getByRole('combobox', { name: 'Preset' }).selectOption('Cassandra');
@@ -55,7 +55,7 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       await answer(page, CRASH);
       wrong.push(...(await differences(stage, page)));
       await page.goto(`${served.url}#/ask?nodes=20&loss=30&preset=local&suspicionMult=4,1`);
-      await answer(page, /^With a suspicion multiplier of 1 instead of 4/);
+      await effect(page, /^With a suspicion multiplier of 1 instead of 4/);
       wrong.push(...(await differences(stage, page)));
       const [asked] = await page.locator('pre.command').allTextContents();
       await page
@@ -102,14 +102,14 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     await page.getByRole('button', { name: /^Compare .* Mesh size/ }).press('Space');
     await page.getByRole('spinbutton', { name: 'Compared with' }).fill('4');
     const mesh = /^With a mesh of 4 instead of 8, items take .*up from.* a node sends .*down from/;
-    const said = await answer(page, mesh);
+    const said = await effect(page, mesh);
     wrong.push(...(await differences(stage, page)), ...(await auditPage(tab, 'question-mesh')));
     await page.waitForURL(/mesh=8%2C4/);
     await page.reload();
-    if ((await answer(page, mesh)) !== said) wrong.push('its link shows another answer');
+    if ((await effect(page, mesh)) !== said) wrong.push('its link shows another answer');
 
     await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
-    await answer(page, /^With flooding, gossipsub and Plumtree, the network did not keep up/);
+    await answer(page, /^No conclusion for flooding, gossipsub and Plumtree: .* backlog/);
     return [...wrong, ...(await differences(stage, page))];
   });
 }
@@ -121,6 +121,13 @@ async function answer(page: Page, hasText: RegExp): Promise<string> {
     .innerText();
   await page.locator('.timed-stage :is(canvas, .membership)').first().waitFor();
   return text;
+}
+
+/** Like `answer`, but returns the details, which start with the effect of a setting. */
+async function effect(page: Page, hasText: RegExp): Promise<string> {
+  await page.locator('p.details', { hasText }).waitFor();
+  await answer(page, /./);
+  return page.locator('p.details', { hasText }).innerText();
 }
 
 function differences({ folder }: Stage, page: Page): Promise<string[]> {

@@ -6,6 +6,8 @@ import { type Message, render, type Spelling } from '../../base/errors/index.ts'
 import type { Interval } from '../../base/statistics/summary.ts';
 import type { Priority } from '../../simulation/record/outcome-declaration.ts';
 import { fitHeadline } from './headline.ts';
+import type { NoteId } from './note-id.ts';
+import { byPrecedence, ESSENTIAL, type Precedence } from './precedence.ts';
 
 /** The answer to one question about a set of runs. */
 export interface Answer {
@@ -82,14 +84,18 @@ export interface Note {
 }
 
 /** A note that may refer to settings, which `createAnswer` spells. */
-export interface DraftNote<Text extends Message = Message> extends Omit<Note, 'text'> {
+export interface DraftNote<Text extends Message = Message> extends Pick<Note, 'level'> {
+  readonly id: NoteId;
   readonly text: Text;
   /** The name of the statistic that a conclusion is about. */
   readonly about?: string;
   /** Shorter wordings for a headline. If it takes one, `text` becomes a note. */
   readonly briefs?: readonly Message[];
-  /** Whether the conclusion before it should rather be shortened than stand alone. */
-  readonly isEssential?: boolean;
+}
+
+/** A sentence that may go into the headline. */
+export interface Conclusion extends DraftNote {
+  readonly precedence: Precedence;
 }
 
 /** Stands for a sentence that does not apply. */
@@ -97,7 +103,7 @@ type Omitted = false | null | undefined;
 
 function createNoteFactory(level: Note['level']) {
   return <Text extends Message>(
-    id: string,
+    id: NoteId,
     ...texts: readonly (Text | Omitted)[]
   ): DraftNote<Text>[] => texts.flatMap((text) => (text ? [{ id, level, text }] : []));
 }
@@ -116,6 +122,11 @@ export function about<Text extends Message>(
   return notes.map((note) => ({ ...note, about: name }));
 }
 
+/** Turns notes into conclusions. */
+export function withPrecedence(precedence: Precedence, notes: readonly DraftNote[]): Conclusion[] {
+  return notes.map((note) => ({ ...note, precedence }));
+}
+
 /** Joins the wordings of one conclusion, the longest first, into one note. */
 export function withBriefs(notes: readonly DraftNote[]): DraftNote[] {
   const briefs = notes.slice(1).map(({ text }) => text);
@@ -130,27 +141,35 @@ const spellForCount: Spelling = (named) =>
         .map((value) => (value === true ? 'setting' : 'setting value'))
         .join(' ');
 
+/** What an answer has besides its conclusions. */
+interface AnswerBody {
+  readonly tables: readonly Table[];
+  readonly notes: readonly DraftNote[];
+}
+
 /**
- * Creates an answer whose sentences name settings as `spell` does.
+ * Creates an answer whose sentences name settings as `spell` does. Nothing else decides what a headline says.
  *
- * @param conclusions one sentence each, the most important first. Conclusions that do not fit in the headline become
- * notes.
+ * @param conclusions one sentence each. Those of the same precedence keep their order, and those that do not fit in the
+ * headline become notes.
+ * @param createBody is told which conclusions the headline uses
  */
 export function createAnswer(
-  conclusions: readonly DraftNote[],
-  tables: readonly Table[],
-  notes: readonly DraftNote[],
+  conclusions: readonly Conclusion[],
+  createBody: (used: readonly Conclusion[]) => AnswerBody,
   spell: Spelling,
 ): Answer {
-  const candidates = conclusions.filter(({ level }) => level !== 'explanation');
-  const wordingsOf = ({ text, briefs = [] }: DraftNote) => [text, ...briefs];
+  const ordered = conclusions.toSorted(byPrecedence);
+  const eligible = ordered.filter(({ level }) => level !== 'explanation');
+  const wordingsOf = ({ text, briefs = [] }: Conclusion) => [text, ...briefs];
   const headline = fitHeadline(
-    candidates.map((note) => ({
-      wordings: wordingsOf(note).map((wording) => render(wording, spellForCount)),
-      isEssential: note.isEssential,
+    eligible.map((conclusion) => ({
+      wordings: wordingsOf(conclusion).map((wording) => render(wording, spellForCount)),
+      isEssential: ESSENTIAL.includes(conclusion.precedence),
     })),
-  ).map((index, at) => render(wordingsOf(candidates[at])[index], spell));
-  const rest = [...conclusions, ...notes].map(({ id, level, text }) => ({
+  ).map((index, at) => render(wordingsOf(eligible[at])[index], spell));
+  const { tables, notes } = createBody(eligible.slice(0, headline.length));
+  const rest = [...ordered, ...notes].map(({ id, level, text }) => ({
     id,
     level,
     text: render(text, spell),
@@ -164,7 +183,7 @@ export function createAnswer(
 
 /** Returns the texts of the notes with the given levels, grouped in the order of `levels`. */
 export function listNoteTexts<Text extends Message>(
-  { notes }: { readonly notes: readonly DraftNote<Text>[] },
+  { notes }: { readonly notes: readonly Pick<DraftNote<Text>, 'level' | 'text'>[] },
   ...levels: Note['level'][]
 ): Text[] {
   return levels.flatMap((wanted) =>

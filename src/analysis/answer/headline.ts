@@ -1,15 +1,14 @@
 /** Fits the first conclusions of an answer into its headline. */
 
-/** The room in a headline. Words are counted between spaces, so "95 %" is two. */
-export const MAX_HEADLINE_SENTENCES = 2;
+/** The room in a headline, which has at most two sentences. Words are counted between spaces, so "95 %" is two. */
 const MAX_HEADLINE_WORDS = 45;
 
 /** A conclusion that may go into the headline. */
-export interface Candidate {
+interface Sentence {
   /** Its sentence, and then shorter ones. Each is true without the others. */
   readonly wordings: readonly string[];
   /** Whether the conclusion before it should rather be shortened than stand alone. */
-  readonly isEssential?: boolean;
+  readonly isEssential: boolean;
 }
 
 /** Counts the words of sentences. */
@@ -21,7 +20,7 @@ export function countWords(sentences: readonly string[]): number {
  * Returns the index of a wording for each sentence of the headline that fits and loses least. Only names with many words
  * can make the shortest one too long.
  */
-export function fitHeadline([first, second]: readonly Candidate[]): number[] {
+export function fitHeadline([first, second]: readonly Sentence[]): number[] {
   if (first === undefined) return [];
   const fits = (...wordings: Wording[]) =>
     countWords(wordings.map(({ text }) => text)) <= MAX_HEADLINE_WORDS;
@@ -43,7 +42,7 @@ interface Wording {
 }
 
 /** The loss is the factor by which a wording is shorter, so that two small cuts are preferred to a large one. */
-function rateWordings({ wordings }: Candidate): Wording[] {
+function rateWordings({ wordings }: Sentence): Wording[] {
   const lengths = wordings.map((text) => countWords([text]));
   return wordings.flatMap((text, at) => {
     const isShorter = lengths.slice(0, at).every((length) => length > lengths[at]);

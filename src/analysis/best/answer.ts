@@ -4,16 +4,16 @@ import { formatCount } from '../../base/text/index.ts';
 import { KNOWLEDGE_LEVELS } from '../../model/strategies/describe-strategy.ts';
 import {
   type Answer,
+  type Conclusion,
   context,
   createAnswer,
-  type DraftNote,
   findings,
   selectColumns,
   type Table,
   warnings,
+  withPrecedence,
 } from '../answer/answer.ts';
 import { formatValue, textCell } from '../answer/format.ts';
-import type { Conclusion } from '../compare/answers/findings/finding.ts';
 import { rankingTables } from '../compare/answers/ranking.ts';
 import type { ComparedRow } from '../compare/compared-graph.ts';
 import { compareByRounds } from '../compare/comparison.ts';
@@ -76,14 +76,12 @@ export function createBestAnswer(
   const reservations = listReservations(comparison);
   const hasGain = isConclusive && picks.best.unfinished === 0 && !disputed.some(isDefault);
   const running = hasGain ? describeRunningCluster(picks.best, finalists, plan) : [];
-  const [first, ...others] = isConclusive
-    ? conclude(
-        data,
-        finalists.filter((row) => !disputed.includes(row)),
-        isDecided,
-      )
-    : findings('best', `On ${graph}, these runs do not show which algorithm is fastest.`);
-  const conclusions = [first, ...orderRestrictions(reservations, running, picks.best), ...others];
+  const rivals = finalists.filter((row) => !disputed.includes(row));
+  const conclusions = [
+    ...(isConclusive ? conclude(data, rivals, isDecided) : withholdWinner(graph)),
+    ...running.filter(({ precedence }) => precedence === 'scope'),
+    ...reservations.flatMap((reservation) => restrictWinner(reservation, picks.best)),
+  ];
   const table = shorten(rankingTables(comparison)[0], finalists, spell);
   const notes = [
     ...reservations,
@@ -95,28 +93,22 @@ export function createBestAnswer(
     ...running,
     ...describeSearch(data, isConclusive),
   ];
-  return { ...createAnswer(conclusions, [table], notes, spell), ...data };
+  return { ...createAnswer(conclusions, () => ({ tables: [table], notes }), spell), ...data };
 }
 
-/** Returns what should follow the winner in the headline: a wrong result, a gain that does not last, and its timetable. */
-function orderRestrictions(
-  reservations: readonly Conclusion[],
-  running: readonly DraftNote[],
-  best: BestRow,
-): DraftNote[] {
-  const timetable = reservations.filter(({ id }) => id === 'timetable');
-  // What is wrong with the winner matters more than what is wrong with a row that lost.
+function withholdWinner(graph: string): Conclusion[] {
+  const text = `On ${graph}, these runs do not show which algorithm is fastest.`;
+  return withPrecedence('answer', findings('best', text));
+}
+
+/** Places a conclusion of the ranking behind the winner. What is wrong with the winner matters more than with a row that lost. */
+function restrictWinner(reservation: Conclusion, best: BestRow): Conclusion[] {
+  const { id, about } = reservation;
+  if (id === 'timetable') return best.knows === KNOWLEDGE_LEVELS.at(-1) ? [reservation] : [];
   const missesNodes = (best.reached ?? 1) < 1 - MISS_TOLERANCE;
-  const isAboutWinner = ({ id, about }: Conclusion): boolean =>
-    id === 'wrong-mean' || (missesNodes && (id === 'reach' || about === 'reached'));
-  const wrong = reservations
-    .filter((note) => !timetable.includes(note))
-    .sort((a, b) => Number(isAboutWinner(b)) - Number(isAboutWinner(a)));
-  return [
-    ...wrong.map((note) => ({ ...note, isEssential: true })),
-    ...running.filter(({ isEssential }) => isEssential),
-    ...(best.knows === KNOWLEDGE_LEVELS.at(-1) ? timetable : []),
-  ];
+  if (id === 'wrong-mean' || (missesNodes && (id === 'reach' || about === 'reached')))
+    return withPrecedence('restriction', [reservation]);
+  return withPrecedence('failure', [reservation]);
 }
 
 function summarize(row: ComparedRow): Omit<BestRow, keyof Finalist> {
@@ -166,7 +158,7 @@ function conclude(
   data: BestData,
   rivals: readonly BestRow[],
   isDecided: (race: Race) => boolean,
-): DraftNote[] {
+): Conclusion[] {
   const { graph, best, bestKnowingNothing, unresolved } = data;
 
   /** Says how a pick stands, in words that are true beside the table, in which another row may be ahead. */
@@ -204,14 +196,17 @@ function conclude(
   const briefs = [`On ${graph}, ${judge('best')}${doubt(best)}.`];
   if (best.unfinished === 0) briefs.push(`On ${graph}, the pick is ${nameOf(best)}${doubt(best)}.`);
   return [
-    { ...first, briefs },
-    ...findings(
-      'best',
-      bestKnowingNothing === best &&
-        !isDefault(best) &&
-        `With ${nameOf(best)}, nodes need no knowledge of the graph.`,
-      describe('bestKnowingNothing', 'If nodes know nothing of the graph'),
-      describe('bestOriginal', "Of the original's 28 algorithms"),
+    { ...first, briefs, precedence: 'answer' },
+    ...withPrecedence(
+      'difference',
+      findings(
+        'best',
+        bestKnowingNothing === best &&
+          !isDefault(best) &&
+          `With ${nameOf(best)}, nodes need no knowledge of the graph.`,
+        describe('bestKnowingNothing', 'If nodes know nothing of the graph'),
+        describe('bestOriginal', "Of the original's 28 algorithms"),
+      ),
     ),
   ];
 }

@@ -1,24 +1,24 @@
 /** Takes from the ranking of the finalists all that speaks against their numbers, so that `best` says what `compare` would. */
 import { msg } from '../../base/errors/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { type DraftNote, warnings } from '../answer/answer.ts';
-import type { Conclusion, Weight } from '../compare/answers/findings/finding.ts';
+import { type Conclusion, type DraftNote, warnings } from '../answer/answer.ts';
+import { byPrecedence, type Precedence } from '../answer/precedence.ts';
 import { rankingConclusions, rankingObjections, rowsIn } from '../compare/answers/ranking.ts';
 import { ROUNDS_WORDING } from '../compare/answers/rounds.ts';
-import { orderConclusions } from '../compare/answers/rows.ts';
+import { listConclusions } from '../compare/answers/rows.ts';
 import { rankedStatistic } from '../compare/compared-graph.ts';
 import type { Comparison } from '../compare/comparison.ts';
 import { createNames } from '../compare/distinguish/names.ts';
 import { adviseOnUnfinished, namesOnlyConditions } from './conditions.ts';
 
 /** The conclusions that say who leads, and at what price. The search has its own. */
-const REPLACED: readonly Weight[] = ['difference', 'cost', 'description', 'tie'];
+const REPLACED: readonly Precedence[] = ['no answer', 'difference', 'cost', 'description', 'tie'];
 
-/** Returns the conclusions of the ranking that restrict an answer, the weightiest first. */
+/** Returns the conclusions of the ranking that restrict an answer, the most important first. */
 export function listReservations(comparison: Comparison): Conclusion[] {
   const rows = rowsIn(comparison.graphs[0]);
   const names = createNames(comparison);
-  const ordered = orderConclusions(rows, {
+  const conclusions = listConclusions(rows, {
     objections: rankingObjections(comparison, names),
     objected: rows,
     conclusions: rankingConclusions(comparison, names),
@@ -26,14 +26,14 @@ export function listReservations(comparison: Comparison): Conclusion[] {
   // The ranking's answer about a single row is also where it says whom the runs missed.
   const isIncomplete = rows.length === 1 && (rows[0].reached ?? 1) < 1;
 
-  function restricts({ weight, about }: Conclusion): boolean {
-    if (weight === 'answer') return isIncomplete;
+  function restricts({ precedence, about }: Conclusion): boolean {
+    if (precedence === 'answer') return isIncomplete;
     // All failures but the severest are details.
-    if (weight === 'detail') return about !== undefined && about !== 'rounds';
-    return !REPLACED.includes(weight);
+    if (precedence === 'detail') return about !== undefined && about !== 'rounds';
+    return !REPLACED.includes(precedence);
   }
 
-  return ordered.filter(restricts).flatMap(withOwnAdvice);
+  return conclusions.filter(restricts).flatMap(withOwnAdvice).sort(byPrecedence);
 }
 
 /** Returns the other warnings of the ranking, except the one about random start values, which are the default here. */

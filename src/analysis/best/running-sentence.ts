@@ -1,7 +1,13 @@
 /** Words what is left of the winner's gain in a running cluster. */
 import { msg, setting } from '../../base/errors/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { context, type DraftNote, warnings } from '../answer/answer.ts';
+import {
+  type Conclusion,
+  context,
+  warnings,
+  withBriefs,
+  withPrecedence,
+} from '../answer/answer.ts';
 import { isDefault, nameOf } from './candidates.ts';
 import { adviseOnUnfinished } from './conditions.ts';
 import type { Finalist } from './public.ts';
@@ -11,7 +17,7 @@ const ID = 'running-cluster';
 const OPENING = `After ${RUNNING_FOR} rounds in a running cluster,`;
 
 /**
- * Returns the sentence, if there were such trials. It is essential if they show no gain.
+ * Returns the sentence, if there were such trials. It limits the scope of the answer if they show no gain, and is otherwise a detail.
  *
  * @param plan of `default` in the search, whose start the trials kept
  */
@@ -19,7 +25,7 @@ export function describeRunningCluster(
   best: Finalist,
   finalists: readonly Finalist[],
   plan: SimulationPlan,
-): DraftNote[] {
+): Conclusion[] {
   if (best.inRunningCluster === undefined || isDefault(best)) return [];
   const { start } = plan.spec;
   const { runs, unfinished, speedUp, beatenBy } = best.inRunningCluster;
@@ -32,17 +38,25 @@ export function describeRunningCluster(
 
   // Unfinished trials of the winner flatter it, so they can still prove a loss. Those of default prove nothing.
   if (unfinishedOfDefault > 0 || (unfinished > 0 && high >= 1))
-    return warnings(
-      ID,
-      msg`${OPENING} the gain of ${nameOf(best)} is unknown, since ${unfinished + unfinishedOfDefault} of ${2 * runs} trials of it and default did not finish: ${adviseOnUnfinished(plan)}.`,
+    return withPrecedence(
+      'detail',
+      warnings(
+        ID,
+        msg`${OPENING} the gain of ${nameOf(best)} is unknown, since ${unfinished + unfinishedOfDefault} of ${2 * runs} trials of it and default did not finish: ${adviseOnUnfinished(plan)}.`,
+      ),
     );
   const ratio = `${unfinished > 0 ? 'at most ' : ''}${speedUp.ratio.toFixed(2)} times as fast`;
   if (low > 1)
-    return (rival ? warnings : context)(
-      ID,
-      msg`${subject} is ${ratio} as default${rival}: ${advice}.`,
+    return withPrecedence(
+      'detail',
+      (rival ? warnings : context)(ID, msg`${subject} is ${ratio} as default${rival}: ${advice}.`),
     );
   const verdict = `${subject} ${high < 1 ? 'is slower than' : 'shows no clear gain over'} default`;
-  const [note] = warnings(ID, msg`${verdict} (${ratio})${rival}: ${advice}.`);
-  return [{ ...note, briefs: [msg`${verdict}: ${advice}.`, `${verdict}.`], isEssential: true }];
+  const wordings = warnings(
+    ID,
+    msg`${verdict} (${ratio})${rival}: ${advice}.`,
+    msg`${verdict}: ${advice}.`,
+    `${verdict}.`,
+  );
+  return withPrecedence('scope', withBriefs(wordings));
 }

@@ -43,7 +43,7 @@ test('a protocol that delivers less never wins by time', () => {
     'No conclusion for hasty: 60 % were delivered, compared with 100 %',
   );
   assert.match(conclusionsOf(ranking)[1], 'only thorough has a comparable mean time to delivery');
-  assert.match(latexOf(ranking), String.raw`hasty & 60 \%`);
+  assert.match(latexOf(ranking), /hasty & .* & 60 \\%/);
   const trend = compare([HASTY, THOROUGH], { outcome: 'p99_ms' });
   assert.match(conclusionsOf(trend)[1], /^The mean p99 time per item is \d+ ms with thorough\.$/);
   assert.match(tablesOf(trend)[0].rows[1][1], /±\d+ ms \(60 % delivered\)$/);

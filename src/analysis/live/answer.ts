@@ -12,11 +12,12 @@ import {
   context,
   createAnswer,
   createTable,
+  type DraftNote,
   explanations,
   findings,
-  type Note,
   type Table,
   warnings,
+  withPrecedence,
 } from '../answer/answer.ts';
 import {
   chooseNotation,
@@ -66,36 +67,32 @@ export function liveAnswer(summary: LiveSummary, spell: Spelling): Answer {
   const [late, ...advice] = lateSentences(summary);
   const names = [...new Set(parts.flatMap(({ shown }) => shown))];
   const rows = parts.map(({ sample }) => ({ ...sample, ...summarizeSamples([sample]) }));
-  return createAnswer(
-    [
-      ...findings(
-        'prediction',
-        ...parts
-          .filter(({ row }) => !row.isLate)
-          .slice(0, 1)
-          .map(describeMainOutcome),
-      ),
-      ...warnings('late', late),
-    ],
-    parts.map((part, index) => createLiveTable(part, rows[index])),
-    [
-      ...context('settings', summary.settingsLine),
-      ...context('hosts', ...hostSentences(summary, false)),
-      ...explanations('settings', ...summary.setting, ...hostSentences(summary)),
-      ...explanations('late', advice[0]),
-      ...warnings('late', advice[1]),
-      ...tableNotes(parts),
-      ...wordingOf(rows[0]).notes(
-        rows,
-        names.map((name) => defaultStatistic(OUTCOME[name])),
-      ),
-      ...explanations(
-        'statistic',
-        ...names.map((name) => `${OUTCOME[name].heading}: ${OUTCOME[name].definition}.`),
-      ),
-    ],
-    spell,
-  );
+  const outcomes = parts
+    .filter(({ row }) => !row.isLate)
+    .slice(0, 1)
+    .map(describeMainOutcome);
+  const conclusions = [
+    ...withPrecedence('answer', findings('prediction', ...outcomes)),
+    ...withPrecedence('caveat', warnings('late', late)),
+  ];
+  const tables = parts.map((part, index) => createLiveTable(part, rows[index]));
+  const notes = [
+    ...context('settings', summary.settingsLine),
+    ...context('hosts', ...hostSentences(summary, false)),
+    ...explanations('settings', ...summary.setting, ...hostSentences(summary)),
+    ...explanations('late', advice[0]),
+    ...warnings('late', advice[1]),
+    ...tableNotes(parts),
+    ...wordingOf(rows[0]).notes(
+      rows,
+      names.map((name) => defaultStatistic(OUTCOME[name])),
+    ),
+    ...explanations(
+      'statistic',
+      ...names.map((name) => `${OUTCOME[name].heading}: ${OUTCOME[name].definition}.`),
+    ),
+  ];
+  return createAnswer(conclusions, () => ({ tables, notes }), spell);
 }
 
 /** States a row's main outcome next to its prediction. Returns false unless all runs of the row have that outcome. */
@@ -295,7 +292,7 @@ export function hostSentences({ parts }: LiveSummary, isVerbose = true): string[
  */
 const SHORT_MS = 10;
 
-function tableNotes(parts: readonly LivePart[]): Note[] {
+function tableNotes(parts: readonly LivePart[]): DraftNote[] {
   const rows = parts.filter(isPredicted).map(({ row }) => row);
   const shown = parts.flatMap(({ row, shown: names }) =>
     names.map((name) => ({ name, row, ...row.outcomes[name]! })),

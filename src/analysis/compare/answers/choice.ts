@@ -1,7 +1,11 @@
 /** Presents a `Choice` (the cheapest combination of settings that meets the user's requirements) as a table and notes. */
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
-import { describeEvidence, sumEvidence } from '../../../simulation/evidence/verdict.ts';
+import {
+  describeEvidence,
+  sumEvidence,
+  type Verdict,
+} from '../../../simulation/evidence/verdict.ts';
 import { OUTCOME, type RunOutcome } from '../../../simulation/record/outcomes.ts';
 import {
   type ColumnSpec,
@@ -23,17 +27,14 @@ import {
 } from '../../answer/format.ts';
 import type { Candidate, Choice } from '../choice/choice.ts';
 import { assumesNoOutliers } from '../choice/requirement.ts';
-import { variableColumn } from '../distinguish/variables.ts';
+import { nameText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell } from '../estimate.ts';
 import { isDetection, type Statistic } from '../statistic.ts';
+import { objectionNotes } from '../support/texts.ts';
 import { hasTrait, isPlainDelivery } from '../support/traits.ts';
-import {
-  choiceObjections,
-  concludeChoice,
-  findClosest,
-  formatCandidateName,
-  listUndecided,
-} from './findings/choices.ts';
+import { formatCandidateName } from './findings/choice-names.ts';
+import { wordChoiceFinding } from './findings/choice-sentences.ts';
+import { findClosest, listChoiceFindings, listUndecided } from './findings/choices.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
@@ -49,11 +50,30 @@ export function choiceParts(choice: Choice): AnswerParts {
   return {
     objections: choiceObjections(choice),
     objected: choice.cases.flatMap(({ candidates }) => candidates),
-    conclusions: concludeChoice(choice),
+    conclusions: listChoiceFindings(choice).flatMap((finding) =>
+      wordChoiceFinding(choice, finding),
+    ),
     tables: [choiceTable(choice)],
     statistics: listStatistics(choice),
     notes: [...context('evidence', ...evidenceTexts(choice)), ...choiceNotes(choice)],
   };
+}
+
+/** Returns the warnings about the candidates that the runs could not evaluate. */
+function choiceObjections({ cases, ofCandidates, ofCases }: Choice): DraftNote[] {
+  const named = (wanted: Verdict) =>
+    cases.flatMap(({ levels, candidates }) =>
+      candidates
+        .filter(({ verdict }) => verdict === wanted)
+        .map(({ levels: candidateLevels, objection }) => ({
+          name: nameText({ ...levels, ...candidateLevels }, [...ofCandidates, ...ofCases]),
+          objection,
+        })),
+    );
+  return [
+    ...objectionNotes('No verdict', named('undecided')),
+    ...objectionNotes('No comparable cost', named('meets')),
+  ];
 }
 
 function listStatistics({ cost, outcome, requirements }: Choice): Statistic[] {

@@ -13,7 +13,7 @@ import {
   type RunOutcome,
 } from '../../../simulation/record/outcomes.ts';
 import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
-import { type Cell, type ColumnSpec, explanations, type Note } from '../../answer/answer.ts';
+import { type Cell, type ColumnSpec, type DraftNote, explanations } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
 import { isDeliveryTime, lacksTimes, poolsRuns } from '../pooled.ts';
@@ -193,7 +193,7 @@ export function rowsWithGaps(
 export function columnNotes(
   rows: readonly OutcomeRow[],
   columns: readonly OutcomeColumn[],
-): Note[] {
+): DraftNote[] {
   const partial = columns.filter(
     (column) =>
       column.statistic.missing?.policy === 'partial' && rowsWithGaps(rows, column).length > 0,

@@ -4,7 +4,15 @@
  */
 
 import { msg, type Spelling } from '../../../base/errors/index.ts';
-import { type Answer, findings, type Note, type Table, warnings } from '../../answer/answer.ts';
+import {
+  type Answer,
+  type Conclusion,
+  type DraftNote,
+  findings,
+  type Table,
+  warnings,
+  withPrecedence,
+} from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
 import { type Comparison, splitByKind } from '../comparison.ts';
@@ -18,7 +26,6 @@ import { EXCESS_LOAD } from '../support/queues.ts';
 import { objectionNotes } from '../support/texts.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
-import { type Conclusion, weigh } from './findings/finding.ts';
 import { listFindings } from './findings/list.ts';
 import { wordFindings } from './findings/sentences.ts';
 import {
@@ -81,7 +88,7 @@ export function joinAnswer(
       ...parts.conclusions,
       // If there is a choice, skip this warning: the choice already mentions the overload for each requirement that it
       // affects.
-      ...weigh(
+      ...withPrecedence(
         'caveat',
         warnings(
           'excess-load',
@@ -214,7 +221,7 @@ function joinTables(
  * Returns warnings about the loaded results: missing runs, different graphs with the same name, and mixed Gossip
  * versions.
  */
-function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: Names): Note[] {
+function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: Names): DraftNote[] {
   const unfinished = graphs.flatMap(({ rows }, index) =>
     rows.flatMap((row) => {
       const runs = row.runs + (row.lateRuns ?? 0);

@@ -1,14 +1,22 @@
 /** The sentences and columns that answer for the protocols sir, si and cascade. */
 import { formatCount } from '../../../base/text/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
-import { about, type DraftNote, findings, warnings, withBriefs } from '../../answer/answer.ts';
+import {
+  about,
+  type Conclusion,
+  type DraftNote,
+  findings,
+  warnings,
+  withBriefs,
+  withPrecedence,
+} from '../../answer/answer.ts';
 import { EMPTY_CELL, percentText, textCell } from '../../answer/format.ts';
+import type { NoteId } from '../../answer/note-id.ts';
 import { nameAmong } from '../distinguish/row-names.ts';
 import { includedClause } from '../ends.ts';
 import type { OutbreakGroup, Outbreaks, SourceDown } from '../kinds/outbreaks.ts';
 import { defaultStatistic } from '../statistic.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
-import { type Conclusion, weigh } from './findings/finding.ts';
 import { withScope } from './findings/sentences.ts';
 
 function formatMean(value: number, noun: string): string {
@@ -45,9 +53,12 @@ export function describeEpidemic(
   const size = estimates.final_size?.value ?? null;
   const peak = estimates.peak?.value ?? null;
   if (rounds === null || size === null || peak === null) return null;
-  const conclude = (id: string, clauses: string[], detail: string | false) => [
-    ...weigh('answer', about('final_size', withBriefs(findings(id, ...withScope(clauses, [row]))))),
-    ...weigh('detail', about('final_size', findings(id, detail))),
+  const conclude = (id: NoteId, clauses: string[], detail: string | false) => [
+    ...withPrecedence(
+      'answer',
+      about('final_size', withBriefs(findings(id, ...withScope(clauses, [row])))),
+    ),
+    ...withPrecedence('detail', about('final_size', findings(id, detail))),
   ];
   const describeLarge = ({ large }: Outbreaks) =>
     `On average, a large outbreak ${describeCourse(large)}.`;

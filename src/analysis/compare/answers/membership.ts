@@ -21,6 +21,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { about, type DraftNote, findings, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
+import type { NoteId } from '../../answer/note-id.ts';
 import { findWorst } from '../distinguish/row-names.ts';
 import { isAboutRollouts } from '../kinds/main-outcomes.ts';
 import { lacksTimes } from '../pooled.ts';
@@ -44,7 +45,7 @@ export function describeMembership(row: TimedOutcomeRow): DraftNote<string>[] {
   const isFull = row.timedKind.views === 'full';
   const isBelowOne = (name: OutcomeName) => (knownMean(row, name).value ?? 1) < 1;
   const isAboveZero = (name: OutcomeName) => Boolean(knownMean(row, name).value);
-  const conclude = (id: string, name: OutcomeName, text: string | null, isFailure: boolean) =>
+  const conclude = (id: NoteId, name: OutcomeName, text: string | null, isFailure: boolean) =>
     about(name, findings(id, text)).map((note) => ({ note, isFailure }));
   const health = isFull
     ? conclude('alarms', 'false_deaths', falseDeathsText(row), isAboveZero('false_deaths'))

@@ -5,14 +5,15 @@
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type ColumnSpec,
+  type Conclusion,
   context,
   createTable,
   type DraftNote,
   explanations,
   findings,
-  type Note,
   type Table,
   warnings,
+  withPrecedence,
 } from '../../answer/answer.ts';
 import {
   EMPTY_CELL,
@@ -34,7 +35,6 @@ import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import { hasRumors } from '../summarize.ts';
 import { objectionNotes } from '../support/texts.ts';
-import { type Conclusion, weigh } from './findings/finding.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { concludeRanking } from './findings/tables.ts';
 import { probabilityCell } from './rounds.ts';
@@ -207,11 +207,14 @@ export function rankingConclusions(comparison: Comparison, names: Names): Conclu
     ),
     ...(isFew && !trend ? slowdownConclusions(comparison, names) : []),
   ];
-  const first = found.length === 0 ? described : [...found, ...weigh('detail', described)];
-  return [...first, ...weigh('detail', details)];
+  const first = found.length === 0 ? described : [...found, ...withPrecedence('detail', described)];
+  return [...first, ...withPrecedence('detail', details)];
 }
 
-function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
+function slowdownConclusions(
+  { graphs, slowdowns = [] }: Comparison,
+  { rowName }: Names,
+): DraftNote[] {
   if (slowdowns.length === 0 || slowdowns.length > MAX_SLOWDOWNS) return [];
   // Name the graphs after the fault-free tables only. A name lists the settings in which tables differ, so it would
   // otherwise include "loss 0", which is confusing in a sentence about runs with loss.
@@ -227,7 +230,7 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
 }
 
 /** Returns notes on the limitations of the ranks and speed-ups in a ranking. */
-export function rankingNotes(comparison: Comparison, names: Names): Note[] {
+export function rankingNotes(comparison: Comparison, names: Names): DraftNote[] {
   const { graphs, series, baseline } = comparison;
   const notesPerTable = graphs.flatMap(({ rows }, index) => {
     const place = names.graphName(index);

@@ -5,7 +5,7 @@ import { formatCount } from '../../../base/text/index.ts';
 import { hasFault } from '../../../simulation/evidence/faults.ts';
 import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { context, type DraftNote, explanations, type Note, warnings } from '../../answer/answer.ts';
+import { context, type DraftNote, explanations, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
 import type { Statistic } from '../statistic.ts';
@@ -70,7 +70,7 @@ function lowerBounds(rows: Rows, statistics: readonly Statistic[]): Message[] {
   ];
 }
 
-function unitNotes(rows: Rows, statistics: readonly Statistic[]): Note[] {
+function unitNotes(rows: Rows, statistics: readonly Statistic[]): DraftNote[] {
   const shows = (name: OutcomeName) => statistics.some(({ outcome }) => outcome === name);
   const node = rows.some((row) => hasFault(row, 'crash', 'leave')) ? 'surviving node' : 'node';
   const hasAlarms = statistics.some(({ subject }) => subject === 'alarms');

@@ -10,8 +10,8 @@ import {
   type DraftNote,
   explanations,
   findings,
-  type Note,
   warnings,
+  withPrecedence,
 } from '../../answer/answer.ts';
 import {
   ALL_EQUAL_TEXT,
@@ -55,7 +55,6 @@ import {
   warnOfOutbreaks,
   warnOfSourceDown,
 } from './epidemic.ts';
-import { weigh } from './findings/finding.ts';
 import { warnOfYoungClusters } from './running-cluster.ts';
 import { warnOfTimetables } from './timetable.ts';
 import type { Wording } from './wording.ts';
@@ -197,7 +196,7 @@ export const ROUNDS_WORDING: Wording = {
     const epidemic = describeEpidemic(row, place, name);
     if (epidemic !== null) return epidemic;
     if (rumor !== undefined && !isEpidemicRow(row))
-      return weigh(
+      return withPrecedence(
         'answer',
         about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`)),
       );
@@ -210,14 +209,17 @@ export const ROUNDS_WORDING: Wording = {
     const share = row.reached ?? 1;
     const reach =
       share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
-    return weigh('answer', findings('rounds', `On ${place}, ${result}${reach}.`));
+    return withPrecedence('answer', findings('rounds', `On ${place}, ${result}${reach}.`));
   },
   restrictions: (rows) => [
     ...warnOfDisconnection(rows),
     ...warnOfSourceDown(rows),
     ...warnOfOutbreaks(rows),
   ],
-  caveats: (rows) => [...warnOfWrongMean(rows), ...warnOfTimetables(rows)],
+  caveats: (rows) => [
+    ...withPrecedence('caveat', warnOfWrongMean(rows)),
+    ...warnOfTimetables(rows),
+  ],
   notes: (rows, statistics) => [
     ...warnings('cut-off', ...cutOffSentences(rows)),
     ...warnings(
@@ -276,7 +278,7 @@ export const ROUNDS_WORDING: Wording = {
   },
 };
 
-function warnOfWrongMean(rows: readonly OutcomeRow[]): Note[] {
+function warnOfWrongMean(rows: readonly OutcomeRow[]): DraftNote[] {
   return warnings(
     'wrong-mean',
     ...rows
@@ -291,7 +293,7 @@ function warnOfWrongMean(rows: readonly OutcomeRow[]): Note[] {
 }
 
 /** Without faults, runs are cut off only on a disconnected graph. A single row says so itself. */
-function warnOfDisconnection(rows: readonly OutcomeRow[]): Note[] {
+function warnOfDisconnection(rows: readonly OutcomeRow[]): DraftNote[] {
   const total = (count: (row: OutcomeRow) => number) =>
     rows.reduce((sum, row) => sum + count(row), 0);
   const cutOff = total((row) => (hasFault(row, 'crash') ? 0 : (row.cutOff ?? 0)));
@@ -354,7 +356,7 @@ function findVariedStart(row: OutcomeRow): Record<string, string> | null {
  * Warns that many nodes of a large graph start with the final value, because there are only 101 possible random start
  * values.
  */
-function randomStarts(rows: readonly OutcomeRow[]): Note[] {
+function randomStarts(rows: readonly OutcomeRow[]): DraftNote[] {
   const drawn = rows.filter(
     ({ settings }) => settings.start === 'random' && settings.aggregate !== 'mean',
   );

@@ -4,6 +4,7 @@ import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
   type ColumnSpec,
+  type Conclusion,
   context,
   createAnswer,
   createTable,
@@ -11,9 +12,9 @@ import {
   explanations,
   type Table,
   warnings,
+  withPrecedence,
 } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
-import { MAX_HEADLINE_SENTENCES } from '../../answer/headline.ts';
 import { namingSubject, subjectOf } from '../combination.ts';
 import { settingSentences, settingsLine } from '../distinguish/settings.ts';
 import { type Design, type Levels, variableColumn } from '../distinguish/variables.ts';
@@ -21,7 +22,6 @@ import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import type { Disputed } from '../support/texts.ts';
 import type { OutcomeRow } from './columns.ts';
-import { byWeight, type Conclusion, isEssential, weigh } from './findings/finding.ts';
 import { ROUNDS_WORDING } from './rounds.ts';
 import { TIMED_WORDING } from './timed.ts';
 import type { Wording } from './wording.ts';
@@ -46,37 +46,38 @@ export interface AnswerParts {
   readonly notes: readonly DraftNote[];
 }
 
-/** Adds what these rows call for to the conclusions of a question, and returns all, the weightiest first. */
-export function orderConclusions(
+/** Adds what these rows call for to the conclusions of a question. */
+export function listConclusions(
   rows: readonly OutcomeRow[],
   parts: Pick<AnswerParts, 'objections' | 'objected' | 'conclusions'>,
 ): Conclusion[] {
   const wording = wordingOf(rows[0]);
-  const { objections } = parts;
-  const leads = (wording.leads?.(rows, parts.objected) ?? []).filter(
-    ({ about }) => about !== parts.conclusions[0]?.about,
+  const { objections, objected, conclusions } = parts;
+  const leads = (wording.leads?.(rows, objected) ?? []).filter(
+    ({ about }) => about !== conclusions[0]?.about,
   );
-  const restrictions = (wording.restrictions?.(rows, parts.objected) ?? []).filter(
-    ({ id }) => rows.length > 1 || id !== parts.conclusions[0]?.id,
+  const restrictions = (wording.restrictions?.(rows, objected) ?? []).filter(
+    ({ id }) => rows.length > 1 || id !== conclusions[0]?.id,
   );
-  const conclusions = [
-    ...weigh('objection', objections.slice(0, 1)),
-    ...weigh('decisive', leads),
-    // An objection already says why the answer is partial, so no failure needs to come before that.
-    ...parts.conclusions.map(
-      (conclusion): Conclusion =>
-        conclusion.weight === 'decisive' && objections.length > 0
-          ? { ...conclusion, weight: 'failure' }
-          : conclusion,
-    ),
-    ...weigh('restriction', restrictions),
-    ...weigh('caveat', [...objections.slice(1), ...wording.caveats(rows)]),
-  ].sort(byWeight);
-  return conclusions.map((conclusion) => ({ isEssential: isEssential(conclusion), ...conclusion }));
+
+  // An objection already says why the answer is partial, so no failure needs to come before that.
+  function yieldToObjection(conclusion: Conclusion): Conclusion {
+    if (conclusion.precedence !== 'decisive' || objections.length === 0) return conclusion;
+    return { ...conclusion, precedence: 'failure' };
+  }
+
+  return [
+    ...withPrecedence('objection', objections.slice(0, 1)),
+    ...withPrecedence('decisive', leads),
+    ...conclusions.map(yieldToObjection),
+    ...withPrecedence('restriction', restrictions),
+    ...withPrecedence('caveat', objections.slice(1)),
+    ...wording.caveats(rows),
+  ];
 }
 
 /**
- * Assembles the answer for the given rows. The conclusions that weigh most become its headline.
+ * Assembles the answer for the given rows.
  *
  * @param design the variables in which the rows differ
  */
@@ -86,26 +87,27 @@ export function assembleAnswer(
   parts: AnswerParts,
   spell: Spelling,
 ): Answer {
-  const wording = wordingOf(rows[0]);
-  const deciding = parts.conclusions
-    .toSorted(byWeight)
-    .slice(0, MAX_HEADLINE_SENTENCES)
-    .flatMap(({ about }) => parts.statistics.find(({ name }) => name === about) ?? []);
-  const tables = parts.tables.map((table) => withDeciding(table, deciding, parts.statistics));
-  const notes = [
-    ...context(
-      'settings',
-      settingsLine(
-        design,
-        rows.map(({ runs }) => runs),
-      ),
-    ),
-    ...explanations('settings', ...settingSentences(design)),
-    ...parts.notes,
-    ...wording.notes(rows, parts.statistics, deciding.length > 0 ? deciding : undefined),
-    ...intervalNotes(rows, parts.tables),
-  ];
-  return createAnswer(orderConclusions(rows, parts), tables, notes, spell);
+  const { statistics } = parts;
+  const runs = rows.map((row) => row.runs);
+
+  function createBody(used: readonly Conclusion[]) {
+    const deciding = used.flatMap(
+      ({ about }) => statistics.find(({ name }) => name === about) ?? [],
+    );
+    const notes = [
+      ...context('settings', settingsLine(design, runs)),
+      ...explanations('settings', ...settingSentences(design)),
+      ...parts.notes,
+      ...wordingOf(rows[0]).notes(rows, statistics, deciding.length > 0 ? deciding : undefined),
+      ...intervalNotes(rows, parts.tables),
+    ];
+    return {
+      tables: parts.tables.map((table) => withDeciding(table, deciding, statistics)),
+      notes,
+    };
+  }
+
+  return createAnswer(listConclusions(rows, parts), createBody, spell);
 }
 
 /** Marks the columns of the deciding statistics. Each brings those on the same subject along, as a mean does its quantiles. */

@@ -7,8 +7,8 @@ import {
   type Answer,
   type ColumnSpec,
   context,
+  type DraftNote,
   explanations,
-  type Note,
   warnings,
 } from '../../answer/answer.ts';
 import {
@@ -31,7 +31,7 @@ import type { Objection } from '../support/claim.ts';
 import { objectionNotes } from '../support/texts.ts';
 import type { TimedRow } from '../timed-rows.ts';
 import { columnNotes } from './columns.ts';
-import { FAILURE_WEIGHTS } from './findings/finding.ts';
+import { FAILURE_PRECEDENCES } from './findings/finding.ts';
 import { listFindings } from './findings/list.ts';
 import { wordFindings } from './findings/sentences.ts';
 import { BASELINE_CELL } from './ranking.ts';
@@ -59,7 +59,7 @@ interface Extras<Row> {
   /** The rows that each summarize one sample. Rows that combine several graphs are excluded (default: all rows). */
   readonly sampleRows?: readonly Row[];
   readonly columns?: readonly ColumnSpec<Row>[];
-  readonly notes?: readonly Note[];
+  readonly notes?: readonly DraftNote[];
 }
 
 function summarize<Row extends Line>(
@@ -103,7 +103,7 @@ function summarize<Row extends Line>(
             true,
           )
         : wordFindings(listFindings(design, { relate }), samples).filter(
-            ({ weight }) => objections.length === 0 || FAILURE_WEIGHTS.includes(weight),
+            ({ precedence }) => objections.length === 0 || FAILURE_PRECEDENCES.includes(precedence),
           ),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),
@@ -258,7 +258,7 @@ function lateFaultSentences(rows: readonly SummaryRow[]): string[] {
   );
 }
 
-function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
+function overGraphsNotes(rows: readonly SummaryRow[]): DraftNote[] {
   const compared = rows.filter(({ isBaseline }) => !isBaseline);
   return [
     ...warnings(

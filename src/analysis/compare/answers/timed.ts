@@ -14,11 +14,12 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import {
   about,
+  type DraftNote,
   explanations,
   findings,
-  type Note,
   warnings,
   withBriefs,
+  withPrecedence,
 } from '../../answer/answer.ts';
 import {
   capitalized,
@@ -56,7 +57,6 @@ import {
   rowsWithGaps,
   type TimedOutcomeRow,
 } from './columns.ts';
-import { weigh } from './findings/finding.ts';
 import { describeCatchUp, findForgottenShare, warnOfForgetting } from './holdings.ts';
 import {
   configSentences,
@@ -135,16 +135,20 @@ export const TIMED_WORDING: Wording<TimedOutcomeRow> = {
         ? deadline(`On ${place}, with ${name}, ${inTime}.`)
         : withBriefs(findings('delivery', ...delivery));
       const catchUp = about('catch_up_ms', findings('catch-up', isAlone && describeCatchUp(row)));
-      return [...weigh('answer', answer), ...weigh('detail', catchUp)];
+      return [...withPrecedence('answer', answer), ...withPrecedence('detail', catchUp)];
     }
     const [first, second] = [
       ...(inTime ? deadline(`${capitalized(inTime)}.`) : []),
       ...describeMembership(row),
     ];
     if (first === undefined) return [];
-    if (isAlone) return [...weigh('answer', [first]), ...weigh('detail', second ? [second] : [])];
+    if (isAlone)
+      return [
+        ...withPrecedence('answer', [first]),
+        ...withPrecedence('detail', second ? [second] : []),
+      ];
     const text = `On ${place}, with ${name}, ${uncapitalized(first.text)}`;
-    return weigh('answer', [{ ...first, text }]);
+    return withPrecedence('answer', [{ ...first, text }]);
   },
   leads: (rows, objected) =>
     objected.some(({ objection }) => objection?.reason === 'forgotten')
@@ -158,7 +162,11 @@ export const TIMED_WORDING: Wording<TimedOutcomeRow> = {
     ...warnOfSurvivors(rows),
     ...warnOfSuperseded(rows),
   ],
-  caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
+  caveats: (rows) =>
+    withPrecedence('caveat', [
+      ...warnings('caveat', ...caveatSentences(rows)),
+      ...wrongMeans(rows),
+    ]),
   notes(rows, statistics, deciding) {
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
     const estimates = rows.flatMap((row) =>
@@ -325,7 +333,7 @@ function listDeliveryTexts(row: OutcomeRow): string[] {
 }
 
 /** Warns if nodes agree on a wrong mean. Such runs count as delivered, and may even be the fastest. */
-function wrongMeans(rows: Rows): Note[] {
+function wrongMeans(rows: Rows): DraftNote[] {
   const errorOf = ({ estimates }: OutcomeRow) => estimates.mean_error?.value ?? 0;
   const wrong = rows.filter(
     (row) => deliveredShare(row) > 0 && errorOf(row) > Number(row.conditions.fields.tolerance),

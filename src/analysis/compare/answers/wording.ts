@@ -1,10 +1,9 @@
 /** The interface through which each kind of simulation supplies its columns and sentences to answers. */
-import type { ColumnSpec, DraftNote } from '../../answer/answer.ts';
+import type { ColumnSpec, Conclusion, DraftNote } from '../../answer/answer.ts';
 import type { ComparedRow } from '../compared-graph.ts';
 import type { Statistic } from '../statistic.ts';
 import type { Disputed } from '../support/texts.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
-import type { Conclusion } from './findings/finding.ts';
 
 /** A row of a ranking, with the conditions of its table. */
 export type RankedRow = ComparedRow & OutcomeRow;
@@ -28,7 +27,7 @@ export interface Wording<Row extends OutcomeRow = OutcomeRow> {
    */
   describeRow(row: Row, place: string, name: string, isAlone: boolean): Conclusion[];
   /** Returns the warnings about these rows that belong in the headline if there is room. */
-  caveats(rows: readonly Row[]): DraftNote[];
+  caveats(rows: readonly Row[]): Conclusion[];
   /** Returns what matters more than the answer to the question, and so comes before it. It repeats no objection. */
   leads?(rows: readonly Row[], objected: readonly Pick<Disputed, 'objection'>[]): DraftNote[];
   /** Returns the caveats without which the first conclusion would mislead. They follow it at once, and repeat no objection. */

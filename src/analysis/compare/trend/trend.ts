@@ -5,9 +5,8 @@
 
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { nearest } from '../../../base/text/index.ts';
-import { type DraftNote, findings } from '../../answer/answer.ts';
+import { type Conclusion, type DraftNote, findings, withPrecedence } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
-import { type Conclusion, weigh } from '../answers/findings/finding.ts';
 import { listFindings } from '../answers/findings/list.ts';
 import { wordFindings } from '../answers/findings/sentences.ts';
 import { combinationKey } from '../combination.ts';
@@ -196,7 +195,10 @@ export function computeTrend(
   const robustness = analyzeRobustness(design, statistic, ofPanels);
   const conclusions = [
     ...wordFindings(found, samples),
-    ...weigh('detail', findings('trend', ...robustness.flatMap(({ sentences }) => sentences))),
+    ...withPrecedence(
+      'detail',
+      findings('trend', ...robustness.flatMap(({ sentences }) => sentences)),
+    ),
   ];
   const withheldRatios = robustness.flatMap(({ withheld }) => withheld);
   return {

@@ -238,4 +238,14 @@ test('a pass on items that were all published within the limit is about a burst'
   assert.match((await ask(`${flags} 1s`)).headline, /meets delivery_p99_ms<=3000\.$/);
 });
 
+test('a row that is never behind leaves room for what its rival costs', async () => {
+  const { headline } = await ask(
+    '--nodes 12,24 --protocol swim,scuttlebutt --latency 1ms --crash 1@10s --repetitions 5 --seed 28',
+  );
+  assert.equal(headline.split('\n'), [
+    'At both sizes, no row has a significantly lower mean time until all know of a crash than swim: 5.89 s to 7.52 s.',
+    'Nodes send 21 to 30 times as many bytes with scuttlebutt as with swim.',
+  ]);
+});
+
 test.run();

@@ -45,12 +45,12 @@ export function findCosts(all: readonly Standings[], cases: Cases): Finding[] {
   if (pairs !== undefined) {
     const [{ statistic, isSteadyState }] = pairs;
     return [
-      { kind: 'traffic', weight: 'cost', statistic, pairs, cases, isSteadyState, isLossless },
+      { kind: 'traffic', precedence: 'cost', statistic, pairs, cases, isSteadyState, isLossless },
     ];
   }
   const [standings] = all.length === 1 ? findTieBreakers(all[0]) : [];
-  if (standings) return [{ kind: 'range', weight: 'cost', standings }];
-  return isLossless ? [{ kind: 'lossless', weight: 'detail' }] : [];
+  if (standings) return [{ kind: 'range', precedence: 'cost', standings }];
+  return isLossless ? [{ kind: 'lossless', precedence: 'detail' }] : [];
 }
 
 /** Compares the traffic of the cheapest arm with that of the winner, or else with that of the most expensive arm. */
@@ -113,5 +113,5 @@ export function findTradeOff(lead: Lead, all: readonly Standings[]): Finding[] {
     return ranked.length > 1 ? withLeaders({ ...standings, arms, ranked }) : [];
   });
   const [localLead] = leaders.some(isGlobal) ? findLeads(local, lead.cases) : [];
-  return [{ kind: 'trade-off', weight: 'description', leaders, baselines, local: localLead }];
+  return [{ kind: 'trade-off', precedence: 'description', leaders, baselines, local: localLead }];
 }

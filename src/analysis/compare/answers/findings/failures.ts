@@ -5,12 +5,13 @@ import {
   hasRecoveries,
 } from '../../../../simulation/evidence/faults.ts';
 import { OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+import { byPrecedence, type Precedence } from '../../../answer/precedence.ts';
 import { estimate } from '../../estimate.ts';
 import { isAboutRollouts } from '../../kinds/main-outcomes.ts';
 import { defaultStatistic, type Statistic, valuesIn } from '../../statistic.ts';
 import { MISS_TOLERANCE } from '../../support/claim.ts';
 import { hasTrait } from '../../support/traits.ts';
-import { byWeight, type Failure, type Unfinished, type Weight } from './finding.ts';
+import type { Failure, Unfinished } from './finding.ts';
 import {
   type Arm,
   isSignificant,
@@ -26,7 +27,10 @@ import {
 export const LONG_EXCLUSION_MS = 10_000;
 
 /** A failure, and whether it sets some arms apart from the others. */
-export type FoundFailure = Failure & { readonly weight: Weight; readonly isUnequal: boolean };
+export type FoundFailure = Failure & {
+  readonly precedence: Precedence;
+  readonly isUnequal: boolean;
+};
 
 /** The options of `findFailures`. */
 interface FailureOptions extends RankOptions {
@@ -79,7 +83,7 @@ export function findFailures(
     ...(statistic.subject === 'agreement' ? [] : findDisagreement(arms)),
     // In a rollout, a node may well be back before all know that it left.
     ...(isRollout ? [] : toFailure(rank('leaves_known'))),
-  ].sort((a, b) => byWeight(a, b) || Number(b.isUnequal) - Number(a.isUnequal));
+  ].sort((a, b) => byPrecedence(a, b) || Number(b.isUnequal) - Number(a.isUnequal));
 }
 
 const RIGHT_MEAN = { noun: 'share of nodes that end with the right mean' };
@@ -99,7 +103,7 @@ function toFailure(standings: Standings | null, tolerance = 0): FoundFailure[] {
   const isRare = 2 * values.filter(fails).length < values.length;
   const mayBeChance = isRare && !isSignificant(standings) && !fails(ranked[0].value);
   const isUnequal = isSignificant(standings) || spreadOf(standings) >= LARGE_EFFECT_RATIO;
-  return [{ kind: 'range', standings, weight: mayBeChance ? 'doubt' : 'failure', isUnequal }];
+  return [{ kind: 'range', standings, precedence: mayBeChance ? 'doubt' : 'failure', isUnequal }];
 }
 
 function findUnfinished(
@@ -113,7 +117,7 @@ function findUnfinished(
     .sort((a, b) => b.unfinished / b.runs - a.unfinished / a.runs);
   if (lacking.length === 0 || statistic.missing === undefined) return [];
   const isUnequal = isAlwaysUnequal || lacking.length < arms.length;
-  return [{ kind: 'unfinished', statistic, lacking, arms, weight: 'failure', isUnequal }];
+  return [{ kind: 'unfinished', statistic, lacking, arms, precedence: 'failure', isUnequal }];
 }
 
 /** Finds runs whose views did not agree again, although their faults had ended. */
@@ -132,7 +136,9 @@ function findNoticedRestarts(
   worst?: Arm,
 ): FoundFailure[] {
   if (crashes && leaves?.ranked.at(-1)?.value)
-    return [{ kind: 'restarts', standings: leaves, crashes, weight: 'failure', isUnequal: true }];
+    return [
+      { kind: 'restarts', standings: leaves, crashes, precedence: 'failure', isUnequal: true },
+    ];
   const isNews = worst === undefined || crashes?.ranked.at(-1)?.name !== worst.name;
   return [...toFailure(leaves), ...toFailure(isNews ? crashes : null)];
 }

@@ -1,58 +1,13 @@
 /**
- * What runs can show, as data. Every form of answer lists its findings (list.ts), has them worded (sentences.ts), and
- * fills its headline with those that weigh most.
+ * What runs can show, as data. An answer lists its findings (list.ts) and has them worded (sentences.ts). `createAnswer`
+ * then fills the headline by their precedence.
  */
-import type { DraftNote } from '../../../answer/answer.ts';
+import type { Precedence } from '../../../answer/precedence.ts';
 import type { Statistic } from '../../statistic.ts';
 import type { Arm, Entry, Standings } from './standings.ts';
 
-/** How much a sentence would change a decision, from most to least. */
-const WEIGHTS = [
-  // The runs do not support a conclusion.
-  'objection',
-  // A failure that tells the rows apart, whereas the outcome in question does not.
-  'decisive',
-  // The direct answer to the question, even if that is a tie.
-  'answer',
-  // A fact without which the answer would mislead.
-  'restriction',
-  'failure',
-  'caveat',
-  // A further significant difference, such as another winner under other conditions.
-  'difference',
-  'cost',
-  // A failure in a few runs, which may be chance.
-  'doubt',
-  // How the winner fares, and what it asks of the nodes.
-  'description',
-  'tie',
-  'detail',
-] as const;
-
-export type Weight = (typeof WEIGHTS)[number];
-
-/** The weights that failures can have. */
-export const FAILURE_WEIGHTS: readonly Weight[] = ['decisive', 'failure', 'doubt'];
-
-/** A sentence that may go into the headline. */
-export interface Conclusion extends DraftNote {
-  readonly weight: Weight;
-}
-
-/** Orders findings or conclusions by their weight. */
-export function byWeight(first: { weight: Weight }, other: { weight: Weight }): number {
-  return WEIGHTS.indexOf(first.weight) - WEIGHTS.indexOf(other.weight);
-}
-
-/** Gives notes a weight. */
-export function weigh(weight: Weight, notes: readonly DraftNote[]): Conclusion[] {
-  return notes.map((note) => ({ ...note, weight }));
-}
-
-/** Checks whether a headline should rather shorten its first sentence than leave this one out. */
-export function isEssential(conclusion: Conclusion): boolean {
-  return byWeight(conclusion, { weight: 'failure' }) <= 0;
-}
+/** The precedences that failures can have. */
+export const FAILURE_PRECEDENCES: readonly Precedence[] = ['decisive', 'failure', 'doubt'];
 
 /** The sets of conditions under which arms are compared. */
 export interface Cases {
@@ -118,7 +73,7 @@ export interface TradeOff {
 }
 
 /** One thing that the runs show. */
-export type Finding = { readonly weight: Weight } & (
+export type Finding = { readonly precedence: Precedence } & (
   | Lead
   /** A headline has room for one sentence besides the answer, so a failure shares it with a standing cost. */
   | (Failure & { readonly cost?: Traffic })

@@ -1,5 +1,6 @@
 /** Finds the arms that lead, over all sets of conditions. */
-import { byWeight, type Cases, type Finding, type Lead } from './finding.ts';
+import { byPrecedence } from '../../../answer/precedence.ts';
+import type { Cases, Finding, Lead } from './finding.ts';
 import { isComplete, isSignificant, type Standings } from './standings.ts';
 
 /** The maximum number of cases, or of distinct sets of winners, that an answer lists individually. */
@@ -20,7 +21,7 @@ export function findLeads(all: readonly Standings[], cases: Cases): (Finding & L
     const others = all.filter((other) => !standings.includes(other));
     return {
       kind: 'lead',
-      weight: survivesCorrection ? 'difference' : 'tie',
+      precedence: survivesCorrection ? 'difference' : 'tie',
       names: namesOf(standings[0]),
       standings,
       cases,
@@ -30,22 +31,22 @@ export function findLeads(all: readonly Standings[], cases: Cases): (Finding & L
         others.length > 0 &&
         others.every(isFullTie),
     };
-  }).sort((a, b) => byWeight(a, b) || b.standings.length - a.standings.length);
+  }).sort((a, b) => byPrecedence(a, b) || b.standings.length - a.standings.length);
   // A headline has room for two sets of leaders. Any others are summed up by the arm that they have in common.
   const isListed =
     leads.length <= 1 ||
     leads[0].isTieElsewhere ||
-    (leads.length === 2 && leads[1].weight === 'difference');
+    (leads.length === 2 && leads[1].precedence === 'difference');
   const common = isListed ? null : findCommonLead(all, cases);
   if (common === null)
     return leads
       .slice(0, MAX_LISTED)
-      .map((lead, index) => (index === 0 ? { ...lead, weight: 'answer' } : lead));
+      .map((lead, index) => (index === 0 ? { ...lead, precedence: 'answer' } : lead));
   const further = leads.flatMap((lead): (Finding & Lead)[] => {
     if (!lead.names.includes(common.names[0])) return [lead];
-    return lead.standings.some(isSignificant) ? [{ ...lead, weight: 'detail' }] : [];
+    return lead.standings.some(isSignificant) ? [{ ...lead, precedence: 'detail' }] : [];
   });
-  return [{ ...common, weight: 'answer' }, ...further.sort(byWeight).slice(0, MAX_LISTED)];
+  return [{ ...common, precedence: 'answer' }, ...further.sort(byPrecedence).slice(0, MAX_LISTED)];
 }
 
 function isFullTie({ leaders, arms, neededRuns }: Standings): boolean {

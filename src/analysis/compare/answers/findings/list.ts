@@ -6,6 +6,7 @@ import {
   preferredOutcome,
 } from '../../../../simulation/record/outcomes.ts';
 import { listText } from '../../../answer/format.ts';
+import { byPrecedence } from '../../../answer/precedence.ts';
 import {
   type Design,
   nameText,
@@ -22,7 +23,7 @@ import { hasOneRandomStart, type Sample } from '../../samples.ts';
 import { defaultStatistic, parseStatistic, type Statistic } from '../../statistic.ts';
 import { findCosts, findTradeOff } from './costs.ts';
 import { findFailures } from './failures.ts';
-import { byWeight, type Cases, type Finding } from './finding.ts';
+import type { Cases, Finding } from './finding.ts';
 import { findLeads, MAX_LISTED } from './leads.ts';
 import {
   type Arm,
@@ -57,30 +58,31 @@ export function completeFindings(main: readonly Finding[], contest: RankedArms):
   const worst = isDecided ? standings[0].ranked.at(-1) : undefined;
   const [severest, ...others] = findFailures(rows, statistic, { worst });
   const isDecisive =
-    severest?.weight === 'failure' &&
+    severest?.precedence === 'failure' &&
     ((severest.isUnequal && !isDecided) || standings.length === 0 || !standings.every(isComplete));
   const costs = findCosts(standings, cases);
   const [cost] = costs;
-  const isShared = severest?.weight === 'failure' && cost?.kind === 'traffic' && cost.isSteadyState;
+  const isShared =
+    severest?.precedence === 'failure' && cost?.kind === 'traffic' && cost.isSteadyState;
   const failure: Finding[] = severest
     ? [
         {
           ...severest,
-          weight: isDecisive ? 'decisive' : severest.weight,
+          precedence: isDecisive ? 'decisive' : severest.precedence,
           ...(isShared && { cost }),
         },
       ]
     : [];
   const found: Finding[] = [
-    ...(main.at(0)?.weight === 'answer'
+    ...(main.at(0)?.precedence === 'answer'
       ? []
-      : [{ kind: 'unknown', weight: 'answer', statistic } as const]),
+      : [{ kind: 'unknown', precedence: 'no answer', statistic } as const]),
     ...main,
     ...failure,
-    ...others.map((other) => ({ ...other, weight: 'detail' }) as const),
+    ...others.map((other) => ({ ...other, precedence: 'detail' }) as const),
     ...(isShared ? [] : costs),
   ];
-  return found.sort(byWeight);
+  return found.sort(byPrecedence);
 }
 
 /** Returns the leads, followed by what the leaders ask of the nodes. */
@@ -135,11 +137,11 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
   const cases = describeCases(ofPlaces, isRanked ? places.length : 1);
   const main: Finding[] = isRanked
     ? findLeadsAndTradeOff(standings, cases)
-    : standings.map((one) => ({ kind: 'range', weight: 'answer', standings: one }));
+    : standings.map((one) => ({ kind: 'range', precedence: 'answer', standings: one }));
   const effects = main.length === 0 ? [] : findEffect(design, main[0], question);
   const found = main.toSpliced(1, 0, ...effects);
   if (haveDifferentStarts(rows) && !variables.some(({ isReplicate }) => isReplicate))
-    found.push({ kind: 'starts', weight: 'restriction' });
+    found.push({ kind: 'starts', precedence: 'restriction' });
   return completeFindings(found, { statistic, rows, standings, cases });
 }
 
@@ -159,7 +161,7 @@ function chooseStatistic(samples: readonly Sample[]): Statistic {
 function describeReplicates(rows: Arm[], statistic: Statistic, noun: string): Finding[] {
   const standings = rankArms(rows, statistic);
   const main: Finding[] = standings
-    ? [{ kind: 'replicates', weight: 'answer', noun, standings }]
+    ? [{ kind: 'replicates', precedence: 'answer', noun, standings }]
     : [];
   const pooled = { name: '', phrase: '', samples: samplesOf(rows) };
   const cases = describeCases([], 1);
@@ -226,7 +228,7 @@ function findEffect(design: Design, answer: Finding, { axis, per }: DesignQuesti
       answer.kind === 'lead' && answer.names.length === 1 && all.length === answer.cases.count;
     const condition = axis?.by ?? ofPlaces[0];
     const standings = hasOneWinner && !condition.isReplicate && vary(condition);
-    return standings ? [{ kind: 'range', weight: 'description', standings }] : [];
+    return standings ? [{ kind: 'range', precedence: 'description', standings }] : [];
   }
   // Neither a graph's name nor a seed is a setting.
   const varied = variables
@@ -240,7 +242,7 @@ function findEffect(design: Design, answer: Finding, { axis, per }: DesignQuesti
       standings && isSignificant(standings) ? { label, standings } : [],
     )
     .sort((a, b) => gapOf(b.standings) - gapOf(a.standings));
-  return greatest ? [{ kind: 'effect', weight: 'difference', ...greatest }] : [];
+  return greatest ? [{ kind: 'effect', precedence: 'difference', ...greatest }] : [];
 }
 
 const gapOf = ({ ranked }: Standings) => Math.abs(ranked[0].value - ranked.at(-1)!.value);

@@ -1,29 +1,98 @@
-/** Finds what a pass must say about itself, because readers would otherwise take it for more than it is. */
+/** Words a pass, with all that keeps readers from taking it for more than it is. */
 import { joinMessages, type Message, msg, setting } from '../../../../base/errors/index.ts';
-import { canDieOut } from '../../../../model/setting-values.ts';
+import { formatCount } from '../../../../base/text/index.ts';
 import { isTooMany } from '../../../../simulation/evidence/bad-ends.ts';
 import { readWorkload } from '../../../../simulation/evidence/timeline.ts';
 import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
-import { formatValue, percentText } from '../../../answer/format.ts';
-import type { Candidate, Choice } from '../../choice/choice.ts';
+import { formatValue, listText, percentText } from '../../../answer/format.ts';
+import type { Alternative, Candidate, Choice } from '../../choice/choice.ts';
+import { describeExceeding } from '../../choice/deadline.ts';
 import { isUpper, isWithinLimit, type Requirement } from '../../choice/requirement.ts';
+import { isShort } from '../../distinguish/row-names.ts';
 import { estimate } from '../../estimate.ts';
 import type { Sample } from '../../samples.ts';
 import { defaultStatistic, valuesIn } from '../../statistic.ts';
 import { hasTrait } from '../../support/traits.ts';
+import { formatCandidateName, formatLimits, nameWhere } from './choice-names.ts';
+import { listCandidates, needsReach } from './choices.ts';
 
-/** Gives the mean reach of candidates whose rumor can die out. Empty if there are none, or the question is about it. */
-export function describeReach(
-  { requirements, cost }: Choice,
+/**
+ * States that combinations meet the limits, at length and then more briefly.
+ *
+ * @param ending says whether and why one is chosen
+ */
+export function describePass(
+  choice: Choice,
+  meeting: readonly Alternative[],
+  ending: string,
+): Message[] {
+  const { requirements } = choice;
+  const candidates = listCandidates(choice, meeting);
+  const verb = meeting.length === 1 ? 'meets' : 'meet';
+  const [subject, briefSubject] = nameSubject(choice, meeting);
+  const [, where] = nameWhere(choice);
+  const hasMaximum = requirements.some(isMaximum);
+  const whole = describeLimitsMet(choice, candidates, `${subject} ${verb}`);
+  const basis = hasMaximum ? 'In these runs' : 'With 95 % confidence';
+  const limits =
+    requirements.length > 1 ? `the ${requirements.length} limits` : formatLimits(requirements);
+  const short = `${basis}, ${briefSubject} ${verb} ${limits}${where}`;
+  const restrictions = describeRestrictions(choice, candidates);
+  const restrict = (clause: string) => msg`${clause}${restrictions}`;
+  if (!meeting[0].isChosen) return [whole + ending, short + ending].map(restrict);
+  const reach = describeReach(choice, candidates);
+  const chosen = hasMaximum ? 'In these runs, the chosen combination' : 'The chosen combination';
+  const shortest = reach
+    ? `${chosen} reaches ${reach} of the nodes and meets the limits${where}`
+    : `${chosen} meets the limits${where}`;
+  return [whole + ending, whole, short, shortest].map(restrict);
+}
+
+const isMaximum = ({ statistic }: Requirement) => statistic.kind === 'maximum';
+
+/** A limit on a maximum holds only for the runs, with no confidence level. */
+function describeLimitsMet(
+  choice: Choice,
   candidates: readonly Candidate[],
+  subjectAndVerb: string,
 ): string {
-  const asked = [cost, ...requirements.map(({ statistic }) => statistic)];
-  const canDie = candidates.some(({ samples }) => canDieOut(samples[0].settings));
-  if (
-    !canDie ||
-    asked.some(({ subject, lessIsBetter }) => subject === 'reach' && lessIsBetter !== null)
-  )
-    return '';
+  const { requirements } = choice;
+  const [where] = nameWhere(choice);
+  const maxima = requirements.filter(isMaximum);
+  const tested = requirements.filter((requirement) => !isMaximum(requirement)).map(nameTestedLimit);
+  const confident = `With 95 % confidence, ${subjectAndVerb} ${tested.join(' and ')}${where}`;
+  if (maxima.length === 0) return confident;
+  const at = requirements.indexOf(maxima[0]);
+  const runs = candidates.reduce((sum, { checks }) => sum + checks[at].runs, 0);
+  const count = `(${describeExceeding(0, runs)} it)`;
+  if (tested.length === 0)
+    return `In these runs, ${subjectAndVerb} ${formatLimits(maxima)}${where} ${count}`;
+  return `${confident}, and in these runs also ${formatLimits(maxima)} ${count}`;
+}
+
+function nameTestedLimit({ text, counterpart, statistic }: Requirement): string {
+  // The name of such an outcome suggests a guarantee for each delivery.
+  if (counterpart && statistic.subject === 'delivery time') return `${text} (as a mean over items)`;
+  return text;
+}
+
+/** Names combinations, at length and briefly, with their reach if the answer needs it. */
+export function nameSubject(choice: Choice, some: readonly Alternative[]): string[] {
+  const names = some.map((alternative) => formatCandidateName(choice, alternative));
+  const whole = listText(names);
+  const counted = some[0].isChosen
+    ? 'the chosen combination'
+    : formatCount(some.length, 'combination');
+  const subjects = [whole, isShort(names) ? whole : counted];
+  const reach = describeReach(choice, listCandidates(choice, some));
+  if (reach === '') return subjects;
+  const verb = some.length === 1 ? 'reaches' : 'reach';
+  return subjects.map((subject) => `${subject}, which ${verb} ${reach} of the nodes,`);
+}
+
+/** Gives the mean reach of candidates. Empty if the answer does not need it. */
+function describeReach(choice: Choice, candidates: readonly Candidate[]): string {
+  if (!needsReach(choice, candidates)) return '';
   const shares = candidates
     .flatMap(({ samples }) => estimate(samples, defaultStatistic(OUTCOME.residue)).value ?? [])
     .map((residue) => 1 - residue);
@@ -32,10 +101,7 @@ export function describeReach(
 }
 
 /** Returns the clause that restricts the pass of these candidates, such as ", but 45 of 300 runs exceed it". */
-export function describeRestrictions(
-  { requirements }: Choice,
-  candidates: readonly Candidate[],
-): Message {
+function describeRestrictions({ requirements }: Choice, candidates: readonly Candidate[]): Message {
   const clauses = [
     describeBurst(requirements, candidates),
     describeMisses(requirements, candidates),

@@ -133,7 +133,7 @@ test('a difference that only one of many cases barely shows does not lead', () =
   ]);
   assert.match(
     headlineOf(compare(samples))[0],
-    /^On all 4 graphs, other is fastest or is not significantly behind/,
+    /^On all 4 graphs, no row is significantly faster than other/,
   );
 });
 

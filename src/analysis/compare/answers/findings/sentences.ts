@@ -2,14 +2,17 @@
 import { type Message, msg, setting } from '../../../../base/errors/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
 import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
+import type { Conclusion } from '../../../answer/answer.ts';
 import {
   capitalized,
   formatApproximateCount,
   formatValue,
+  joinWithOr,
   listText,
   PLAIN,
 } from '../../../answer/format.ts';
 import { countWords } from '../../../answer/headline.ts';
+import type { NoteId } from '../../../answer/note-id.ts';
 import { identifyRows, isShort, nameRows } from '../../distinguish/row-names.ts';
 import { estimate } from '../../estimate.ts';
 import { type DescribedSample, hasOneRandomStart, type Sample } from '../../samples.ts';
@@ -17,8 +20,7 @@ import { defaultStatistic, type Statistic } from '../../statistic.ts';
 import { hasTrait } from '../../support/traits.ts';
 import {
   type Cases,
-  type Conclusion,
-  FAILURE_WEIGHTS,
+  FAILURE_PRECEDENCES,
   type Failure,
   type Finding,
   type Lead,
@@ -52,10 +54,10 @@ const MAX_RANGE_WORDS = 30;
  */
 export function wordFindings(all: readonly Finding[], samples: readonly Sample[]): Conclusion[] {
   return all.map((finding) => {
-    const { kind, weight } = finding;
+    const { kind, precedence } = finding;
     const isWarning =
-      FAILURE_WEIGHTS.includes(weight) ||
-      weight === 'cost' ||
+      FAILURE_PRECEDENCES.includes(precedence) ||
+      precedence === 'cost' ||
       kind === 'trade-off' ||
       kind === 'starts';
     const statistic = statisticOf(finding);
@@ -64,22 +66,20 @@ export function wordFindings(all: readonly Finding[], samples: readonly Sample[]
     const withCost = cost ? [cost + whole, cost + describeWorstCase(finding as Failure)] : [];
     const clauses = [...withCost, whole, ...abridgeFinding(finding, whole)];
     const own = new Set(listStandings(finding).flatMap(({ arms }) => samplesOf(arms)));
-    const scoped = weight === 'answer' ? samples.filter((sample) => own.has(sample)) : [];
+    const scoped = precedence === 'answer' ? samples.filter((sample) => own.has(sample)) : [];
     const [text, ...briefs] = withScope(clauses.map(capitalized), scoped);
     return {
       id: NOTE_IDS[kind] ?? (isWarning ? statistic!.subject : 'range'),
       level: isWarning ? 'warning' : 'finding',
       text,
       briefs,
-      // An objection already implies that no row has a value.
-      ...(kind === 'unknown' && { isEssential: false }),
       about: statistic?.name,
-      weight,
+      precedence,
     };
   });
 }
 
-const NOTE_IDS: Partial<Record<Finding['kind'], string>> = {
+const NOTE_IDS: Partial<Record<Finding['kind'], NoteId>> = {
   lead: 'leader',
   traffic: 'bytes',
   'trade-off': 'knowledge',
@@ -221,7 +221,7 @@ function describeLead(
   lead: Lead,
   { hasTie = true, hasSpeedUp = true, maxNames = MAX_LISTED } = {},
 ): string {
-  const { names, standings, cases } = lead;
+  const { names, standings } = lead;
   const [{ statistic, ranked }] = standings;
   const neededRuns = Math.max(...new Set(standings.map((one) => one.neededRuns)));
   const noun = nameStatistic(standings[0]);
@@ -232,16 +232,15 @@ function describeLead(
   const isSpeed = statistic.dimension === 'rounds' || isMeanDelay(statistic);
   const best = `the ${statistic.lessIsBetter ? 'lowest' : 'highest'} ${noun}`;
   const is = isSpeed ? 'is fastest' : `has ${best}`;
-  const who =
-    names.length === 1 || (names.length <= maxNames && isShort(names))
-      ? listText(names)
-      : `${names[0]} and ${formatCount(names.length - 1, 'other row')}`;
+  const isListed = names.length === 1 || (names.length <= maxNames && isShort(names));
+  const others = formatCount(names.length - 1, 'other row');
+  const who = isListed ? listText(names) : `${names[0]} and ${others}`;
   const each = `${among}${names.length > 1 ? 'each of ' : ''}${who} ${is}`;
   if (standings.some(({ leaders }) => leaders.length > names.length)) {
-    const won = standings.filter(({ leaders }) => leaders.length === 1);
-    const alone =
-      won.length > 0 && hasSpeedUp ? `, and it leads alone ${nameCases(won, cases)}` : '';
-    return `${each} or is not significantly behind${facts}${alone}`;
+    const rival = isListed ? joinWithOr(names) : `${names[0]} or ${others}`;
+    if (isSpeed) return `${among}no row is significantly faster than ${rival}${facts}`;
+    const better = statistic.lessIsBetter ? 'lower' : 'higher';
+    return `${among}no row has a significantly ${better} ${noun} than ${rival}${facts}`;
   }
   if (neededRuns === Infinity) return `${each} in these runs${facts}`;
   if (neededRuns > 0)

@@ -1,6 +1,7 @@
 /** Reads the findings of a ranking from its tables, so that the headline agrees with the ranks beside it. */
 import { MIN_VALUES_FOR_INTERVAL } from '../../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
+import type { Conclusion } from '../../../answer/answer.ts';
 import { joinWithOr } from '../../../answer/format.ts';
 import { combinationKey } from '../../combination.ts';
 import { type ComparedGraph, differsInTable, rankedStatistic } from '../../compared-graph.ts';
@@ -12,7 +13,7 @@ import { measuredPart } from '../../estimate.ts';
 import { reachOutcome } from '../../kinds/index.ts';
 import { defaultStatistic } from '../../statistic.ts';
 import { hasRumors } from '../../summarize.ts';
-import type { Cases, Conclusion } from './finding.ts';
+import type { Cases } from './finding.ts';
 import { completeFindings, findLeadsAndTradeOff } from './list.ts';
 import { wordFindings } from './sentences.ts';
 import {

@@ -47,6 +47,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const {
     results,
     headline,
+    effect,
     warnings = [],
     cells,
     basis,
@@ -58,7 +59,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
     <div class="lesson">
       <Article lesson={lesson} chosen={chosen} choose={choose} text={text}>
         <p class="result" role="status" aria-busy={!isOver}>
-          {headline ?? 'Simulating…'}
+          {effect ?? headline ?? 'Simulating…'}
         </p>
         {problem !== undefined && <p class="wrong">{problem}</p>}
         <TrialCharts trial={trial} cells={cells} />

@@ -14,9 +14,9 @@ async function variantsOf(name: string) {
 
 test('with loss, the rumor reaches everyone, and takes longer', async () => {
   const variants = await variantsOf('loss');
-  for (const { samples, headline } of variants) {
+  for (const { samples, effect } of variants) {
     assert.ok(samples[1].runs.every(({ delivered }) => delivered === 1));
-    assert.match(headline, /items take .*up from/);
+    assert.match(effect, /items take .*up from/);
   }
   assert.is(variants.at(-1)!.samples[1].settings.loss, 0.5);
 });
@@ -39,9 +39,9 @@ slow(test)(
 
 slow(test)('haste notices a crash sooner, and has more false alarms only with loss', async () => {
   const [good, bad] = await variantsOf('crash');
-  assert.match(good.headline, /know of a crash after .*down from/);
-  assert.not.match(good.headline, 'marked failed');
-  assert.match(bad.headline, /down from.* marked failed .*up from/);
+  assert.match(good.effect, /know of a crash after .*down from/);
+  assert.not.match(good.effect, 'marked failed');
+  assert.match(bad.effect, /down from.* marked failed .*up from/);
 });
 
 test.run();

@@ -112,6 +112,12 @@ test('an answer about timed runs is that of gossip compare, and so is its report
       const { headline, tables } = JSON.parse(stdout).answer;
       const answer = JSON.parse(answers[0]);
       assert.equal([answer.headline, answer.tables, executions.length], [headline, tables, 4]);
+      const report = await reportOf(storage, { answerTo: { contestants, ...request } });
+      const paragraphs = parseHTML(report.html).document.querySelectorAll('.answer p');
+      assert.equal(
+        Array.from(paragraphs, ({ textContent }) => textContent.replaceAll('\u00a0', ' ')),
+        headline,
+      );
       const pooled = new Map(outcomes.map(({ name, isPooled }) => [name, isPooled]));
       assert.equal([pooled.get('delivery_p99_ms'), pooled.get('p99_ms')], [true, false]);
     }

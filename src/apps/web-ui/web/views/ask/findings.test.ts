@@ -45,50 +45,53 @@ test('a crash gets the conclusions of compare', async () => {
   assert.equal(headline.split('\n'), (await compare(options)).headline);
 });
 
-test('two values get the estimates of compare in one sentence, and then its conclusions', async () => {
-  const { options, headline, details } = await askAboutMeshes();
+test('two values get the headline of compare, and its estimates in one sentence', async () => {
+  const { options, headline, effect } = await askAboutMeshes();
   const [{ columns, rows }] = (await compare({ ...options, parameters: { d: [8, 4] } })).tables;
   const [times, bytes] = ['mean_ms', 'bytes_per_item'].map((name) =>
     rows.map((cells) => cells[columns.findIndex(({ id }) => id === name)].lines[0]),
   );
   assert.is(
-    headline,
+    effect,
     `With a mesh of 4 instead of 8, items take ${times[1]} on average (up from ${times[0]}), and a node sends ${bytes[1]} per item (down from ${bytes[0]}).`,
   );
-  assert.is(details[0], `On 15 nodes, mesh of 8 is fastest: a mean time of ${times[0]}.`);
+  assert.is(
+    headline.split('\n')[0],
+    `On 15 nodes, mesh of 8 is fastest: a mean time of ${times[0]}.`,
+  );
 });
 
-test('two failure detectors share a network, and get both times and the ratio of bytes', async () => {
+test('two failure detectors share a network, and get the ratio of bytes', async () => {
   for (const presets of ['lan,quickwit', 'quickwit,lan']) {
-    const { headline, details, cells } = await ask(crash, `nodes=12&preset=${presets}`);
-    for (const { lines } of cells.all_dead_ms) assert.match(headline, lines[0]);
-    const [ratio] = /[\d.]+ times as many bytes/.exec(`${details}`)!;
-    assert.match(headline, `Scuttlebutt (Quickwit) sends ${ratio}.`);
-    assert.not.match(`${details}`, 'MTU');
+    const { headline, effect, details } = await ask(crash, `nodes=12&preset=${presets}`);
+    assert.match(headline, /\n.* times as many bytes with Scuttlebutt \(Quickwit\) as with SWIM/);
+    assert.is(effect, undefined);
+    assert.not.match(`${headline} ${details}`, 'MTU');
   }
 });
 
 test('a difference that may be chance gets no sentence of its own', async () => {
   const tie = await ask(crash, 'nodes=10&probeTimeout=500,100');
   assert.match(tie.headline, 'no significant difference');
+  assert.is(tie.effect, undefined);
   const few = await ask(broadcast, 'nodes=15&mesh=8,4', 4);
   assert.match(few.headline, 'a significance test needs at least 5 runs');
 });
 
 test('runs that ended with a backlog are not compared', async () => {
-  const { headline, details } = await ask(broadcast, 'nodes=8&size=1000&upload=1000,1');
-  assert.is(headline, 'With upload of 1 Mbit/s, the network did not keep up with the load.');
-  assert.match(details[0], /^No conclusion for upload 1Mbit.* backlog/);
+  const { headline, effect } = await ask(broadcast, 'nodes=8&size=1000&upload=1000,1');
+  assert.is(effect, undefined);
+  assert.match(headline, /^No conclusion for upload 1Mbit.* backlog/);
 });
 
 test('a time that leaves out missing deliveries gets no sentence of its own', async () => {
   const { trial, samples } = await askAboutMeshes();
   const runs = samples[0].runs.map((run) => ({ ...run, delivered: 0.6, converged: false }));
-  const { headline, cells } = analyzeTrial({
+  const { effect, cells } = analyzeTrial({
     trial,
     samples: [{ ...samples[0], runs }, samples[1]],
   });
-  assert.not.match(headline, 'items take');
+  assert.is(effect, undefined);
   assert.is(cells.mean_ms[0].lines.at(-1), '60 % delivered');
 });
 

@@ -1,6 +1,6 @@
 /** Selects what a question shows of the analysis of its runs. All tests and verdicts are those of `gossip compare`. */
 import { type Cell, listNoteTexts } from '../../../../../analysis/answer/answer.ts';
-import { formatValue, listText } from '../../../../../analysis/answer/format.ts';
+import { formatValue } from '../../../../../analysis/answer/format.ts';
 import { outcomeColumn } from '../../../../../analysis/compare/answers/columns.ts';
 import { joinAnswer } from '../../../../../analysis/compare/answers/comparison.ts';
 import { rowsIn } from '../../../../../analysis/compare/answers/ranking.ts';
@@ -22,8 +22,10 @@ export interface TrialRuns {
 
 /** What the runs of a trial show. */
 export interface Findings {
-  /** One or two sentences, each on its own line. */
+  /** The headline of `gossip compare`, with each sentence on its own line. */
   readonly headline: string;
+  /** What the second value of a setting changes, in one plain sentence. */
+  readonly effect?: string;
   readonly details: readonly string[];
   readonly warnings: readonly string[];
   /** For each outcome of the charts, the estimate of each side. */
@@ -32,8 +34,6 @@ export interface Findings {
 
 type RankedRow = ReturnType<typeof rowsIn>[number];
 
-/** The headline takes the second sentence of the answer too, if both together have at most this many characters. */
-const MAX_HEADLINE_LENGTH = 150;
 const MAX_DETAILS = 3;
 const MAX_CLAUSES = 2;
 
@@ -45,15 +45,13 @@ export function analyzeTrial({ trial, samples }: TrialRuns): Findings {
   const ranked = samples.filter((_, at) => !trial.sides[at].isUnranked);
   // The page has no controls for most settings, but it shows the commands.
   const answer = joinAnswer(withLabels(compare(ranked), labels), spellFlag);
-  const sentences = [...answer.headline, ...listNoteTexts(answer, 'finding')];
-  const fitting = answer.headline.join(' ').length > MAX_HEADLINE_LENGTH ? 1 : 2;
-  const plain = describeBacklog(trial, rows) ?? describeChange({ trial, samples }, rows);
   const names = trial.charts.flatMap(({ outcomes }) => outcomes.map(({ name }) => name));
   // The page says itself how many runs have finished.
   const notes = answer.notes.filter(({ id }) => id !== 'unfinished');
   return {
-    headline: plain ?? sentences.slice(0, fitting).join('\n'),
-    details: sentences.slice(plain === null ? fitting : 0).slice(0, MAX_DETAILS),
+    headline: answer.headline.join('\n'),
+    effect: describeEffect({ trial, samples }, rows),
+    details: listNoteTexts(answer, 'finding').slice(0, MAX_DETAILS),
     warnings: listNoteTexts({ notes }, 'warning'),
     cells: Object.fromEntries(names.map((name) => [name, rows.map((row) => toCell(row, name))])),
   };
@@ -76,30 +74,19 @@ function withLabels(comparison: Comparison, labels: ReadonlyMap<string, string>)
   return { ...comparison, baseline, graphs: [{ ...graph, rows }] };
 }
 
-/** Says in plain words that the analysis withholds a conclusion because of a backlog. Null if it does not. */
-function describeBacklog({ sides }: Trial, rows: readonly RankedRow[]): string | null {
-  const jammed = sides.filter((_, at) => {
-    const { objection, estimates } = rows[at];
-    return objection && estimates.bytes_per_s?.isLowerBound && estimates.backlog_bytes?.value;
-  });
-  if (jammed.length === 0) return null;
-  return `With ${listText(jammed.map(({ label }) => label))}, the network did not keep up with the load.`;
-}
-
 /**
- * Puts the estimates for two values of a setting into one plain sentence, because the answer of `gossip compare` has
- * the terms of its flags, and often only the time. Null if the runs show no difference, or if the analysis qualifies
- * one of the estimates.
+ * Puts the estimates for two values of a setting into one sentence, because the headline often has only the time.
+ * Undefined if the runs show no difference, or if the analysis qualifies one of the estimates.
  */
-function describeChange(
-  { trial: { change, charts, sides }, samples: [first, second] }: TrialRuns,
+function describeEffect(
+  { trial: { change, charts }, samples: [first, second] }: TrialRuns,
   rows: readonly RankedRow[],
-): string | null {
-  if (change === undefined) return null;
+): string | undefined {
+  if (change === undefined || first.settings.protocol !== second.settings.protocol)
+    return undefined;
   const outcomes = charts.flatMap((chart) => chart.outcomes).filter(({ phrase }) => phrase);
-  if (!rows.every((row) => outcomes.every(({ name }) => isUnqualified(row, name)))) return null;
-  if (first.settings.protocol !== second.settings.protocol)
-    return describeDetectors(sides, [first, second], rows);
+  if (!rows.every((row) => outcomes.every(({ name }) => isUnqualified(row, name))))
+    return undefined;
   const clauses = outcomes.flatMap(({ name, phrase }) => {
     const statistic = defaultStatistic(OUTCOME[name]);
     const values = rows.map((row) => estimateIn(row, name)!.value!);
@@ -107,28 +94,8 @@ function describeChange(
     if (before === after || !differs([first], [second], statistic, bonferroniLevel(1))) return [];
     return `${phrase!.replace('#', after)} (${values[1] > values[0] ? 'up' : 'down'} from ${before})`;
   });
-  if (clauses.length === 0) return null;
+  if (clauses.length === 0) return undefined;
   return `With ${change}, ${clauses.slice(0, MAX_CLAUSES).join(', and ')}.`;
-}
-
-/** States the times of two failure detectors and the ratio of their traffic, since either alone would mislead. */
-function describeDetectors(
-  sides: Trial['sides'],
-  [first, second]: readonly Sample[],
-  rows: readonly RankedRow[],
-): string {
-  const time = defaultStatistic(OUTCOME.all_dead_ms);
-  const times = rows.map(
-    (row, at) =>
-      `${formatValue(estimateIn(row, 'all_dead_ms')!.value!, time)} with ${sides[at].label}`,
-  );
-  const tie = differs([first], [second], time, bonferroniLevel(1))
-    ? ''
-    : ' (no significant difference)';
-  const loads = rows.map((row) => estimateIn(row, 'load_bytes_per_s')!.value!);
-  const costlier = loads[1] > loads[0] ? 1 : 0;
-  const ratio = Number((loads[costlier] / loads[1 - costlier]).toPrecision(2));
-  return `On average, all nodes know of a crash after ${listText(times)}${tie}.\n${sides[costlier].label} sends ${ratio} times as many bytes.`;
 }
 
 function isUnqualified(row: RankedRow, name: OutcomeName): boolean {

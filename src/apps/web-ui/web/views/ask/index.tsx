@@ -59,7 +59,7 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
     ...toUrlParams(settings, nextInput),
   }));
   const trial = createTrial(question, input);
-  const { results, headline, details, warnings, cells, basis, isOver, problem } = useAnswer(
+  const { results, headline, effect, details, warnings, cells, basis, isOver, problem } = useAnswer(
     startWorker,
     trial,
   );
@@ -88,7 +88,7 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
       </div>
       <section class="findings" aria-label="Runs">
         <p class="details">
-          {details?.join(' ')} <span class="quiet">{warnings?.join(' ')}</span>
+          {effect} {details?.join(' ')} <span class="quiet">{warnings?.join(' ')}</span>
         </p>
         <div class="charts">
           <TrialCharts trial={trial} cells={cells} />

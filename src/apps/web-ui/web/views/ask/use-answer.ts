@@ -52,6 +52,7 @@ export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
     ...findings,
     results,
     headline: findings && withNonBreakingUnits(findings.headline),
+    effect: findings?.effect && withNonBreakingUnits(findings.effect),
     details: findings?.details.map(withNonBreakingUnits),
     basis: findings ? describeBasis(latest.request!) : 'Simulating the first run…',
     isOver:
