@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { formatValue, percentText, rateDigits } from '../../src/analysis/answer/format.ts';
-import type { Candidate } from '../../src/analysis/compare/choice/choice.ts';
+import type { ChoiceCandidate } from '../../src/analysis/compare/choice/choice.ts';
 import type { Levels } from '../../src/analysis/compare/distinguish/variables.ts';
 import type { Estimate } from '../../src/analysis/compare/estimate.ts';
 import type { Answered } from './figure.ts';
@@ -56,7 +56,7 @@ async function fastDetection(own: Answered, ask: Ask): Promise<string[]> {
   const usual = at(1000, 4);
   assert(fast.isChosen && fast.cost.value! < 3000, 'the chosen setting takes under 3 s');
   assert(hasty.verdict === 'fails' && patient.verdict !== 'meets' && usual.verdict === 'meets');
-  const deaths = ({ checks: [{ events, nodeHours }] }: Candidate) =>
+  const deaths = ({ checks: [{ events, nodeHours }] }: ChoiceCandidate) =>
     `${events || 'no'} false death${events! > 1 ? 's' : ''} in ${Math.round(nodeHours!).toLocaleString('en-US')} node-hours`;
   const bytes = (await ask('bytes_per_s')).choice!.cases[0].candidates;
   const [more, less] = [fast, usual].map(

@@ -4,7 +4,7 @@ import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { type Conclusion, type DraftNote, warnings } from '../answer/answer.ts';
 import { byPrecedence, type Precedence } from '../answer/precedence.ts';
 import { rankingConclusions, rankingObjections, rowsIn } from '../compare/answers/ranking.ts';
-import { ROUNDS_WORDING } from '../compare/answers/rounds.ts';
+import { ROUNDS_PRESENTATION } from '../compare/answers/rounds.ts';
 import { listConclusions } from '../compare/answers/rows.ts';
 import { rankedStatistic } from '../compare/compared-graph.ts';
 import type { Comparison } from '../compare/comparison.ts';
@@ -42,7 +42,7 @@ export function listWarnings(comparison: Comparison, plan: SimulationPlan): Draf
   // Candidates with state have raced after these rounds, even if none of them is in the table.
   const earlierRounds = plan.spec.runningFor || undefined;
   const rows = rowsIn(table).map((row) => ({ ...row, earlierRounds }));
-  const { notes, tableNotes } = ROUNDS_WORDING;
+  const { notes, tableNotes } = ROUNDS_PRESENTATION;
   const all = [
     ...warnings('parts', ...createNames(comparison).connections),
     ...notes(rows, [rankedStatistic(table)]),

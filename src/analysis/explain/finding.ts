@@ -3,10 +3,10 @@ import { msg, render, type Spelling, setting } from '../../base/errors/index.ts'
 import { formatCount } from '../../base/text/index.ts';
 import { judgeCheck, type Objection } from '../../simulation/evidence/verdict.ts';
 import type { FuzzResult } from '../../simulation/fuzz/public.ts';
+import type { Finding } from '../../simulation/fuzz/run-case.ts';
 import { type SearchOptions, type SeriesWorker, search } from '../../simulation/fuzz/search.ts';
 import { isStateUnknown, runSeries, type Tried } from '../../simulation/fuzz/series.ts';
 import type { Target } from '../../simulation/fuzz/target.ts';
-import type { Finding } from '../../simulation/fuzz/trial.ts';
 import { toFlags } from '../../simulation/requests/to-flags.ts';
 import { type Diagnosis, type DiagnosisRequest, diagnose } from './diagnosis.ts';
 

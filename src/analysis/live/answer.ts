@@ -30,7 +30,7 @@ import {
   textCell,
 } from '../answer/format.ts';
 import { NOT_REACHED_NOTE, PARTIAL_MEANS_NOTE } from '../compare/answers/reading-aids.ts';
-import { wordingOf } from '../compare/answers/rows.ts';
+import { presentationOf } from '../compare/answers/rows.ts';
 import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { lateText } from '../compare/late-runs.ts';
 import { defaultStatistic } from '../compare/statistic.ts';
@@ -83,7 +83,7 @@ export function liveAnswer(summary: LiveSummary, spell: Spelling): Answer {
     ...explanations('late', advice[0]),
     ...warnings('late', advice[1]),
     ...tableNotes(parts),
-    ...wordingOf(rows[0]).notes(
+    ...presentationOf(rows[0]).notes(
       rows,
       names.map((name) => defaultStatistic(OUTCOME[name])),
     ),

@@ -6,7 +6,7 @@ import { createCache } from './cache.ts';
 /** Creates a cache of texts with their length as weight, and records the created texts. */
 function texts(most: number, age?: number) {
   const made: string[] = [];
-  const cache = createCache<string>({ most, weigh: ({ length }) => length, age });
+  const cache = createCache<string>({ most, sizeOf: ({ length }) => length, age });
   const get = (key: string) =>
     cache.get(key, async () => {
       made.push(key);
@@ -46,7 +46,7 @@ test('does not evict values that are still being created', async () => {
 });
 
 test('all concurrent calls get an error, and the next call tries again', async () => {
-  const cache = createCache<number>({ most: 9, weigh: () => 1 });
+  const cache = createCache<number>({ most: 9, sizeOf: () => 1 });
   let tries = 0;
   const fail = async () => {
     tries++;

@@ -10,18 +10,18 @@ export interface Cache<T> {
 }
 
 export interface CacheOptions<T> {
-  /** The cache's capacity: the maximum sum of `weigh` over all cached values. */
+  /** The cache's capacity: the maximum sum of `sizeOf` over all cached values. */
   readonly most: number;
-  readonly weigh: (made: T) => number;
+  readonly sizeOf: (made: T) => number;
   /** Milliseconds after which a value expires (default: never). */
   readonly age?: number;
 }
 
 export function createCache<T extends NonNullable<unknown>>(options: CacheOptions<T>): Cache<T> {
-  const { most, weigh, age } = options;
+  const { most, sizeOf, age } = options;
   const made = new LRUCache<string, T>({
     maxSize: most,
-    sizeCalculation: (value) => Math.max(1, weigh(value)),
+    sizeCalculation: (value) => Math.max(1, sizeOf(value)),
     ttl: age,
   });
   // Track pending values separately, because LRUCache.fetch could evict a value that is still being created, and then

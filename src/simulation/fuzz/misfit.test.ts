@@ -2,9 +2,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { partsOf } from '../../base/errors/index.ts';
 import { createCase, createTarget } from './fuzz.fixture.ts';
+import { runCase } from './run-case.ts';
 import { search } from './search.ts';
 import { runSeries } from './series.ts';
-import { runCase } from './trial.ts';
 
 async function searchOnce({ check = undefined, quiet = undefined, ...settings }, handlers = {}) {
   const target = await createTarget(handlers, { settings, check, quiet, faults: ['pause'] });

@@ -11,8 +11,8 @@ import { type Evidence, type Objection, sumEvidence } from '../evidence/verdict.
 import { MAX_EXACT_ITEMS } from '../plan/model/read-interval.ts';
 import { type Aim, drawCase, listExtremes, redrawFaults } from './draw.ts';
 import { type Misfit, pickFurthest } from './misfit.ts';
+import { confirm, type Finding, type FinishedCase, runCase, toFinding } from './run-case.ts';
 import type { Target } from './target.ts';
-import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
 
 /** The most runs of a series. */
 export const SERIES_RUNS = 6;
@@ -114,20 +114,20 @@ export async function runSeries(
   const startRandom = () => sequence(deriveKey([...seedWords(seed), index]));
   let tried = NOTHING;
 
-  /** Confirms a trial, and returns whether it has passed. If so, it counts as `passedRuns` runs. */
-  async function count(trial: Trial, passedRuns = 1): Promise<boolean> {
-    const final = await confirmOrThrow(target, trial, signal);
-    const { nodes, faults } = trial.case;
-    const most = { nodes, items: Number(trial.settings.items), faults: faults.length };
+  /** Confirms a case, and returns whether it has passed. If so, it counts as `passedRuns` runs. */
+  async function count(finished: FinishedCase, passedRuns = 1): Promise<boolean> {
+    const final = await confirmOrThrow(target, finished, signal);
+    const { nodes, faults } = finished.case;
+    const most = { nodes, items: Number(finished.settings.items), faults: faults.length };
     const counted = { ...NOTHING, runs: 1, most, warnings: final.warnings ?? [] };
     if (final.violations.length > 0) {
       tried = addTried(tried, { ...counted, failing: toFinding(final) });
       return false;
     }
-    const slow = trial.violations.length > 0 ? 1 : 0;
+    const slow = finished.violations.length > 0 ? 1 : 0;
     tried = addTried(tried, {
       ...counted,
-      ...weigh(final),
+      ...assess(final),
       slow: passedRuns * slow,
       runs: passedRuns,
     });
@@ -137,9 +137,9 @@ export async function runSeries(
 
   for (const extreme of index === EXTREME_SERIES ? listExtremes(startRandom(), target) : []) {
     if (Date.now() > deadline) return { ...tried, isOutOfTime: true };
-    const trial = await runCase(target, extreme, { signal });
+    const finished = await runCase(target, extreme, { signal });
     // A search reports no more runs than it was asked for.
-    if (trial !== null && !(await count(trial, 0))) return tried;
+    if (finished !== null && !(await count(finished, 0))) return tried;
   }
 
   const random = startRandom();
@@ -161,9 +161,13 @@ export async function runSeries(
     };
     const isSmall = Number(target.given.items ?? next.items) <= MAX_EXACT_ITEMS;
     const hasExactReads = isSmall && drawnRuns === 0 && index % SERIES_PER_EXACT_RUN === 0;
-    const trial = await runCase(target, { ...next, hasExactReads }, { signal, onEvent, onMisfit });
-    if (trial === null) continue;
-    if (!(await count(trial)) || ++drawnRuns === runs) return tried;
+    const finished = await runCase(
+      target,
+      { ...next, hasExactReads },
+      { signal, onEvent, onMisfit },
+    );
+    if (finished === null) continue;
+    if (!(await count(finished)) || ++drawnRuns === runs) return tried;
     drawn = next;
     messages = sent.sort((a, b) => a.sent - b.sent);
   }
@@ -177,21 +181,25 @@ const NO_DRAWN_FAULT: Objection = {
   fix: msg`raise ${setting('runs')}`,
 };
 
-function weigh(trial: Trial): Partial<Tried> {
-  const observation = observeChecks(trial.run, [trial]);
+function assess(finished: FinishedCase): Partial<Tried> {
+  const observation = observeChecks(finished.run, [finished]);
   const objection =
-    findCheckObjection(observation) ?? (trial.case.faults.length === 0 ? NO_DRAWN_FAULT : null);
+    findCheckObjection(observation) ?? (finished.case.faults.length === 0 ? NO_DRAWN_FAULT : null);
   return objection ? { objection } : { evidence: countEvidence(observation) };
 }
 
-async function confirmOrThrow(target: Target, trial: Trial, signal?: AbortSignal): Promise<Trial> {
+async function confirmOrThrow(
+  target: Target,
+  finished: FinishedCase,
+  signal?: AbortSignal,
+): Promise<FinishedCase> {
   let misfit: Misfit | undefined;
   const onMisfit = (found: Misfit) => {
     misfit = found;
   };
-  const final = await confirm(target, trial, { signal, onMisfit });
+  const final = await confirm(target, finished, { signal, onMisfit });
   if (final !== null) return final;
   throw inputError(
-    msg`in one case, ${trial.violations[0].text}, but this cannot be confirmed with a longer quiet period, because ${misfit!.text}`,
+    msg`in one case, ${finished.violations[0].text}, but this cannot be confirmed with a longer quiet period, because ${misfit!.text}`,
   );
 }

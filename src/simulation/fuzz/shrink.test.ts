@@ -4,8 +4,8 @@ import { needs } from '../../base/needs.fixture.ts';
 import { loadWasmProtocol } from '../programs/index.ts';
 import { floodModule } from '../programs/programs.fixture.ts';
 import { createCase, createTarget, cutUntil } from './fuzz.fixture.ts';
+import { confirm, runCase } from './run-case.ts';
 import { shrink } from './shrink.ts';
-import { confirm, runCase } from './trial.ts';
 
 const withModules = needs(test, 'Node 24');
 

@@ -1,7 +1,7 @@
 import { isPanic } from '../programs/log-tail.ts';
 import { type Case, FAULT_KINDS, type Fault, type FuzzedFault, listChanges } from './case.ts';
+import { confirm, type Finding, type FinishedCase, runCase, toFinding } from './run-case.ts';
 import type { Target } from './target.ts';
-import { confirm, type Finding, runCase, type Trial, toFinding } from './trial.ts';
 
 /** Shrinking begins no further step after it has tried this many cases. */
 const MAX_CASES = 1000;
@@ -19,7 +19,7 @@ export async function runVariant(
   { isStuck }: Finding,
   variant: Case,
   signal?: AbortSignal,
-): Promise<Trial | null> {
+): Promise<FinishedCase | null> {
   const options = { signal, limitShare: isStuck ? BRIEF_LIMIT_SHARE : 1 };
   return confirm(target, await runCase(target, variant, options), options);
 }
@@ -46,9 +46,9 @@ export async function shrink(
       const key = JSON.stringify(candidate);
       if (tried.has(key)) continue;
       tried.add(key);
-      const trial = await runVariant(target, failing, candidate, signal);
-      if (trial === null || describeSymptom(trial) !== symptom) continue;
-      best = toFinding(trial);
+      const finished = await runVariant(target, failing, candidate, signal);
+      if (finished === null || describeSymptom(finished) !== symptom) continue;
+      best = toFinding(finished);
       if (!failing.isStuck) onShrunk?.(best);
       return true;
     }

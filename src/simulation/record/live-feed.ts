@@ -127,7 +127,7 @@ type Piece = Partial<{ head: z.infer<typeof head>; facts: Float64Array }>;
 export function createFeedReader(storage: Storage): FeedReader {
   const pieces: Cache<Piece> = createCache({
     most: MAX_FACTS * WIDTH,
-    weigh: ({ facts }) => 100 + (facts?.length ?? 0),
+    sizeOf: ({ facts }) => 100 + (facts?.length ?? 0),
     age: 40 * STALE_AFTER_MS,
   });
   const loadPiece = (key: string) =>
@@ -152,7 +152,7 @@ export function createFeedReader(storage: Storage): FeedReader {
 
   const listings = createCache<RunInProgress[]>({
     most: 1,
-    weigh: () => 1,
+    sizeOf: () => 1,
     age: PIECE_INTERVAL_MS / 2,
   });
   const runs = async () =>

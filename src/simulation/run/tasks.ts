@@ -110,7 +110,7 @@ function withoutReplacing(storage: Storage): Storage {
  * graph and execution.
  */
 function createSingleEntryCache<T extends object>(): Cache<T> {
-  return createCache<T>({ most: 1, weigh: () => 1 });
+  return createCache<T>({ most: 1, sizeOf: () => 1 });
 }
 
 /**

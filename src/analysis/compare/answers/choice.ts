@@ -25,7 +25,7 @@ import {
   rangeText,
   textCell,
 } from '../../answer/format.ts';
-import type { Candidate, Choice } from '../choice/choice.ts';
+import type { Choice, ChoiceCandidate } from '../choice/choice.ts';
 import { assumesNoOutliers } from '../choice/requirement.ts';
 import { nameText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell } from '../estimate.ts';
@@ -85,7 +85,7 @@ function evidenceTexts(choice: Choice): string[] {
   const meeting = choice.cases
     .flatMap(({ candidates }) => candidates)
     .filter(({ verdict, checks }) => verdict === 'meets' && checks[0]?.evidence);
-  const readEvidence = ({ checks }: Candidate) =>
+  const readEvidence = ({ checks }: ChoiceCandidate) =>
     (checks.find(({ evidence }) => evidence!.deliveries > 0) ?? checks[0]).evidence!;
   const byName = Map.groupBy(meeting, (candidate) => formatCandidateName(choice, candidate));
   const byText = Map.groupBy(byName.keys(), (name) =>
@@ -108,7 +108,7 @@ function choiceTable(choice: Choice): Table {
   const { requirements, cost, outcome, ofCases, ofCandidates, cases, overall } = choice;
   const hasOutcome = requirements.every(({ statistic }) => statistic.name !== outcome.name);
   const overallChoiceName = overall.find(({ isChosen }) => isChosen)?.name;
-  const shown = (all: readonly Candidate[]) => {
+  const shown = (all: readonly ChoiceCandidate[]) => {
     const named = all.find(({ isChosen }) => isChosen) ?? findClosest(all) ?? all[0];
     const open = listUndecided(all).slice(0, MAX_LISTED);
     return all.filter(
@@ -125,8 +125,8 @@ function choiceTable(choice: Choice): Table {
   const values = (
     statistic: Statistic,
     label: string,
-    of: (row: Candidate) => Estimate,
-  ): ColumnSpec<Candidate> => ({
+    of: (row: ChoiceCandidate) => Estimate,
+  ): ColumnSpec<ChoiceCandidate> => ({
     id: statistic.name,
     label,
     unit: statistic.unit,
@@ -135,7 +135,7 @@ function choiceTable(choice: Choice): Table {
     definition: listDefinitions(statistic).at(0),
     cell: (row) => estimateCell({ ...of(row), delivered: undefined }, statistic),
   });
-  const columns: ColumnSpec<Candidate>[] = [
+  const columns: ColumnSpec<ChoiceCandidate>[] = [
     ...[...ofCases, ...ofCandidates].map(variableColumn),
     ...shareColumns(choice),
     values(cost, cost.label, (row) => row.cost),
@@ -154,7 +154,7 @@ function choiceTable(choice: Choice): Table {
 }
 
 /** Returns the columns of the delivered shares that show a loss or differ, unless the question has put them there. */
-function shareColumns({ cases, outcome, requirements }: Choice): ColumnSpec<Candidate>[] {
+function shareColumns({ cases, outcome, requirements }: Choice): ColumnSpec<ChoiceCandidate>[] {
   const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
   const asked = [outcome, ...requirements.map(({ statistic }) => statistic)].map(
     ({ name }) => name,
@@ -165,7 +165,7 @@ function shareColumns({ cases, outcome, requirements }: Choice): ColumnSpec<Cand
   const column = (
     { name, heading }: RunOutcome,
     field: 'delivered' | 'deliveredToSurvivors',
-  ): ColumnSpec<Candidate> => ({
+  ): ColumnSpec<ChoiceCandidate> => ({
     id: name,
     label: heading,
     type: 'number',
@@ -181,7 +181,7 @@ function shareColumns({ cases, outcome, requirements }: Choice): ColumnSpec<Cand
   ].filter(({ id }) => !asked.includes(id));
 }
 
-const verdictColumn = ({ cases, ofCandidates }: Choice): ColumnSpec<Candidate> => ({
+const verdictColumn = ({ cases, ofCandidates }: Choice): ColumnSpec<ChoiceCandidate> => ({
   id: 'verdict',
   label: 'verdict',
   type: 'text',
@@ -207,7 +207,7 @@ function choiceNotes(choice: Choice): DraftNote[] {
   const assuming = requirements.filter(assumesNoOutliers);
   const maxima = requirements.filter(({ statistic }) => statistic.kind === 'maximum');
   const hasRates = requirements.some(({ statistic }) => statistic.kind === 'rate');
-  const spansLimit = ({ verdict, interval }: Candidate['checks'][number], at: number) =>
+  const spansLimit = ({ verdict, interval }: ChoiceCandidate['checks'][number], at: number) =>
     verdict !== 'undecided' &&
     interval !== null &&
     interval.low < requirements[at].limit &&

@@ -36,7 +36,7 @@ import {
   rankingTables,
   rowsIn,
 } from './ranking.ts';
-import { type AnswerParts, assembleAnswer, variablesTable, wordingOf } from './rows.ts';
+import { type AnswerParts, assembleAnswer, presentationOf, variablesTable } from './rows.ts';
 import { trendParts } from './trend.ts';
 
 /** Returns up to two answers for a comparison: one if it has round-based runs, and one if it has timed runs. */
@@ -163,8 +163,8 @@ function hasReplicates({ rows }: ComparedGraph): boolean {
 function rankingParts(comparison: Comparison, names: Names): AnswerParts {
   const { graphs } = comparison;
   const rows = graphs.flatMap(rowsIn);
-  const wording = wordingOf(rows[0]);
-  const columns = wording.columns(rows);
+  const presentation = presentationOf(rows[0]);
+  const columns = presentation.columns(rows);
   const joint =
     graphs.length > 1 &&
     graphs.length === rows.length &&
@@ -178,7 +178,7 @@ function rankingParts(comparison: Comparison, names: Names): AnswerParts {
     notes: [
       ...rankingNotes(comparison, names),
       ...columnNotes(rows, columns),
-      ...wording.tableNotes(rows, columns),
+      ...presentation.tableNotes(rows, columns),
     ],
   };
 }
@@ -189,7 +189,7 @@ function rankingParts(comparison: Comparison, names: Names): AnswerParts {
  */
 function alarmParts(graphs: readonly ComparedGraph[]): AnswerParts {
   const rows = graphs.flatMap(rowsIn);
-  const columns = wordingOf(rows[0])
+  const columns = presentationOf(rows[0])
     .columns(rows)
     .filter(({ statistic }) => statistic.dimension === 'event rate');
   const title = 'False alarms per node and hour (95 % CI)';

@@ -37,9 +37,9 @@ import { hasRumors } from '../summarize.ts';
 import { objectionNotes } from '../support/texts.ts';
 import { MAX_LISTED } from './findings/leads.ts';
 import { concludeRanking } from './findings/tables.ts';
+import type { RankedRow } from './presentation.ts';
 import { probabilityCell } from './rounds.ts';
-import { RUNS_COLUMN, wordingOf } from './rows.ts';
-import type { RankedRow } from './wording.ts';
+import { presentationOf, RUNS_COLUMN } from './rows.ts';
 
 /** If there are more tables than this and some form a series of graphs, single rows and slowdowns get no sentence. */
 const MAX_DESCRIBED_TABLES = 3;
@@ -61,7 +61,7 @@ export const BASELINE_CELL = textCell('1', [], 1);
 export function rankingTables(comparison: Comparison, names = createNames(comparison)): Table[] {
   const { graphs, series, baseline } = comparison;
   const [first] = graphs[0].rows;
-  const wording = wordingOf(first);
+  const presentation = presentationOf(first);
   const { rowSubject } = kindOf(first);
   const name: ColumnSpec<ComparedRow | SeriesRow> = {
     id: rowSubject,
@@ -125,7 +125,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
         cell: ({ isHeterogeneous }) =>
           isHeterogeneous === null ? EMPTY_CELL : textCell(isHeterogeneous ? 'yes' : 'no'),
       },
-      ...wording.needsColumns,
+      ...presentation.needsColumns,
     ];
     return createTable(names.seriesName(over), columns, over.rows);
   }
@@ -149,12 +149,13 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
       ...(new Set(graphs.flatMap((table) => table.rows.map(({ runs }) => runs))).size > 1
         ? [RUNS_COLUMN]
         : []),
-      ...wording.columns(rows),
+      ...presentation.columns(rows),
       ...(rows.some(({ contrast }) => contrast !== null) ? [ratios] : []),
       // If nodes can lose interest in a rumor, rows are not ranked by rounds.
-      ...(hasRumors(graph) ? [] : [...wording.rankingColumns, ...wording.needsColumns]).filter(
-        ({ cell }) => rows.some((row) => cell(row).value !== null),
-      ),
+      ...(hasRumors(graph)
+        ? []
+        : [...presentation.rankingColumns, ...presentation.needsColumns]
+      ).filter(({ cell }) => rows.some((row) => cell(row).value !== null)),
     ];
     return createTable(names.graphName(index), columns, rows);
   }
@@ -197,7 +198,12 @@ export function rankingConclusions(comparison: Comparison, names: Names): Conclu
     const [row, ...others] = rowsIn(graph);
     if (others.length > 0 || row.objection) return [];
     const isAlone = graphs.length === 1;
-    return wordingOf(row).describeRow(row, names.graphName(index), names.rowName(row), isAlone);
+    return presentationOf(row).describeRow(
+      row,
+      names.graphName(index),
+      names.rowName(row),
+      isAlone,
+    );
   });
   const details = [
     ...findings(

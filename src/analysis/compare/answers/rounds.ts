@@ -55,9 +55,9 @@ import {
   warnOfOutbreaks,
   warnOfSourceDown,
 } from './epidemic.ts';
+import type { Presentation } from './presentation.ts';
 import { warnOfYoungClusters } from './running-cluster.ts';
 import { warnOfTimetables } from './timetable.ts';
-import type { Wording } from './wording.ts';
 
 /**
  * Results on graphs with at least this many nodes get a warning about random start values. These values range from 0 to
@@ -138,7 +138,7 @@ export const MEDIAN_COLUMN = {
 };
 
 /** The columns and sentences that answers use for round-based runs. */
-export const ROUNDS_WORDING: Wording = {
+export const ROUNDS_PRESENTATION: Presentation = {
   columns(rows) {
     const others = outcomeColumns(OUTCOMES, rows, RULES).filter(({ id }) => id !== 'rounds');
     const afterResidue = others.findIndex(({ id }) => id === 'residue') + 1;

@@ -22,15 +22,15 @@ import { kindOf } from '../kinds/index.ts';
 import type { Statistic } from '../statistic.ts';
 import type { Disputed } from '../support/texts.ts';
 import type { OutcomeRow } from './columns.ts';
-import { ROUNDS_WORDING } from './rounds.ts';
-import { TIMED_WORDING } from './timed.ts';
-import type { Wording } from './wording.ts';
+import type { Presentation } from './presentation.ts';
+import { ROUNDS_PRESENTATION } from './rounds.ts';
+import { TIMED_PRESENTATION } from './timed.ts';
 
-const WORDINGS = { rounds: ROUNDS_WORDING, time: TIMED_WORDING };
+const PRESENTATIONS = { rounds: ROUNDS_PRESENTATION, time: TIMED_PRESENTATION };
 
 /** Returns the columns and sentences for a row's kind of simulation (round-based or timed). */
-export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
-  return WORDINGS[kindOf(row).name];
+export function presentationOf(row: Parameters<typeof kindOf>[0]): Presentation {
+  return PRESENTATIONS[kindOf(row).name];
 }
 
 /** The content that one question (choice, trend, ranking or summary) contributes to an answer. */
@@ -51,12 +51,12 @@ export function listConclusions(
   rows: readonly OutcomeRow[],
   parts: Pick<AnswerParts, 'objections' | 'objected' | 'conclusions'>,
 ): Conclusion[] {
-  const wording = wordingOf(rows[0]);
+  const presentation = presentationOf(rows[0]);
   const { objections, objected, conclusions } = parts;
-  const leads = (wording.leads?.(rows, objected) ?? []).filter(
+  const leads = (presentation.leads?.(rows, objected) ?? []).filter(
     ({ about }) => about !== conclusions[0]?.about,
   );
-  const restrictions = (wording.restrictions?.(rows, objected) ?? []).filter(
+  const restrictions = (presentation.restrictions?.(rows, objected) ?? []).filter(
     ({ id }) => rows.length > 1 || id !== conclusions[0]?.id,
   );
 
@@ -72,7 +72,7 @@ export function listConclusions(
     ...conclusions.map(yieldToObjection),
     ...withPrecedence('restriction', restrictions),
     ...withPrecedence('caveat', objections.slice(1)),
-    ...wording.caveats(rows),
+    ...presentation.caveats(rows),
   ];
 }
 
@@ -98,7 +98,11 @@ export function assembleAnswer(
       ...context('settings', settingsLine(design, runs)),
       ...explanations('settings', ...settingSentences(design)),
       ...parts.notes,
-      ...wordingOf(rows[0]).notes(rows, statistics, deciding.length > 0 ? deciding : undefined),
+      ...presentationOf(rows[0]).notes(
+        rows,
+        statistics,
+        deciding.length > 0 ? deciding : undefined,
+      ),
       ...intervalNotes(rows, parts.tables),
     ];
     return {

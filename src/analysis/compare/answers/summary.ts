@@ -40,8 +40,8 @@ import {
   type AnswerParts,
   assembleAnswer,
   type PlacedRow,
+  presentationOf,
   variablesTable,
-  wordingOf,
 } from './rows.ts';
 
 /** A row of the table. */
@@ -71,8 +71,8 @@ function summarize<Row extends Line>(
   const { hasSpeedUps, sampleRows: rows = lines, columns: further = [], notes = [] } = extras;
   const samples = design.placed.map(({ sample }) => sample);
   const kind = kindOf(rows[0]);
-  const wording = wordingOf(rows[0]);
-  const columns = wording.columns(rows);
+  const presentation = presentationOf(rows[0]);
+  const columns = presentation.columns(rows);
   const formatRowName = (row: Row) => nameText(row.levels, design.variables);
   const speed = defaultStatistic(OUTCOME[kind.findMain(samples)?.ranked ?? kind.rankedBy.name]);
   const objections = objectionNotes(
@@ -96,7 +96,7 @@ function summarize<Row extends Line>(
     objected: rows,
     conclusions:
       rows.length === 1
-        ? wording.describeRow(
+        ? presentation.describeRow(
             first,
             first.conditions.graph,
             subjectOf(first, kind.rowSubject),
@@ -110,7 +110,7 @@ function summarize<Row extends Line>(
     notes: [
       ...warnings('parts', ...connectionSentences(samples.map(({ conditions }) => conditions))),
       ...columnNotes(rows, columns),
-      ...wording.tableNotes(rows, columns),
+      ...presentation.tableNotes(rows, columns),
       ...notes,
       ...explanations(
         'speed-up',

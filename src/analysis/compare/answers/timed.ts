@@ -67,13 +67,13 @@ import {
   warnOfSplit,
   wrongViewsText,
 } from './membership.ts';
+import type { Presentation } from './presentation.ts';
 import {
   hasSuperseded,
   NOT_REACHED_NOTE,
   PARTIAL_MEANS_NOTE,
   readingAids,
 } from './reading-aids.ts';
-import type { Wording } from './wording.ts';
 
 type Rows = readonly TimedOutcomeRow[];
 
@@ -115,7 +115,7 @@ const RULES: ColumnRules<TimedOutcomeRow> = {
 };
 
 /** The columns and sentences that answers use for timed runs. */
-export const TIMED_WORDING: Wording<TimedOutcomeRow> = {
+export const TIMED_PRESENTATION: Presentation<TimedOutcomeRow> = {
   columns: (rows) =>
     outcomeColumns([...TIMED_OUTCOME_LIST, ...listProtocolOutcomes(rows)], rows, RULES).flatMap(
       (column) => {

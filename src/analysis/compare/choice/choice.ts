@@ -91,7 +91,7 @@ export interface ChoiceCase {
   readonly title: string;
   readonly levels: Levels;
   /** Ordered by cost. Candidates with an unknown cost come last. */
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly ChoiceCandidate[];
 }
 
 /** A combination of the compared settings, evaluated in one case or across all cases. */
@@ -127,7 +127,7 @@ export interface Alternative {
 }
 
 /** A combination evaluated in one case. */
-export interface Candidate extends Alternative, CandidateFacts {
+export interface ChoiceCandidate extends Alternative, CandidateFacts {
   /**
    * Like all estimates of a candidate, this has a 95 % interval that is not corrected for multiple comparisons.
    * Verdicts use stricter tests.
@@ -248,7 +248,7 @@ export function judgeChoice({ cases, overall }: Choice): Verdict {
     cases.flatMap(({ candidates }) => candidates),
     ({ name }) => name,
   );
-  const fails = (perCase: readonly Candidate[]) =>
+  const fails = (perCase: readonly ChoiceCandidate[]) =>
     perCase.some(({ verdict }) => verdict === 'fails');
   return [...combinations.values()].every(fails) ? 'fails' : 'undecided';
 }
@@ -257,7 +257,7 @@ function evaluateCandidates(
   parts: readonly Split[],
   question: Pick<Choice, 'requirements' | 'cost' | 'outcome' | 'ofCandidates'>,
   level: number,
-): Candidate[] {
+): ChoiceCandidate[] {
   const { requirements, cost, outcome, ofCandidates } = question;
   // Without requirements, the user wants the cheapest candidate, regardless of how much it delivers.
   const accepts = requirements.length === 0 ? { misses: true } : findAccepted(requirements);
@@ -399,11 +399,11 @@ function combineCases(
 ): Alternative[] {
   const countConditions = (some: readonly ChoiceCase[]) =>
     new Set(some.map(({ levels }) => JSON.stringify(pick(levels, required)))).size;
-  const isEverywhere = (perCase: readonly Candidate[]) =>
+  const isEverywhere = (perCase: readonly ChoiceCandidate[]) =>
     countConditions(
       cases.filter(({ candidates }) => perCase.some((one) => candidates.includes(one))),
     ) === countConditions(cases);
-  const hasNoCost = ({ cost, detected }: Candidate) =>
+  const hasNoCost = ({ cost, detected }: ChoiceCandidate) =>
     isDetection(statistic) &&
     detected !== undefined &&
     cost.value === null &&

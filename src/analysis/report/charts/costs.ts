@@ -3,7 +3,7 @@ import { render, type Spelling } from '../../../base/errors/index.ts';
 import { visibleLine } from '../../../base/text/index.ts';
 import { capitalized } from '../../answer/format.ts';
 import { choiceCaption } from '../../compare/answers/choice.ts';
-import type { Candidate, Choice } from '../../compare/choice/choice.ts';
+import type { Choice, ChoiceCandidate } from '../../compare/choice/choice.ts';
 import type { Estimate } from '../../compare/estimate.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import type { Statistic } from '../../compare/statistic.ts';
@@ -70,7 +70,7 @@ export function choiceFigure(choice: Choice, spell: Spelling): NamedDrawing {
   };
 }
 
-function isKnown({ cost, outcome }: Candidate): boolean {
+function isKnown({ cost, outcome }: ChoiceCandidate): boolean {
   return cost.value !== null && outcome.value !== null;
 }
 
@@ -83,7 +83,7 @@ function plottedValue(estimate: Estimate): number {
  * Returns the estimate that supplies the label of a candidate's dot. The label shows the share that was delivered or
  * detected.
  */
-function labeledEstimate({ cost, outcome }: Candidate): Estimate {
+function labeledEstimate({ cost, outcome }: ChoiceCandidate): Estimate {
   return outcome.detected === undefined ? cost : outcome;
 }
 

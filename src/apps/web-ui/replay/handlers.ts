@@ -76,7 +76,7 @@ type RunHandlers = Pick<
  * FailedPrecondition if a call needs a replay but the run cannot be replayed
  */
 export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
-  const opened = createCache<OpenedRun>({ most: MAX_OPEN_RUNS, weigh: () => 1 });
+  const opened = createCache<OpenedRun>({ most: MAX_OPEN_RUNS, sizeOf: () => 1 });
   function runAt(place: RunPlace | undefined): Promise<OpenedRun> {
     const whole = withPlaceDefaults(place);
     const { folder, graph, execution, run } = whole;

@@ -56,9 +56,9 @@ export function findPeerLists(table: Tree, idField?: string): PeerList[] {
   if (refersToItself(table)) return [listDirectPeers(table)];
   const listings = table.children.flatMap((record, entry) => findListings(record, entry));
   if (listings.length === 0) return [];
-  const candidates = listCandidates(table, idField);
+  const namings = listNamings(table, idField);
   const groups = [...Map.groupBy(listings, ({ field }) => field)];
-  const matched = groups.map(([, group]) => matchNames(group, candidates));
+  const matched = groups.map(([, group]) => matchNames(group, namings));
   const model = matched.find((match, at) => match && PEERS.test(groups[at][0]));
   return groups.flatMap(([field, group], at) => {
     // All inbound peers may be missing from the table, while the outbound ones show how peers are named.
@@ -73,27 +73,27 @@ export function listDirectPeers(table: Tree): PeerList {
   const names = { idField: 'key', ids: keysOf(table) };
   const group = table.children.map((peers, entry) => ({ field: '', entry, peers }));
   const hasLists = table.children.some(({ kind }) => kind === 'list');
-  const match = hasLists ? matchNames(group, [createCandidate(names)]) : undefined;
+  const match = hasLists ? matchNames(group, [createNaming(names)]) : undefined;
   return { ...names, field: '', links: () => listLinks(group, match?.peerField ?? '') };
 }
 
 /** A way to name the entries. */
-interface Candidate {
+interface Naming {
   readonly names: Ids;
   readonly known: ReadonlySet<string>;
   readonly isByPosition: boolean;
 }
 
-function createCandidate(names: Ids, isByPosition = false): Candidate {
+function createNaming(names: Ids, isByPosition = false): Naming {
   return { names, known: new Set(names.ids.filter(Boolean)), isByPosition };
 }
 
 /** Returns the ways to name the entries, in order of preference. */
-function listCandidates(table: Tree, requested: string | undefined): Candidate[] {
+function listNamings(table: Tree, requested: string | undefined): Naming[] {
   const { kind, children: entries } = table;
   const named = (requested === undefined ? listIdFields(entries) : [requested])
     .map((idField) =>
-      createCandidate({
+      createNaming({
         idField,
         ids: entries.map((entry) => fieldOf(entry, idField)?.text ?? ''),
       }),
@@ -101,7 +101,7 @@ function listCandidates(table: Tree, requested: string | undefined): Candidate[]
     // A field whose values mostly repeat, such as a region, does not identify the entries.
     .filter(({ known }) => 2 * known.size > entries.length);
   if (requested !== undefined && requested !== 'key') return named;
-  const keys = createCandidate({ idField: 'key', ids: keysOf(table) }, kind === 'list');
+  const keys = createNaming({ idField: 'key', ids: keysOf(table) }, kind === 'list');
   return kind === 'list' ? [...named, keys] : [keys, ...named];
 }
 
@@ -111,10 +111,7 @@ interface Match {
   readonly peerField: string;
 }
 
-function matchNames(
-  group: readonly Listing[],
-  candidates: readonly Candidate[],
-): Match | undefined {
+function matchNames(group: readonly Listing[], namings: readonly Naming[]): Match | undefined {
   const items = group.flatMap(({ peers }) =>
     peers.kind === 'list' ? peers.children.filter(isBranch) : [],
   );
@@ -122,7 +119,7 @@ function matchNames(
   let maxMatches = 0;
   for (const peerField of ['', ...listIdFields(items)]) {
     const links = () => listLinks(group, peerField);
-    for (const { names, known, isByPosition } of candidates) {
+    for (const { names, known, isByPosition } of namings) {
       // Numbers that are not all positions count from 1, or are ids.
       if (isByPosition && (best || links().some(({ peer }) => !known.has(peer)))) continue;
       const matches = links()

@@ -167,7 +167,7 @@ function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
 }
 
 /** The first rows of a table that may be a matrix. */
-interface Candidate {
+interface TableHead {
   readonly top: readonly string[];
   readonly below: Rows;
   /**
@@ -214,17 +214,17 @@ function findMatrix(table: Table, rows: Rows, filled: readonly number[]): Matrix
   const others = filled.filter((column) => column !== first);
   const senders = new Set(below.map(({ cells }) => regionKey(cells[first] ?? '')));
   const sending = others.filter((column) => senders.has(regionKey(top[column])));
-  const candidate = { top, below, filled, first, others, sending };
-  if (!areEntries([rows[0]], others)) return findMatrixBelowWords(table, candidate);
+  const head = { top, below, filled, first, others, sending };
+  if (!areEntries([rows[0]], others)) return findMatrixBelowWords(table, head);
   if (!areEntries(below, others)) return null;
-  if (areEntries(below, [first])) return findMatrixOfNumbers(table, candidate);
+  if (areEntries(below, [first])) return findMatrixOfNumbers(table, head);
   return others.length > 2 ? createMatrix(null, first, others) : null;
 }
 
 /** Returns the matrix layout of a table with text in its first row, or null if the table is not a matrix. */
 function findMatrixBelowWords(
   table: Table,
-  { top, below, filled, first, others, sending }: Candidate,
+  { top, below, filled, first, others, sending }: TableHead,
 ): MatrixLayout | null {
   if (areEntries(below, filled) && sending.length === 0 && areSquare(table, below, filled))
     return createMatrix(top, null, filled);
@@ -248,7 +248,7 @@ function findMatrixBelowWords(
  */
 function findMatrixOfNumbers(
   table: Table,
-  { top, below, filled, first, others, sending }: Candidate,
+  { top, below, filled, first, others, sending }: TableHead,
 ): MatrixLayout | null {
   const rows = [{ cells: top }, ...below];
   const corner = top[first];

@@ -10,7 +10,7 @@ import {
 } from '../../../answer/answer.ts';
 import { formatApproximateCount, formatValue, listText } from '../../../answer/format.ts';
 import type { NoteId } from '../../../answer/note-id.ts';
-import type { Alternative, Candidate, Choice } from '../../choice/choice.ts';
+import type { Alternative, Choice, ChoiceCandidate } from '../../choice/choice.ts';
 import { describeExceeding } from '../../choice/deadline.ts';
 import { placeText } from '../../distinguish/variables.ts';
 import { estimateText } from '../../estimate.ts';
@@ -121,7 +121,10 @@ function describeCheapest(choice: Choice, { chosen, isDisputed }: FindingOf<'che
     if (cases.length > 1)
       return `Without requirements, ${subject} has ${lowest}, on average${where[at]}: ${formatValue(chosen.cost.value!, cost)}`;
     // Another sentence gives the delivered share.
-    const amount = estimateText({ ...(chosen as Candidate).cost, delivered: undefined }, cost);
+    const amount = estimateText(
+      { ...(chosen as ChoiceCandidate).cost, delivered: undefined },
+      cost,
+    );
     return `Without requirements, ${subject} has ${lowest}: ${amount}`;
   });
 }
@@ -165,7 +168,7 @@ function describeClosest(choice: Choice, closest: Alternative): Message {
 /** Lists a combination's estimates that miss their limits, in the case in which it is furthest from meeting one. */
 function describeMissedLimits(choice: Choice, closest: Alternative): string {
   const { cases, requirements, ofCases } = choice;
-  const isWorst = ({ name, shortfall }: Candidate) =>
+  const isWorst = ({ name, shortfall }: ChoiceCandidate) =>
     name === closest.name && shortfall === closest.shortfall;
   const { levels, candidates } = cases.find((choiceCase) => choiceCase.candidates.some(isWorst))!;
   const { checks } = candidates.find(isWorst)!;

@@ -2,7 +2,7 @@
 import { type Message, messageKey } from '../../../../base/errors/index.ts';
 import { canDieOut } from '../../../../model/setting-values.ts';
 import type { Subject } from '../../../../simulation/record/outcome-declaration.ts';
-import type { Alternative, Candidate, Choice, ChoiceCase } from '../../choice/choice.ts';
+import type { Alternative, Choice, ChoiceCandidate, ChoiceCase } from '../../choice/choice.ts';
 import { findAccepted, listProvisos } from '../../choice/requirement.ts';
 import { placeText } from '../../distinguish/variables.ts';
 import { kindOf } from '../../kinds/index.ts';
@@ -82,7 +82,7 @@ export function listChoiceFindings(choice: Choice): ChoiceFinding[] {
 }
 
 /** Returns the candidates of some combinations in all cases. */
-export function listCandidates({ cases }: Choice, some: readonly Alternative[]): Candidate[] {
+export function listCandidates({ cases }: Choice, some: readonly Alternative[]): ChoiceCandidate[] {
   const all = cases.flatMap(({ candidates }) => candidates);
   return all.filter(({ name }) => some.some((alternative) => alternative.name === name));
 }
@@ -108,7 +108,7 @@ export function listUndecided<One extends Alternative>(all: readonly One[]): One
 /** Checks whether an answer must give the reach of candidates: their rumor can die out, and the question ignores that. */
 export function needsReach(
   { requirements, cost }: Choice,
-  candidates: readonly Candidate[],
+  candidates: readonly ChoiceCandidate[],
 ): boolean {
   const asked = [cost, ...requirements.map(({ statistic }) => statistic)];
   return (
@@ -143,7 +143,7 @@ function listAbsent({ cases, overall }: Choice): Alternative[] {
   return all.filter(({ name }) => !overall.some((other) => other.name === name));
 }
 
-function decide(choice: Choice, all: readonly (Alternative | Candidate)[]): ChoiceFinding[] {
+function decide(choice: Choice, all: readonly (Alternative | ChoiceCandidate)[]): ChoiceFinding[] {
   const hasLimits = choice.requirements.length > 0;
   const chosen = all.find(({ isChosen }) => isChosen);
   if (!hasLimits && (chosen ?? all[0]).cost.value === null) return [{ kind: 'no cost' }];

@@ -5,7 +5,7 @@ import { isTooMany } from '../../../../simulation/evidence/bad-ends.ts';
 import { readWorkload } from '../../../../simulation/evidence/timeline.ts';
 import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
 import { formatValue, listText, percentText } from '../../../answer/format.ts';
-import type { Alternative, Candidate, Choice } from '../../choice/choice.ts';
+import type { Alternative, Choice, ChoiceCandidate } from '../../choice/choice.ts';
 import { describeExceeding } from '../../choice/deadline.ts';
 import { isUpper, isWithinLimit, type Requirement } from '../../choice/requirement.ts';
 import { isShort } from '../../distinguish/row-names.ts';
@@ -53,7 +53,7 @@ const isMaximum = ({ statistic }: Requirement) => statistic.kind === 'maximum';
 /** A limit on a maximum holds only for the runs, with no confidence level. */
 function describeLimitsMet(
   choice: Choice,
-  candidates: readonly Candidate[],
+  candidates: readonly ChoiceCandidate[],
   subjectAndVerb: string,
 ): string {
   const { requirements } = choice;
@@ -91,7 +91,7 @@ export function nameSubject(choice: Choice, some: readonly Alternative[]): strin
 }
 
 /** Gives the mean reach of candidates. Empty if the answer does not need it. */
-function describeReach(choice: Choice, candidates: readonly Candidate[]): string {
+function describeReach(choice: Choice, candidates: readonly ChoiceCandidate[]): string {
   if (!needsReach(choice, candidates)) return '';
   const shares = candidates
     .flatMap(({ samples }) => estimate(samples, defaultStatistic(OUTCOME.residue)).value ?? [])
@@ -101,7 +101,10 @@ function describeReach(choice: Choice, candidates: readonly Candidate[]): string
 }
 
 /** Returns the clause that restricts the pass of these candidates, such as ", but 45 of 300 runs exceed it". */
-function describeRestrictions({ requirements }: Choice, candidates: readonly Candidate[]): Message {
+function describeRestrictions(
+  { requirements }: Choice,
+  candidates: readonly ChoiceCandidate[],
+): Message {
   const clauses = [
     describeBurst(requirements, candidates),
     describeMisses(requirements, candidates),
@@ -112,7 +115,7 @@ function describeRestrictions({ requirements }: Choice, candidates: readonly Can
 /** A limit on a mean allows single runs to miss it. Counts those of the limit and the case that have most. */
 function describeMisses(
   requirements: readonly Requirement[],
-  candidates: readonly Candidate[],
+  candidates: readonly ChoiceCandidate[],
 ): string | null {
   const [worst] = requirements
     .filter(
@@ -139,7 +142,7 @@ function describeMisses(
 /** Items that are all published within the limit cannot show whether the nodes keep up with their rate. */
 function describeBurst(
   requirements: readonly Requirement[],
-  candidates: readonly Candidate[],
+  candidates: readonly ChoiceCandidate[],
 ): Message | null {
   function readAllowedMs(requirement: Requirement, { settings }: Sample): number {
     const { statistic, limit } = requirement;

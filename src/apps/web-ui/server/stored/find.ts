@@ -31,7 +31,7 @@ const MAX_QUOTED_LENGTH = 80;
 export function createFindSimulation(storage: Storage, ended: () => number): FindSimulation {
   const found = createCache<StoredSimulation>({
     most: MAX_CACHED,
-    weigh: () => 1,
+    sizeOf: () => 1,
     age: CACHE_TTL_MS,
   });
   return async (folder) => {

@@ -2,7 +2,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import pMap from 'p-map';
 import { createTable, selectColumns } from '../../../../analysis/answer/answer.ts';
 import type { OutcomeRow } from '../../../../analysis/compare/answers/columns.ts';
-import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
+import { presentationOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, parametersText } from '../../../../analysis/compare/index.ts';
 import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
 import { readRecords, type StoredSimulation } from '../../../../analysis/results/index.ts';
@@ -46,7 +46,7 @@ export function getSimulation(
   loadRows: LoadRows,
   loadGraph: LoadGraph,
 ) {
-  const answers = createCache<Response>({ most: MAX_CACHED, weigh: () => 1 });
+  const answers = createCache<Response>({ most: MAX_CACHED, sizeOf: () => 1 });
 
   async function answer(simulation: StoredSimulation): Promise<Response> {
     const { folder, manifest, graphs } = simulation;
@@ -82,7 +82,7 @@ export function getSimulation(
       outcomes:
         rows.length === 0
           ? ''
-          : JSON.stringify(createTable('', wordingOf(rows[0]).columns(rows), rows)),
+          : JSON.stringify(createTable('', presentationOf(rows[0]).columns(rows), rows)),
       curve: await firstCurve(storage, simulation, graphSummaries[0]?.nodes),
     };
   }

@@ -46,7 +46,7 @@ const NEEDS_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;
 
 /** Creates an analyzer. `work` computes the results that are not cached. */
 export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
-  const known = createCache<GraphWorkResult>({ most: MAX_CACHE_BYTES, weigh: estimateBytes });
+  const known = createCache<GraphWorkResult>({ most: MAX_CACHE_BYTES, sizeOf: estimateBytes });
 
   function get(
     { graph, name, words }: MeasureInput,

@@ -33,7 +33,7 @@ const ALL = { folder: null, simulations: null, algorithms: null };
  * @param ended returns the number of jobs that have ended. A change in this number invalidates the cache.
  */
 export function listSimulations(storage: Storage, ended: () => number) {
-  const pages = createCache<Page>({ most: MAX_CACHED, weigh: () => 1, age: CACHE_TTL_MS });
+  const pages = createCache<Page>({ most: MAX_CACHED, sizeOf: () => 1, age: CACHE_TTL_MS });
   return async (request: ListSimulationsRequest): Promise<Page> => {
     const size = pageSize(request.pageSize, DEFAULT_SIMULATIONS_PER_PAGE, MAX_SIMULATIONS_PER_PAGE);
     const [after] = parsePageToken(request.pageToken, z.tuple([z.string()])) ?? [null];

@@ -36,7 +36,7 @@ const MAX_CACHED = 4_000_000;
 
 /** Creates a `PrepareRuns` function that caches its results. */
 export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyzer): PrepareRuns {
-  const known = createCache<Prepared>({ most: MAX_CACHED, weigh: cacheWeight });
+  const known = createCache<Prepared>({ most: MAX_CACHED, sizeOf: cacheWeight });
 
   async function prepare(
     folder: string,

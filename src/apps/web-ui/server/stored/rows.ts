@@ -19,7 +19,7 @@ const MAX_CACHED = 200_000;
 export function createRowLoader(storage: Storage): LoadRows {
   const known = createCache<readonly PartialRunRow[]>({
     most: MAX_CACHED,
-    weigh: ({ length }) => length,
+    sizeOf: ({ length }) => length,
   });
 
   return async function* (simulation, graph) {

@@ -49,7 +49,7 @@ export function createGraphLoader(
 ): LoadGraph {
   const graphs = createCache<StoredGraph>({
     most: MAX_CACHED,
-    weigh: ({ source: { graph } }) => graph.nodeCount + graph.edgeCount,
+    sizeOf: ({ source: { graph } }) => graph.nodeCount + graph.edgeCount,
   });
 
   async function loadLegacy({ folder }: StoredSimulation, name: string): Promise<StoredGraph> {

@@ -3,7 +3,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { HandlerContext } from '@connectrpc/connect';
 import pLimit from 'p-limit';
-import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
+import { presentationOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, type Sample } from '../../../../analysis/compare/index.ts';
 import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
 import { matchesStored } from '../../../../analysis/results/index.ts';
@@ -87,7 +87,7 @@ export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
 function estimatesMessage(sample: Sample) {
   const row = { ...sample, ...summarizeSamples([sample]) };
   const means = Object.entries(row.outcomes ?? {}).filter(([, { mean }]) => mean !== null);
-  const columns = wordingOf(row).columns([row]);
+  const columns = presentationOf(row).columns([row]);
   return {
     outcomes: Object.fromEntries(means.map(([name, { mean }]) => [name, mean!])),
     cells: Object.fromEntries(columns.map(({ id, cell }) => [id, cell(row).text])),
@@ -121,7 +121,7 @@ export function getRecording(
   const limit = pLimit(REPLAY_CONCURRENCY);
   const recordings = createCache<Recording>({
     most: MAX_CACHED,
-    weigh: ({ messages, network }) => messages!.left.length + network!.names.length,
+    sizeOf: ({ messages, network }) => messages!.left.length + network!.names.length,
   });
 
   /**

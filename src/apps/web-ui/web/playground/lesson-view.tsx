@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Commands } from '../views/ask/commands.tsx';
 import { FirstRun } from '../views/ask/first-run.tsx';
-import { TrialCharts } from '../views/ask/trial-charts.tsx';
+import { LineupCharts } from '../views/ask/lineup-charts.tsx';
 import { useAnswer } from '../views/ask/use-answer.ts';
 import { Figure } from './figure.tsx';
 import { type Lesson, ROUND_LESSONS } from './lessons.tsx';
@@ -43,7 +43,7 @@ function RoundLessonView({ lesson }: { lesson: Lesson }) {
 
 function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const [chosen, choose] = useState(0);
-  const { trial } = lesson.variants[chosen];
+  const { lineup } = lesson.variants[chosen];
   const {
     results,
     headline,
@@ -53,7 +53,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
     basis,
     isOver,
     problem,
-  } = useAnswer(startWorker, trial);
+  } = useAnswer(startWorker, lineup);
   const text = lesson.paragraphs.map((paragraph) => <p key={paragraph}>{paragraph}</p>);
   return (
     <div class="lesson">
@@ -62,13 +62,13 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
           {effect ?? headline ?? 'Simulating…'}
         </p>
         {problem !== undefined && <p class="wrong">{problem}</p>}
-        <TrialCharts trial={trial} cells={cells} />
+        <LineupCharts lineup={lineup} cells={cells} />
         <p class="quiet">
           {headline && [basis, 'Means with 95 % intervals.', ...warnings].join(' ')}
         </p>
         <details>
           <summary>The same numbers in a terminal</summary>
-          <Commands trial={trial} />
+          <Commands lineup={lineup} />
         </details>
       </Article>
       <FirstRun start={startWorker} results={results} />

@@ -1,14 +1,14 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../../base/slow.fixture.ts';
-import { runTrial } from '../views/ask/trial.fixture.ts';
+import { runLineup } from '../views/ask/lineup.fixture.ts';
 import { TIMED_LESSONS } from './timed-lessons.ts';
 
 /** Runs each variant of a lesson. */
 async function variantsOf(name: string) {
   const lesson = TIMED_LESSONS.find((one) => one.name === name)!;
   const variants = [];
-  for (const { trial } of lesson.variants) variants.push(await runTrial(trial));
+  for (const { lineup } of lesson.variants) variants.push(await runLineup(lineup));
   return variants;
 }
 

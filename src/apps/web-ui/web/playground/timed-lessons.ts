@@ -1,6 +1,6 @@
 import { BROADCAST_CHARTS, CRASH_COMPARED } from '../views/ask/outcome-charts.ts';
 import { parseQuestionInput } from '../views/ask/question-input.ts';
-import { createTrial, QUESTIONS, type Question, type Trial } from '../views/ask/questions.ts';
+import { createLineup, type Lineup, QUESTIONS, type Question } from '../views/ask/questions.ts';
 import type { Side } from '../views/ask/run-timed.ts';
 
 /**
@@ -17,22 +17,22 @@ export interface TimedLesson {
   readonly paragraphs: readonly string[];
   /** The question above the variants that the reader can choose from. */
   readonly question: string;
-  readonly variants: readonly { readonly label: string; readonly trial: Trial }[];
+  readonly variants: readonly { readonly label: string; readonly lineup: Lineup }[];
 }
 
 const { broadcast, crash } = QUESTIONS;
 
-function createLessonTrial(
+function createLessonLineup(
   question: Question,
   query: string,
   options: Partial<Side['options']> = {},
-): Trial {
-  const trial = createTrial(
+): Lineup {
+  const lineup = createLineup(
     question,
     parseQuestionInput(question.settings, new URLSearchParams(query)),
   );
-  const sides = trial.sides.map((side) => ({ ...side, options: { ...side.options, ...options } }));
-  return { ...trial, sides };
+  const sides = lineup.sides.map((side) => ({ ...side, options: { ...side.options, ...options } }));
+  return { ...lineup, sides };
 }
 
 /**
@@ -40,7 +40,7 @@ function createLessonTrial(
  * are visible in the animation. They use a range of latencies, because with equal latencies all messages would move in
  * lockstep.
  */
-const [FLOOD, GOSSIPSUB, PLUMTREE] = createLessonTrial(broadcast, 'nodes=50', {
+const [FLOOD, GOSSIPSUB, PLUMTREE] = createLessonLineup(broadcast, 'nodes=50', {
   peers: 12,
   latency: '20ms..80ms',
 }).sides;
@@ -58,8 +58,8 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     question: 'How many messages are lost?',
     variants: [20, 35, 50].map((loss) => ({
       label: `${loss} %`,
-      trial: {
-        ...createLessonTrial(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, {
+      lineup: {
+        ...createLessonLineup(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, {
           repetitions: 30,
         }),
         charts: BROADCAST_CHARTS.slice(0, 1),
@@ -76,9 +76,12 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     ],
     question: 'Which protocols?',
     variants: [
-      { label: 'Flood and mesh', trial: { sides: [FLOOD, GOSSIPSUB], charts: BROADCAST_CHARTS } },
-      { label: 'Flood and tree', trial: { sides: [FLOOD, PLUMTREE], charts: BROADCAST_CHARTS } },
-      { label: 'Mesh and tree', trial: { sides: [GOSSIPSUB, PLUMTREE], charts: BROADCAST_CHARTS } },
+      { label: 'Flood and mesh', lineup: { sides: [FLOOD, GOSSIPSUB], charts: BROADCAST_CHARTS } },
+      { label: 'Flood and tree', lineup: { sides: [FLOOD, PLUMTREE], charts: BROADCAST_CHARTS } },
+      {
+        label: 'Mesh and tree',
+        lineup: { sides: [GOSSIPSUB, PLUMTREE], charts: BROADCAST_CHARTS },
+      },
     ],
   },
   {
@@ -91,13 +94,13 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     ],
     question: 'How many messages are lost?',
     variants: [0, 30].map((loss) => {
-      const { sides } = createLessonTrial(
+      const { sides } = createLessonLineup(
         crash,
         `nodes=30&latency=50&loss=${loss}&suspicionMult=4,1`,
       );
       return {
         label: loss === 0 ? 'None' : `${loss} %`,
-        trial: {
+        lineup: {
           sides: sides.map((side, at) => ({ ...side, label: ['patient', 'hasty'][at] })),
           charts: CRASH_COMPARED.slice(0, 2),
           change: 'hasty nodes instead of patient ones',

@@ -1,7 +1,7 @@
 import { answerRequests } from '../../work/answer-requests.ts';
-import { analyzeTrial, type TrialRuns } from './findings.ts';
+import { analyzeLineup, type LineupRuns } from './findings.ts';
 import { runTimedRequest, type TimedRequest } from './run-timed.ts';
 
-answerRequests<TimedRequest | TrialRuns>((request, report) =>
-  'trial' in request ? analyzeTrial(request) : runTimedRequest(request, report),
+answerRequests<TimedRequest | LineupRuns>((request, report) =>
+  'lineup' in request ? analyzeLineup(request) : runTimedRequest(request, report),
 );

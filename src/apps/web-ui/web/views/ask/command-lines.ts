@@ -5,16 +5,16 @@ import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { placeLink } from '../../place.ts';
 import { formatRunCommand } from '../start/command.ts';
-import type { Trial } from './questions.ts';
+import type { Lineup } from './questions.ts';
 
-/** Returns the shell commands that reproduce a trial's results. */
-export function formatTrialCommands(trial: Trial): string[] {
-  return listCommandOptions(trial).map((options) => formatRunCommand([], toFlags(options).flags));
+/** Returns the shell commands that reproduce a lineup's results. */
+export function formatLineupCommands(lineup: Lineup): string[] {
+  return listCommandOptions(lineup).map((options) => formatRunCommand([], toFlags(options).flags));
 }
 
 /** Returns a link to the form New simulation for each of those commands. */
-export function listFormLinks(trial: Trial): string[] {
-  return listCommandOptions(trial).map(({ parameters, ...options }) => {
+export function listFormLinks(lineup: Lineup): string[] {
+  return listCommandOptions(lineup).map(({ parameters, ...options }) => {
     const fields = Object.entries(flattenPaths({ ...options, parameter: parameters }));
     return placeLink(
       'start',
@@ -30,7 +30,7 @@ export function listFormLinks(trial: Trial): string[] {
  * would run both simulations with the warm-up and duration that the slower simulation needs. The command's runs would
  * then differ from the runs that the web UI shows.
  */
-function listCommandOptions({ sides, change }: Trial): Settings[] {
+function listCommandOptions({ sides, change }: Lineup): Settings[] {
   const all = sides.map(({ options }) => ({ ...options }));
   if (change !== undefined || all.length === 1) return all;
   // Use one command with a list of protocols. Given such a list, `gossip run` passes each protocol only the options

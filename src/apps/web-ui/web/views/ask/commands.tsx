@@ -1,12 +1,12 @@
-import { formatTrialCommands } from './command-lines.ts';
-import type { Trial } from './questions.ts';
+import { formatLineupCommands } from './command-lines.ts';
+import type { Lineup } from './questions.ts';
 import './commands.css';
 
-/** Shows the shell commands that reproduce a trial's results. */
-export function Commands({ trial }: { trial: Trial }) {
+/** Shows the shell commands that reproduce a lineup's results. */
+export function Commands({ lineup }: { lineup: Lineup }) {
   return (
     <>
-      {formatTrialCommands(trial).map((command) => (
+      {formatLineupCommands(lineup).map((command) => (
         <pre key={command} class="command">
           {command.split(/(?<= )(?=--)/).map((flag) => (
             <span key={flag}>{flag}</span>

@@ -1,18 +1,18 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { compare } from '../../../../library/compare.ts';
-import { analyzeTrial } from './findings.ts';
+import { analyzeLineup } from './findings.ts';
+import { runLineup } from './lineup.fixture.ts';
 import { parseQuestionInput } from './question-input.ts';
-import { createTrial, QUESTIONS, type Question } from './questions.ts';
-import { runTrial } from './trial.fixture.ts';
+import { createLineup, QUESTIONS, type Question } from './questions.ts';
 
 const { crash, broadcast } = QUESTIONS;
 
 async function ask(question: Question, query: string, repetitions = 5) {
   const input = parseQuestionInput(question.settings, new URLSearchParams(query));
-  const trial = createTrial(question, input);
-  const options = { ...trial.sides[0].options, repetitions };
-  return { trial, options, ...(await runTrial(trial, repetitions)) };
+  const lineup = createLineup(question, input);
+  const options = { ...lineup.sides[0].options, repetitions };
+  return { lineup, options, ...(await runLineup(lineup, repetitions)) };
 }
 
 let meshes: ReturnType<typeof ask> | undefined;
@@ -85,10 +85,10 @@ test('runs that ended with a backlog are not compared', async () => {
 });
 
 test('a time that leaves out missing deliveries gets no sentence of its own', async () => {
-  const { trial, samples } = await askAboutMeshes();
+  const { lineup, samples } = await askAboutMeshes();
   const runs = samples[0].runs.map((run) => ({ ...run, delivered: 0.6, converged: false }));
-  const { effect, cells } = analyzeTrial({
-    trial,
+  const { effect, cells } = analyzeLineup({
+    lineup,
     samples: [{ ...samples[0], runs }, samples[1]],
   });
   assert.is(effect, undefined);

@@ -12,15 +12,15 @@ import { defaultStatistic } from '../../../../../analysis/compare/statistic.ts';
 import { estimateIn } from '../../../../../analysis/compare/summarize.ts';
 import { OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
 import { spellFlag } from '../../../../../simulation/requests/to-flags.ts';
-import type { Trial } from './questions.ts';
+import type { Lineup } from './questions.ts';
 
-/** A trial with the runs of each side, of which there is at least one. */
-export interface TrialRuns {
-  readonly trial: Trial;
+/** A lineup with the runs of each side, of which there is at least one. */
+export interface LineupRuns {
+  readonly lineup: Lineup;
   readonly samples: readonly Sample[];
 }
 
-/** What the runs of a trial show. */
+/** What the runs of a lineup show. */
 export interface Findings {
   /** The headline of `gossip compare`, with each sentence on its own line. */
   readonly headline: string;
@@ -37,20 +37,20 @@ type RankedRow = ReturnType<typeof rowsIn>[number];
 const MAX_DETAILS = 3;
 const MAX_CLAUSES = 2;
 
-/** Compares the runs of a trial. */
-export function analyzeTrial({ trial, samples }: TrialRuns): Findings {
+/** Compares the runs of a lineup. */
+export function analyzeLineup({ lineup, samples }: LineupRuns): Findings {
   const all = compare(samples).graphs.flatMap(rowsIn);
   const rows = samples.map(({ folder }) => all.find((row) => row.folder === folder)!);
-  const labels = new Map(samples.map(({ folder }, at) => [folder, trial.sides[at].label]));
-  const ranked = samples.filter((_, at) => !trial.sides[at].isUnranked);
+  const labels = new Map(samples.map(({ folder }, at) => [folder, lineup.sides[at].label]));
+  const ranked = samples.filter((_, at) => !lineup.sides[at].isUnranked);
   // The page has no controls for most settings, but it shows the commands.
   const answer = joinAnswer(withLabels(compare(ranked), labels), spellFlag);
-  const names = trial.charts.flatMap(({ outcomes }) => outcomes.map(({ name }) => name));
+  const names = lineup.charts.flatMap(({ outcomes }) => outcomes.map(({ name }) => name));
   // The page says itself how many runs have finished.
   const notes = answer.notes.filter(({ id }) => id !== 'unfinished');
   return {
     headline: answer.headline.join('\n'),
-    effect: describeEffect({ trial, samples }, rows),
+    effect: describeEffect({ lineup, samples }, rows),
     details: listNoteTexts(answer, 'finding').slice(0, MAX_DETAILS),
     warnings: listNoteTexts({ notes }, 'warning'),
     cells: Object.fromEntries(names.map((name) => [name, rows.map((row) => toCell(row, name))])),
@@ -79,7 +79,7 @@ function withLabels(comparison: Comparison, labels: ReadonlyMap<string, string>)
  * Undefined if the runs show no difference, or if the analysis qualifies one of the estimates.
  */
 function describeEffect(
-  { trial: { change, charts }, samples: [first, second] }: TrialRuns,
+  { lineup: { change, charts }, samples: [first, second] }: LineupRuns,
   rows: readonly RankedRow[],
 ): string | undefined {
   if (change === undefined || first.settings.protocol !== second.settings.protocol)

@@ -3,14 +3,14 @@ import { CopyButton } from '../../copy.tsx';
 import { goTo, linkWith, type PageView, placeLink, useInUrl } from '../../place.ts';
 import { Select } from '../../select.tsx';
 import { useTitle } from '../../title.ts';
-import { formatTrialCommands, listFormLinks } from './command-lines.ts';
+import { formatLineupCommands, listFormLinks } from './command-lines.ts';
 import { Commands } from './commands.tsx';
 import { Controls } from './controls.tsx';
 import { FirstRun } from './first-run.tsx';
+import { LineupCharts } from './lineup-charts.tsx';
 import { parseQuestionInput, toUrlParams } from './question-input.ts';
-import { createTrial, QUESTIONS } from './questions.ts';
+import { createLineup, QUESTIONS } from './questions.ts';
 import { TITLES } from './titles.ts';
-import { TrialCharts } from './trial-charts.tsx';
 import { type SideResults, useAnswer } from './use-answer.ts';
 import './ask.css';
 
@@ -58,12 +58,12 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
     question: name,
     ...toUrlParams(settings, nextInput),
   }));
-  const trial = createTrial(question, input);
+  const lineup = createLineup(question, input);
   const { results, headline, effect, details, warnings, cells, basis, isOver, problem } = useAnswer(
     startWorker,
-    trial,
+    lineup,
   );
-  const commands = formatTrialCommands(trial).join('\n');
+  const commands = formatLineupCommands(lineup).join('\n');
   return (
     <>
       <div class="headline" role="status" aria-busy={!isOver}>
@@ -91,16 +91,16 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
           {effect} {details?.join(' ')} <span class="quiet">{warnings?.join(' ')}</span>
         </p>
         <div class="charts">
-          <TrialCharts trial={trial} cells={cells} />
+          <LineupCharts lineup={lineup} cells={cells} />
         </div>
         <p class="quiet">
           Dots show means over the runs, unless they cover all deliveries. If there are enough runs,
-          lines show 95 % confidence intervals. {question.notes(trial.sides).join(' ')}
+          lines show 95 % confidence intervals. {question.notes(lineup.sides).join(' ')}
         </p>
         <p class="row">
-          {listFormLinks(trial).map((link, at, { length }) => (
+          {listFormLinks(lineup).map((link, at, { length }) => (
             <a key={link} class="button" href={link}>
-              Refine and store{length > 1 && `: ${trial.sides[at].label}`}
+              Refine and store{length > 1 && `: ${lineup.sides[at].label}`}
             </a>
           ))}
         </p>
@@ -108,7 +108,7 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
           <h2>The same numbers in a terminal</h2>
           <CopyButton key={commands} text={commands} />
         </div>
-        <Commands trial={trial} />
+        <Commands lineup={lineup} />
       </section>
       <Watch results={results} params={params} />
     </>

@@ -1,17 +1,17 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../../../base/slow.fixture.ts';
-import { formatTrialCommands } from './command-lines.ts';
+import { formatLineupCommands } from './command-lines.ts';
+import { runLineup } from './lineup.fixture.ts';
 import { parseQuestionInput, toUrlParams } from './question-input.ts';
-import { createTrial, QUESTIONS, type Question } from './questions.ts';
+import { createLineup, QUESTIONS, type Question } from './questions.ts';
 import { runTimedRequest } from './run-timed.ts';
-import { runTrial } from './trial.fixture.ts';
 
 const { crash, broadcast } = QUESTIONS;
 const askedOf = ({ settings }: Question, query: string) =>
   parseQuestionInput(settings, new URLSearchParams(query));
-const trial = (question: Question, query: string) =>
-  createTrial(question, askedOf(question, query));
+const lineup = (question: Question, query: string) =>
+  createLineup(question, askedOf(question, query));
 
 test('what a URL has wrong is left out', () => {
   const query =
@@ -36,7 +36,7 @@ test('each example is valid, and the URL holds it', () => {
 });
 
 test('two mesh sizes are those of gossipsub, whatever protocol was chosen before', () => {
-  const { sides, change } = trial(broadcast, 'protocol=flood&mesh=8,4');
+  const { sides, change } = lineup(broadcast, 'protocol=flood&mesh=8,4');
   assert.is(change, 'a mesh of 4 instead of 8');
   assert.equal(
     sides.map(({ label, options }) => [label, options.protocol, options.parameters]),
@@ -48,13 +48,13 @@ test('two mesh sizes are those of gossipsub, whatever protocol was chosen before
 });
 
 test('two equal values are one side', () => {
-  const { sides, change } = trial(broadcast, 'mesh=4,4');
+  const { sides, change } = lineup(broadcast, 'mesh=4,4');
   assert.equal([sides.length, change], [1, undefined]);
 });
 
 test('a command names only the parameters that differ from the preset', () => {
   assert.equal(
-    formatTrialCommands(trial(crash, 'preset=wan&loss=0.7&suspicionMult=6&probeInterval=2000')),
+    formatLineupCommands(lineup(crash, 'preset=wan&loss=0.7&suspicionMult=6&probeInterval=2000')),
     [
       'gossip run --protocol swim --nodes 100 --latency 1ms --loss 0.007 --crash 1@10s --preset wan --parameter probeInterval=2000ms --repetitions 20 --seed 1',
     ],
@@ -62,11 +62,11 @@ test('a command names only the parameters that differ from the preset', () => {
 });
 
 test('a command with push-pull keeps the items of the other protocols', () => {
-  assert.match(formatTrialCommands(trial(broadcast, ''))[0], /--items 20 .*push-pull/);
+  assert.match(formatLineupCommands(lineup(broadcast, ''))[0], /--items 20 .*push-pull/);
 });
 
 test('presets are compared as they are', () => {
-  const { sides } = trial(crash, 'preset=lan,wan&suspicionMult=2');
+  const { sides } = lineup(crash, 'preset=lan,wan&suspicionMult=2');
   assert.equal(
     sides.map(({ options }) => options.parameters),
     [{}, {}],
@@ -75,7 +75,7 @@ test('presets are compared as they are', () => {
 
 test('a preset selects its protocol, and only the settings and charts of that protocol', () => {
   const [swim, scuttlebutt] = ['lan', 'cassandra'].map((preset) =>
-    trial(crash, `preset=${preset}&suspicionMult=2&threshold=12`),
+    lineup(crash, `preset=${preset}&suspicionMult=2&threshold=12`),
   );
   assert.equal(
     [swim, scuttlebutt].map(({ sides: [{ options }] }) => [options.protocol, options.parameters]),
@@ -101,7 +101,7 @@ slow(test)(
         const preset = setting.name === 'threshold' ? '&preset=quickwit' : '';
         for (const value of values) {
           const query = `${setting.name}=${value}&nodes=8${preset}`;
-          const { headline, details, warnings } = await runTrial(trial(question, query), 1);
+          const { headline, details, warnings } = await runLineup(lineup(question, query), 1);
           assert.not.match(`${headline} ${details} ${warnings}`, /undefined|NaN|null/, query);
         }
       }
@@ -110,7 +110,7 @@ slow(test)(
 );
 
 test('a shorter run, as the picture shows it, is the beginning of the whole one', async () => {
-  const [{ options }] = trial(crash, 'nodes=20&loss=20').sides;
+  const [{ options }] = lineup(crash, 'nodes=20&loss=20').sides;
   const [whole, short] = await Promise.all(
     [undefined, '30s'].map(async (duration) => {
       const request = { options: { ...options, duration, repetitions: 1 } };

@@ -20,7 +20,7 @@ import {
 import type { Side } from './run-timed.ts';
 
 /** The simulations to run for the settings that the user has chosen. */
-export interface Trial {
+export interface Lineup {
   readonly sides: readonly Side[];
   readonly charts: readonly Chart[];
   /**
@@ -289,13 +289,13 @@ export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
  * Returns the simulations to run. Normally there is one for each protocol of the question. If the user compares two
  * values of a setting, there is one for each value.
  */
-export function createTrial({ settings, sides, charts }: Question, input: QuestionInput): Trial {
+export function createLineup({ settings, sides, charts }: Question, input: QuestionInput): Lineup {
   const both = [resolveValues(settings, input), resolveValues(settings, input, true)];
   const setting = settings.find(({ name }) => name === input.other?.name);
-  const toTrial = (all: Side[]): Trial => ({ sides: all, charts: charts(all) });
-  if (setting === undefined) return toTrial(sides(both[0], false));
+  const toLineup = (all: Side[]): Lineup => ({ sides: all, charts: charts(all) });
+  if (setting === undefined) return toLineup(sides(both[0], false));
   const texts = both.map((values) => valueText(setting, values[setting.name]));
-  if (texts[0] === texts[1]) return toTrial(sides(both[0], true));
+  if (texts[0] === texts[1]) return toLineup(sides(both[0], true));
   const pair = both.map((values) => sides(values, true)[0]);
   if (pair[0].label !== pair[1].label) {
     // SWIM gets the MTU of Scuttlebutt, as in `gossip run`. Otherwise, the two would run on different networks.
@@ -303,11 +303,11 @@ export function createTrial({ settings, sides, charts }: Question, input: Questi
       label: `${label} (${texts[at]})`,
       options: { ...options, mtu: '1500B' },
     }));
-    return { ...toTrial(named), change: `${named[1].label} instead of ${named[0].label}` };
+    return { ...toLineup(named), change: `${named[1].label} instead of ${named[0].label}` };
   }
   const phrases = texts.map((text) => setting.phrase!.replace('#', text));
   return {
-    ...toTrial(
+    ...toLineup(
       pair.map((side, at) => ({ ...side, label: phrases[at].replace(/^(an?|the) /, '') })),
     ),
     change: `${phrases[1]} instead of ${texts[0]}`,

@@ -5,8 +5,8 @@ import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 import { useLatest } from '../../work/use-latest.ts';
 import { useWork } from '../../work/use-work.ts';
-import type { Findings, TrialRuns } from './findings.ts';
-import type { Trial } from './questions.ts';
+import type { Findings, LineupRuns } from './findings.ts';
+import type { Lineup } from './questions.ts';
 import type { Side } from './run-timed.ts';
 
 /** A cache of the runs of each simulation that has finished. */
@@ -28,11 +28,11 @@ export interface AnswerSoFar extends Partial<Findings> {
 }
 
 /**
- * Runs each simulation of a trial in its own worker, compares their runs in another, and returns the answer so far. The
+ * Runs each simulation of a lineup in its own worker, compares their runs in another, and returns the answer so far. The
  * calling component rerenders whenever a run finishes.
  */
-export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
-  const { sides } = trial;
+export function useAnswer(start: () => Worker, lineup: Lineup): AnswerSoFar {
+  const { sides } = lineup;
   const requests = sides.map(({ options }) => ({ options }));
   const all = useWork(start, requests, completed);
   const runs = Math.min(...all.map(({ found }) => found?.runs.length ?? 0));
@@ -42,10 +42,10 @@ export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
   }));
   const request = useMemo(() => {
     const samples = all.map(({ found }, at) => ({ ...found!, runs: results[at].runs }));
-    return runs === 0 ? null : { trial, samples };
-  }, [JSON.stringify(trial), runs]);
-  const latest = useLatest<TrialRuns, Findings>(start, request);
-  const isCurrent = JSON.stringify(latest.request?.trial) === JSON.stringify(trial);
+    return runs === 0 ? null : { lineup, samples };
+  }, [JSON.stringify(lineup), runs]);
+  const latest = useLatest<LineupRuns, Findings>(start, request);
+  const isCurrent = JSON.stringify(latest.request?.lineup) === JSON.stringify(lineup);
   const findings = isCurrent ? latest.found : undefined;
   const problem = [...all, latest].find((work) => work.problem !== undefined)?.problem;
   return {
@@ -61,7 +61,7 @@ export function useAnswer(start: () => Worker, trial: Trial): AnswerSoFar {
   };
 }
 
-function describeBasis({ trial: { sides }, samples }: TrialRuns): string {
+function describeBasis({ lineup: { sides }, samples }: LineupRuns): string {
   const runs = samples[0].runs.length;
   const repetitions = sides[0].options.repetitions!;
   const all = `${formatCount(repetitions, 'run')}${sides.length > 1 ? ' each' : ''}`;

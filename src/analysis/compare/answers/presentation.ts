@@ -11,9 +11,9 @@ export type RankedRow = ComparedRow & OutcomeRow;
 /**
  * The columns and sentences of one kind of simulation. Each conclusion is one sentence.
  *
- * @typeParam Row the rows of this kind. `wordingOf` finds the wording to which a row may be passed.
+ * @typeParam Row the rows of this kind. `presentationOf` finds the presentation to which a row may be passed.
  */
-export interface Wording<Row extends OutcomeRow = OutcomeRow> {
+export interface Presentation<Row extends OutcomeRow = OutcomeRow> {
   /** Returns the outcome columns for a table of these rows. */
   columns(rows: readonly Row[]): OutcomeColumn[];
   /** The additional columns that appear after the speed-up column in a ranking. */

@@ -2,13 +2,13 @@ import { capitalized, EMPTY_CELL, formatValue } from '../../../../../analysis/an
 import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import { DotChart } from '../../charts/dot-chart.tsx';
 import type { Findings } from './findings.ts';
-import type { Trial } from './questions.ts';
+import type { Lineup } from './questions.ts';
 
-/** The charts of a trial. Until there are `cells`, they have only their names. */
-export function TrialCharts({ trial, cells }: { trial: Trial; cells?: Findings['cells'] }) {
-  return trial.charts.map(({ title, outcomes }) => {
+/** The charts of a lineup. Until there are `cells`, they have only their names. */
+export function LineupCharts({ lineup, cells }: { lineup: Lineup; cells?: Findings['cells'] }) {
+  return lineup.charts.map(({ title, outcomes }) => {
     const rows = outcomes.flatMap(({ name, caption }) =>
-      trial.sides.map(({ label }, at) => {
+      lineup.sides.map(({ label }, at) => {
         const { value, interval, lines } = cells?.[name][at] ?? EMPTY_CELL;
         return {
           label: capitalized(caption ?? label),

@@ -23,7 +23,7 @@ export interface Finding extends Pick<RunCheck, 'violations' | 'isStuck'> {
 }
 
 /** A case that has run. */
-export interface Trial extends Finding, RunCheck {
+export interface FinishedCase extends Finding, RunCheck {
   readonly run: CheckedRun;
 }
 
@@ -33,8 +33,8 @@ export interface CaseOptions extends CheckOptions {
   onMisfit?(misfit: Misfit): void;
 }
 
-/** Returns the plain data of a trial. */
-export function toFinding({ case: drawn, settings, violations, isStuck }: Trial): Finding {
+/** Returns the plain data of a finished case. */
+export function toFinding({ case: drawn, settings, violations, isStuck }: FinishedCase): Finding {
   return { case: drawn, settings, violations, isStuck };
 }
 
@@ -49,7 +49,7 @@ export async function runCase(
   drawn: Case,
   options: CaseOptions = {},
   periods = 1,
-): Promise<Trial | null> {
+): Promise<FinishedCase | null> {
   options.signal?.throwIfAborted();
   const settings = toSettings(target, drawn, periods);
   try {
@@ -77,16 +77,16 @@ export async function runCase(
 }
 
 /**
- * Runs the case of a trial again with a longer quiet period, if that may heal its violations. A protocol may limit its
+ * Runs a case again with a longer quiet period, if that may heal its violations. A protocol may limit its
  * rate, so the period keeps growing for as long as that brings missing items. Returns like `runCase`.
  */
 export async function confirm(
   target: Target,
-  trial: Trial | null,
+  finished: FinishedCase | null,
   options: CaseOptions = {},
-): Promise<Trial | null> {
-  if (trial === null || trial.violations.length === 0 || trial.isStuck) return trial;
-  let shorter = trial;
+): Promise<FinishedCase | null> {
+  if (finished === null || finished.violations.length === 0 || finished.isStuck) return finished;
+  let shorter = finished;
   for (let periods = CONFIRMATION; ; periods *= CONFIRMATION) {
     const longer = await runCase(target, shorter.case, options, periods);
     if (longer === null || target.property !== 'delivery' || !isCatchingUp(shorter, longer))
@@ -96,8 +96,8 @@ export async function confirm(
 }
 
 /** Whether a longer run still lacks items, but has some that the shorter run lacked. */
-function isCatchingUp(shorter: Trial, longer: Trial): boolean {
-  const listLacking = ({ violations }: Trial) =>
+function isCatchingUp(shorter: FinishedCase, longer: FinishedCase): boolean {
+  const listLacking = ({ violations }: FinishedCase) =>
     violations.filter(({ item }) => item !== undefined).map(({ node, item }) => `${node} ${item}`);
   const before = listLacking(shorter);
   const after = new Set(listLacking(longer));

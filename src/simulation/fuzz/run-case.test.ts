@@ -8,8 +8,8 @@ import { openProtocols, openStrategies } from '../plugins/index.ts';
 import { loadWasmProtocol } from '../programs/index.ts';
 import { floodModule } from '../programs/programs.fixture.ts';
 import { createCase, createTarget, cutUntil } from './fuzz.fixture.ts';
+import { confirm, runCase } from './run-case.ts';
 import { resolveTarget } from './target.ts';
-import { confirm, runCase } from './trial.ts';
 
 const withModules = needs(test, 'Node 24');
 
