@@ -94,7 +94,7 @@ needs(test, 'Node 24')(
       const flags = `--nodes 4 --items 1 --source 0 --restart name=1@1s-2s ${ONCE}`;
       for (const reads of ['', '--read-interval 1s']) {
         const { stdout } = await inside(folder, 'run', `${flags} ${reads}`, ...module);
-        assert.match(stdout, /surviving nodes hold only 75 %.*\nmine +100 %/s);
+        assert.match(stdout, /surviving nodes hold only 75 %.*\nmine +75 % .*100 %/s);
         assert.not.match(stdout, 'no longer hold');
       }
       const untimed = await inside(

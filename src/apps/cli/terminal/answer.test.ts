@@ -31,8 +31,16 @@ const name = {
 };
 const ANSWER = createAnswer(
   findings('lead', 'First.', 'Second.', 'Third.'),
-  [createTable('', [name, times('a', 1), times('b', 4), times('c', 2), times('d', 1)], [100, 200])],
-  [...warnings('late', 'A warning.'), ...explanations('method', 'A method.')],
+  () => ({
+    tables: [
+      createTable(
+        '',
+        [name, times('a', 1), times('b', 4), times('c', 2), times('d', 1)],
+        [100, 200],
+      ),
+    ],
+    notes: [...warnings('late', 'A warning.'), ...explanations('method', 'A method.')],
+  }),
   spellFlag,
 );
 
