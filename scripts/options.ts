@@ -18,6 +18,8 @@ import {
   toNumericColumn,
   unwrapSchema,
 } from '../src/model/settings.ts';
+import { priorPartnerFactor } from '../src/model/strategies/algorithms.ts';
+import { BUILTIN_STRATEGIES } from '../src/model/strategies/builtin-strategies.gen.ts';
 import { LISTABLE_SETTINGS } from '../src/simulation/requests/parse-request.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
@@ -78,6 +80,15 @@ const formTexts = settingsWhere(() => true).flatMap(([name, setting]) =>
   listFormTexts(name, setting.schema, setting),
 );
 const network = namesWhere(({ topic }) => topic === 'network').map((name) => `  '${name}',\n`);
+const parameterDefaults = new Map([['priorPartnerFactor', priorPartnerFactor.default]]);
+for (const { parameters } of Object.values(BUILTIN_STRATEGIES)) {
+  for (const [name, { default: value }] of Object.entries(parameters)) {
+    if ((parameterDefaults.get(name) ?? value) !== value)
+      throw new Error(`the built-in strategies have different defaults for ${name}: rename one`);
+    parameterDefaults.set(name, value);
+  }
+}
+
 const FILES = {
   'model/setting-texts.gen.ts': `/** How the settings are presented: see setting-texts.ts. */
 export const SETTING_TEXTS = [
@@ -107,6 +118,10 @@ ${settingsWhere(() => true)
 /** The strategy parameters that every Simulation has as fields, outside of \`parameters\`. */
 export const PARAMETER_FIELDS: readonly string[] = [
 ${parameterFields.join('')}];
+
+/** The defaults of the parameters of the built-in algorithms. */
+export const PARAMETER_DEFAULTS: Readonly<Record<string, number | string>> = {
+${Array.from(parameterDefaults, ([name, value]) => `  ${name}: ${JSON.stringify(value).replaceAll('"', "'")},\n`).join('')}};
 
 /** The settings of the network of a timed simulation. */
 export const NETWORK_SETTINGS = [

@@ -100,6 +100,15 @@ export const PARAMETER_FIELDS: readonly string[] = [
   'favor',
 ];
 
+/** The defaults of the parameters of the built-in algorithms. */
+export const PARAMETER_DEFAULTS: Readonly<Record<string, number | string>> = {
+  priorPartnerFactor: 0.5,
+  factor: 1.5,
+  favor: 'inside',
+  weightingParamA: 0.5,
+  patience: 0.4,
+};
+
 /** The settings of the network of a timed simulation. */
 export const NETWORK_SETTINGS = [
   'latency',

@@ -4,7 +4,11 @@
  * samples, it must not import the schemas of settings.
  */
 
-import { PARAMETER_FIELDS, SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
+import {
+  PARAMETER_DEFAULTS,
+  PARAMETER_FIELDS,
+  SETTING_DEFAULTS,
+} from '../../../model/setting-defaults.gen.ts';
 import { LEADING_COLUMNS, listColumnsAt } from '../../../model/setting-texts.ts';
 import { isDetermined } from './determined.ts';
 
@@ -89,8 +93,14 @@ function listCauses(name: string): string[] {
   return isSetting ? [] : ['preset', name.replace(/[A-Z].*/, '')];
 }
 
+/** Checks whether a field is a parameter of a built-in algorithm, and differs from its default. */
+function isTuned(simulation: WithFields, name: string): boolean {
+  if (!Object.hasOwn(PARAMETER_DEFAULTS, name)) return false;
+  return ![NONE, `${PARAMETER_DEFAULTS[name]}`].includes(valueIn(simulation, name));
+}
+
 /**
- * How titles are read. A title that stands `alone` mentions each notable setting that differs from its default. Titles
+ * How titles are read. A title that stands `alone` mentions each parameter and notable setting that differs from its default. Titles
  * that stand `together` omit what all share, and mention a setting that varies even at its default, as in "no faults".
  */
 export type TitleContext = 'alone' | 'together';
@@ -125,6 +135,7 @@ export function selectTitleFields(
     names.filter((name) => {
       if (name === 'protocol' && timedProtocolOf(simulation) !== '') return false;
       if (name.startsWith('item') && simulation.fields.items === '0') return false;
+      if (isTuned(simulation, name) && (context === 'alone' || varies(all, name))) return true;
       if (context === 'alone' && NOTABLE_SETTINGS.has(name))
         return ![NONE, NOTABLE_SETTINGS.get(name)].includes(valueIn(simulation, name));
       return has(simulation, name) && bySubject.get(subjects[index])!.includes(name);

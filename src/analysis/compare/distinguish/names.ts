@@ -10,6 +10,7 @@ import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
 import { withDifferingInputs } from './inputs.ts';
 import { type NamedRow, nameRow } from './row-names.ts';
+import { listTuning } from './tuning.ts';
 import {
   type Design,
   type Levels,
@@ -86,6 +87,12 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const subjectIn = (row: Named) => subjectOf(row, namingSubject(row, kind.rowSubject));
   const isSubjectShared = new Set(graphs.flatMap(({ rows }) => rows.map(subjectIn))).size === 1;
 
+  const allLevels = design.placed.map((placed) => placed.allLevels);
+  const byAlgorithm = Map.groupBy(allLevels, ({ algorithm }) => algorithm);
+  const tuning = new Map(
+    Array.from(byAlgorithm, ([algorithm, [levels]]) => [algorithm, listTuning(levels, allLevels)]),
+  );
+
   function locate(row: Named) {
     const rowLevels = byRow.get(rowKey(row));
     const subject = namingSubject(row, kind.rowSubject);
@@ -93,7 +100,12 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
     const variables = rowVariables.filter(
       ({ name, isReplicate }) => (rowLevels !== undefined || !isReplicate) && name !== subject,
     );
-    return { levels, variables, cell: textCell(subjectIn(row), levelTexts(levels, variables)) };
+    const differences = levelTexts(levels, variables);
+    const tuned = (subject === 'algorithm' && tuning.get(row.algorithm)) || [];
+    // Programs find a row by the value of its cell, so only its text has the tuning.
+    const { value } = textCell(subjectIn(row), differences);
+    const cell = { ...textCell(subjectIn(row), [...differences, ...tuned]), value };
+    return { levels, variables, cell };
   }
 
   function nameInSentences(row: Named): NamedRow {

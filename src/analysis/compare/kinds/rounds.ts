@@ -2,7 +2,9 @@ import { ratioProbability } from '../../../base/statistics/index.ts';
 import { KEPT_ORDER } from '../../../model/setting-texts.ts';
 import { hasOutages } from '../../../simulation/plan/model/running-cluster.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { textCell } from '../../answer/format.ts';
 import { isEpidemicRow } from '../combination.ts';
+import { listTuning } from '../distinguish/tuning.ts';
 import { type Design, type Levels, namedLevels, type Variable } from '../distinguish/variables.ts';
 import { endOf, endsText } from '../ends.ts';
 import { checkEach } from '../support/claim.ts';
@@ -52,12 +54,22 @@ export const ROUNDS: Kind = {
 const isRunning = ({ running_for }: Levels): boolean => typeof running_for === 'number';
 
 function describeVariable(name: string, all: readonly Levels[]): Partial<Variable> | null {
+  if (name === 'algorithm') return nameTunedAlgorithms(all);
   if (!all.some(isRunning)) return null;
   if (name === 'running_for') return { noun: 'round' };
   if (name !== 'schedule') return null;
   const isMixed = all.some((levels) => levels.schedule === 'shuffled' && !isRunning(levels));
   const shuffled = isMixed ? 'shuffled (once per run in a running cluster)' : KEPT_ORDER;
   return { texts: { shuffled } };
+}
+
+function nameTunedAlgorithms(all: readonly Levels[]): Partial<Variable> | null {
+  const rows = Map.groupBy(all, ({ algorithm }) => `${algorithm}`);
+  const texts = [...rows].flatMap(([algorithm, [row]]) => {
+    const tuning = listTuning(row, all);
+    return tuning.length > 0 ? [[algorithm, textCell(algorithm, tuning).text]] : [];
+  });
+  return texts.length > 0 ? { texts: Object.fromEntries(texts) } : null;
 }
 
 function describeRuns({ placed }: Design): string[] {

@@ -89,7 +89,10 @@ test('an objection to a row that lost takes only that row out', async () => {
   );
   assert.equal([best.algorithm, best.speedUp.ratio.toFixed(2)], ['overdue', '1.37']);
   assert.match(headline[0], 'overdue is fastest');
-  assert.match(headline[1], 'No conclusion for weighted_factor_complex_memory: only 74.9 %');
+  assert.match(
+    headline[1],
+    /^No conclusion for weighted_factor_complex_memory \(.*\): only 74\.9 %/,
+  );
   assert.is(bestOriginal.algorithm, 'default');
   assert.not.match(notes.map(({ text }) => text).join(), "Of the original's");
 });

@@ -28,9 +28,13 @@ test('a simulation alone names its faults and unusual settings', () => {
   assert.equal(texts(inRounds()), ['Default strategy']);
 });
 
-test('titles name what differs, but not the parameters that another strategy lacks', () => {
+test('titles name what differs, and the parameters that differ from their defaults', () => {
   const weighted = (factor: string) => inRounds({ factor }, { algorithm: 'weighted_factor' });
-  assert.equal(texts(inRounds(), weighted('3')), ['Default strategy', 'Weighted factor']);
+  assert.equal(texts(inRounds(), weighted('1.5')), ['Default strategy', 'Weighted factor']);
+  assert.equal(texts(inRounds(), weighted('3')), [
+    'Default strategy',
+    'Weighted factor · factor 3',
+  ]);
   assert.equal(texts(weighted('2'), weighted('3')), [
     'Weighted factor · factor 2',
     'Weighted factor · factor 3',

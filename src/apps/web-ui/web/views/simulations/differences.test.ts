@@ -21,7 +21,7 @@ test('says how simulations on the same graph differ, and faults also of one that
         faults: ['10 % loss'],
       },
     ),
-    ['', 'synchronous schedule · power = 2', '10 % loss'],
+    ['factor 1.5, 3', 'synchronous schedule · factor 1.5, 3 · power = 2', '10 % loss'],
   );
 });
 

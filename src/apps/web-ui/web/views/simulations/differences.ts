@@ -1,10 +1,10 @@
 import type { WithFields } from '../../../../../analysis/compare/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { PARAMETER_FIELDS, SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
+import { PARAMETER_DEFAULTS, SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import { createTitles } from '../../simulation-titles.ts';
 
 /** The fields that hold strategy parameters. */
-export const STRATEGY_FIELDS = [...PARAMETER_FIELDS, 'parameters'];
+export const STRATEGY_FIELDS = [...Object.keys(PARAMETER_DEFAULTS), 'parameters'];
 
 /**
  * Default values for settings that may be missing from a simulation's `fields`. These settings are stored only if they

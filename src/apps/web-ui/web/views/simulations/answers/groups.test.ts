@@ -163,4 +163,13 @@ test('groups timed simulations apart from those in rounds, and names what varies
   assert.equal(titlesOf(all), ['karate · 2 simulations by protocol']);
 });
 
+test('a parameter that one strategy has does not make a sweep', () => {
+  const fields = { schedule: 'ascending', factor: '-', patience: '0.4' };
+  const [group, ...others] = groupSimulations([
+    simulation(),
+    simulation({ algorithm: 'timetable', fields }),
+  ]);
+  assert.equal([groupTitle(group), others], ['karate · 2 algorithms', []]);
+});
+
 test.run();
