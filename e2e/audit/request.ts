@@ -14,6 +14,8 @@ export type Flags = Record<string, string | number | readonly string[] | undefin
 
 /** The input of a command. */
 export interface Request {
+  /** A graph's file, instead of the flag `nodes`. */
+  readonly graph?: string;
   readonly flags: Readonly<Flags>;
   readonly faults: readonly Fault[];
 }
@@ -112,11 +114,13 @@ export function withFlags(request: Request, flags: Flags): Request {
 }
 
 /** Returns the arguments of a request. */
-export function toArguments({ flags, faults }: Request): string[] {
+export function toArguments({ graph, flags, faults }: Request): string[] {
   const entries = [...Object.entries(flags), ...faults.map(({ kind, value }) => [kind, value])];
-  return entries.flatMap(([name, values = []]) =>
+  const words = entries.flatMap(([name, values = []]) =>
     [values].flat().flatMap((value) => [toFlag(name), `${value}`]),
   );
+  if (graph === undefined) return words;
+  return [graph, ...words];
 }
 
 /** Reads the flags that a message suggests with a value, as in "use --items 40 --duration 3min". */

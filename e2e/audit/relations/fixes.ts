@@ -70,7 +70,7 @@ function applyFix(request: Request, fix: string): Request | null {
   const [, factor] = /--repetitions by a factor of at least (\d+)/.exec(fix) ?? [];
   if (factor) return withFlags(request, { repetitions: Number(repetitions) * Number(factor) });
 
-  const [, outcome] = /^limit (\w+) instead/.exec(fix) ?? [];
+  const [, outcome] = /^limit ([\w:]+) instead/.exec(fix) ?? [];
   if (outcome) return withFlags(request, { require: `${require}`.replace(/\w+/, outcome) });
 
   const flags = readFlags(fix);

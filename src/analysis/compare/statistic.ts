@@ -19,6 +19,7 @@ import {
   hasRecoveries,
   hasReturns,
 } from '../../simulation/evidence/faults.ts';
+import { readWorkload } from '../../simulation/evidence/timeline.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
@@ -27,6 +28,7 @@ import type {
 } from '../../simulation/record/outcome-declaration.ts';
 import {
   hasOutcome,
+  isAtRoundLimit,
   isPooled,
   isTimedRow,
   namedOutcomes,
@@ -408,6 +410,29 @@ export function measuredIn(experiments: readonly Experiment[], statistic: Statis
 }
 
 /**
+ * Like `valuesIn`, but a run that was stopped at the round limit has the least value that it could have ended with: its
+ * count so far or, for a moment that it did not reach, its rounds. Null unless some run has only such a lower bound.
+ */
+export function lowerBoundsIn(
+  experiments: readonly Experiment[],
+  statistic: Statistic,
+): number[] | null {
+  const isMoment = statistic.dimension === 'rounds';
+  if (!isMoment && !hasTrait(statistic, 'cumulative')) return null;
+  const values = valuesIn(experiments, statistic);
+  if (values.some(Number.isNaN)) return null;
+  const { read } = findSource(statistic);
+  const bounds = experiments.flatMap((experiment) =>
+    experiment.runs.map((run) => {
+      const value = read(run, experiment);
+      if (value === null && isMoment && isAtRoundLimit(run)) return run.num_rounds!;
+      return value ?? Infinity;
+    }),
+  );
+  return bounds.some((bound, at) => bound < values[at]) ? bounds : null;
+}
+
+/**
  * Returns a run's value of an outcome, for comparison with the baseline. Returns null if the run ended too early or the
  * value is unknown. Returns undefined if the outcome does not exist for the run.
  */
@@ -425,6 +450,22 @@ export function outcomeBounds(statistic: Statistic): { min: number; max: number 
   const lowest = statistic.subject === 'traffic rate' ? 0 : -Infinity;
   const { min = lowest, max = Infinity } = findSource(statistic);
   return { min, max };
+}
+
+/** Checks whether the outcome has a highest possible value, in all simulations or in each one. */
+export function hasCeiling(statistic: Statistic): boolean {
+  const { max, ceiling } = findSource(statistic);
+  return max !== undefined || ceiling !== undefined;
+}
+
+/** Returns the highest value, in the outcome's unit, that a run of these experiments can have. Infinity if there is none. */
+export function findCeiling(experiments: readonly Experiment[], statistic: Statistic): number {
+  const { max = Infinity, ceiling } = findSource(statistic);
+  if (ceiling === 'nodes')
+    return Math.max(...experiments.map(({ conditions }) => conditions.nodes ?? Infinity));
+  if (ceiling === 'duration')
+    return Math.max(...experiments.map((experiment) => readWorkload(experiment).duration));
+  return max;
 }
 
 /**

@@ -13,6 +13,7 @@ import {
 } from '../../model/faults/fault-list.ts';
 import type { FaultSpec, LengthsSpec, SelectionSpec } from '../../model/faults/fault-spec.ts';
 import { timeRollout } from '../../model/faults/rollout.ts';
+import { parseSelection } from '../../model/faults/selection.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
@@ -141,6 +142,21 @@ export function isRemoval({ kind, isRecovering }: Fault): boolean {
 /** Checks whether a fault strikes at random times. */
 export function isRandom({ meanUp, fields }: Fault): boolean {
   return (meanUp ?? fields.rate) !== undefined;
+}
+
+/** Returns the names of the nodes that a fault selects, if it names them. */
+export function listNames({ fields: { nodes, where = '' } }: Fault): readonly string[] | undefined {
+  const selection = parseSelection(where);
+  const isByName = selection?.attribute === 'name' && !selection.isNegated;
+  return nodes ?? (isByName ? selection.values.split('+') : undefined);
+}
+
+/** Checks whether a fault may differ between runs, in its times or in its nodes. */
+export function isDrawn(fault: Fault): boolean {
+  const { meanDown, rollout, fields } = fault;
+  if (isRandom(fault) || meanDown !== undefined || rollout) return true;
+  if (fields.count === undefined) return (fields.share ?? 1) < 1;
+  return fields.count < (listNames(fault)?.length ?? Infinity);
 }
 
 /** Returns how many nodes a fault selects by name, attribute or count. Undefined for any other selection. */

@@ -7,7 +7,6 @@ import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { durationText } from '../../base/schema/units.ts';
 import { faultName } from '../../model/faults/fault-names.ts';
 import { type RolloutTimes, timeRollout } from '../../model/faults/rollout.ts';
-import { parseSelection } from '../../model/faults/selection.ts';
 import { DEFAULT_GRACE } from '../../model/faults/settings.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import { CORRECTIONS } from '../plan/rules.ts';
@@ -16,6 +15,7 @@ import {
   countSelected,
   type Fault,
   isRemoval,
+  listNames,
   readFaults,
   SCHEDULE,
   STOPS,
@@ -129,13 +129,6 @@ export function isStaggered({ times }: FaultWindow): boolean {
 /** Whether no item is due while a fault lasts, and it leaves nothing behind that a later item could feel. */
 export function fallsBetweenItems(window: FaultWindow, interval: number): boolean {
   return !window.losesState && Math.ceil(window.from / interval) * interval >= window.until;
-}
-
-/** Returns the names of the nodes that a fault selects, if it names them. */
-function listNames({ fields: { nodes, where = '' } }: Fault): readonly string[] | undefined {
-  const selection = parseSelection(where);
-  const isByName = selection?.attribute === 'name' && !selection.isNegated;
-  return nodes ?? (isByName ? selection.values.split('+') : undefined);
 }
 
 /**

@@ -23,6 +23,11 @@ async function warningsOf(spec: object, edges = '0 1\n1 2\n'): Promise<readonly 
 
 const TWICE = 'are duplicates, and give the same runs again';
 const weighted = { algorithm: 'betweenness_weighted_memory', favor: 'inside' };
+const BLIND_PUSH = {
+  start: 'source',
+  protocol: 'push',
+  interest: { after: 'blind', by: 'counter', k: 1 },
+};
 
 const CASES: [spec: object, ...warnings: string[]][] = [
   [{}],
@@ -31,6 +36,16 @@ const CASES: [spec: object, ...warnings: string[]][] = [
     { runningFor: 5, start: 'source', interest: {}, protocol: 'push' },
     's: --running-for 5 is a cold start here, since with push and --interest, a node calls nobody until it has the rumor',
   ],
+  [
+    { ...BLIND_PUSH, fanOut: 3 },
+    's: --fan-out above 1 has no effect, since with --interest blind,counter,1, a node loses interest after 1 partner: to let it tell all partners of its turn, use --schedule synchronous',
+  ],
+  [BLIND_PUSH],
+  [{ ...BLIND_PUSH, fanOut: 3, schedule: 'synchronous' }],
+  [{ ...BLIND_PUSH, fanOut: 3, protocol: 'push-pull' }],
+  [{ ...BLIND_PUSH, fanOut: 3, interest: { after: 'blind', by: 'counter', k: 3 } }],
+  [{ ...BLIND_PUSH, fanOut: 3, interest: { after: 'blind', by: 'coin', k: 2 } }],
+  [{ ...BLIND_PUSH, fanOut: 3, interest: { after: 'feedback', by: 'counter', k: 1 } }],
   [{ latency: '5ms', warmUp: '0ms' }],
   [{ protocol: 'flood', warmUp: '5s' }],
   [

@@ -45,6 +45,7 @@ export function collectNotices(plan: Planned): Message[] {
   const specNotices = [
     ...ineffectiveFields(plan),
     ...ineffectiveParameters(plan),
+    ...unusedFanOut(plan),
     ...warnOfStrategy(plan),
     ...lateFaults(plan),
     ...oversizedItems(plan),
@@ -229,6 +230,20 @@ function ineffectiveFields({
     );
   }
   return notices;
+}
+
+/**
+ * Returns a notice if nodes always lose interest before they have called all their partners. They still call the others if
+ * they pull, and in a synchronous round, where they lose interest only at its end.
+ */
+function unusedFanOut({ spec, protocol }: Planned): Message[] {
+  const { interest, fanOut = 1, schedule } = spec;
+  if (interest?.after !== 'blind' || fanOut <= interest.k) return [];
+  if (interest.by === 'coin' && interest.k > 1) return [];
+  if (schedule === 'synchronous' || !isIdleBeforeNews(spec, protocol)) return [];
+  return [
+    msg`${setting('fanOut')} above ${interest.k} has no effect, since with ${setting({ interest })}, a node loses interest after ${formatCount(interest.k, 'partner')}: to let it tell all partners of its turn, use ${setting({ schedule: 'synchronous' })}`,
+  ];
 }
 
 function oversizedItems({ spec, protocol: { protocol } }: Planned): Message[] {

@@ -143,6 +143,11 @@ export interface OutcomeDeclaration {
   /** The bounds of its values, if it has any. */
   readonly min?: number;
   readonly max?: number;
+  /**
+   * What no value can exceed, if that depends on the simulation: its number of nodes, or the duration of its runs. A limit
+   * on the mean is then tested without an assumption about rare runs.
+   */
+  readonly ceiling?: 'nodes' | 'duration';
   /** Whether the value can be null. That happens if a run ends before the outcome is determined. */
   readonly isNullable?: true;
   /** How to treat unfinished runs. If absent, a null value means unknown. */

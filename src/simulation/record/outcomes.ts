@@ -95,6 +95,11 @@ const AMOUNT = { ...COUNT, type: 'number', storedDecimals: 4 } as const;
 const SHARE = { ...AMOUNT, dimension: 'share', unit: 'share of nodes', max: 1 } as const;
 const ROUNDS = { dimension: 'rounds', unit: 'rounds', subject: 'speed' } as const;
 
+/** Checks whether a round-based run was stopped at the round limit. */
+export function isAtRoundLimit(run: EndedRun): boolean {
+  return !run.converged && !run.cut_off;
+}
+
 /**
  * A run that hits the round limit is censored: its true cost is unknown and higher than recorded. Such a run must not
  * appear fast or cheap.
@@ -102,7 +107,7 @@ const ROUNDS = { dimension: 'rounds', unit: 'rounds', subject: 'speed' } as cons
 const CENSORED_UNLESS_CONVERGED = {
   policy: 'censored',
   reason: 'did not converge',
-  isUnfinished: (run: EndedRun) => !run.converged && !run.cut_off,
+  isUnfinished: isAtRoundLimit,
 } as const;
 const MESSAGES = {
   traits: ['cumulative'],
@@ -138,6 +143,7 @@ const EPIDEMIC_COUNT = {
   ...COUNT,
   unit: 'nodes',
   subject: 'reach',
+  ceiling: 'nodes',
   exists: (spec: SimulationSpec) => spec.beta !== undefined,
   existsWith: msg`${setting('protocol')} sir, si or cascade`,
   missing: CENSORED_UNLESS_CONVERGED,
@@ -223,6 +229,7 @@ const TABLE = {
       'exchanges in which a node receives a better value than its own (when computing a mean, any different value); in a synchronous round, the received value is compared with the value that the node had at the start of the round',
     lessIsBetter: null,
     of: (run) => run.counts.useful,
+    missing: CENSORED_UNLESS_CONVERGED,
   },
   t50: roundUntil(50),
   t90: roundUntil(90),
@@ -392,7 +399,7 @@ const TABLE = {
     missing: {
       policy: 'partial',
       reason: 'did not converge',
-      isUnfinished: (run) => 'num_rounds' in run && CENSORED_UNLESS_CONVERGED.isUnfinished(run),
+      isUnfinished: (run) => 'num_rounds' in run && isAtRoundLimit(run),
       isMoot: () => true,
     },
   },

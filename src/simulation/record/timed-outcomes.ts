@@ -963,6 +963,7 @@ export const TIMED_OUTCOMES = {
     ...TIME,
     ...withViews('full'),
     traits: ['cumulative'],
+    ceiling: 'duration',
     heading: 'longest exclusion',
     subject: 'alarms',
     priority: 2,

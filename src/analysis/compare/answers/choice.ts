@@ -20,16 +20,18 @@ import {
 import {
   EMPTY_CELL,
   formatApproximateCount,
+  formatValue,
   listText,
   numberCell,
   rangeText,
   textCell,
 } from '../../answer/format.ts';
 import type { Choice, ChoiceCandidate } from '../choice/choice.ts';
-import { assumesNoOutliers } from '../choice/requirement.ts';
+import { assumesNoOutliers, isUpper } from '../choice/requirement.ts';
+import { isCount } from '../choice/zeros.ts';
 import { nameText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell } from '../estimate.ts';
-import { isDetection, type Statistic } from '../statistic.ts';
+import { findCeiling, isDetection, type Statistic } from '../statistic.ts';
 import { objectionNotes } from '../support/texts.ts';
 import { hasTrait, isPlainDelivery } from '../support/traits.ts';
 import { formatCandidateName } from './findings/choice-names.ts';
@@ -222,6 +224,7 @@ function choiceNotes(choice: Choice): DraftNote[] {
         `A maximum has no confidence interval: the chance that one more run exceeds the maximum of ${minRuns} is up to 1 in ${minRuns + 1}.`,
       assuming.some(({ statistic }) => hasTrait(statistic, 'delivered share')) &&
         `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would have a 90 % chance of showing no such failure. To cover such failures, set a limit on ${assuming.some(({ statistic }) => isPlainDelivery(statistic)) ? 'the outcome "converged"' : 'delivered_to_survivors:p1'}.`,
+      ...requirements.map((_, at) => describeBound(choice, at)),
     ),
     ...explanations(
       'assumption',
@@ -254,6 +257,33 @@ function choiceNotes(choice: Choice): DraftNote[] {
         msg`For each case, the table shows the chosen combination (if there is none, the one closest to the limits) and the cheapest undecided combinations; add ${setting({ details: true })} to see all combinations.`,
     ),
   ];
+}
+
+/** Says which rare runs the test of a limit on a mean allows for, where the table gives no hint of them. */
+function describeBound({ requirements, cases }: Choice, at: number): string | false {
+  const requirement = requirements[at];
+  const { statistic, text } = requirement;
+  if (statistic.kind !== 'mean' || statistic.dimension === 'share') return false;
+  const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
+  if (assumesNoOutliers(requirement)) {
+    const restsOnZeros = candidates.some(({ checks }) => {
+      const { verdict, value, isAlike } = checks[at];
+      return verdict !== 'undecided' && value === 0 && isAlike;
+    });
+    if (!restsOnZeros || !isCount(statistic)) return false;
+    return `Where all runs are 0, the verdict on ${text} assumes that no rare run exceeds the limit by more than 1.`;
+  }
+  if (!isUpper(requirement)) return false;
+  const open = candidates.filter(({ checks }) => {
+    const { verdict, isPromising, objection } = checks[at];
+    return verdict === 'undecided' && isPromising && !objection;
+  });
+  if (open.length === 0) return false;
+  const ceiling = findCeiling(
+    open.flatMap(({ samples }) => samples),
+    statistic,
+  );
+  return `The test of ${text} allows for rare runs with up to ${formatValue(ceiling, { ...statistic, decimals: 0 })}, the highest possible value. To disregard the worst 5 % of the runs, limit ${statistic.name}:p95.`;
 }
 
 /** Explains the numbers and verdicts of a choice, for the caption of its figure. */

@@ -103,9 +103,10 @@ test('allows for rare runs that wait for a node to recover', () => {
   assert.equal(verdicts([sample(1, around(6), { faultSpec })], 'rounds<=8'), ['undecided']);
 });
 
-test('a run that did not converge fails a mean, and counts against a quantile', () => {
+test('a run that did not converge leaves a mean open, and counts against a quantile', () => {
   const samples = [sample(1, [0, ...around(10, 60)])];
-  assert.equal(verdicts(samples, 'rounds<=20'), ['fails']);
+  assert.equal(verdicts(samples, 'rounds<=20'), ['undecided']);
+  assert.equal(verdicts(samples, 'rounds<=8'), ['fails']);
   assert.equal(verdicts(samples, 'rounds:p90<=20'), ['meets']);
   assert.equal(verdicts(samples, 'rounds:p99<=20'), ['undecided']);
   assert.match(

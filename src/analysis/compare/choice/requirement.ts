@@ -10,10 +10,11 @@ import {
   surroundingEdges,
 } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
+import { CONGESTION_CONTROLS, retransmissionTimeout } from '../../../model/time/congestion.ts';
+import { hasWindow, MAX_TIME_MICROS } from '../../../model/time/settings.ts';
 import { describeBadEnd, listBadEnds } from '../../../simulation/evidence/bad-ends.ts';
 import { countEvidence } from '../../../simulation/evidence/evidence.ts';
-import { isSteady, readFaults, toTime } from '../../../simulation/evidence/faults.ts';
+import { hasLoss, isSteady, readFaults, toTime } from '../../../simulation/evidence/faults.ts';
 import { type Evidence, sumEvidence, type Verdict } from '../../../simulation/evidence/verdict.ts';
 import type { OutcomeDimension, Trait } from '../../../simulation/record/outcome-declaration.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -29,8 +30,10 @@ import {
 import type { Sample } from '../samples.ts';
 import {
   defaultStatistic,
+  findCeiling,
+  hasCeiling,
   type Kinds,
-  measuredIn,
+  lowerBoundsIn,
   outcomeBounds,
   parseStatistic,
   questionError,
@@ -40,11 +43,13 @@ import {
   valuesIn,
 } from '../statistic.ts';
 import type { Accepted, Objection } from '../support/claim.ts';
+import { countLeftBehind } from '../support/holdings.ts';
 import { isVacuous, observe } from '../support/observe.ts';
 import { findProvisos, type Proviso } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
 import { hasTrait } from '../support/traits.ts';
 import { checkDeadline, describeExceeding, type Limit } from './deadline.ts';
+import { findMissingScale } from './zeros.ts';
 
 /** A limit that a user has asked for. */
 export interface Requirement extends Limit {
@@ -71,6 +76,11 @@ export interface Judgment {
   readonly runsToDecide: number | null;
   /** Set only for a limit on a maximum: the number of runs that exceeded it. */
   readonly exceeding?: number;
+  /**
+   * Set only for a failed limit on the time to catch up: the runs that are sure to have a node that stayed up and did
+   * not catch up. In other unfinished runs, the node may only have stopped again.
+   */
+  readonly leftBehind?: number;
   /** Set only for a rate, and only if `runsToDecide` is not null. */
   readonly exposure?: Exposure;
   /**
@@ -208,18 +218,6 @@ export function isWithinLimit(value: number, requirement: Requirement): boolean 
   return value === limit ? relation.endsWith('=') : value < limit === isUpper(requirement);
 }
 
-/** Returns the value of each run, and whether some were still growing. Those can meet a lower limit, but not fail it. */
-function listTestedValues(samples: readonly Sample[], requirement: Requirement) {
-  const { statistic } = requirement;
-  const values = valuesIn(samples, statistic);
-  const isLowerBound =
-    !isUpper(requirement) &&
-    hasTrait(statistic, 'cumulative') &&
-    values.includes(Infinity) &&
-    !values.includes(Number.NaN);
-  return { values: isLowerBound ? measuredIn(samples, statistic) : values, isLowerBound };
-}
-
 /**
  * Checks whether the test of a requirement has to assume that there are no extreme outliers. Only tests of pooled
  * deliveries and of some means need this assumption. All other tests are either exact or test a rate.
@@ -227,8 +225,7 @@ function listTestedValues(samples: readonly Sample[], requirement: Requirement) 
 export function assumesNoOutliers({ statistic }: Requirement): boolean {
   // A delivered share lies between 0 and 1, but is treated as unbounded here. Without the assumption about outliers,
   // showing 99.9 % delivery would take thousands of runs that all deliver everything.
-  const isUnbounded =
-    outcomeBounds(statistic).max === Infinity || hasTrait(statistic, 'delivered share');
+  const isUnbounded = !hasCeiling(statistic) || hasTrait(statistic, 'delivered share');
   return statistic.kind === 'pooled' || (statistic.kind === 'mean' && isUnbounded);
 }
 
@@ -259,9 +256,15 @@ export function evaluateRequirement(
     (isBiased ? checkCounterpart(samples, requirement, level, accepts) : null) ??
     found ??
     judgment.objection ??
+    checkScale(samples, requirement) ??
     checkVacuousRuns(samples, requirement, level, judgment) ??
     checkResolution(samples, requirement, level, judgment);
   if (objection) return { verdict: 'undecided', isPromising, runsToDecide: null, objection };
+  const isCatchUp = statistic.subject === 'holdings' && statistic.dimension === 'time';
+  if (judgment.verdict === 'fails' && isCatchUp) {
+    const leftBehind = samples.reduce((sum, sample) => sum + countLeftBehind(sample, limit), 0);
+    return { ...judgment, leftBehind };
+  }
   if (judgment.verdict !== 'meets') return judgment;
   const observations = samples.map((sample) => observe(sample, claim));
   const provisos = distinctMessages(
@@ -305,6 +308,13 @@ export function findAccepted(requirements: readonly Requirement[]): Accepted {
     wrongValue: limitsReach || hasLimitOn('measures error'),
     forgetting: hasLimitOn('measures forgetting'),
   };
+}
+
+/** Objects if the test of a mean has to assume a bound, and the runs give no scale for it. */
+function checkScale(samples: readonly Sample[], requirement: Requirement): Objection | null {
+  const { statistic } = requirement;
+  if (statistic.kind !== 'mean' || !assumesNoOutliers(requirement)) return null;
+  return findMissingScale(samples, statistic, isUpper(requirement) ? 'p95' : 'p5');
 }
 
 /** Objects if a limit is met only thanks to runs that count as complete because no delivery was expected. */
@@ -406,28 +416,50 @@ function checkCounterpart(
   };
 }
 
+/**
+ * A run that was stopped at the round limit may end anywhere from its lower bound to infinity. A verdict must hold either
+ * way, so the bounds can show only that a value is above a limit, and the infinite values only that it is below.
+ */
 function testRequirement(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
 ): Judgment {
-  const { values, isLowerBound } = listTestedValues(samples, requirement);
-  const isMean = requirement.statistic.kind === 'mean';
-  const hasInfiniteValue = isMean && values.includes(Infinity);
-  if (hasInfiniteValue || values.some(Number.isNaN) || isTooFine(samples, requirement)) {
-    const verdict = hasInfiniteValue && isUpper(requirement) ? 'fails' : 'undecided';
-    return { verdict, isPromising: false, runsToDecide: null };
-  }
-  if (poolsRuns(requirement.statistic)) return testDeliveries(samples, requirement, level);
-  const isRate = requirement.statistic.kind === 'rate';
-  const test = isRate
-    ? rateTest(samples, requirement)
-    : isMean
-      ? meanTest(values, requirement, samples)
-      : countTest(values, requirement);
-  if (isLowerBound && !test.isPromising)
+  const { statistic } = requirement;
+  const values = valuesIn(samples, statistic);
+  const judgment = testValues(values, samples, requirement, level);
+  const bounds = lowerBoundsIn(samples, statistic);
+  const isBelow = ({ isPromising }: Judgment) => isPromising === isUpper(requirement);
+  if (bounds === null || (statistic.kind === 'quantile' && isBelow(judgment))) return judgment;
+  const atLeast = testValues(bounds, samples, requirement, level);
+  if (!isBelow(atLeast)) return atLeast;
+  const stopped = bounds.filter((bound, at) => bound < values[at]).length;
+  const objection: Objection = {
+    reason: 'cut-short',
+    problem: `${stopped} of ${formatCount(values.length, 'run')} stopped at the round limit, so ${statistic.outcome} is only a lower bound`,
+    fix: msg`raise ${setting('maxRounds')}`,
+  };
+  return { verdict: 'undecided', isPromising: false, runsToDecide: null, objection };
+}
+
+function testValues(
+  values: readonly number[],
+  samples: readonly Sample[],
+  requirement: Requirement,
+  level: number,
+): Judgment {
+  const { statistic } = requirement;
+  const hasInfiniteMean = statistic.kind === 'mean' && values.includes(Infinity);
+  if (hasInfiniteMean && isUpper(requirement))
+    return { verdict: 'fails', isPromising: false, runsToDecide: null };
+  if (hasInfiniteMean || values.some(Number.isNaN) || isTooFine(samples, requirement))
     return { verdict: 'undecided', isPromising: false, runsToDecide: null };
-  return decide(test, values.length, samples, level, isRate);
+  if (poolsRuns(statistic)) return testDeliveries(samples, requirement, level);
+  if (statistic.kind === 'rate')
+    return decide(rateTest(samples, requirement), values.length, samples, level, true);
+  if (statistic.kind === 'mean')
+    return decide(meanTest(values, requirement, samples), values.length, samples, level);
+  return decide(countTest(values, requirement), values.length, samples, level);
 }
 
 /** Tests a limit on pooled deliveries. A maximum needs no test: either a run exceeded the limit, or none did. */
@@ -509,6 +541,7 @@ function computeExposure(samples: readonly Sample[], factor: number): Exposure {
 function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement): boolean {
   return (
     statistic.subject === 'reach' &&
+    outcomeBounds(statistic).max === 1 &&
     statistic.kind !== 'share' &&
     Math.min(limit, 1 - limit) < 1 / SHARE_ROUNDING_NODE_COUNT &&
     samples.some(({ conditions }) => (conditions.nodes ?? 0) >= SHARE_ROUNDING_NODE_COUNT)
@@ -577,9 +610,9 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 }
 
 /**
- * Tests a limit on a mean. A valid test needs a bound on the individual values. Shares of nodes are naturally bounded.
- * For other outcomes, the bound is assumed: take the most extreme run or the limit, whichever is further out, and add a
- * margin. The margin is the larger of the observed range and `estimateOutlierMargin`.
+ * Tests a limit on a mean. A valid test needs a bound on the individual values. Unless the outcome has a ceiling, the
+ * bound is assumed: take the most extreme run or the limit, whichever is further out, and add a margin. The margin is
+ * the larger of the observed range and `estimateOutlierMargin`.
  */
 function meanTest(
   values: readonly number[],
@@ -592,14 +625,18 @@ function meanTest(
   const sign = isPromising === isUpper(requirement) ? 1 : -1;
   const signed = values.map((value) => sign * value).sort((a, b) => a - b);
   const limit = sign * requirement.limit;
-  const { min, max } = outcomeBounds(requirement.statistic);
-  const bound = sign === 1 ? max : -min;
+  const { statistic } = requirement;
+  const bound = sign === 1 ? findCeiling(samples, statistic) : -outcomeBounds(statistic).min;
   if (!assumesNoOutliers(requirement)) {
+    // No run can lie beyond such a limit, so there is nothing to test.
+    if (limit >= bound)
+      return { isPromising, isDecided: () => isWithinLimit(center, requirement) === isPromising };
     const exact = boundedMeanTest(signed, limit, bound);
     return { isPromising, isDecided: (runs, level) => exact(runs) <= level };
   }
   const lowest = signed[0];
   const highest = signed.at(-1)!;
+  // If all runs are 0, allow for one event. `checkScale` objects where 1 has no such meaning.
   const margin =
     Math.max(highest - lowest, estimateOutlierMargin(samples, requirement, center, sign)) || 1;
   const test = boundedMeanTest(signed, limit, Math.min(bound, Math.max(highest, limit) + margin));
@@ -638,5 +675,17 @@ function maxFaultDelay(sample: Sample): number {
     const isHolding = kind !== 'slow' && kind !== 'loss' && until < Infinity;
     return [kind === 'pause' ? 0 : 3 * meanDown, delay, isHolding ? until - from : 0];
   });
-  return Math.max(1, ...delays);
+  return Math.max(1, findRetransmissionWait(sample), ...delays);
+}
+
+/**
+ * Returns the milliseconds that a stream waits before it resends a lost message; 0 if streams lose none. Rows have the
+ * round-trip time only if the latency is constant, so it is left out otherwise.
+ */
+function findRetransmissionWait(sample: Sample): number {
+  const { streams, latency_ms: latency = 0 } = sample.settings;
+  if (!sample.timedKind?.isBroadcast || streams === 'reliable' || !hasLoss(sample)) return 0;
+  const roundTripMicros = 2000 * Number(latency);
+  if (hasWindow(streams)) return CONGESTION_CONTROLS[streams].timeout(roundTripMicros) / 1000;
+  return retransmissionTimeout(roundTripMicros) / 1000;
 }

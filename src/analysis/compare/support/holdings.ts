@@ -45,6 +45,17 @@ export function findForgotten(experiment: Experiment, claim: Claim): Objection |
   };
 }
 
+/**
+ * Counts the runs in which a node surely did not catch up, although it did not stop again within `withinMs`. In the
+ * others, the nodes that stopped so soon can account for all that did not.
+ */
+export function countLeftBehind(experiment: Experiment, withinMs: number): number {
+  if (endsAtRandom(experiment)) return 0;
+  // Stored shares are rounded.
+  const expected = shareUninterrupted(faultWindows(experiment), withinMs) - 1e-9;
+  return experiment.runs.filter((run) => (run.caught_up ?? 1) < expected).length;
+}
+
 /** Objects to a failure if the last node to come back may only have needed more time than the runs left it. */
 export function findUnfinishedCatchUp(experiment: Experiment, claim: Claim): Objection | null {
   const { subject, dimension, above, below } = claim;
@@ -64,9 +75,7 @@ export function findUnfinishedCatchUp(experiment: Experiment, claim: Claim): Obj
       problem,
       fix: 'give the faults fixed times, or limit caught_up instead',
     };
-  // Stored shares are rounded.
-  const expected = shareUninterrupted(faultWindows(experiment), needed) - 1e-9;
-  if (isTime && unfinished.every((run) => run.caught_up! >= expected))
+  if (isTime && countLeftBehind(experiment, needed) === 0)
     return {
       reason: 'cut-short',
       problem: `in ${unfinished.length} of ${runs.length} runs, a node may have stopped again before it had ${timeText(needed)} to catch up`,

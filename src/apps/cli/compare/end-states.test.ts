@@ -77,7 +77,7 @@ test('a protocol that agrees on a wrong mean is not chosen, unless a limit accep
 });
 
 const GATE =
-  '--require longest_exclusion_ms<=10s --require false_deaths_per_restart<=0.3 --repetitions 20';
+  '--require longest_exclusion_ms<=10s --require false_deaths_per_restart<=0.3 --repetitions 70';
 
 test("the guide's limits fail a rollout whose nodes stay dead, or die again, however long it waits", async () => {
   const gate = (options) =>
@@ -133,7 +133,7 @@ test('a limit on catching up says why it fails if some nodes never do', async ()
     '--nodes 6 --protocol flood --latency 1ms --items 60 --item-interval 1s --restart 1@1s-55s --restart 1@56s-58s --require catch_up_ms<=5s --repetitions 10',
   );
   assert.equal(verdicts, ['fails']);
-  assert.match(JSON.stringify(answer), '10 of 10 runs had a node that did not catch up');
+  assert.match(JSON.stringify(answer), 'At least 2 of 10 runs had a node that did not catch up');
 });
 
 test('a pass mentions a mean that is off after a permanent crash', async () => {

@@ -121,10 +121,10 @@ test('a pass on a mean counts the runs beyond the limit, unless the mean was ask
 
 test('a pass on the mean of rollouts counts those beyond the limit', async () => {
   const { verdict, headline } = await ask(
-    `${SWIM} --preset memberlist --loss 0.02 --rolling-restart all@10s:batch=2:down=45s:wait=60s:leave=true --require longest_exclusion_ms<=10s --repetitions 100`,
+    `${SWIM} --preset memberlist --loss 0.02 --rolling-restart all@10s:batch=2:down=45s:wait=60s:leave=true --require longest_exclusion_ms<=10s --repetitions 300`,
   );
   assert.is(verdict, 'meets');
-  assert.match(headline, '11 of 100 runs exceed it');
+  assert.match(headline, '29 of 300 runs exceed it');
 });
 
 test('two groups of outbreaks are named by what tells their row apart', async () => {

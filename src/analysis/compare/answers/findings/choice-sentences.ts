@@ -8,7 +8,12 @@ import {
   withBriefs,
   withPrecedence,
 } from '../../../answer/answer.ts';
-import { formatApproximateCount, formatValue, listText } from '../../../answer/format.ts';
+import {
+  capitalized,
+  formatApproximateCount,
+  formatValue,
+  listText,
+} from '../../../answer/format.ts';
 import type { NoteId } from '../../../answer/note-id.ts';
 import type { Alternative, Choice, ChoiceCandidate } from '../../choice/choice.ts';
 import { describeExceeding } from '../../choice/deadline.ts';
@@ -185,14 +190,15 @@ function describeMissedLimits(choice: Choice, closest: Alternative): string {
 /** Says why a combination has no value to hold against a limit. */
 function describeUnknown(choice: Choice, alternative: Alternative): string {
   const [reason] = listCandidates(choice, [alternative]).flatMap(({ checks }) =>
-    checks.flatMap(({ unfinished, runs }, at) => {
+    checks.flatMap(({ unfinished, leftBehind = unfinished, runs }, at) => {
       const { missing, name } = choice.requirements[at].statistic;
-      if (unfinished === 0 || !missing) return [];
-      return `${unfinished} of ${runs} runs ${missing.reason}, so ${name} is unknown.`;
+      if (leftBehind === 0 || !missing) return [];
+      const count = leftBehind < unfinished ? `at least ${leftBehind}` : unfinished;
+      return `${count} of ${runs} runs ${missing.reason}, so ${name} is unknown.`;
     }),
   );
   if (reason === undefined) return 'The table shows which values are unknown.';
-  if (choice.ofCandidates.length === 0) return reason;
+  if (choice.ofCandidates.length === 0) return capitalized(reason);
   return `With ${formatCandidateName(choice, alternative)}, ${reason}`;
 }
 
