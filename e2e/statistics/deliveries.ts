@@ -3,14 +3,15 @@
  * just too tight is met. The truth is the value in 2,000 simulated runs, from which each trial draws its runs. Prints
  * the table of docs/project/validation.md: `node e2e/statistics/deliveries.ts [trials, 300]`. Exits with 1 on a miss.
  */
+
+import { estimate } from '../../src/analysis/compare/data/estimate.ts';
+import { pooledInterval } from '../../src/analysis/compare/data/pooled.ts';
+import type { Sample } from '../../src/analysis/compare/data/samples.ts';
+import { parseStatistic } from '../../src/analysis/compare/data/statistic.ts';
 import {
   evaluateRequirement,
   parseRequirement,
-} from '../../src/analysis/compare/choice/requirement.ts';
-import { estimate } from '../../src/analysis/compare/estimate.ts';
-import { pooledInterval } from '../../src/analysis/compare/pooled.ts';
-import type { Sample } from '../../src/analysis/compare/samples.ts';
-import { parseStatistic } from '../../src/analysis/compare/statistic.ts';
+} from '../../src/analysis/compare/questions/choice/requirement.ts';
 import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
 import { assertCanMeet, resample, runNetwork } from './simulate.ts';
 

@@ -3,15 +3,16 @@
  * `node e2e/statistics/guarantees.ts [trials, 2000]`. Each trial draws its runs from many runs on the karate club, whose
  * statistics are therefore the true values. Exits with 1 if less than 94 % of the trials are right.
  */
-import { computeChoice } from '../../src/analysis/compare/choice/choice.ts';
+
+import { bonferroniLevel } from '../../src/analysis/compare/data/contrast.ts';
+import { estimate } from '../../src/analysis/compare/data/estimate.ts';
+import { parseStatistic, valuesIn } from '../../src/analysis/compare/data/statistic.ts';
+import type { Sample } from '../../src/analysis/compare/index.ts';
+import { computeChoice } from '../../src/analysis/compare/questions/choice/choice.ts';
 import {
   evaluateRequirement,
   parseRequirement,
-} from '../../src/analysis/compare/choice/requirement.ts';
-import { bonferroniLevel } from '../../src/analysis/compare/contrast.ts';
-import { estimate } from '../../src/analysis/compare/estimate.ts';
-import type { Sample } from '../../src/analysis/compare/index.ts';
-import { parseStatistic, valuesIn } from '../../src/analysis/compare/statistic.ts';
+} from '../../src/analysis/compare/questions/choice/requirement.ts';
 import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import { mean, meanInterval } from '../../src/base/statistics/index.ts';
 import { assertCanMeet, resample, runSample } from './simulate.ts';

@@ -41,6 +41,14 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/engine/lazy.ts → src/simulation/index.ts',
   ],
   [
+    'compare/data may not import',
+    {
+      'src/analysis/compare/data/a.ts': "import '../questions/choice/b.ts';",
+      'src/analysis/compare/questions/choice/b.ts': '',
+    },
+    'src/analysis/compare/data/a.ts → src/analysis/compare/questions/choice/b.ts',
+  ],
+  [
     'every file is in a layer',
     { 'src/utils/a.ts': "import './b.ts';", 'src/utils/b.ts': '' },
     'src/utils/a.ts → src/utils/b.ts',

@@ -1,8 +1,8 @@
 import { createTable } from '../../src/analysis/answer/answer.ts';
 import { formatValue, PLAIN, textCell } from '../../src/analysis/answer/format.ts';
 import { markdownTable } from '../../src/analysis/answer/markdown.ts';
-import { createNames } from '../../src/analysis/compare/distinguish/names.ts';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
+import { createNames } from '../../src/analysis/compare/questions/names.ts';
 import type { Interval } from '../../src/base/statistics/index.ts';
 
 /** How many times as fast as `default` an algorithm was in published runs. */

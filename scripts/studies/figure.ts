@@ -1,7 +1,7 @@
 import { parseHTML } from 'linkedom';
 import type { Answer } from '../../src/analysis/answer/answer.ts';
-import { createNames } from '../../src/analysis/compare/distinguish/names.ts';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
+import { createNames } from '../../src/analysis/compare/questions/names.ts';
 import { svgText } from '../../src/analysis/report/charts/canvas.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';

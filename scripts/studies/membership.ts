@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { formatValue, percentText, rateDigits } from '../../src/analysis/answer/format.ts';
-import type { ChoiceCandidate } from '../../src/analysis/compare/choice/choice.ts';
-import type { Levels } from '../../src/analysis/compare/distinguish/variables.ts';
-import type { Estimate } from '../../src/analysis/compare/estimate.ts';
+import type { Estimate } from '../../src/analysis/compare/data/estimate.ts';
+import type { Levels } from '../../src/analysis/compare/data/variables.ts';
+import type { ChoiceCandidate } from '../../src/analysis/compare/questions/choice/choice.ts';
 import type { Answered } from './figure.ts';
 
 /** Compares the runs of the same study by another outcome. */

@@ -1,7 +1,7 @@
 /** The tables of the study of strategies in running clusters. */
 
 import { formatValue, PLAIN } from '../../src/analysis/answer/format.ts';
-import { ratioOverGraphs } from '../../src/analysis/compare/contrast.ts';
+import { ratioOverGraphs } from '../../src/analysis/compare/data/contrast.ts';
 import type { ComparedGraph } from '../../src/analysis/compare/index.ts';
 import type { Answered } from './figure.ts';
 import { describeCutOffs, family, formatTable, meanRounds, select } from './tables.ts';

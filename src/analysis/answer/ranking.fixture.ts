@@ -1,5 +1,5 @@
-import { sampleOf } from '../compare/sample.fixture.ts';
-import type { Sample } from '../compare/samples.ts';
+import { sampleOf } from '../compare/data/sample.fixture.ts';
+import type { Sample } from '../compare/data/samples.ts';
 
 /** For tests: `default` and faster algorithms on each graph. Their names are as long as the longest built-in one. */
 export function manyAlgorithms(count: number, graphs: readonly string[] = ['ring']): Sample[] {

@@ -15,11 +15,11 @@ import {
 } from '../answer/answer.ts';
 import { formatValue, textCell } from '../answer/format.ts';
 import { rankingTables } from '../compare/answers/ranking.ts';
-import type { ComparedRow } from '../compare/compared-graph.ts';
-import { compareByRounds } from '../compare/comparison.ts';
-import { countStoppedAtLimit } from '../compare/ends.ts';
-import { buildCompletedSamples } from '../compare/samples.ts';
-import { MISS_TOLERANCE } from '../compare/support/claim.ts';
+import { MISS_TOLERANCE } from '../compare/data/claim.ts';
+import { countStoppedAtLimit } from '../compare/data/ends.ts';
+import { buildCompletedSamples } from '../compare/data/samples.ts';
+import type { ComparedRow } from '../compare/questions/compared-graph.ts';
+import { compareByRounds } from '../compare/questions/comparison.ts';
 import { isDefault, isInPool, nameOf, toParameterSettings } from './candidates.ts';
 import { pickRows } from './picks.ts';
 import type { BestAnswer, BestRow, Finalist, Race, Search } from './public.ts';

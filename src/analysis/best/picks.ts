@@ -1,8 +1,12 @@
 /** Decides among the finalists. The trials have far more runs than the table, so their winners stand unless refuted. */
 import type { Knowledge } from '../../model/strategies/describe-strategy.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
-import { type ComparedGraph, type ComparedRow, differsInTable } from '../compare/compared-graph.ts';
-import { bonferroniLevel } from '../compare/contrast.ts';
+import { bonferroniLevel } from '../compare/data/contrast.ts';
+import {
+  type ComparedGraph,
+  type ComparedRow,
+  differsInTable,
+} from '../compare/questions/compared-graph.ts';
 import { isDefault, isInPool, rateKnowledge } from './candidates.ts';
 import type { BestRow, Race } from './public.ts';
 import { pickLeader } from './race.ts';

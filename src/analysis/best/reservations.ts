@@ -6,9 +6,9 @@ import { byPrecedence, type Precedence } from '../answer/precedence.ts';
 import { rankingConclusions, rankingObjections, rowsIn } from '../compare/answers/ranking.ts';
 import { ROUNDS_PRESENTATION } from '../compare/answers/rounds.ts';
 import { listConclusions } from '../compare/answers/rows.ts';
-import { rankedStatistic } from '../compare/compared-graph.ts';
-import type { Comparison } from '../compare/comparison.ts';
-import { createNames } from '../compare/distinguish/names.ts';
+import { rankedStatistic } from '../compare/questions/compared-graph.ts';
+import type { Comparison } from '../compare/questions/comparison.ts';
+import { createNames } from '../compare/questions/names.ts';
 import { adviseOnUnfinished, namesOnlyConditions } from './conditions.ts';
 
 /** The conclusions that say who leads, and at what price. The search has its own. */

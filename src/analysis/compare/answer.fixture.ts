@@ -5,7 +5,7 @@ import { renderLatex } from '../answer/latex.ts';
 import { renderMarkdown } from '../answer/markdown.ts';
 import { timedAnswer } from './answers/summary.ts';
 import { createComparisonAnswers } from './index.ts';
-import { timedRows } from './timed-rows.ts';
+import { timedRows } from './questions/timed-rows.ts';
 
 const answersOf = (comparison) => createComparisonAnswers(comparison, spellFlag);
 

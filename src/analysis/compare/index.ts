@@ -1,26 +1,21 @@
 /**
- * The analysis pipeline behind `gossip run`, `compare`, `study`, the library and the web UI:
+ * The analysis behind `gossip run`, `compare`, `study`, the library and the web UI. Each folder imports only those
+ * before it:
  *
- *     samples -> distinguish -> estimate -> question -> Answer
+ *     data -> questions -> answers -> output
  *
- * samples.ts collects the runs of one algorithm with one set of parameters on one graph. distinguish/ finds the
- * variables in which samples differ. estimate.ts computes a statistic from their runs. kinds/ declares the differences
- * between round-based and timed simulations.
+ * data/ collects runs into samples, and estimates statistics from them. Its support/ looks for reasons to distrust a
+ * value, kinds/ declares how round-based and timed simulations differ, and distinguish/ finds the variables in which
+ * samples differ.
  *
- * There are four kinds of question: the summary (summary-rows.ts, timed-rows.ts), the ranking (groups.ts,
- * comparison.ts), the trend (trend/) and the choice (choice/). support/ raises an objection to any conclusion that the
- * runs do not support. answers/ turns each result into findings and an `Answer`, and json.ts, csv.ts and
- * message.ts turn it into machine-readable output.
+ * questions/ has the four kinds of question: the summary (summary-rows.ts, timed-rows.ts), the ranking (groups.ts,
+ * comparison.ts), the choice (choice/) and the trend (trend/). They share findings/: leads, failures and objections.
+ *
+ * answers/ turns the result of each into an `Answer` for people, and output/ into JSON, CSV and Protobuf messages.
  */
 
 export { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';
-export { parseCriteria } from './choice/choice.ts';
-export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
-export type { ComparedSeries } from './compared-series.ts';
-export { type Comparison, type ComparisonRequest, compare, splitByKind } from './comparison.ts';
-export { resolveBaseline } from './groups.ts';
-export { withoutLate } from './late-runs.ts';
-export { answerMessage, comparisonMessage, trendMessage } from './message.ts';
+export { withoutLate } from './data/late-runs.ts';
 export {
   buildCompletedSamples,
   buildPlannedSamples,
@@ -28,11 +23,27 @@ export {
   type DescribedSample,
   parametersText,
   type Sample,
-} from './samples.ts';
-export { explainMissingOutcome, hasFaultsFor, parseStatistic, questionError } from './statistic.ts';
+} from './data/samples.ts';
+export {
+  explainMissingOutcome,
+  hasFaultsFor,
+  parseStatistic,
+  questionError,
+} from './data/statistic.ts';
+export { answerMessage, comparisonMessage, trendMessage } from './output/message.ts';
+export { parseCriteria } from './questions/choice/choice.ts';
+export type { ComparedGraph, ComparedRow } from './questions/compared-graph.ts';
+export type { ComparedSeries } from './questions/compared-series.ts';
+export {
+  type Comparison,
+  type ComparisonRequest,
+  compare,
+  splitByKind,
+} from './questions/comparison.ts';
+export { resolveBaseline } from './questions/groups.ts';
 export {
   type RunsSummary,
   roundsOf,
   summarize,
-} from './summarize.ts';
-export { computeTrendLayout } from './trend/trend.ts';
+} from './questions/summarize.ts';
+export { computeTrendLayout } from './questions/trend/trend.ts';

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { spellFlag } from '../../simulation/requests/to-flags.ts';
-import { timed } from '../compare/sample.fixture.ts';
+import { timed } from '../compare/data/sample.fixture.ts';
 import { liveAnswer } from './answer.ts';
 import { liveSummary } from './summary.ts';
 

@@ -31,10 +31,10 @@ import {
 } from '../answer/format.ts';
 import { NOT_REACHED_NOTE, PARTIAL_MEANS_NOTE } from '../compare/answers/reading-aids.ts';
 import { presentationOf } from '../compare/answers/rows.ts';
-import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
-import { lateText } from '../compare/late-runs.ts';
-import { defaultStatistic } from '../compare/statistic.ts';
-import { estimateIn, summarizeSamples } from '../compare/summarize.ts';
+import { mainOutcomes } from '../compare/data/kinds/main-outcomes.ts';
+import { lateText } from '../compare/data/late-runs.ts';
+import { defaultStatistic } from '../compare/data/statistic.ts';
+import { estimateIn, summarizeSamples } from '../compare/questions/summarize.ts';
 import {
   type LiveOutcome,
   type LivePart,

@@ -1,7 +1,7 @@
 import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { median } from '../../base/statistics/index.ts';
 import { listText } from '../answer/format.ts';
-import { measurementOf } from '../compare/late-runs.ts';
+import { measurementOf } from '../compare/data/late-runs.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
 /**

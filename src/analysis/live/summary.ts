@@ -8,14 +8,14 @@ import {
   TIMED_OUTCOME_LIST,
 } from '../../simulation/record/outcomes.ts';
 import { hasRates } from '../compare/answers/columns.ts';
-import { distinguishRows, withoutContained } from '../compare/distinguish/distinguish.ts';
-import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
-import { byLevels, nameText } from '../compare/distinguish/variables.ts';
-import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
-import { measurementOf } from '../compare/late-runs.ts';
-import { pooledValue, readDeliveries } from '../compare/pooled.ts';
-import type { Sample } from '../compare/samples.ts';
-import { defaultStatistic, listProtocolOutcomes } from '../compare/statistic.ts';
+import { distinguishRows, withoutContained } from '../compare/data/distinguish/distinguish.ts';
+import { settingSentences, settingsLine } from '../compare/data/distinguish/settings.ts';
+import { mainOutcomes } from '../compare/data/kinds/main-outcomes.ts';
+import { measurementOf } from '../compare/data/late-runs.ts';
+import { pooledValue, readDeliveries } from '../compare/data/pooled.ts';
+import type { Sample } from '../compare/data/samples.ts';
+import { defaultStatistic, listProtocolOutcomes } from '../compare/data/statistic.ts';
+import { byLevels, nameText } from '../compare/data/variables.ts';
 import { medianLatencies } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 

@@ -5,25 +5,25 @@ import { MANY_ROWS } from '../answer/arrange.ts';
 import { captionText } from '../answer/caption.ts';
 import { capitalized, percentText } from '../answer/format.ts';
 import { describeLeftOut, listLeftOut, rankingObjections } from '../compare/answers/ranking.ts';
-import { isPlain } from '../compare/combination.ts';
-import { rankedStatistic } from '../compare/compared-graph.ts';
-import { distinguish } from '../compare/distinguish/distinguish.ts';
-import {
-  createNames,
-  type Named,
-  type Names,
-  samplesInTables,
-} from '../compare/distinguish/names.ts';
-import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
+import { isPlain } from '../compare/data/combination.ts';
+import { distinguish } from '../compare/data/distinguish/distinguish.ts';
+import { settingSentences, settingsLine } from '../compare/data/distinguish/settings.ts';
+import { kindOfRows } from '../compare/data/kinds/index.ts';
+import { isDetection } from '../compare/data/statistic.ts';
 import {
   type ComparedGraph,
   type ComparedRow,
   type Comparison,
   splitByKind,
 } from '../compare/index.ts';
-import { kindOfRows } from '../compare/kinds/index.ts';
-import { isDetection } from '../compare/statistic.ts';
-import { deliveredShare, hasRumors } from '../compare/summarize.ts';
+import { rankedStatistic } from '../compare/questions/compared-graph.ts';
+import {
+  createNames,
+  type Named,
+  type Names,
+  samplesInTables,
+} from '../compare/questions/names.ts';
+import { deliveredShare, hasRumors } from '../compare/questions/summarize.ts';
 import type { LiveSummary } from '../live/index.ts';
 import { fileName, svgText } from './charts/canvas.ts';
 import { choiceFigure, computeCostPoints, drawCosts } from './charts/costs.ts';

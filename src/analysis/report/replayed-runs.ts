@@ -10,7 +10,7 @@ import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import type { ComparedRow, Comparison } from '../compare/index.ts';
-import { estimateIn } from '../compare/summarize.ts';
+import { estimateIn } from '../compare/questions/summarize.ts';
 import { createLaneRecorder } from '../membership/lanes.ts';
 import type { MembershipLanes } from '../membership/marks.ts';
 import { matchesStored, readRows } from '../results/index.ts';

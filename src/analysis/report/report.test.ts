@@ -6,8 +6,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../base/slow.fixture.ts';
 import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { sampleOf } from '../compare/data/sample.fixture.ts';
 import { type Comparison, compare } from '../compare/index.ts';
-import { sampleOf } from '../compare/sample.fixture.ts';
 import { writeFigures, writeReport } from './index.ts';
 
 const NOTHING = { spreads: [], measures: [], command: 'gossip compare', spell: spellFlag };

@@ -2,8 +2,8 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
+import { sampleOf, timed } from '../compare/data/sample.fixture.ts';
 import { compare } from '../compare/index.ts';
-import { sampleOf, timed } from '../compare/sample.fixture.ts';
 import { NOTHING, read } from './figures.fixture.ts';
 import { createSpreadCollector, reportText } from './index.ts';
 

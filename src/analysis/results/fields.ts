@@ -2,7 +2,7 @@ import { SWEEPS } from '../../model/settings.ts';
 import { describeRuns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { Cell } from '../../simulation/storage/index.ts';
-import { NONE } from '../compare/distinguish/fields.ts';
+import { NONE } from '../compare/data/distinguish/fields.ts';
 import type { StoredSimulation } from './simulations.ts';
 
 /** Maps each field of a simulation to the distinct values that the field has across the simulation's runs. */

@@ -25,7 +25,7 @@ import {
   runsCsvLine,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { differingFields } from '../compare/distinguish/fields.ts';
+import { differingFields } from '../compare/data/distinguish/fields.ts';
 import { collectFields, formatFields } from './fields.ts';
 import { loadManifestGraph } from './graphs.ts';
 import { readRows } from './rows.ts';

@@ -1,11 +1,14 @@
 import * as z from 'zod';
 import type { Answer } from '../../analysis/answer/answer.ts';
 import { createComparisonAnswer } from '../../analysis/compare/answers/comparison.ts';
-import { parseCriteria } from '../../analysis/compare/choice/choice.ts';
-import { compare as compareSamples, judgeComparison } from '../../analysis/compare/comparison.ts';
-import { resolveBaseline } from '../../analysis/compare/groups.ts';
-import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
-import { parseStatistic } from '../../analysis/compare/statistic.ts';
+import { buildCompletedSamples } from '../../analysis/compare/data/samples.ts';
+import { parseStatistic } from '../../analysis/compare/data/statistic.ts';
+import { parseCriteria } from '../../analysis/compare/questions/choice/choice.ts';
+import {
+  compare as compareSamples,
+  judgeComparison,
+} from '../../analysis/compare/questions/comparison.ts';
+import { resolveBaseline } from '../../analysis/compare/questions/groups.ts';
 import { spellOption } from '../../base/errors/index.ts';
 import type { Verdict } from '../../simulation/evidence/verdict.ts';
 import type { Sweep, SweepOptions } from './options.ts';

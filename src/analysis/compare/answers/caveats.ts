@@ -10,12 +10,12 @@ import { hasFault, STOPS } from '../../../simulation/evidence/faults.ts';
 import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { type DraftNote, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
-import { findWorst, nameAmong } from '../distinguish/row-names.ts';
-import { ranWithFormerWindows } from '../kinds/timed-levels.ts';
-import { lacksTimes, readResolution } from '../pooled.ts';
-import { findItemLabel } from '../protocol-descriptions.ts';
-import { knownMean } from '../summarize.ts';
-import { MISS_TOLERANCE } from '../support/claim.ts';
+import { MISS_TOLERANCE } from '../data/claim.ts';
+import { findWorst, nameAmong } from '../data/distinguish/row-names.ts';
+import { ranWithFormerWindows } from '../data/kinds/timed-levels.ts';
+import { lacksTimes, readResolution } from '../data/pooled.ts';
+import { findItemLabel } from '../data/protocol-descriptions.ts';
+import { knownMean } from '../questions/summarize.ts';
 import type { OutcomeRow } from './columns.ts';
 import { findForgottenShare } from './holdings.ts';
 

@@ -26,18 +26,18 @@ import {
   rangeText,
   textCell,
 } from '../../answer/format.ts';
-import type { Choice, ChoiceCandidate } from '../choice/choice.ts';
-import { assumesNoOutliers, isUpper } from '../choice/requirement.ts';
-import { isCount } from '../choice/zeros.ts';
-import { nameText, variableColumn } from '../distinguish/variables.ts';
-import { type Estimate, estimateCell } from '../estimate.ts';
-import { findCeiling, isDetection, type Statistic } from '../statistic.ts';
-import { objectionNotes } from '../support/texts.ts';
-import { hasTrait, isPlainDelivery } from '../support/traits.ts';
-import { formatCandidateName } from './findings/choice-names.ts';
-import { wordChoiceFinding } from './findings/choice-sentences.ts';
-import { findClosest, listChoiceFindings, listUndecided } from './findings/choices.ts';
-import { MAX_LISTED } from './findings/leads.ts';
+import { type Estimate, estimateCell } from '../data/estimate.ts';
+import { findCeiling, isDetection, type Statistic } from '../data/statistic.ts';
+import { hasTrait, isPlainDelivery } from '../data/traits.ts';
+import { nameText, variableColumn } from '../data/variables.ts';
+import type { Choice, ChoiceCandidate } from '../questions/choice/choice.ts';
+import { assumesNoOutliers, isUpper } from '../questions/choice/requirement.ts';
+import { isCount } from '../questions/choice/zeros.ts';
+import { MAX_LISTED } from '../questions/findings/leads.ts';
+import { objectionNotes } from '../questions/findings/texts.ts';
+import { formatCandidateName } from './choice-names.ts';
+import { wordChoiceFinding } from './choice-sentences.ts';
+import { findClosest, listChoiceFindings, listUndecided } from './choices.ts';
 import type { AnswerParts } from './rows.ts';
 import { listDefinitions } from './trend.ts';
 

@@ -15,12 +15,12 @@ import {
 import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
 import { type Cell, type ColumnSpec, type DraftNote, explanations } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
-import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
-import { isDeliveryTime, lacksTimes, poolsRuns } from '../pooled.ts';
-import { findUnmet, isMeaningful } from '../protocol-descriptions.ts';
-import type { Sample } from '../samples.ts';
-import { defaultStatistic, type Statistic, statisticName } from '../statistic.ts';
-import { estimateIn, type RunsSummary } from '../summarize.ts';
+import { type Estimate, estimateCell, measuredPart } from '../data/estimate.ts';
+import { isDeliveryTime, lacksTimes, poolsRuns } from '../data/pooled.ts';
+import { findUnmet, isMeaningful } from '../data/protocol-descriptions.ts';
+import type { Sample } from '../data/samples.ts';
+import { defaultStatistic, type Statistic, statisticName } from '../data/statistic.ts';
+import { estimateIn, type RunsSummary } from '../questions/summarize.ts';
 
 /** A row of an outcome table: the summary of one or more samples, together with their configuration. */
 export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {

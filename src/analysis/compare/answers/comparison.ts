@@ -14,20 +14,20 @@ import {
   withPrecedence,
 } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
-import type { ComparedGraph } from '../compared-graph.ts';
-import { type Comparison, splitByKind } from '../comparison.ts';
-import { distinguish, distinguishRows, withoutContained } from '../distinguish/distinguish.ts';
-import { describeDifferingNetworks } from '../distinguish/inputs.ts';
-import { createNames, type Names, samplesInTables } from '../distinguish/names.ts';
-import { byLevels } from '../distinguish/variables.ts';
-import { defaultOutcome } from '../kinds/index.ts';
-import { isAboutRollouts } from '../kinds/main-outcomes.ts';
-import { EXCESS_LOAD } from '../support/queues.ts';
-import { objectionNotes } from '../support/texts.ts';
+import { distinguish, distinguishRows, withoutContained } from '../data/distinguish/distinguish.ts';
+import { describeDifferingNetworks } from '../data/inputs.ts';
+import { defaultOutcome } from '../data/kinds/index.ts';
+import { isAboutRollouts } from '../data/kinds/main-outcomes.ts';
+import { EXCESS_LOAD } from '../data/support/queues.ts';
+import { byLevels } from '../data/variables.ts';
+import type { ComparedGraph } from '../questions/compared-graph.ts';
+import { type Comparison, splitByKind } from '../questions/comparison.ts';
+import { listFindings } from '../questions/findings/list.ts';
+import { wordFindings } from '../questions/findings/sentences.ts';
+import { objectionNotes } from '../questions/findings/texts.ts';
+import { createNames, type Names, samplesInTables } from '../questions/names.ts';
 import { choiceParts } from './choice.ts';
 import { columnNotes, type OutcomeColumn } from './columns.ts';
-import { listFindings } from './findings/list.ts';
-import { wordFindings } from './findings/sentences.ts';
 import {
   namedRows,
   rankingConclusions,

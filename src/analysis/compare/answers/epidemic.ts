@@ -12,12 +12,12 @@ import {
 } from '../../answer/answer.ts';
 import { EMPTY_CELL, percentText, textCell } from '../../answer/format.ts';
 import type { NoteId } from '../../answer/note-id.ts';
-import { nameAmong } from '../distinguish/row-names.ts';
-import { includedClause } from '../ends.ts';
-import type { OutbreakGroup, Outbreaks, SourceDown } from '../kinds/outbreaks.ts';
-import { defaultStatistic } from '../statistic.ts';
+import { nameAmong } from '../data/distinguish/row-names.ts';
+import { includedClause } from '../data/ends.ts';
+import type { OutbreakGroup, Outbreaks, SourceDown } from '../data/kinds/outbreaks.ts';
+import { defaultStatistic } from '../data/statistic.ts';
+import { withScope } from '../questions/findings/sentences.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
-import { withScope } from './findings/sentences.ts';
 
 function formatMean(value: number, noun: string): string {
   const text = value.toLocaleString('en-US', { maximumFractionDigits: 1 });

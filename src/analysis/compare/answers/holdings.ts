@@ -3,10 +3,10 @@ import { hasFault, hasRecoveries } from '../../../simulation/evidence/faults.ts'
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { type DraftNote, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText } from '../../answer/format.ts';
-import { findWorst } from '../distinguish/row-names.ts';
-import { lacksTimes } from '../pooled.ts';
-import { knownMean } from '../summarize.ts';
-import { canForget } from '../support/holdings.ts';
+import { findWorst } from '../data/distinguish/row-names.ts';
+import { lacksTimes } from '../data/pooled.ts';
+import { canForget } from '../data/support/holdings.ts';
+import { knownMean } from '../questions/summarize.ts';
 import type { OutcomeRow } from './columns.ts';
 
 /** Returns the share of the items that a row's nodes got, but no longer hold. It is 0 unless the row can show that. */

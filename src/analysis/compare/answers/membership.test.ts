@@ -8,10 +8,10 @@ import {
   summaryOf,
   tablesOf,
 } from '../answer.fixture.ts';
-import { formatComparisonCsv } from '../csv.ts';
+import { mainOutcomes } from '../data/kinds/main-outcomes.ts';
+import { cutUntil, members, NO_CRASH, timed } from '../data/sample.fixture.ts';
 import { compare } from '../index.ts';
-import { mainOutcomes } from '../kinds/main-outcomes.ts';
-import { cutUntil, members, NO_CRASH, timed } from '../sample.fixture.ts';
+import { formatComparisonCsv } from '../output/csv.ts';
 
 const MISSED = { detected: 0, all_dead_ms: null, converged: false };
 const quiet = (name, given = {}, more = (_run) => ({})) =>

@@ -22,15 +22,15 @@ import {
 import { about, type DraftNote, findings, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
 import type { NoteId } from '../../answer/note-id.ts';
-import { findWorst } from '../distinguish/row-names.ts';
-import { isAboutRollouts } from '../kinds/main-outcomes.ts';
-import { lacksTimes } from '../pooled.ts';
-import { absenceCaveats, findItemLabel } from '../protocol-descriptions.ts';
-import { knownMean } from '../summarize.ts';
+import { findWorst } from '../data/distinguish/row-names.ts';
+import { isAboutRollouts } from '../data/kinds/main-outcomes.ts';
+import { lacksTimes } from '../data/pooled.ts';
+import { absenceCaveats, findItemLabel } from '../data/protocol-descriptions.ts';
+import { LONG_EXCLUSION_MS } from '../questions/findings/failures.ts';
+import { chooseAlarmUnit } from '../questions/findings/standings.ts';
+import { knownMean } from '../questions/summarize.ts';
 import { findSurvivorGap } from './caveats.ts';
 import { differsFromFalseDeaths, type OutcomeRow, type TimedOutcomeRow } from './columns.ts';
-import { LONG_EXCLUSION_MS } from './findings/failures.ts';
-import { chooseAlarmUnit } from './findings/standings.ts';
 import { describeCatchUp } from './holdings.ts';
 import { hasSuperseded } from './reading-aids.ts';
 

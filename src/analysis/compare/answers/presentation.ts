@@ -1,8 +1,8 @@
 /** The interface through which each kind of simulation supplies its columns and sentences to answers. */
 import type { ColumnSpec, Conclusion, DraftNote } from '../../answer/answer.ts';
-import type { ComparedRow } from '../compared-graph.ts';
-import type { Statistic } from '../statistic.ts';
-import type { Disputed } from '../support/texts.ts';
+import type { Statistic } from '../data/statistic.ts';
+import type { ComparedRow } from '../questions/compared-graph.ts';
+import type { Disputed } from '../questions/findings/texts.ts';
 import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 
 /** A row of a ranking, with the conditions of its table. */

@@ -26,20 +26,28 @@ import {
   SAME_RUNS,
   textCell,
 } from '../../answer/format.ts';
-import { combinationKey, isEpidemicRow } from '../combination.ts';
-import { type ComparedGraph, type ComparedRow, rankedStatistic } from '../compared-graph.ts';
-import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compared-series.ts';
-import type { Comparison } from '../comparison.ts';
-import { createNames, type Names } from '../distinguish/names.ts';
-import { kindOf } from '../kinds/index.ts';
-import type { Statistic } from '../statistic.ts';
-import { hasRumors } from '../summarize.ts';
-import { objectionNotes } from '../support/texts.ts';
-import { MAX_LISTED } from './findings/leads.ts';
-import { concludeRanking } from './findings/tables.ts';
+import { combinationKey, isEpidemicRow } from '../data/combination.ts';
+import { kindOf } from '../data/kinds/index.ts';
+import type { Statistic } from '../data/statistic.ts';
+import {
+  type ComparedGraph,
+  type ComparedRow,
+  rankedStatistic,
+} from '../questions/compared-graph.ts';
+import {
+  type ComparedSeries,
+  DIFFERENCE_LEVEL,
+  type SeriesRow,
+} from '../questions/compared-series.ts';
+import type { Comparison } from '../questions/comparison.ts';
+import { MAX_LISTED } from '../questions/findings/leads.ts';
+import { objectionNotes } from '../questions/findings/texts.ts';
+import { createNames, type Names } from '../questions/names.ts';
+import { hasRumors } from '../questions/summarize.ts';
 import type { RankedRow } from './presentation.ts';
 import { probabilityCell } from './rounds.ts';
 import { presentationOf, RUNS_COLUMN } from './rows.ts';
+import { concludeRanking } from './tables.ts';
 
 /** If there are more tables than this and some form a series of graphs, single rows and slowdowns get no sentence. */
 const MAX_DESCRIBED_TABLES = 3;

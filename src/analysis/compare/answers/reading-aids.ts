@@ -7,10 +7,10 @@ import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { context, type DraftNote, explanations, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
-import { outlierShare, poolsRuns, readResolution } from '../pooled.ts';
-import type { Statistic } from '../statistic.ts';
-import { estimateIn } from '../summarize.ts';
-import { hasTrait } from '../support/traits.ts';
+import { outlierShare, poolsRuns, readResolution } from '../data/pooled.ts';
+import type { Statistic } from '../data/statistic.ts';
+import { hasTrait } from '../data/traits.ts';
+import { estimateIn } from '../questions/summarize.ts';
 import type { TimedOutcomeRow } from './columns.ts';
 
 type Rows = readonly TimedOutcomeRow[];

@@ -26,8 +26,7 @@ import {
   shareText,
   textCell,
 } from '../../answer/format.ts';
-import { isEpidemicRow, isPlain, PLAIN_TEXTS } from '../combination.ts';
-import type { ComparedRow } from '../compared-graph.ts';
+import { isEpidemicRow, isPlain, PLAIN_TEXTS } from '../data/combination.ts';
 import {
   countStoppedAtLimit,
   cutOffSentences,
@@ -36,12 +35,13 @@ import {
   endsText,
   includedClause,
   limitHints,
-} from '../ends.ts';
-import { estimateCell } from '../estimate.ts';
-import { reachOutcome } from '../kinds/index.ts';
-import { hasOneRandomStart } from '../samples.ts';
-import { explainUnknownReach, parseStatistic } from '../statistic.ts';
-import { computeResidue, hasRumors } from '../summarize.ts';
+} from '../data/ends.ts';
+import { estimateCell } from '../data/estimate.ts';
+import { reachOutcome } from '../data/kinds/index.ts';
+import { hasOneRandomStart } from '../data/samples.ts';
+import { explainUnknownReach, parseStatistic } from '../data/statistic.ts';
+import type { ComparedRow } from '../questions/compared-graph.ts';
+import { computeResidue, hasRumors } from '../questions/summarize.ts';
 import {
   type ColumnRules,
   type OutcomeColumn,

@@ -15,12 +15,12 @@ import {
   withPrecedence,
 } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
-import { namingSubject, subjectOf } from '../combination.ts';
-import { settingSentences, settingsLine } from '../distinguish/settings.ts';
-import { type Design, type Levels, variableColumn } from '../distinguish/variables.ts';
-import { kindOf } from '../kinds/index.ts';
-import type { Statistic } from '../statistic.ts';
-import type { Disputed } from '../support/texts.ts';
+import { namingSubject, subjectOf } from '../data/combination.ts';
+import { settingSentences, settingsLine } from '../data/distinguish/settings.ts';
+import { kindOf } from '../data/kinds/index.ts';
+import type { Statistic } from '../data/statistic.ts';
+import { type Design, type Levels, variableColumn } from '../data/variables.ts';
+import type { Disputed } from '../questions/findings/texts.ts';
 import type { OutcomeRow } from './columns.ts';
 import type { Presentation } from './presentation.ts';
 import { ROUNDS_PRESENTATION } from './rounds.ts';

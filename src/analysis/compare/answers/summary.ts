@@ -19,21 +19,21 @@ import {
   rangeCell,
   textCell,
 } from '../../answer/format.ts';
-import { subjectOf } from '../combination.ts';
-import { distinguishRows } from '../distinguish/distinguish.ts';
-import { type Design, nameText } from '../distinguish/variables.ts';
-import { countStoppedAtLimit } from '../ends.ts';
-import { kindOf } from '../kinds/index.ts';
-import type { Sample } from '../samples.ts';
-import { defaultStatistic, type Statistic } from '../statistic.ts';
-import type { SummaryRow } from '../summary-rows.ts';
-import type { Objection } from '../support/claim.ts';
-import { objectionNotes } from '../support/texts.ts';
-import type { TimedRow } from '../timed-rows.ts';
+import type { Objection } from '../data/claim.ts';
+import { subjectOf } from '../data/combination.ts';
+import { distinguishRows } from '../data/distinguish/distinguish.ts';
+import { countStoppedAtLimit } from '../data/ends.ts';
+import { kindOf } from '../data/kinds/index.ts';
+import type { Sample } from '../data/samples.ts';
+import { defaultStatistic, type Statistic } from '../data/statistic.ts';
+import { type Design, nameText } from '../data/variables.ts';
+import { FAILURE_PRECEDENCES } from '../questions/findings/finding.ts';
+import { listFindings } from '../questions/findings/list.ts';
+import { wordFindings } from '../questions/findings/sentences.ts';
+import { objectionNotes } from '../questions/findings/texts.ts';
+import type { SummaryRow } from '../questions/summary-rows.ts';
+import type { TimedRow } from '../questions/timed-rows.ts';
 import { columnNotes } from './columns.ts';
-import { FAILURE_PRECEDENCES } from './findings/finding.ts';
-import { listFindings } from './findings/list.ts';
-import { wordFindings } from './findings/sentences.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import { MEDIAN_COLUMN } from './rounds.ts';
 import {

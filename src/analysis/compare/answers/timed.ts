@@ -31,14 +31,14 @@ import {
   textCell,
   uncapitalized,
 } from '../../answer/format.ts';
-import { nameAmong } from '../distinguish/row-names.ts';
-import { estimateText } from '../estimate.ts';
-import { durationSentences } from '../kinds/workloads.ts';
-import { lacksTimes, poolsRuns } from '../pooled.ts';
-import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
-import { defaultStatistic, listProtocolOutcomes, type Statistic } from '../statistic.ts';
-import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
-import { MISS_TOLERANCE } from '../support/claim.ts';
+import { MISS_TOLERANCE } from '../data/claim.ts';
+import { nameAmong } from '../data/distinguish/row-names.ts';
+import { estimateText } from '../data/estimate.ts';
+import { durationSentences } from '../data/kinds/workloads.ts';
+import { lacksTimes, poolsRuns } from '../data/pooled.ts';
+import { generalCaveats, outcomeCaveats } from '../data/protocol-descriptions.ts';
+import { defaultStatistic, listProtocolOutcomes, type Statistic } from '../data/statistic.ts';
+import { deliveredShare, estimateIn, knownMean } from '../questions/summarize.ts';
 import {
   caveatSentences,
   fairnessSentences,

@@ -8,13 +8,13 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import { capitalized, EMPTY_CELL, numberCell, PLAIN, rangeText } from '../../answer/format.ts';
-import { extremeLevels, type Levels, levelText, variableColumn } from '../distinguish/variables.ts';
-import { estimateCell } from '../estimate.ts';
-import type { Ratio } from '../significance.ts';
-import type { Statistic } from '../statistic.ts';
-import { hasTrait } from '../support/traits.ts';
-import type { Degradation } from '../trend/robustness.ts';
-import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
+import { estimateCell } from '../data/estimate.ts';
+import type { Ratio } from '../data/significance.ts';
+import type { Statistic } from '../data/statistic.ts';
+import { hasTrait } from '../data/traits.ts';
+import { extremeLevels, type Levels, levelText, variableColumn } from '../data/variables.ts';
+import type { Degradation } from '../questions/trend/robustness.ts';
+import { pointsIn, type Trend, type TrendPoint } from '../questions/trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import type { AnswerParts } from './rows.ts';
 

@@ -4,7 +4,7 @@
  */
 import { link, type Markish, rect, type TextOptions, text } from '@observablehq/plot';
 import { visibleLine } from '../../../base/text/index.ts';
-import { type Levels, levelsText, type Variable } from '../../compare/distinguish/variables.ts';
+import { type Levels, levelsText, type Variable } from '../../compare/data/variables.ts';
 import { type Axis, fittingTicks, TICK_SIZE } from './axes.ts';
 import { type Canvas, canvasWidth, drawPlot, textWidth, wrapName } from './canvas.ts';
 import { type LineStyle, lineMarks, type ToPixels, withoutInterval } from './lines.ts';

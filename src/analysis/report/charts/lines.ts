@@ -1,12 +1,7 @@
 /** Draws lines and dots with their intervals, in styles that are distinguishable even without color. */
 import { area, arrow, dot, line, link, type Markish, type SymbolName } from '@observablehq/plot';
-import {
-  byLevels,
-  type Levels,
-  levelsText,
-  type Variable,
-} from '../../compare/distinguish/variables.ts';
-import type { Estimate } from '../../compare/estimate.ts';
+import type { Estimate } from '../../compare/data/estimate.ts';
+import { byLevels, type Levels, levelsText, type Variable } from '../../compare/data/variables.ts';
 import { type FigurePalette, SERIES } from './palette.ts';
 
 /** How a series looks. */

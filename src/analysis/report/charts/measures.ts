@@ -1,7 +1,7 @@
 import { mean, studentQuantile } from '../../../base/statistics/index.ts';
-import type { Names } from '../../compare/distinguish/names.ts';
+import { columnName, type Statistic } from '../../compare/data/statistic.ts';
 import type { ComparedSeries } from '../../compare/index.ts';
-import { columnName, type Statistic } from '../../compare/statistic.ts';
+import type { Names } from '../../compare/questions/names.ts';
 import type { ComparedMeasure } from '../measured.ts';
 import { levelAxis, MILLISECONDS, valueAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';

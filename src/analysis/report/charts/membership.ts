@@ -13,11 +13,11 @@ import {
 import { percentText } from '../../answer/format.ts';
 import { differsFromFalseDeaths } from '../../compare/answers/columns.ts';
 import { rowsIn } from '../../compare/answers/ranking.ts';
+import { UNSTEADY_RATE_CAVEAT } from '../../compare/data/kinds/workloads.ts';
+import { isMeaningful, outcomeCaveats } from '../../compare/data/protocol-descriptions.ts';
+import { defaultStatistic, isDetection } from '../../compare/data/statistic.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { UNSTEADY_RATE_CAVEAT } from '../../compare/kinds/workloads.ts';
-import { isMeaningful, outcomeCaveats } from '../../compare/protocol-descriptions.ts';
-import { defaultStatistic, isDetection } from '../../compare/statistic.ts';
-import { estimateIn, knownMean } from '../../compare/summarize.ts';
+import { estimateIn, knownMean } from '../../compare/questions/summarize.ts';
 import { logSentences, outcomeAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import type { Drawing } from './figure.ts';

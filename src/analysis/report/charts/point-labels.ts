@@ -5,8 +5,8 @@
 
 import { link, type Markish } from '@observablehq/plot';
 import { percentText } from '../../answer/format.ts';
-import type { Estimate } from '../../compare/estimate.ts';
-import type { Objection } from '../../compare/support/claim.ts';
+import type { Objection } from '../../compare/data/claim.ts';
+import type { Estimate } from '../../compare/data/estimate.ts';
 import { textWidth } from './canvas.ts';
 import { type Box, labels } from './grid.ts';
 import type { FigurePalette } from './palette.ts';

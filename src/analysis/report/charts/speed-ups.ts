@@ -1,12 +1,12 @@
 import { dot, ruleY } from '@observablehq/plot';
 import { formatValue, PLAIN, SAME_RUNS } from '../../answer/format.ts';
-import type { Names } from '../../compare/distinguish/names.ts';
 import type {
   ComparedGraph,
   ComparedRow,
   ComparedSeries,
   Comparison,
 } from '../../compare/index.ts';
+import type { Names } from '../../compare/questions/names.ts';
 import { type Canvas, DATUM_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 

@@ -6,12 +6,12 @@ import { visibleLine } from '../../../base/text/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
-import { distinguish } from '../../compare/distinguish/distinguish.ts';
-import { samplesInTables } from '../../compare/distinguish/names.ts';
-import { byLevels, levelsText } from '../../compare/distinguish/variables.ts';
+import { distinguish } from '../../compare/data/distinguish/distinguish.ts';
+import { kindOf } from '../../compare/data/kinds/index.ts';
+import { byLevels, levelsText } from '../../compare/data/variables.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { kindOf } from '../../compare/kinds/index.ts';
-import { deliveredShare } from '../../compare/summarize.ts';
+import { samplesInTables } from '../../compare/questions/names.ts';
+import { deliveredShare } from '../../compare/questions/summarize.ts';
 import { findSpread, type Spread } from '../spread.ts';
 import {
   type Axis,

@@ -2,11 +2,11 @@
 import { render, type Spelling } from '../../../base/errors/index.ts';
 import { visibleLine } from '../../../base/text/index.ts';
 import { rankLines, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
-import { levelText, levelValue, type Variable } from '../../compare/distinguish/variables.ts';
-import { estimateText } from '../../compare/estimate.ts';
-import type { Statistic } from '../../compare/statistic.ts';
-import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
-import { pointsIn } from '../../compare/trend/trend.ts';
+import { estimateText } from '../../compare/data/estimate.ts';
+import type { Statistic } from '../../compare/data/statistic.ts';
+import { levelText, levelValue, type Variable } from '../../compare/data/variables.ts';
+import type { Trend, TrendPoint } from '../../compare/questions/trend/trend.ts';
+import { pointsIn } from '../../compare/questions/trend/trend.ts';
 import { type Axis, levelAxis, logSentences, MILLISECONDS, outcomeAxis, withUnit } from './axes.ts';
 import { type Canvas, fileName, textWidth } from './canvas.ts';
 import type { NamedDrawing } from './figure.ts';

@@ -7,14 +7,14 @@ import { capitalized, textCell } from '../../answer/format.ts';
 import { describeSubjects } from '../../answer/subjects.ts';
 import { rankingTables, rowsIn } from '../../compare/answers/ranking.ts';
 import { trendTitle } from '../../compare/answers/trend.ts';
-import { createNames } from '../../compare/distinguish/names.ts';
+import { kindOfRows } from '../../compare/data/kinds/index.ts';
+import { isLive } from '../../compare/data/late-runs.ts';
 import {
   type Comparison,
   createComparisonAnswer,
   type DescribedSample,
 } from '../../compare/index.ts';
-import { kindOfRows } from '../../compare/kinds/index.ts';
-import { isLive } from '../../compare/late-runs.ts';
+import { createNames } from '../../compare/questions/names.ts';
 import { type LiveSummary, lateSentences, liveAnswer } from '../../live/index.ts';
 import type { Figure } from '../charts/figure.ts';
 import { liveFigures } from '../charts/live.ts';

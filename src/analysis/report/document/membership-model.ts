@@ -1,8 +1,8 @@
 import { hasEndingFault, hasRecoveries } from '../../../simulation/evidence/faults.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
+import { isMeaningful } from '../../compare/data/protocol-descriptions.ts';
 import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
-import { isMeaningful } from '../../compare/protocol-descriptions.ts';
 import { detectedShare } from '../charts/membership.ts';
 
 /** The row fields needed to describe the simulation model. */

@@ -15,8 +15,8 @@ import {
 import { CORRECTIONS, ignoresMtu } from '../../../simulation/plan/rules.ts';
 import { hasOutcome } from '../../../simulation/record/outcomes.ts';
 import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
-import { ranWithFormerWindows } from '../../compare/kinds/timed-levels.ts';
-import { methodSentences } from '../../compare/protocol-descriptions.ts';
+import { ranWithFormerWindows } from '../../compare/data/kinds/timed-levels.ts';
+import { methodSentences } from '../../compare/data/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';
 
 /** Sentences that explain each form of the latency setting. A constant latency needs no explanation. */

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import { withDeadline } from '../../../analysis/compare/data/pooled.ts';
 import { buildCompletedSamples, withoutLate } from '../../../analysis/compare/index.ts';
-import { withDeadline } from '../../../analysis/compare/pooled.ts';
 import { liveSummary } from '../../../analysis/live/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { microseconds } from '../../../base/schema/units.ts';

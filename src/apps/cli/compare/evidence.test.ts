@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { judgeComparison } from '../../../analysis/compare/comparison.ts';
+import { judgeComparison } from '../../../analysis/compare/questions/comparison.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { gossip, gossipWithThreads, inFolder } from '../command.fixture.ts';
 import { compareRows, summarizeRows } from './rows.fixture.ts';

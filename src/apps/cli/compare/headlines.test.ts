@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { judgeComparison } from '../../../analysis/compare/comparison.ts';
+import { judgeComparison } from '../../../analysis/compare/questions/comparison.ts';
 import { filesBelow, gossip, inFolder, KARATE } from '../command.fixture.ts';
 import { compareRows, summarizeRows } from './rows.fixture.ts';
 

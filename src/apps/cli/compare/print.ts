@@ -1,14 +1,14 @@
 import type { Answer } from '../../../analysis/answer/answer.ts';
 import { renderLatex } from '../../../analysis/answer/latex.ts';
 import { renderMarkdown } from '../../../analysis/answer/markdown.ts';
-import { formatComparisonCsv } from '../../../analysis/compare/csv.ts';
+import { isLive } from '../../../analysis/compare/data/late-runs.ts';
 import {
   type Comparison,
   createComparisonAnswer,
   createComparisonAnswers,
 } from '../../../analysis/compare/index.ts';
-import { formatResultJson } from '../../../analysis/compare/json.ts';
-import { isLive } from '../../../analysis/compare/late-runs.ts';
+import { formatComparisonCsv } from '../../../analysis/compare/output/csv.ts';
+import { formatResultJson } from '../../../analysis/compare/output/json.ts';
 import { type LiveSummary, liveAnswer, liveCells } from '../../../analysis/live/index.ts';
 import type { Spelling } from '../../../base/errors/index.ts';
 import { liveJson, noticeLate } from '../run/live-answer.ts';

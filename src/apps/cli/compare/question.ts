@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { judgeComparison } from '../../../analysis/compare/comparison.ts';
 import {
   buildPlannedSamples,
   type Comparison,
@@ -13,6 +12,7 @@ import {
   questionError,
   type Sample,
 } from '../../../analysis/compare/index.ts';
+import { judgeComparison } from '../../../analysis/compare/questions/comparison.ts';
 import {
   computeStoredMeasure,
   findMeasureByName,

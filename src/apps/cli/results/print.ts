@@ -6,8 +6,8 @@ import {
   readField,
   timedProtocolOf,
   type WithFields,
-} from '../../../analysis/compare/distinguish/fields.ts';
-import { readTableFiles } from '../../../analysis/compare/distinguish/inputs.ts';
+} from '../../../analysis/compare/data/distinguish/fields.ts';
+import { readTableFiles } from '../../../analysis/compare/data/inputs.ts';
 import {
   collectFields,
   csvLines,

@@ -1,11 +1,11 @@
 import { roundsAnswer, timedAnswer } from '../../../analysis/compare/answers/summary.ts';
-import { resolveBaseline } from '../../../analysis/compare/groups.ts';
-import { formatResultJson } from '../../../analysis/compare/json.ts';
-import { kindOf } from '../../../analysis/compare/kinds/index.ts';
-import { isLive, withoutLate } from '../../../analysis/compare/late-runs.ts';
-import { buildCompletedSamples } from '../../../analysis/compare/samples.ts';
-import { sortByRounds, summaryRows } from '../../../analysis/compare/summary-rows.ts';
-import { timedRows } from '../../../analysis/compare/timed-rows.ts';
+import { kindOf } from '../../../analysis/compare/data/kinds/index.ts';
+import { isLive, withoutLate } from '../../../analysis/compare/data/late-runs.ts';
+import { buildCompletedSamples } from '../../../analysis/compare/data/samples.ts';
+import { formatResultJson } from '../../../analysis/compare/output/json.ts';
+import { resolveBaseline } from '../../../analysis/compare/questions/groups.ts';
+import { sortByRounds, summaryRows } from '../../../analysis/compare/questions/summary-rows.ts';
+import { timedRows } from '../../../analysis/compare/questions/timed-rows.ts';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName, parseMeasureNames } from '../../../graph/measures/index.ts';
 import { isAllKeyword } from '../../../model/strategies/index.ts';

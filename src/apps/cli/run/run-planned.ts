@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { formatResultJson } from '../../../analysis/compare/json.ts';
+import { formatResultJson } from '../../../analysis/compare/output/json.ts';
 import {
   inputError,
   type Message,

@@ -1,6 +1,6 @@
 /** Selects one timed run for --trace, --log and --only, and writes the command that repeats a failed run. */
 import { dirname, join } from 'node:path';
-import { parametersText } from '../../../analysis/compare/samples.ts';
+import { parametersText } from '../../../analysis/compare/data/samples.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { formatCount, quoted, shellPath } from '../../../base/text/index.ts';

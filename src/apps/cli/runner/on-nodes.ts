@@ -1,8 +1,8 @@
 /** `gossip runner` on node services, which --hosts or the environment lists. */
 
 import { isZeroWidth } from '../../../analysis/answer/format.ts';
-import { parametersText } from '../../../analysis/compare/samples.ts';
-import { summarize } from '../../../analysis/compare/summarize.ts';
+import { parametersText } from '../../../analysis/compare/data/samples.ts';
+import { summarize } from '../../../analysis/compare/questions/summarize.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';

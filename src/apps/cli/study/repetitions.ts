@@ -6,7 +6,7 @@ import {
   resolveBaseline,
   splitByKind,
 } from '../../../analysis/compare/index.ts';
-import { hasRumors } from '../../../analysis/compare/summarize.ts';
+import { hasRumors } from '../../../analysis/compare/questions/summarize.ts';
 import type { Message } from '../../../base/errors/index.ts';
 import {
   ratioInterval,

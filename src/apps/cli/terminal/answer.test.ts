@@ -9,8 +9,8 @@ import {
 } from '../../../analysis/answer/answer.ts';
 import { numberCell, textCell } from '../../../analysis/answer/format.ts';
 import { manyAlgorithms } from '../../../analysis/answer/ranking.fixture.ts';
+import { sampleOf } from '../../../analysis/compare/data/sample.fixture.ts';
 import { compare, createComparisonAnswers } from '../../../analysis/compare/index.ts';
-import { sampleOf } from '../../../analysis/compare/sample.fixture.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { renderAnswers } from './answer.ts';
 

@@ -1,5 +1,5 @@
 /** Formats the state of a node service for `gossip inspect`. */
-import { parametersText } from '../../../analysis/compare/samples.ts';
+import { parametersText } from '../../../analysis/compare/data/samples.ts';
 import type { NodeClock, NodeNeighbor, NodeState } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { durationText } from '../../../base/schema/units.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';

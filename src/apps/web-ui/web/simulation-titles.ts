@@ -11,7 +11,7 @@ import {
   type TitleContext,
   timedProtocolOf,
   valueIn,
-} from '../../../analysis/compare/distinguish/fields.ts';
+} from '../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { KEPT_ORDER, textsOfColumn, textsOfSetting } from '../../../model/setting-texts.ts';

@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { conclusionsOf, warningsOf } from '../../../../analysis/compare/answer.fixture.ts';
 import { buildSamples, compare, type Sample } from '../../../../analysis/compare/index.ts';
-import { summaryRows } from '../../../../analysis/compare/summary-rows.ts';
+import { summaryRows } from '../../../../analysis/compare/questions/summary-rows.ts';
 import { findSimulations, readRows } from '../../../../analysis/results/index.ts';
 import {
   memoryStorage,

@@ -4,7 +4,7 @@ import { createTable, selectColumns } from '../../../../analysis/answer/answer.t
 import type { OutcomeRow } from '../../../../analysis/compare/answers/columns.ts';
 import { presentationOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, parametersText } from '../../../../analysis/compare/index.ts';
-import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
+import { summarizeSamples } from '../../../../analysis/compare/questions/summarize.ts';
 import { readRecords, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import type {
   ExecutionSchema,

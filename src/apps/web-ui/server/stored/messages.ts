@@ -1,5 +1,5 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { readTableFiles } from '../../../../analysis/compare/distinguish/inputs.ts';
+import { readTableFiles } from '../../../../analysis/compare/data/inputs.ts';
 import type { RunsSummary } from '../../../../analysis/compare/index.ts';
 import {
   collectFields,

@@ -1,7 +1,10 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type SummaryRow, summaryRows } from '../../../../analysis/compare/summary-rows.ts';
+import {
+  type SummaryRow,
+  summaryRows,
+} from '../../../../analysis/compare/questions/summary-rows.ts';
 import {
   memoryStorage,
   ownObjects,

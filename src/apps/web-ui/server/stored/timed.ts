@@ -5,7 +5,7 @@ import type { HandlerContext } from '@connectrpc/connect';
 import pLimit from 'p-limit';
 import { presentationOf } from '../../../../analysis/compare/answers/rows.ts';
 import { buildSamples, type Sample } from '../../../../analysis/compare/index.ts';
-import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
+import { summarizeSamples } from '../../../../analysis/compare/questions/summarize.ts';
 import { matchesStored } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';

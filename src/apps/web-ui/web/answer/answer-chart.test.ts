@@ -1,8 +1,8 @@
 import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { answerMessage } from '../../../../analysis/compare/message.ts';
-import { sampleOf } from '../../../../analysis/compare/sample.fixture.ts';
+import { sampleOf } from '../../../../analysis/compare/data/sample.fixture.ts';
+import { answerMessage } from '../../../../analysis/compare/output/message.ts';
 import { GetAnswerRequestSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { spellLabel } from '../labels.ts';
 import { chartAnswer } from './answer-chart.ts';

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createComparisonAnswers } from '../../../../analysis/compare/answers/comparison.ts';
-import { compare } from '../../../../analysis/compare/comparison.ts';
-import { timed } from '../../../../analysis/compare/sample.fixture.ts';
+import { timed } from '../../../../analysis/compare/data/sample.fixture.ts';
+import { compare } from '../../../../analysis/compare/questions/comparison.ts';
 import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
 import { listDotRows } from './dot-rows.ts';
 

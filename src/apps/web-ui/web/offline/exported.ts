@@ -1,5 +1,5 @@
 import type { JsonValue } from '@bufbuild/protobuf';
-import type { Sample } from '../../../../analysis/compare/message.ts';
+import type { Sample } from '../../../../analysis/compare/output/message.ts';
 import type { TimedKind } from '../../../../simulation/record/timed-outcomes.ts';
 
 /**

@@ -1,12 +1,12 @@
 import { fromJson } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
+import { columnName } from '../../../../analysis/compare/data/statistic.ts';
 import {
   answerMessage,
   comparisonMessage,
   type Sample,
   trendMessage,
-} from '../../../../analysis/compare/message.ts';
-import { columnName } from '../../../../analysis/compare/statistic.ts';
+} from '../../../../analysis/compare/output/message.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import {
   ComparedSchema,

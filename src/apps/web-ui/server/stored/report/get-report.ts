@@ -1,7 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import pLimit from 'p-limit';
 import { type Comparison, comparisonMessage } from '../../../../../analysis/compare/index.ts';
-import { hasDetails } from '../../../../../analysis/compare/message.ts';
+import { hasDetails } from '../../../../../analysis/compare/output/message.ts';
 import type { PageFigure, ReportData, Spread } from '../../../../../analysis/report/index.ts';
 import { measureCompared } from '../../../../../analysis/report/measured.ts';
 import { replayRuns } from '../../../../../analysis/report/replayed-runs.ts';

@@ -1,4 +1,4 @@
-import type { Sample } from '../../../../../analysis/compare/samples.ts';
+import type { Sample } from '../../../../../analysis/compare/data/samples.ts';
 import { analyzeLineup } from './findings.ts';
 import type { Lineup } from './questions.ts';
 import { runTimedRequest } from './run-timed.ts';

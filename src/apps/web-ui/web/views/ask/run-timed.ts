@@ -1,4 +1,7 @@
-import { buildCompletedSamples, type Sample } from '../../../../../analysis/compare/samples.ts';
+import {
+  buildCompletedSamples,
+  type Sample,
+} from '../../../../../analysis/compare/data/samples.ts';
 import type { HostConfiguration } from '../../../../../model/index.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { simulateNodes } from '../../../../library/simulate-with.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { capitalized } from '../../../../../analysis/answer/format.ts';
-import type { Sample } from '../../../../../analysis/compare/samples.ts';
+import type { Sample } from '../../../../../analysis/compare/data/samples.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 import { useLatest } from '../../work/use-latest.ts';

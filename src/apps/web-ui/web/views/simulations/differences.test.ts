@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { differingFields } from '../../../../../analysis/compare/distinguish/fields.ts';
+import { differingFields } from '../../../../../analysis/compare/data/distinguish/fields.ts';
 import { differences } from './differences.ts';
 import { findFacets } from './rows.ts';
 

@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 import { useEffect, useRef } from 'preact/hooks';
-import { timedProtocolOf } from '../../../../../analysis/compare/distinguish/fields.ts';
+import { timedProtocolOf } from '../../../../../analysis/compare/data/distinguish/fields.ts';
 import type {
   GetSimulationResponse,
   Simulation,

@@ -2,7 +2,7 @@ import {
   isMinorField,
   listFields,
   timedProtocolOf,
-} from '../../../../../analysis/compare/distinguish/fields.ts';
+} from '../../../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { nameTables } from '../../../../../model/table-names.ts';
 import {

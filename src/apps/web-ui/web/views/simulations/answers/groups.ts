@@ -2,7 +2,7 @@ import {
   differingFields,
   isFollowing,
   isMinorField,
-} from '../../../../../../analysis/compare/distinguish/fields.ts';
+} from '../../../../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
 import {
