@@ -182,11 +182,22 @@ test('the headline and the table give both delivered shares', async () => {
   const { text } = await summarizeRows(
     '--nodes 10 --protocol gossipsub --rolling-restart all@10s:batch=2:down=60s:wait=5s:stagger=0s --repetitions 1',
   );
+  const [headline, table, notes] = text.split('\n\n');
   assert.match(
-    text,
-    /^.*100 %.*84\.4 %.*\n[\s\S]*gossipsub +100 % +84\.4 %[\s\S]*988 of 1,170 deliveries/,
+    headline,
+    /^.*100 %.*84\.4 %.*\nSurviving nodes got 84\.4 % of all published items\.$/,
   );
-  assert.match((await study('missed-while-down')).stdout, /^.*\n.*77\.5 %[\s\S]*31 of 40/);
+  assert.match(table, /^protocol +delivered +to survivors .*\n.*\ngossipsub +100 % +84\.4 %/);
+  assert.match(
+    notes,
+    /^Surviving nodes got 84\.4 % of all published items \(988 of 1,170 deliveries/,
+  );
+  const { stdout } = await study('missed-while-down');
+  assert.match(stdout, /^.*\nSurviving nodes got 77\.5 % of all published items\.\n\n/);
+  assert.match(
+    stdout,
+    /\n\nSurviving nodes got 77\.5 % of all published items \(31 of 40 deliveries/,
+  );
 });
 
 test('earlier results lack the share for survivors, and runs without returns need not store it', async () => {

@@ -10,17 +10,12 @@ const NAMES = Object.keys(MAIN_MEASURES);
 export interface GraphMeasuresProps {
   readonly folder: string;
   readonly graph: string;
-  /**
-   * Whether the measures may be requested now. The run view passes false at first, so that the graph is loaded before
-   * the measures are.
-   */
-  readonly isTime?: boolean;
 }
 
 /** Shows the main measures of a graph. The user can expand it to see all measures with explanations. */
-export default function GraphMeasures({ folder, graph, isTime = true }: GraphMeasuresProps) {
+export default function GraphMeasures({ folder, graph }: GraphMeasuresProps) {
   const [isOpen, setOpen] = useState(false);
-  const mainMeasures = useMeasures(folder, graph, isTime ? NAMES : null);
+  const mainMeasures = useMeasures(folder, graph, NAMES);
   const found = new Map(mainMeasures.value?.measures.map((measure) => [measure.name, measure]));
   return (
     <section
@@ -58,9 +53,9 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
   );
 }
 
-/** Requests measures of a graph. An empty list requests all measures, and null sends no request. */
-function useMeasures(folder: string, graph: string, measures: readonly string[] | null) {
-  return useCall('measureGraph', measures && { folder, graph, measures: [...measures] });
+/** Requests measures of a graph. An empty list requests all measures. */
+function useMeasures(folder: string, graph: string, measures: readonly string[]) {
+  return useCall('measureGraph', { folder, graph, measures: [...measures] });
 }
 
 function Measure({ term, measure }: { term: string; measure: GraphMeasure | undefined }) {

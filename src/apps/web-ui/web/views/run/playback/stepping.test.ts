@@ -4,7 +4,6 @@ import type { Position } from '../run-params.ts';
 import {
   clampPosition,
   exchangesAt,
-  isEnd,
   positionAt,
   positionToTime,
   START,
@@ -31,10 +30,7 @@ test('steps from within a round to its end or to the end of the previous round',
 
 test('steps forward through all exchanges without repeating a moment', () => {
   const passed: Position[] = [START];
-  for (let position = START; !isEnd(position, LAST); ) {
-    position = stepExchange(position, 1, LAST, three)!;
-    passed.push(position);
-  }
+  while (passed.length < 8) passed.push(stepExchange(passed.at(-1)!, 1, LAST, three)!);
   const rounds = [at(1, 1), at(1, 2), at(1, 3), at(2, 1), at(2, 2), at(2, 3)];
   assert.equal(passed, [START, ...rounds, at(2)]);
 });

@@ -46,11 +46,6 @@ export function stepExchange(
   return count <= 1 ? { round: round - 1, exchange: null } : { round, exchange: count - 1 };
 }
 
-/** Returns whether a position is the end of the run. */
-export function isEnd({ round, exchange }: Position, last: number): boolean {
-  return round >= last && exchange === null;
-}
-
 /** Clamps a position from the URL to the nearest position that exists in the run. */
 export function clampPosition(
   position: Position,
