@@ -72,10 +72,12 @@ export function namesOnlyConditions(message: Message): boolean {
 }
 
 /** Says what to do about runs that stop at the round limit. On a disconnected graph, no limit is high enough. */
-export function adviseOnUnfinished({ graphs: [{ source }] }: SimulationPlan): Message {
+export function adviseOnUnfinished({ graphs: [{ source }], spec }: SimulationPlan): Message {
   const { count } = getComponents(source.graph);
-  if (count === 1) return msg`raise ${setting('maxRounds')}`;
-  return msg`the graph has ${count} components, so use ${setting({ connect: 'largest' })}`;
+  if (count > 1)
+    return msg`the graph has ${count} components, so use ${setting({ connect: 'largest' })}`;
+  if (!spec.faults) return msg`raise ${setting('maxRounds')}`;
+  return msg`raise ${setting('maxRounds')}, or use milder faults, since these may keep the nodes from ever agreeing`;
 }
 
 /**

@@ -11,6 +11,7 @@ import {
 import { capitalized, formatApproximateCount, formatValue, listText } from '../../answer/format.ts';
 import type { NoteId } from '../../answer/note-id.ts';
 import { estimateText } from '../data/estimate.ts';
+import { hasTrait } from '../data/traits.ts';
 import { placeText } from '../data/variables.ts';
 import type { Alternative, Choice, ChoiceCandidate } from '../questions/choice/choice.ts';
 import { describeExceeding } from '../questions/choice/deadline.ts';
@@ -186,10 +187,12 @@ function describeMissedLimits(choice: Choice, closest: Alternative): string {
 function describeUnknown(choice: Choice, alternative: Alternative): string {
   const [reason] = listCandidates(choice, [alternative]).flatMap(({ checks }) =>
     checks.flatMap(({ unfinished, leftBehind = unfinished, runs }, at) => {
-      const { missing, name } = choice.requirements[at].statistic;
+      const { statistic } = choice.requirements[at];
+      const { missing, name } = statistic;
       if (leftBehind === 0 || !missing) return [];
       const count = leftBehind < unfinished ? `at least ${leftBehind}` : unfinished;
-      return `${count} of ${runs} runs ${missing.reason}, so ${name} is unknown.`;
+      const state = hasTrait(statistic, 'cumulative') ? 'only a lower bound' : 'unknown';
+      return `${count} of ${runs} runs ${missing.reason}, so ${name} is ${state}.`;
     }),
   );
   if (reason === undefined) return 'The table shows which values are unknown.';

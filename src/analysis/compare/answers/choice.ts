@@ -31,8 +31,8 @@ import { findCeiling, isDetection, type Statistic } from '../data/statistic.ts';
 import { hasTrait, isPlainDelivery } from '../data/traits.ts';
 import { nameText, variableColumn } from '../data/variables.ts';
 import type { Choice, ChoiceCandidate } from '../questions/choice/choice.ts';
-import { assumesNoOutliers, isUpper } from '../questions/choice/requirement.ts';
-import { isCount } from '../questions/choice/zeros.ts';
+import { assumesNoOutliers, isExact, isUpper } from '../questions/choice/requirement.ts';
+import { countUnreached, isCount } from '../questions/choice/scale.ts';
 import { MAX_LISTED } from '../questions/findings/leads.ts';
 import { objectionNotes } from '../questions/findings/texts.ts';
 import { formatCandidateName } from './choice-names.ts';
@@ -266,17 +266,18 @@ function describeBound({ requirements, cases }: Choice, at: number): string | fa
   if (statistic.kind !== 'mean' || statistic.dimension === 'share') return false;
   const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
   if (assumesNoOutliers(requirement)) {
-    const restsOnZeros = candidates.some(({ checks }) => {
+    const restsOnZeros = candidates.some(({ checks, samples }) => {
       const { verdict, value, isAlike } = checks[at];
-      return verdict !== 'undecided' && value === 0 && isAlike;
+      if (verdict === 'undecided' || value !== 0 || !isAlike) return false;
+      return countUnreached(samples, statistic) === 0;
     });
     if (!restsOnZeros || !isCount(statistic)) return false;
     return `Where all runs are 0, the verdict on ${text} assumes that no rare run exceeds the limit by more than 1.`;
   }
   if (!isUpper(requirement)) return false;
-  const open = candidates.filter(({ checks }) => {
+  const open = candidates.filter(({ checks, samples }) => {
     const { verdict, isPromising, objection } = checks[at];
-    return verdict === 'undecided' && isPromising && !objection;
+    return verdict === 'undecided' && isPromising && !objection && isExact(samples, requirement);
   });
   if (open.length === 0) return false;
   const ceiling = findCeiling(

@@ -8,7 +8,7 @@ import { formatValue, listText, percentText } from '../../answer/format.ts';
 import { isShort } from '../data/distinguish/row-names.ts';
 import { estimate } from '../data/estimate.ts';
 import type { Sample } from '../data/samples.ts';
-import { defaultStatistic, valuesIn } from '../data/statistic.ts';
+import { defaultStatistic, lowerBoundsIn, valuesIn } from '../data/statistic.ts';
 import { hasTrait } from '../data/traits.ts';
 import type { Alternative, Choice, ChoiceCandidate } from '../questions/choice/choice.ts';
 import { describeExceeding } from '../questions/choice/deadline.ts';
@@ -124,8 +124,9 @@ function describeMisses(
     )
     .flatMap((requirement) =>
       candidates.map(({ samples }) => {
-        // A value that was still growing is infinite here, so it misses no lower limit.
-        const values = valuesIn(samples, requirement.statistic);
+        // A value that was still growing misses an upper limit only if it has exceeded it, and misses no lower limit.
+        const bounds = isUpper(requirement) ? lowerBoundsIn(samples, requirement.statistic) : null;
+        const values = bounds ?? valuesIn(samples, requirement.statistic);
         const misses = values.filter((value) => !isWithinLimit(value, requirement)).length;
         return { requirement, misses, runs: values.length };
       }),

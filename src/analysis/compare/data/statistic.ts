@@ -74,6 +74,7 @@ export interface Statistic {
 
 /** The definition of an outcome, and how to read or derive its value from a run's stored row. */
 interface Source extends Omit<OutcomeDeclaration, 'type' | 'traits'> {
+  readonly type?: OutcomeDeclaration['type'];
   /** Whether each run's value is 1 or 0, so that the mean is a share of runs. */
   readonly isShare?: true;
   /**
@@ -411,7 +412,7 @@ export function measuredIn(experiments: readonly Experiment[], statistic: Statis
 
 /**
  * Like `valuesIn`, but a run that was stopped at the round limit has the least value that it could have ended with: its
- * count so far or, for a moment that it did not reach, its rounds. Null unless some run has only such a lower bound.
+ * count so far or, for a moment that it did not reach, the next round. Null unless some run has only such a lower bound.
  */
 export function lowerBoundsIn(
   experiments: readonly Experiment[],
@@ -422,10 +423,12 @@ export function lowerBoundsIn(
   const values = valuesIn(experiments, statistic);
   if (values.some(Number.isNaN)) return null;
   const { read } = findSource(statistic);
+  const step = isInteger(statistic) ? 1 : 0;
   const bounds = experiments.flatMap((experiment) =>
     experiment.runs.map((run) => {
       const value = read(run, experiment);
-      if (value === null && isMoment && isAtRoundLimit(run)) return run.num_rounds!;
+      const isAhead = value === null || hasTrait(statistic, 'cumulative');
+      if (isMoment && isAhead && isAtRoundLimit(run)) return run.num_rounds! + step;
       return value ?? Infinity;
     }),
   );
@@ -450,6 +453,11 @@ export function outcomeBounds(statistic: Statistic): { min: number; max: number 
   const lowest = statistic.subject === 'traffic rate' ? 0 : -Infinity;
   const { min = lowest, max = Infinity } = findSource(statistic);
   return { min, max };
+}
+
+/** Checks whether the outcome has a whole number in each run. */
+export function isInteger(statistic: Statistic): boolean {
+  return findSource(statistic).type === 'integer';
 }
 
 /** Checks whether the outcome has a highest possible value, in all simulations or in each one. */

@@ -4,8 +4,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { compareRows } from './rows.fixture.ts';
 
-const [BA, LEAF] = ['ba', 'leaf'].map((name) =>
-  fileURLToPath(new URL(`../../../../testing/data/limits/${name}.txt`, import.meta.url)),
+const [BA, LEAF, DISCONNECTED] = ['limits/ba', 'limits/leaf', 'best/disc'].map((name) =>
+  fileURLToPath(new URL(`../../../../testing/data/${name}.txt`, import.meta.url)),
 );
 
 /** Returns the only candidate of a question, and the printed answer. */
@@ -41,7 +41,8 @@ test('outbreaks that all die at their source do not rule out one that reaches al
 });
 
 test('the number of runs that an exact test asks for decides it', async () => {
-  const flags = '--protocol cascade --beta 0 --source 60 --require final_size<=5 --repetitions';
+  const flags =
+    '--protocol cascade --beta 0.0001 --source 60 --require final_size<=5 --repetitions';
   const { runsToDecide } = await ask(`${flags} 10`, LEAF);
   assert.is(await verdictOf(`${flags} ${runsToDecide - 1}`, LEAF), 'undecided');
   assert.is(await verdictOf(`${flags} ${runsToDecide}`, LEAF), 'meets');
@@ -55,7 +56,7 @@ test('outbreaks that all take off do not rule out one that dies at its source', 
 
 test('a limit at or beyond the number of nodes needs no test', async () => {
   const flags = '--protocol si --beta 1 --repetitions 2 --require final_size';
-  const verdicts = { '<=40': 'meets', '<=50': 'meets', '<40': 'undecided', '>=50': 'fails' };
+  const verdicts = { '<=40': 'meets', '<=50': 'meets', '<40': 'fails', '>=50': 'fails' };
   for (const [limit, verdict] of Object.entries(verdicts))
     assert.is(await verdictOf(flags + limit, BA), verdict, limit);
 });
@@ -80,10 +81,9 @@ test('a load that is 0 in all runs gets no verdict on its mean, but on the advis
 });
 
 test('times that are all 0 meet a limit only without chance', async () => {
-  const flags =
-    '--nodes 3 --protocol flood --source 0 --latency 0ms --repetitions 10 --require mean_ms<=5ms';
+  const flags = '--nodes 3 --protocol flood --latency 0ms --repetitions 10 --require mean_ms<=5ms';
   assert.is(await verdictOf(flags), 'meets');
-  assert.is(await verdictOf(`${flags} --items 1 --crash name=1@0s`), 'meets');
+  assert.is(await verdictOf(`${flags} --items 1 --source 0 --crash name=1@0s`), 'meets');
   const { objection } = await ask(`${flags} --loss 0.0001`);
   assert.match(objection.problem, 'mean_ms is 0 in 10 runs');
 });
@@ -97,11 +97,14 @@ test('a count that is 0 in all runs allows for one event, and says so', async ()
 test('a count at the round limit fails only a limit that it has already exceeded', async () => {
   const flags =
     '--protocol sir --beta 0.01 --gamma 0.1 --redraw run --seed 5 --repetitions 100 --require';
-  for (const limit of ['peak<=50', 'peak:p99<=50', 'rounds<=50', 'useful<=50']) {
+  for (const limit of ['peak<=4', 'peak:p90<=15', 'rounds<=50', 'useful<=50']) {
     const { verdict, objection } = await ask(`${flags} ${limit} --max-rounds 30`, BA);
     assert.equal([verdict, objection.reason], ['undecided', 'cut-short'], limit);
-    assert.is(await verdictOf(`${flags} ${limit.replace('p99', 'p90')}`, BA), 'meets', limit);
+    assert.is(await verdictOf(`${flags} ${limit}`, BA), 'meets', limit);
   }
+  const { verdict, text } = await ask(`${flags} peak<=50 --max-rounds 30`, BA);
+  assert.is(verdict, 'meets');
+  assert.not.match(text, 'exceed');
   assert.is(await verdictOf(`${flags} rounds<=5 --max-rounds 30`, BA), 'fails');
   assert.is(await verdictOf(`${flags} rounds:median<=25 --max-rounds 30`, BA), 'meets');
 });
@@ -109,7 +112,9 @@ test('a count at the round limit fails only a limit that it has already exceeded
 test('a moment that runs did not reach by the round limit is only known to be later', async () => {
   const flags = '--start source --protocol push --max-rounds 3 --repetitions 20 --require';
   assert.is(await verdictOf(`${flags} t99<=50`, BA), 'undecided');
-  assert.is(await verdictOf(`${flags} t99<=2`, BA), 'fails');
+  for (const limit of ['t99<=3', 'rounds<=3', 'rounds:p90<=3'])
+    assert.is(await verdictOf(`${flags} ${limit}`, BA), 'fails', limit);
+  assert.is(await verdictOf(`${flags} rounds<=4`, BA), 'undecided');
 });
 
 test('a node that stopped again does not count as one that did not catch up', async () => {
@@ -118,6 +123,31 @@ test('a node that stopped again does not count as one that did not catch up', as
   );
   assert.is(verdict, 'fails');
   assert.match(text, 'At least 8 of 20 runs had a node that did not catch up');
+});
+
+test('a rare outbreak also counts against the messages of an epidemic', async () => {
+  const flags = '--protocol cascade --beta 0.06 --source 60 --seed 2 --repetitions 10 --require';
+  for (const limit of ['messages<=2', 'useful<=2']) {
+    const { verdict, checks } = await ask(`${flags} ${limit}`, LEAF);
+    assert.equal([verdict, checks[0].value], ['undecided', 0], limit);
+  }
+});
+
+test('an epidemic without chance has no rare runs', async () => {
+  const flags = '--protocol cascade --repetitions 10';
+  assert.is(await verdictOf(`${flags} --beta 1 --source 0 --require final_size>=35`, BA), 'meets');
+  assert.is(await verdictOf(`${flags} --beta 0 --source 0 --require final_size<=2`, BA), 'meets');
+  assert.is(await verdictOf(`${flags} --beta 1 --source 0 --require peak<=25`, BA), 'meets');
+  assert.is(
+    await verdictOf(`${flags} --beta 1 --redraw run --require final_size>=35`, BA),
+    'undecided',
+  );
+});
+
+test('no higher round limit is advised on a disconnected graph', async () => {
+  const flags = '--start source --max-rounds 50 --seed 5 --require rounds<=100';
+  assert.match((await ask(flags, DISCONNECTED)).text, 'use --connect largest');
+  assert.is(await verdictOf(`${flags} --connect largest`, DISCONNECTED), 'meets');
 });
 
 test.run();

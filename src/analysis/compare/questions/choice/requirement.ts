@@ -10,11 +10,10 @@ import {
   surroundingEdges,
 } from '../../../../base/statistics/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
-import { CONGESTION_CONTROLS, retransmissionTimeout } from '../../../../model/time/congestion.ts';
-import { hasWindow, MAX_TIME_MICROS } from '../../../../model/time/settings.ts';
+import { MAX_TIME_MICROS } from '../../../../model/time/settings.ts';
 import { describeBadEnd, listBadEnds } from '../../../../simulation/evidence/bad-ends.ts';
 import { countEvidence } from '../../../../simulation/evidence/evidence.ts';
-import { hasLoss, isSteady, readFaults, toTime } from '../../../../simulation/evidence/faults.ts';
+import { hasAnyFault, isSteady, readFaults } from '../../../../simulation/evidence/faults.ts';
 import {
   type Evidence,
   sumEvidence,
@@ -26,13 +25,7 @@ import { settingAmount } from '../../../answer/format.ts';
 import type { Accepted, Objection } from '../../data/claim.ts';
 import { estimate, estimateText, eventsIn } from '../../data/estimate.ts';
 import { isVacuous, observe } from '../../data/observe.ts';
-import {
-  isDeliveryTime,
-  outlierShare,
-  poolsRuns,
-  readResolution,
-  withDeadline,
-} from '../../data/pooled.ts';
+import { isDeliveryTime, poolsRuns, readResolution, withDeadline } from '../../data/pooled.ts';
 import type { Sample } from '../../data/samples.ts';
 import {
   defaultStatistic,
@@ -53,7 +46,7 @@ import { findProvisos, type Proviso } from '../../data/support/scope.ts';
 import { hasTrait } from '../../data/traits.ts';
 import { findObjection } from '../findings/support.ts';
 import { checkDeadline, describeExceeding, type Limit } from './deadline.ts';
-import { findMissingScale } from './zeros.ts';
+import { estimateOutlierMargin, findMissingScale, hasChance } from './scale.ts';
 
 /** A limit that a user has asked for. */
 export interface Requirement extends Limit {
@@ -421,8 +414,8 @@ function checkCounterpart(
 }
 
 /**
- * A run that was stopped at the round limit may end anywhere from its lower bound to infinity. A verdict must hold either
- * way, so the bounds can show only that a value is above a limit, and the infinite values only that it is below.
+ * A run that was stopped at the round limit may end anywhere from its lower bound to the outcome's ceiling, or to
+ * infinity. A verdict must hold either way, so each of the two can show only one side of a limit.
  */
 function testRequirement(
   samples: readonly Sample[],
@@ -431,19 +424,32 @@ function testRequirement(
 ): Judgment {
   const { statistic } = requirement;
   const values = valuesIn(samples, statistic);
-  const judgment = testValues(values, samples, requirement, level);
   const bounds = lowerBoundsIn(samples, statistic);
+  if (bounds === null) return testValues(values, samples, requirement, level);
   const isBelow = ({ isPromising }: Judgment) => isPromising === isUpper(requirement);
-  if (bounds === null || (statistic.kind === 'quantile' && isBelow(judgment))) return judgment;
+  const ceiling = findCeiling(samples, statistic);
+  const highest = values.map((value) => Math.min(value, ceiling));
+  if (statistic.kind === 'quantile' || ceiling < Infinity) {
+    const atMost = testValues(highest, samples, requirement, level);
+    if (isBelow(atMost)) return atMost;
+  }
   const atLeast = testValues(bounds, samples, requirement, level);
   if (!isBelow(atLeast)) return atLeast;
   const stopped = bounds.filter((bound, at) => bound < values[at]).length;
   const objection: Objection = {
     reason: 'cut-short',
     problem: `${stopped} of ${formatCount(values.length, 'run')} stopped at the round limit, so ${statistic.outcome} is only a lower bound`,
-    fix: msg`raise ${setting('maxRounds')}`,
+    fix: adviseOnRoundLimit(samples),
   };
   return { verdict: 'undecided', isPromising: false, runsToDecide: null, objection };
+}
+
+/** On a disconnected graph, no round limit is high enough. Only there do runs store `reached` unasked. */
+function adviseOnRoundLimit(samples: readonly Sample[]): Message {
+  const isDisconnected = (sample: Sample) =>
+    sample.runs[0].reached != null && !hasAnyFault(sample) && !sample.settings.until;
+  if (samples.some(isDisconnected)) return msg`use ${setting({ connect: 'largest' })}`;
+  return msg`raise ${setting('maxRounds')}`;
 }
 
 function testValues(
@@ -613,6 +619,12 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
   };
 }
 
+/** Checks whether the test of a mean allows for any possible run. Without chance, no run is rare, except for a share. */
+export function isExact(samples: readonly Sample[], requirement: Requirement): boolean {
+  if (assumesNoOutliers(requirement)) return false;
+  return requirement.statistic.dimension === 'share' || samples.some(hasChance);
+}
+
 /**
  * Tests a limit on a mean. A valid test needs a bound on the individual values. Unless the outcome has a ceiling, the
  * bound is assumed: take the most extreme run or the limit, whichever is further out, and add a margin. The margin is
@@ -631,10 +643,12 @@ function meanTest(
   const limit = sign * requirement.limit;
   const { statistic } = requirement;
   const bound = sign === 1 ? findCeiling(samples, statistic) : -outcomeBounds(statistic).min;
-  if (!assumesNoOutliers(requirement)) {
-    // No run can lie beyond such a limit, so there is nothing to test.
-    if (limit >= bound)
-      return { isPromising, isDecided: () => isWithinLimit(center, requirement) === isPromising };
+  // No run can lie beyond such a limit, so there is nothing to test.
+  if (!assumesNoOutliers(requirement) && limit >= bound) {
+    const isWithin = isWithinLimit(center, requirement);
+    return { isPromising: isWithin, isDecided: () => isWithin || !samples.some(hasChance) };
+  }
+  if (isExact(samples, requirement)) {
     const exact = boundedMeanTest(signed, limit, bound);
     return { isPromising, isDecided: (runs, level) => exact(runs) <= level };
   }
@@ -648,48 +662,4 @@ function meanTest(
     isPromising,
     isDecided: (runs, level) => runs >= MIN_RUNS_FOR_MEAN && test(runs) <= level,
   };
-}
-
-/**
- * Estimates how far a rare outlier may deviate from the observed runs, even if those all have the same value. `sign` is
- * 1 for an upward deviation and -1 for a downward deviation.
- */
-function estimateOutlierMargin(
-  samples: readonly Sample[],
-  { statistic, limit }: Requirement,
-  center: number,
-  sign: number,
-): number {
-  const wait = sign === 1 ? Math.max(...samples.map(maxFaultDelay)) : 1;
-  if (hasTrait(statistic, 'delivered share')) return Math.max(1 - limit, outlierShare(samples));
-  const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
-  if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
-  // Assume that an outlier needs one extra hop, which adds about a tenth to the value.
-  return Math.max(Math.abs(center) / 10, statistic.dimension === 'time' ? wait : 0);
-}
-
-/**
- * Returns the longest delay that a fault may cause in a run, in rounds or milliseconds. The result is at least 1. A
- * fault of random length counts as 3 times its mean length.
- */
-function maxFaultDelay(sample: Sample): number {
-  const delays = readFaults(sample).flatMap((fault) => {
-    const { kind, from, until, meanDown = 0, delay, rollout } = fault;
-    if (rollout) return toTime(rollout.down);
-    const isHolding = kind !== 'slow' && kind !== 'loss' && until < Infinity;
-    return [kind === 'pause' ? 0 : 3 * meanDown, delay, isHolding ? until - from : 0];
-  });
-  return Math.max(1, findRetransmissionWait(sample), ...delays);
-}
-
-/**
- * Returns the milliseconds that a stream waits before it resends a lost message; 0 if streams lose none. Rows have the
- * round-trip time only if the latency is constant, so it is left out otherwise.
- */
-function findRetransmissionWait(sample: Sample): number {
-  const { streams, latency_ms: latency = 0 } = sample.settings;
-  if (!sample.timedKind?.isBroadcast || streams === 'reliable' || !hasLoss(sample)) return 0;
-  const roundTripMicros = 2000 * Number(latency);
-  if (hasWindow(streams)) return CONGESTION_CONTROLS[streams].timeout(roundTripMicros) / 1000;
-  return retransmissionTimeout(roundTripMicros) / 1000;
 }

@@ -344,7 +344,7 @@ function summarizeRange(standings: Standings): string {
   if (factor) return `${range}, and ${factor.label} matters most`;
   const isTie =
     standings.ranked.length > 1 && standings.neededRuns === 0 && !isSignificant(standings);
-  return isTie ? `${range}, which may be chance` : range;
+  return isTie ? `${range}, with no significant difference` : range;
 }
 
 /** A great gap that the test cannot confirm must not read as a tie. */
