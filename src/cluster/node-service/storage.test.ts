@@ -43,6 +43,12 @@ async function call(node, method, message = {}) {
 }
 const inspect = async (node) => (await call(node, 'v1.NodeService/InspectNode')).node;
 
+/** Omits what only the web UI uses, which is not saved. */
+async function inspectSaved(node) {
+  const { lastPartner, startedAtMs, neighbors, ...saved } = await inspect(node);
+  return { ...saved, neighbors: neighbors.map(({ problem, failedAtMs, ...kept }) => kept) };
+}
+
 test('a node that is replaced after every call acts like one that keeps running', async () => {
   const exchange = fc.record({ name: fc.constantFrom('b', 'x'), value: fc.nat(100) });
   const simulation = fc.record(
@@ -67,9 +73,7 @@ test('a node that is replaced after every call acts like one that keeps running'
     const running = await start(undefined, seeded);
     for (const step of steps) {
       assert.equal(await call(await start(storage, seeded), ...step), await call(running, ...step));
-      // Only the web UI uses the last partner, so it is not saved.
-      const { lastPartner: _, ...kept } = await inspect(running);
-      assert.equal(await inspect(await start(storage, seeded)), kept);
+      assert.equal(await inspectSaved(await start(storage, seeded)), await inspectSaved(running));
     }
   });
   await fc.assert(property, { seed: 1, numRuns: 10 });

@@ -203,8 +203,8 @@ timedTest('shows the turns of a node with a period, and which neighbors answer',
   const a = await serveNode({ ...options, ...shared }, '127.0.0.1');
   const b = await serveNode({ name: 'b', neighbors: ['a'], value: 3, ...shared }, '127.0.0.1');
   try {
-    const { clock } = a.controller;
-    while (clock.answeredAt.size + clock.failures.size < 2) await clock.takeTurn();
+    const { clock, failures } = a.controller;
+    while (clock.answeredAt.size + failures.size < 2) await clock.takeTurn();
     const { stdout } = await gossip('inspect', `127.0.0.1:${a.port}`);
     assert.match(stdout, /^period 3600s; \d+ turns taken, 0 missed\nvalue 3 since /m);
     assert.match(stdout, /^b .* UTC\nc .* never\n\nc does not answer: /m);

@@ -76,7 +76,9 @@ test('a neighbor is logged once when it goes, and once when it returns', async (
   await takeTurns(50);
   const during = await inspect(node);
   assert.is(during.problem, 'a got no answer from down: refused');
-  assert.equal(during.neighbors[1], { name: 'down', weight: 1, problem: 'refused' });
+  const { failedAtMs, ...silent } = during.neighbors[1];
+  assert.equal(silent, { name: 'down', weight: 1, problem: 'refused' });
+  assert.ok(failedAtMs >= startedAt);
   assert.ok(during.neighbors[0].answeredAtMs >= startedAt);
   assert.match(await scrape(node), 'gossip_silent_neighbors{node="a"} 1');
   down = () => reply('down');

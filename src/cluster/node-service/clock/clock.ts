@@ -8,7 +8,6 @@
  * may never pick a neighbor that keeps calling, so the next turn also calls a failed neighbor that has called.
  */
 import { inputError } from '../../../base/errors/index.ts';
-import { quoted } from '../../../base/text/index.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
 import type { GossipNode } from '../node.ts';
 import type { NodeServiceOptions } from '../options.ts';
@@ -24,8 +23,6 @@ export interface NodeClock {
   readonly turns: Readonly<Record<'taken' | 'missed', number>>;
   /** When each neighbor last answered a call, as a time of `Date.now()`. */
   readonly answeredAt: ReadonlyMap<string, number>;
-  /** The reason for each neighbor whose latest call failed, in the order in which they stopped answering. */
-  readonly failures: ReadonlyMap<string, string>;
   /** See `NodeState.lastPartner`. */
   lastPartner(): string;
   /** Notes that another node has called. */
@@ -45,16 +42,15 @@ export interface NodeClock {
  */
 export function createNodeClock(
   node: GossipNode,
-  { counters, exchangeWith }: Exchanges,
+  { counters, failures, exchangeWith }: Exchanges,
   save: () => unknown,
   settings: NodeSettings,
 ): NodeClock | null {
   if (settings.period === undefined) return null;
-  const { log, nameOption } = settings;
+  const { log } = settings;
   const period = parsePeriod(settings.period);
   const turns = { taken: 0, missed: 0 };
   const answeredAt = new Map<string, number>();
-  const failures = new Map<string, string>();
   const open = new Map<string, AbortController>();
   /** The neighbors in `failures` that have called since the latest turn. */
   const returned = new Set<string>();
@@ -62,32 +58,19 @@ export function createNodeClock(
   let isStopped = false;
   let lastPicked = '';
 
-  function noteAnswer(partner: string): void {
-    answeredAt.set(partner, Date.now());
-    if (failures.delete(partner)) log('a neighbor answers again', { partner });
-  }
-
-  function noteFailure(partner: string, reason: string): void {
-    if (!failures.has(partner)) log('a neighbor does not answer', { partner, reason });
-    failures.set(partner, reason);
-  }
-
   async function call(partner: string): Promise<void> {
+    const wasSilent = failures.has(partner);
     const exchange = new AbortController();
     open.set(partner, exchange);
     const reply = await exchangeWith(partner, exchange.signal);
     open.delete(partner);
     if (isStopped) return;
-    if (reply.kind !== 'reply') {
-      node.miss(partner);
-      return noteFailure(partner, reply.reason);
-    }
-    const { name } = reply.message;
-    if (name === partner) return noteAnswer(partner);
-    noteFailure(
-      partner,
-      `${quoted(name)} answered instead: check the address of ${partner} in ${nameOption('neighbors')}`,
-    );
+    if (reply.kind !== 'reply') node.miss(partner);
+    const failure = failures.get(partner);
+    if (failure === undefined) {
+      answeredAt.set(partner, Date.now());
+      if (wasSilent) log('a neighbor answers again', { partner });
+    } else if (!wasSilent) log('a neighbor does not answer', { partner, reason: failure.reason });
   }
 
   async function takeTurn(): Promise<void> {
@@ -113,7 +96,6 @@ export function createNodeClock(
     period,
     turns,
     answeredAt,
-    failures,
     takeTurn,
     lastPartner: () => (open.has(lastPicked) || failures.has(lastPicked) ? '' : lastPicked),
     noteCall(caller) {

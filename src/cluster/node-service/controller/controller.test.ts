@@ -27,4 +27,18 @@ for (const [method, message] of [
   });
 }
 
+test("a neighbor's problem ends when it answers again, but that of the run stays", async () => {
+  const shared = { transport: createMemoryTransport(), log() {} };
+  const a = await createService({ ...shared, name: 'a', neighbors: ['b'] }, WEB_PLATFORM);
+  const callB = async () => {
+    await call(a, 'Gossip/Gossip');
+    return (await call(a, 'v1.NodeService/InspectNode')).node.neighbors[0];
+  };
+  const failed = await callB();
+  assert.ok(failed.problem && failed.failedAtMs);
+  await createService({ ...shared, name: 'b', neighbors: ['a'] }, WEB_PLATFORM);
+  assert.equal(await callB(), { name: 'b', weight: 1 });
+  assert.match(await problemOf(a), 'a got no answer from b');
+});
+
 test.run();

@@ -5,7 +5,7 @@ import type { GossipNode, SimulationSettings } from '../node.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { OpenedStorage } from '../storage.ts';
 import type { PeerMessage, PeerTransport } from '../transport.ts';
-import { type Counters, createExchanges } from './exchanges.ts';
+import { type Counters, createExchanges, type Failure } from './exchanges.ts';
 
 /** A failed call. It is not a ConnectError, because a node loads Connect and protobuf only once it is called. */
 export class CallError extends Error {
@@ -28,6 +28,10 @@ export type IsAbandoned = () => boolean;
 export interface NodeController {
   readonly node: GossipNode;
   readonly counters: Counters;
+  /** As `Exchanges.failures`, in this run. */
+  readonly failures: ReadonlyMap<string, Failure>;
+  /** When the node started, as a time of `Date.now()`. */
+  readonly startedAt: number;
   /** Null unless the node takes its own turns. */
   readonly clock: NodeClock | null;
   /** Aborts as soon as the node begins to stop. */
@@ -93,8 +97,8 @@ export function createNodeController(
   }
 
   function findProblem(): string {
-    const failure = clock && [...clock.failures].at(-1);
-    return node.failure() || (failure ? describeSilence(...failure) : problem);
+    const failure = clock && [...exchanges.failures].at(-1);
+    return node.failure() || (failure ? describeSilence(failure[0], failure[1].reason) : problem);
   }
 
   function throwIfStopping(): void {
@@ -155,6 +159,7 @@ export function createNodeController(
     await enqueue(() => {
       problem = '';
       lastPartner = '';
+      exchanges.failures.clear();
       begin();
     }, isAbandoned);
   }
@@ -162,6 +167,9 @@ export function createNodeController(
   return {
     node,
     counters: exchanges.counters,
+    failures: exchanges.failures,
+    // Its value has not changed yet.
+    startedAt: node.changedAt(),
     clock,
     save,
     stopping: stopping.signal,

@@ -1,3 +1,4 @@
+import { quoted } from '../../../base/text/index.ts';
 import { throttleLog } from '../../http/log.ts';
 import type { GossipNode } from '../node.ts';
 import type { NodeSettings } from '../settings.ts';
@@ -22,9 +23,18 @@ export interface Counters {
   refused: number;
 }
 
+/** A call to a neighbor that failed, or that another node answered. */
+export interface Failure {
+  readonly reason: string;
+  /** A time of `Date.now()`. */
+  readonly at: number;
+}
+
 /** Both sides of a node's exchanges, whether a runner or its own clock starts its turns. */
 export interface Exchanges {
   readonly counters: Counters;
+  /** The neighbors whose latest call failed, in the order in which they stopped answering. */
+  readonly failures: Map<string, Failure>;
   /** Calls a neighbor, and applies its reply unless the signal has aborted. It never rejects. */
   exchangeWith(partner: string, signal?: AbortSignal): Promise<PeerReply>;
   /** Takes part in an exchange that another node initiated. Returns the reply, or null if the message is invalid. */
@@ -38,6 +48,7 @@ export function createExchanges(
   { log, nameOption }: NodeSettings,
 ): Exchanges {
   const counters: Counters = { initiated: 0, answered: 0, unreachable: 0, lost: 0, refused: 0 };
+  const failures = new Map<string, Failure>();
   const logThrottled = throttleLog(log);
 
   /** A transport may be a user's, so what it throws or delivers is checked. */
@@ -52,12 +63,23 @@ export function createExchanges(
     }
   }
 
+  function findFault(partner: string, reply: PeerReply): string | null {
+    if (reply.kind !== 'reply') return reply.reason;
+    const { name } = reply.message;
+    if (name === partner) return null;
+    return `${quoted(name)} answered instead: check the address of ${partner} in ${nameOption('neighbors')}`;
+  }
+
   return {
     counters,
+    failures,
     async exchangeWith(partner, signal) {
       const sent = node.value();
       const reply = await send(partner, sent, signal);
       if (signal?.aborted) return { kind: 'lost', reason: 'the node has stopped' };
+      const reason = findFault(partner, reply);
+      if (reason === null) failures.delete(partner);
+      else failures.set(partner, { reason, at: Date.now() });
       if (reply.kind !== 'reply') {
         counters[reply.kind]++;
         return reply;

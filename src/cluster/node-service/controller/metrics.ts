@@ -3,7 +3,7 @@ import type { NodeClock } from '../clock/clock.ts';
 import type { NodeController } from './controller.ts';
 
 /** Returns the metrics of a node. */
-export function nodeMetrics({ node, counters, clock }: NodeController): Metric[] {
+export function nodeMetrics({ node, counters, failures, clock }: NodeController): Metric[] {
   return [
     {
       name: 'gossip_exchanges_total',
@@ -24,11 +24,11 @@ export function nodeMetrics({ node, counters, clock }: NodeController): Metric[]
       help: 'Number of exchanges that the node has taken part in during the current run.',
       read: () => node.participations(),
     },
-    ...(clock === null ? [] : clockMetrics(clock)),
+    ...(clock === null ? [] : clockMetrics(clock, failures)),
   ];
 }
 
-function clockMetrics({ turns, failures }: NodeClock): Metric[] {
+function clockMetrics({ turns }: NodeClock, failures: NodeController['failures']): Metric[] {
   return [
     {
       name: 'gossip_turns_total',

@@ -108,7 +108,7 @@ function inspectNode({
   settingsHash,
   learningHash,
 }: OpenedNode): MessageInitShape<typeof NodeStateSchema> {
-  const { node, clock } = controller;
+  const { node, clock, failures } = controller;
   const { name, algorithm, neighbors, seed } = settings;
   const weights = node.weights();
   return {
@@ -124,9 +124,12 @@ function inspectNode({
       weight: weights[slot],
       strategyWeight: weights.ofStrategy?.[slot],
       answeredAtMs: clock?.answeredAt.get(neighbor.name),
-      problem: clock?.failures.get(neighbor.name),
+      problem: failures.get(neighbor.name)?.reason,
+      failedAtMs: failures.get(neighbor.name)?.at,
     })),
     problem: controller.problem(),
+    strategyProblem: node.failure(),
+    startedAtMs: controller.startedAt,
     seed: seed === undefined ? undefined : BigInt(seed),
     runnerId: node.runnerId(),
     settingsHash,
