@@ -62,12 +62,12 @@ function recordDrawing(): void {
     lineTo.call(this, x, y);
   };
   prototype.fillText = function (text, x, y) {
-    this.canvas.texts?.push({ x, y, text });
+    this.canvas.texts?.push({ x, y, text, isValue: this.font.startsWith('600') });
     fillText.call(this, text, x, y);
   };
 }
 
-/** Compares the first number in each row of the table with the width of the line that ends at this neighbor's name. */
+/** Compares the first number in each row of the table with the width of the line that ends nearest to this neighbor's name. */
 async function compareWidths(page: Page): Promise<string[]> {
   const table = page.getByRole('region', { name: 'Table of neighbors' });
   const names = await table.getByRole('rowheader').allInnerTexts();
@@ -78,10 +78,11 @@ async function compareWidths(page: Page): Promise<string[]> {
     return [`${lines.length} lines for the neighbors ${names} with ${sizes}`];
   const scale = Math.max(...lines.map(({ width }) => width)) / Math.max(...sizes);
   return names.flatMap((name, row) => {
-    const at = texts.find(({ text }) => text === name);
-    const line = lines.find(({ x, y }) => Math.hypot(x - at.x, y - at.y) < 3);
+    const at = texts.find(({ text, isValue }) => text === name && !isValue);
+    const distanceOf = ({ x, y }) => Math.hypot(x - at.x, y - at.y);
+    const [line] = lines.toSorted((a, b) => distanceOf(a) - distanceOf(b));
     // No line is thinner than a pixel, and the table rounds.
-    const isRight = Math.abs(line?.width - Math.max(1, scale * sizes[row])) < 0.1;
-    return isRight ? [] : [`${name} has ${sizes[row]} of ${sizes}, but a width of ${line?.width}`];
+    const isRight = Math.abs(line.width - Math.max(1, scale * sizes[row])) < 0.1;
+    return isRight ? [] : [`${name} has ${sizes[row]} of ${sizes}, but a width of ${line.width}`];
   });
 }

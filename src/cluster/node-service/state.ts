@@ -1,5 +1,6 @@
 /** What runners, the terminal and the web UI derive from the state of a node. */
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
+import { PLANNED } from '../../model/strategies/builtin/timetable.ts';
 
 /** Returns the probability with which a node picks each of its neighbors. */
 export function pickProbabilities(neighbors: readonly { readonly weight: number }[]): number[] {
@@ -10,6 +11,11 @@ export function pickProbabilities(neighbors: readonly { readonly weight: number 
 /** Whether a node with these neighbors picks those with the highest weights, instead of drawing. */
 export function picksHighest(neighbors: readonly { readonly strategyWeight?: number }[]): boolean {
   return neighbors[0]?.strategyWeight !== undefined;
+}
+
+/** Formats a weight as a number, unless it only marks the call that a timetable has planned. */
+export function formatWeight(weight: number, format: (weight: number) => string = String): string {
+  return weight === PLANNED ? 'planned' : format(weight);
 }
 
 /** Lists the values of the node in this run. The text begins with "…" if the state lacks the earliest ones. */

@@ -20,7 +20,11 @@ import type { Identity } from '../../../cluster/host/client/index.ts';
 import { createInspector, type Inspector } from '../../../cluster/host/client/inspector.ts';
 import { type ConnectedNode, pollNode } from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';
-import { pickProbabilities, picksHighest } from '../../../cluster/node-service/state.ts';
+import {
+  formatWeight,
+  pickProbabilities,
+  picksHighest,
+} from '../../../cluster/node-service/state.ts';
 import { parseEndpoint } from '../../../cluster/transport/endpoint.ts';
 import { createChoiceOption } from '../flags/flags.ts';
 import {
@@ -295,7 +299,7 @@ function rankingText({ neighbors, derivation }: ExplainResponse): string {
     ['neighbor', 'weight', ''],
     neighbors.map(({ name, weight, strategyWeight }) => [
       visibleLine(name),
-      String(strategyWeight),
+      formatWeight(strategyWeight!),
       weight > 0 ? 'picked' : '',
     ]),
     ['left', 'right', 'left'],

@@ -2,6 +2,7 @@ import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
+import { PLANNED } from '../../../model/strategies/builtin/timetable.ts';
 import { isWorthLine, nodeLine, nodeText } from './node-state.ts';
 
 const NOON = Date.UTC(2030, 0, 2, 12);
@@ -62,6 +63,14 @@ test('--watch skips the turns of a node with a period that change nothing else',
   assert.not.ok(isWorthLine(createState({ turns: 1201, participations: 9 }), before));
   for (const changes of [{ value: 2 }, { neighbors: [{ name: 'c' }] }, { clock: undefined }])
     assert.ok(isWorthLine(createState(changes), before));
+});
+
+test('calls the weight of a planned call by its meaning', () => {
+  const neighbors = [
+    { name: 'b', weight: 1, strategyWeight: PLANNED },
+    { name: 'c', weight: 0, strategyWeight: 1.5 },
+  ];
+  assert.match(nodeText('a:1', createState({ neighbors })), /^b +planned \* .*\nc +1\.5 /m);
 });
 
 test.run();

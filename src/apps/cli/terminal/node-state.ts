@@ -5,6 +5,7 @@ import { durationText } from '../../../base/schema/units.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import {
   describeHistory,
+  formatWeight,
   pickProbabilities,
   picksHighest,
 } from '../../../cluster/node-service/state.ts';
@@ -25,7 +26,10 @@ export function weightText({
   weight,
   strategyWeight,
 }: Pick<NodeNeighbor, 'weight' | 'strategyWeight'>): string {
-  const text = String(Number((strategyWeight ?? weight).toPrecision(6)));
+  const text = formatWeight(
+    strategyWeight ?? weight,
+    (number) => `${Number(number.toPrecision(6))}`,
+  );
   return strategyWeight !== undefined && weight > 0 ? `${text} *` : text;
 }
 

@@ -1,8 +1,8 @@
 import type { Strategy } from '../strategy.ts';
 import overdueReach from './overdue_reach.ts';
 
-/** A weight above all that overdue_reach gives. */
-const PLANNED = 1e100;
+/** A weight above all that overdue_reach gives. Users see it as "planned". */
+export const PLANNED = 1e100;
 
 /** Calls the neighbor that is planned for this round. Without one, it acts as overdue_reach. */
 export default {

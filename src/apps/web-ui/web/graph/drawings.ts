@@ -37,6 +37,7 @@ interface DrawingState {
   readonly marks: Marks;
   readonly theme: () => GraphTheme;
   readonly textOf: (node: number) => string;
+  readonly valueTextOf: (node: number) => string | null;
   /** The height at the bottom that names leave to the legend, in pixels. */
   readonly footroom: number;
 }
@@ -45,7 +46,7 @@ interface DrawingState {
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
-  { style, marks, theme, textOf, footroom }: DrawingState,
+  { style, marks, theme, textOf, valueTextOf, footroom }: DrawingState,
 ): Drawings {
   const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
@@ -81,7 +82,7 @@ export function createDrawings(
   }
 
   function writeNames(): void {
-    const discs = listNamedDiscs(renderer, picture.names, order, marks, style);
+    const discs = listNamedDiscs(renderer, picture.names, order, marks, style, valueTextOf);
     const { width, height } = renderer.getDimensions();
     const size = { width, height: Math.max(0, height - footroom) };
     areNamesShown = discs.length > 0;
@@ -153,8 +154,7 @@ export function createDrawings(
     },
     repaint() {
       drawPartition();
-      // The text color of a name is chosen to contrast with the color of the node beneath it, so redraw the names when
-      // node colors change.
+      // The text on a node follows its value, and contrasts with its color.
       if (areNamesShown) writeNames();
     },
     drawMarks: drawAbove,

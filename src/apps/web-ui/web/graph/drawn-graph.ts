@@ -56,6 +56,8 @@ export interface DrawnGraphOptions {
   readonly picked: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. */
   readonly textOf: (node: number) => string;
+  /** Returns what stands on a node, or null for its name. */
+  readonly valueTextOf: (node: number) => string | null;
 }
 
 /** A graph with at most this many nodes is legible without zooming in. */
@@ -70,7 +72,7 @@ export function drawGraph(
   element: HTMLElement,
   picture: GraphPicture,
   paint: Paint,
-  { picked, textOf, headroom }: DrawnGraphOptions,
+  { picked, textOf, valueTextOf, headroom }: DrawnGraphOptions,
 ): DrawnGraph {
   let theme = resolveGraphTheme();
   const style: DiscStyle = { paint, colors: theme.nodes, ground: theme.ground };
@@ -101,6 +103,7 @@ export function drawGraph(
     marks,
     theme: () => theme,
     textOf,
+    valueTextOf,
     footroom: headroom > 0 ? FOOTROOM : 0,
   });
   // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be

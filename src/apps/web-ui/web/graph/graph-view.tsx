@@ -43,6 +43,8 @@ export interface GraphViewProps {
   readonly onSelect?: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. Defaults to the node's name. */
   readonly textOf?: (node: number) => string;
+  /** Returns the text on a node, which may change only with `paint`. Names then stand beside the nodes. */
+  readonly valueTextOf?: (node: number) => string;
   /** How the selected node rates its neighbors. The rest of the graph then fades. */
   readonly picks?: readonly NeighborPick[] | null;
   /** The node to move the camera to. The camera moves each time a new object is passed. */
@@ -83,6 +85,7 @@ export function GraphView(props: GraphViewProps) {
             picked: (node) => latest.current.onSelect?.(node),
             textOf: (node) =>
               latest.current.textOf?.(node) ?? shortName(picture.names[node] ?? `${node}`),
+            valueTextOf: (node) => latest.current.valueTextOf?.(node) ?? null,
           });
           element.addEventListener('webglcontextlost', lost, { capture: true });
           setProblem(null);

@@ -17,6 +17,7 @@ export function listNamedDiscs(
   order: readonly number[],
   { selected, exchange, picks }: Marks,
   { colors, paint }: DiscStyle,
+  valueTextOf: (node: number) => string | null,
 ): NamedDisc[] {
   const marked = [selected, exchange?.initiator, exchange?.partner];
   const focus = picks && [selected!, ...picks.map(({ node }) => node)];
@@ -36,6 +37,7 @@ export function listNamedDiscs(
       radius: renderer.scaleSize(renderer.getNodeDisplayData(String(node))!.size),
       reach: marked.includes(node) ? halo + RING_GAP : halo,
       name: shortName(names[node] ?? `${node}`),
+      value: valueTextOf(node),
       color: hasNode(paint.affected?.down, node) ? null : nodeColor(colors, paint, node),
       opacity: focus === null || focus.includes(node) ? 1 : FADED,
     };

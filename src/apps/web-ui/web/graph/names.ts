@@ -5,13 +5,14 @@ import { type GraphTheme, rgb } from './colors.ts';
 /** A node that is visible in the viewport. */
 export interface NamedDisc extends Coordinates {
   readonly name: string;
+  /** What stands on the node instead of its name, which then stands beside it. */
+  readonly value: string | null;
   /** The radius of the node, in pixels. */
   readonly radius: number;
   /** The radius that texts must keep clear of, in pixels. */
   readonly reach: number;
   /**
-   * The node's fill color, which is the background of a name drawn on the node. If null, the name must be drawn next to
-   * the node.
+   * The node's fill color, which is the background of a text drawn on the node. If null, nothing can be drawn on it.
    */
   readonly color: Color | null;
   readonly opacity: number;
@@ -28,6 +29,7 @@ const CELL = 6;
 /** The half width of the square that stands for a node in that grid, as a fraction of its reach. */
 const CORE = 0.7;
 const FONT_SIZE = 12;
+const MIN_FONT_SIZE = 9;
 /** The directions from a node to its text, best first: below, above, right and left. */
 const SIDES = [
   [0, 1],
@@ -37,8 +39,8 @@ const SIDES = [
 ] as const;
 
 /**
- * Draws node names where there is room: on the node if the name fits, and otherwise next to the node if that space is
- * free.
+ * Draws values and names where there is room. A node shows its value, or its name if it has no value. Any other name
+ * stands next to the node if that space is free.
  *
  * @param discs the visible nodes, most important first
  * @param others the room that other texts take
@@ -80,13 +82,14 @@ export function drawNames(
   context.textBaseline = 'middle';
   context.lineJoin = 'round';
 
-  /** Draws the name on its node if it fits. Returns whether it does. */
-  function writeInside({ x, y, radius, name, color }: NamedDisc): boolean {
-    context.font = `600 ${Math.min(FONT_SIZE + 1, Math.max(10, radius))}px ${family}`;
-    if (color === null || radius < 8 || context.measureText(name).width > 1.6 * radius)
-      return false;
+  /** Draws a text on a node if it fits. Returns whether it does. */
+  function writeInside({ x, y, radius, color }: NamedDisc, label: string): boolean {
+    context.font = `600 ${FONT_SIZE}px ${family}`;
+    const fitting = (FONT_SIZE * 1.6 * radius) / context.measureText(label).width;
+    if (color === null || radius < 6 || fitting < MIN_FONT_SIZE) return false;
+    context.font = `600 ${Math.min(FONT_SIZE + 1, Math.max(10, radius), fitting)}px ${family}`;
     context.fillStyle = isLight(color) ? 'rgb(16, 20, 28)' : 'rgb(255, 255, 255)';
-    context.fillText(name, x, y + 0.5);
+    context.fillText(label, x, y + 0.5);
     return true;
   }
 
@@ -118,7 +121,8 @@ export function drawNames(
 
   for (const disc of discs) {
     context.globalAlpha = disc.opacity;
-    if (!writeInside(disc)) writeBeside(disc);
+    const isInside = writeInside(disc, disc.value ?? disc.name);
+    if (!isInside || disc.value !== null) writeBeside(disc);
   }
   context.globalAlpha = 1;
 }

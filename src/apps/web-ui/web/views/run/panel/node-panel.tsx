@@ -17,6 +17,7 @@ import {
   type NeighborRow,
   neighborRows,
   percent,
+  weightText,
 } from './nodes.ts';
 
 interface NodePanelProps {
@@ -146,7 +147,7 @@ const MAX_CHANGES = 20;
 
 /** The weight of each neighbor, and its exchanges with the node so far. */
 const NEIGHBOR_COLUMNS: Readonly<Record<string, (row: NeighborRow) => string | number>> = {
-  'Next weight': ({ weight }) => formatNumber(weight),
+  'Next weight': weightText,
   Initiated: ({ asked }) => asked,
   Answered: ({ answered }) => answered,
   'Last round': ({ lastRound }) => lastRound ?? '–',
@@ -200,7 +201,7 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
           <details>
             <summary>The weights in that turn</summary>
             <p class="derivation">
-              {rows.map(({ name, weight }) => `${name}: ${formatNumber(weight)}`).join(', ')}
+              {rows.map((row) => `${row.name}: ${weightText(row)}`).join(', ')}
             </p>
           </details>
         </>

@@ -1,5 +1,6 @@
 import type { Neighbor } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { formatWeight } from '../../../../../../cluster/node-service/state.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 
 /** Searches nodes by name, ignoring case. Exact matches come first, then prefix matches, then substring matches. */
@@ -43,6 +44,11 @@ export function readWeight({
   strategyWeight,
 }: Pick<Neighbor, 'weight' | 'strategyWeight'>): Pick<NeighborRow, 'weight' | 'isNext'> {
   return strategyWeight === undefined ? { weight } : { weight: strategyWeight, isNext: weight > 0 };
+}
+
+/** Formats the weight of a neighbor. */
+export function weightText({ weight }: Pick<NeighborRow, 'weight'>): string {
+  return formatWeight(weight, formatNumber);
 }
 
 /** Returns a node's neighbors, sorted by descending probability of being selected next, and then by weight. */

@@ -42,12 +42,15 @@ export function Stage(props: StageProps) {
   const { picture, track, children, communities, widths, ...view } = props;
   const { shown, exchange, flight, flashes, text } = track;
   const { values, paint, scale, final, isMean, holding, spread } = shown;
+  // Averages are too long for a circle, and may be rounded. The values of a rumor mean nothing.
+  const valueTextOf = (node: number): string => (isMean ? '' : valueText(values[node], null));
   return (
     <section class="stage" aria-label={picture.name}>
       <GraphView
         textOf={(node) =>
           `${shortName(picture.names[node])}: ${stateOf(paint, node) ?? valueText(values[node], paint.isRumor ? final : null)}`
         }
+        valueTextOf={paint.isRumor ? undefined : valueTextOf}
         {...view}
         picture={picture}
         headroom={HEADROOM}
