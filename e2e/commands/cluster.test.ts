@@ -102,6 +102,37 @@ needs(test, 'POSIX')('ends when all nodes are down', () =>
   }),
 );
 
+needs(test, 'POSIX')('the token of the web UI stops and restarts nodes that share a process', () =>
+  withCommand('cluster ring.txt --nodes-per-host 4', async ({ child, said, ended, folder }) => {
+    await until('it prints curl', () => /curl /.test(said.stderr));
+    const [, url, token] = /nodes at (.*)#.*token=(.*)/.exec(said.stderr);
+    async function call(method, node, shown = token) {
+      const headers = { 'content-type': 'application/json', 'gossip-token': shown };
+      const request = { method: 'POST', headers, body: JSON.stringify({ node }) };
+      return (await fetch(`${url}gossip.v1.ClusterService/${method}`, request)).status;
+    }
+    for (const method of ['SendNews', 'StopNode', 'RestartNode']) {
+      assert.is(await call(method, 'a', ''), 401);
+      assert.is(await call(method, `${listChildren(child)[0]}`), 400);
+    }
+    assert.not.match(said.stderr, 'is down');
+
+    assert.is(await call('StopNode', 'a'), 200);
+    await until('it reports the node', () => /"a" is down: it was stopped/.test(said.stderr));
+    assert.equal([await call('SendNews', 'a'), await call('SendNews', 'b')], [400, 200]);
+    // Their process ends with the last one, but the command waits for a restart.
+    for (const node of 'abcd') assert.is(await call('StopNode', node), 200);
+    for (const node of 'aab') assert.is(await call('RestartNode', node), 200);
+    assert.is(await call('SendNews', 'a'), 200);
+
+    const children = listChildren(child);
+    child.kill('SIGINT');
+    assert.is(await ended, 130);
+    assert.is(said.stderr.match(/ down: /g).length, 5);
+    assertNothingIsLeft(folder, children);
+  }),
+);
+
 test('times each algorithm in the same starts, among the survivors that news can reach', async () => {
   const { stdout, stderr } = await outputOf(
     'cluster path.txt --algorithm alike,timetable --strategies mine --news 6 --down 0.2 --period 20ms --running-for 5 --nodes-per-host 3 --seed 1 --format json',

@@ -249,7 +249,7 @@ await check('StopApplication stops one node, and a process ends with its last', 
       assert((await fetch(url, { method: 'POST', headers, body: '{}' })).ok);
     }
     await gone(pids);
-    await run.until((text) => /other nodes are down: their process exited with code 0/.test(text));
+    await run.until((text) => text.match(/is down: it was stopped/g)?.length === 3);
   } finally {
     run.child.kill('SIGHUP');
   }

@@ -1,7 +1,6 @@
 import { dirname } from 'node:path';
 import pLimit from 'p-limit';
 import { type Message, msg, setting, withErrorPlace } from '../../base/errors/index.ts';
-import { formatCount, quoted } from '../../base/text/index.ts';
 import { labelOf } from '../../graph/index.ts';
 import { MAX_BUSY_PROCESSES, type Packing } from '../../simulation/estimate/packing.ts';
 import { describeNodeServices } from '../../simulation/plan/node-services.ts';
@@ -14,6 +13,7 @@ import { findFreePorts } from '../transport/free-ports.ts';
 import { connectToPlanned } from './connect.ts';
 import type { NodeProvider } from './executor.ts';
 import { createNodeVariables, groupByHost } from './node-variables.ts';
+import { type Supervisor, superviseNodes } from './supervisor.ts';
 
 /** Node services in child processes, which listen on 127.0.0.1 and require a random token. */
 export interface LocalNodes extends NodeProvider {
@@ -29,8 +29,8 @@ export interface LocalNodes extends NodeProvider {
     readonly token: string;
     readonly origin: MeasuredPlanGraph;
   };
-  /** Reports each process of the current graph when it has ended, with its nodes and the cause. Resolves after the last. */
-  onExit(report: (text: Message) => void): Promise<void>;
+  /** Begins to report the nodes of the current graph that go down. Call it at most once. */
+  supervise(report: (text: Message) => void): Supervisor;
   /** Says how many nodes in how many processes it has provided. */
   describe(): string;
 }
@@ -53,11 +53,13 @@ export function createLocalNodes(
   const nodeCounts: number[] = [];
   let started: Children | undefined;
   let latest: MeasuredPlanGraph | undefined;
+  let variables: readonly Variables[] = [];
   let nodes: readonly ConnectedNode[] = [];
+  let supervisor: Supervisor | undefined;
 
   async function close(): Promise<void> {
     closeAll(nodes);
-    await started?.kill();
+    await Promise.all([started?.kill(), supervisor?.close()]);
     started = undefined;
   }
 
@@ -104,11 +106,12 @@ export function createLocalNodes(
       const addresses = ports
         .slice(0, nodeCount)
         .map((port, node) => ({ host: HOST, port, peerPort: ports[nodeCount + node] }));
-      const variables = createNodeVariables(origin, addresses, dirname(plan.algorithm.file));
+      const planned = createNodeVariables(origin, addresses, dirname(plan.algorithm.file));
+      variables = planned.map((own) => ({ ...own, ...shared }));
       const isUp = (node: number): boolean => !down.includes(node);
       const indexes = [...variables.keys()];
       const shares = groupByHost(indexes, nodesPerHost).map((share) =>
-        share.filter(isUp).map((node) => ({ ...variables[node], ...shared })),
+        share.filter(isUp).map((node) => variables[node]),
       );
       signal.throwIfAborted();
       const token = await withErrorPlace(`${plan.name} on ${source.name}`, () =>
@@ -128,19 +131,19 @@ export function createLocalNodes(
       return nodes;
     },
     close,
-    async onExit(report) {
-      const { graph } = latest!.graph.source;
-      const labels = Array.from({ length: graph.nodeCount }, (_, node) =>
-        quoted(labelOf(graph, node)),
-      );
-      const reports = groupByHost(labels, nodesPerHost).map(async ([first, ...others], index) => {
-        const which =
-          others.length === 0
-            ? `node ${first} is down: its`
-            : `node ${first} and ${formatCount(others.length, 'other node')} are down: their`;
-        report(msg`${which} process ${await started!.children[index].ended}`);
-      });
-      await Promise.all(reports);
+    supervise(report) {
+      const { children, token } = started!;
+      const clients = new Map(nodes.map(({ state, client }) => [state.name, client]));
+      const supervised = variables.map((own, node) => ({
+        label: labelOf(latest!.graph.source.graph, node),
+        variables: own,
+        client: clients.get(own.HOSTNAME),
+        child: children[Math.floor(node / nodesPerHost)],
+      }));
+      const startProcess = (signal: AbortSignal) =>
+        startChildren(1, describeChildren(false), { signal, token });
+      supervisor = superviseNodes(supervised, startProcess, report);
+      return supervisor;
     },
     describe: () => describeNodeServices(nodeCounts, nodesPerHost, 'process'),
     current: () => ({ nodes, token: started!.token, origin: latest! }),

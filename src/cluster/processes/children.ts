@@ -33,6 +33,8 @@ export interface ChildOptions {
   readonly signal?: AbortSignal;
   /** Called for each process that has started. */
   readonly onStart?: () => void;
+  /** Their GOSSIP_TOKEN. Default: a random one. */
+  readonly token?: string;
 }
 
 /** Where a process listens for its runner and for its peers. */
@@ -43,7 +45,7 @@ interface Ports {
 }
 
 /** A child that listens on 127.0.0.1. */
-interface Child extends Ports {
+export interface Child extends Ports {
   readonly pid: number;
   /** Describes how it ended, or returns null while it is running. */
   fate(): Message | null;
@@ -51,12 +53,14 @@ interface Child extends Ports {
   readonly ended: Promise<Message>;
   /** Writes a line to its standard input, and waits until it prints its ports again. It fails as a start does. */
   tell(line: string): Promise<unknown>;
+  /** Sets the listener for the name of each of its node services that StopApplication has stopped. */
+  onNodeStop(listener: (name: string) => void): void;
 }
 
 /** Children that have started. */
 export interface Children {
   readonly children: readonly Child[];
-  /** The random token that they got as GOSSIP_TOKEN. */
+  /** The token that they got as GOSSIP_TOKEN. */
   readonly token: string;
   /** Kills all of them. Resolves when all have exited. */
   kill(): Promise<void>;
@@ -80,9 +84,10 @@ const STDERR_TAIL_LENGTH = 10_000;
 export async function startChildren(
   count: number,
   kind: ChildKind,
-  { commandOf = defaultCommand, startDeadline = START_DEADLINE, signal, onStart }: ChildOptions,
+  options: ChildOptions,
 ): Promise<Children> {
-  const token = randomBytes(24).toString('base64url');
+  const { commandOf = defaultCommand, startDeadline = START_DEADLINE, signal, onStart } = options;
+  const { token = randomBytes(24).toString('base64url') } = options;
   const args = [kind.command, '--with-parent', '--host', '127.0.0.1', ...(kind.args ?? [])];
   const env = { ...kind.environment, GOSSIP_TOKEN: token };
   const spawned: ChildProcess[] = [];
@@ -129,11 +134,12 @@ function monitorChild(
   child: ChildProcess,
   { command, advice }: ChildKind,
   deadline: number,
-): Pick<Child, 'fate' | 'ended' | 'tell'> & { readonly ports: Promise<Ports> } {
+): Pick<Child, 'fate' | 'ended' | 'tell' | 'onNodeStop'> & { readonly ports: Promise<Ports> } {
   let pending: PromiseWithResolvers<Ports>;
   const fail = (what: Message) =>
     pending.reject(new GossipError('failed', msg`a ${command} process ${what}`));
   const stderr = createOutputTail(STDERR_TAIL_LENGTH);
+  let onNodeStop: ((name: string) => void) | undefined;
   let describeExit: () => Message | null = () => null;
   child.once('error', (error) => {
     describeExit = () => describeSpawnError(error, advice);
@@ -153,6 +159,8 @@ function monitorChild(
   child.stderr?.on('data', stderr.write);
   if (child.stdout) {
     createInterface({ input: child.stdout }).on('line', (line) => {
+      const stopped = /\{"stoppedNode":"([^"]+)"\}$/.exec(line);
+      if (stopped !== null) return onNodeStop?.(stopped[1]);
       // A node service runs its strategy before it listens, and a custom one may print.
       const start = command === 'node' ? line.lastIndexOf('{"port":') : 0;
       if (start === -1) return;
@@ -190,6 +198,9 @@ function monitorChild(
     tell(line) {
       child.stdin!.write(`${line}\n`);
       return waitForPorts();
+    },
+    onNodeStop(listener) {
+      onNodeStop = listener;
     },
   };
 }

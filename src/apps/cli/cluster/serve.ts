@@ -19,7 +19,6 @@ import { type ClusterFlags, PERIODS } from './flags.ts';
 import { renderForCluster } from './messages.ts';
 
 const COMMAND = 'gossip cluster';
-const READ_ONLY_REASON = 'these nodes take their own turns';
 /** Random start values are not negative. */
 const FIRST_NEWS = -1;
 /** The pause between two calls that ask a node about its strategy, in milliseconds. */
@@ -56,7 +55,11 @@ export async function serveCluster(
   const ended = new AbortController();
   try {
     const nodes = await provider.connect({ plan, graph, measures }, signal).finally(progress.stop);
-    ui?.show(provider, READ_ONLY_REASON);
+    const supervisor = provider.supervise((text) => {
+      // Ctrl-C also reaches the nodes.
+      if (!signal.aborted) say(text);
+    });
+    ui?.showCluster(provider, supervisor);
     return await withPrivateFiles(COMMAND, async (save) => {
       const headers = await save('headers', formatOfferHeaders(provider.current().token));
       say(
@@ -65,12 +68,8 @@ export async function serveCluster(
       if (ui !== null) say(`watch the nodes at ${ui.url}`);
       say('nodes keep the smallest value, so to give them news, offer one below all earlier ones:');
       console.error(`  ${formatOfferCommand(nodes[0].address, FIRST_NEWS, headers)}`);
-      const allEnded = provider.onExit((text) => {
-        // Ctrl-C also reaches the nodes.
-        if (!signal.aborted) say(text);
-      });
       if (plan.algorithm.sha256 !== null) void reportStrategyProblem(nodes, say, ended.signal);
-      if (!signal.aborted) await Promise.race([allEnded, once(signal, 'abort')]);
+      if (!signal.aborted) await Promise.race([supervisor.allDown, once(signal, 'abort')]);
       signal.throwIfAborted();
       throw new GossipError('failed', 'all nodes are down');
     });

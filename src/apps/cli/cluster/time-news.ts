@@ -125,7 +125,7 @@ async function measureAll(
         const plan = { ...origin.plan, seed };
         const nodes = await provider.connect({ ...origin, plan }, signal, down);
         // All starts use the same processes.
-        if (!isWatching) void provider.onExit((text) => death.abort(text));
+        if (!isWatching) provider.supervise((text) => death.abort(text));
         isWatching = true;
         onStart();
         const all = [...Array(origin.graph.source.graph.nodeCount).keys()];

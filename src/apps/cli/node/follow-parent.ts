@@ -1,15 +1,16 @@
 /** `gossip node --with-parent --variables -`, the process of a local runner's node services. */
 import { createInterface } from 'node:readline';
 import type { ServedNodes } from '../../../cluster/node-service/index.ts';
+import type { ServedNode } from '../../../cluster/node-service/serve-node.ts';
 
 /**
  * Serves the nodes that the parent process asks for. Each line of standard input is a JSON list with the variables of
  * nodes, which replace the current ones. Once they listen, it prints the port of the first, or 0 for an empty list.
- * `stopped` rejects if nodes cannot start.
+ * It also prints the name of each node that StopApplication has stopped. `stopped` rejects if nodes cannot start.
  */
 export function followParent(
   start: (nodes: readonly NodeJS.ProcessEnv[]) => Promise<ServedNodes>,
-): ServedNodes {
+): Omit<ServedNodes, 'nodes'> {
   const { GOSSIP_TOKEN, REQUIRE_TOKEN } = process.env;
   const stopped = Promise.withResolvers<unknown>();
   let current: ServedNodes | undefined;
@@ -21,6 +22,7 @@ export function followParent(
       current = undefined;
       if (nodes.length > 0)
         current = await start(nodes.map((node) => ({ ...node, GOSSIP_TOKEN, REQUIRE_TOKEN })));
+      for (const node of current?.nodes ?? []) reportStop(node);
       current?.stopped.then(stopped.resolve, stopped.reject);
       console.log(JSON.stringify({ port: current?.port ?? 0 }));
     }
@@ -32,4 +34,10 @@ export function followParent(
     stopped.reject(error);
   });
   return { port: 0, stopped: stopped.promise, stop: async (deadline) => current?.stop(deadline) };
+}
+
+function reportStop({ controller, stopped }: ServedNode): void {
+  const line = JSON.stringify({ stoppedNode: controller.node.name });
+  // `ServedNodes.stopped` has the same error.
+  stopped.then(() => console.log(line)).catch(() => {});
 }

@@ -36,11 +36,11 @@ export function keepNodes(
     );
     for (const command of commands) console.error(`  ${command}`);
     if (ui !== null) {
-      ui.show(provider, null);
+      ui.show(provider);
       notice(`step the nodes at ${ui.url}`);
     }
     let isKeeping = true;
-    void provider.onExit((text) => {
+    provider.supervise((text) => {
       // Ctrl-C also reaches the nodes.
       if (isKeeping && !signal.aborted) notice(text);
     });

@@ -3,19 +3,22 @@ import { randomBytes } from 'node:crypto';
 import { errorText, type Message, msg } from '../../../base/errors/index.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
 import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import type { Supervisor } from '../../../cluster/node-runner/supervisor.ts';
 import type { NodeClient } from '../../../cluster/node-service/client.ts';
 import type { CodeFolders } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
-import { pageFolder, serveSimulations } from '../../web-ui/server/index.ts';
+import { type NodeRights, pageFolder, serveSimulations } from '../../web-ui/server/index.ts';
 
 /** A running web UI. */
 export interface NodesUi {
-  /** Opens the view Nodes. Its fragment has the token that lets a visitor step the nodes and start simulations. */
+  /** Opens the view Nodes. Its fragment has the token that lets a visitor act on the nodes and start simulations. */
   readonly url: string;
   /** Returns the same nodes, which the web UI follows from graph to graph without changing them. */
   watch(provider: LocalNodes): LocalNodes;
-  /** Shows the current nodes. Visitors may step them, unless there is a reason against it. */
-  show(provider: LocalNodes, readOnlyReason: string | null): void;
+  /** Shows the current nodes, which visitors may step. */
+  show(provider: LocalNodes): void;
+  /** Shows nodes that take their own turns. Visitors may send them news, and stop and restart them. */
+  showCluster(provider: LocalNodes, supervisor: Supervisor): void;
   stop(): Promise<void>;
 }
 
@@ -27,7 +30,14 @@ export interface ResultsAndCode extends CodeFolders {
 }
 
 const HOST = '127.0.0.1';
-const WHILE_RUNNING = 'the simulation is running: you can step the nodes once its runs are done';
+const WHILE_RUNNING: NodeRights = {
+  readOnlyReason: 'the simulation is running: you can step the nodes once its runs are done',
+  newsRefusal: 'these nodes do not take their own turns: to send news, run gossip cluster',
+};
+const ON_CLOCKS: NodeRights = {
+  readOnlyReason: 'these nodes take their own turns',
+  newsRefusal: null,
+};
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 500;
 
@@ -41,7 +51,7 @@ export async function serveNodesUi(
   notice: (text: Message) => void,
   command = '--keep',
 ): Promise<NodesUi | null> {
-  // The nodes have another token, which would also let a visitor stop and configure them.
+  // The nodes have another token, which would let a visitor make any call to them.
   const token = randomBytes(16).toString('hex');
   const server = await pageFolder(notice)
     .then((page) =>
@@ -49,7 +59,7 @@ export async function serveNodesUi(
         ...shown,
         environment: process.env,
         limits: { nodes: 0, runs: 0, waiting: 0, atOnce: 1 },
-        hosts: { addresses: [], identity: { token: '' }, readOnlyReason: WHILE_RUNNING },
+        hosts: { addresses: [], identity: { token: '' }, ...WHILE_RUNNING },
         notice,
         host: HOST,
         port: 0,
@@ -65,16 +75,11 @@ export async function serveNodesUi(
   const url = `http://${HOST}:${server.port}/#/hosts?token=${token}`;
   let isAnnounced = false;
 
-  const show = (provider: LocalNodes, readOnlyReason: string | null): void => {
+  const show = (provider: LocalNodes, rights: NodeRights): void => {
     const { nodes, token } = provider.current();
-    const share = readOnlyReason === null ? (client: NodeClient) => client : withRunnersDeadline;
+    const share = rights === WHILE_RUNNING ? withRunnersDeadline : (client: NodeClient) => client;
     const clients = new Map(nodes.map(({ address, client }) => [address, share(client)]));
-    server.setHosts({
-      addresses: [...clients.keys()],
-      clients,
-      identity: { token },
-      readOnlyReason,
-    });
+    server.setHosts({ addresses: [...clients.keys()], clients, identity: { token }, ...rights });
   };
 
   return {
@@ -91,7 +96,8 @@ export async function serveNodesUi(
         return nodes;
       },
     }),
-    show,
+    show: (provider) => show(provider, { ...WHILE_RUNNING, readOnlyReason: null }),
+    showCluster: (provider, supervisor) => show(provider, { ...ON_CLOCKS, supervisor }),
     stop: () => server.stop(STOP_DEADLINE_MS),
   };
 }

@@ -99,6 +99,8 @@ test('rejects invalid flags before it serves anything', async () => {
     [['--simulations-at-once', '0'], 'It must be an integer from 1'],
     [['--allow-step'], '--allow-step requires --hosts'],
     [['--allow-step', '--hosts', '127.0.0.1:1', '--host', '0.0.0.0'], 'add --public-url'],
+    [['--allow-news'], '--allow-news requires --hosts'],
+    [['--allow-news', '--hosts', '127.0.0.1:1', '--host', '0.0.0.0'], 'could use --allow-news'],
   ] as const) {
     const { code, stderr } = await gossip('serve', ...flags);
     assert.is(code, 2, flags.join(' '));

@@ -39,12 +39,23 @@ interface ServeFlags extends TlsFlags, CodeFlags {
   readonly publicUrl?: readonly URL[];
   readonly allowStart?: boolean;
   readonly allowStep?: boolean;
+  readonly allowNews?: boolean;
   readonly maxNodes?: number;
   readonly maxRuns?: number;
   readonly maxWaiting?: number;
   readonly simulationsAtOnce: number;
   readonly hosts?: readonly string[];
 }
+
+/** Something that a flag lets visitors do to node services. */
+interface NodeRight {
+  readonly key: 'allowStep' | 'allowNews';
+  readonly flag: string;
+  readonly action: string;
+}
+
+const STEP: NodeRight = { key: 'allowStep', flag: '--allow-step', action: 'step the nodes' };
+const NEWS: NodeRight = { key: 'allowNews', flag: '--allow-news', action: 'send news' };
 
 /**
  * Default limits on the simulations that users start from the web UI, if other machines can reach the server. A
@@ -65,7 +76,7 @@ export function serveCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('serve')
     .summary('show and start simulations in a browser')
     .description(
-      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, the web UI and the service are read-only unless --allow-start or --allow-step is given.',
+      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. If the server listens on an address other than loopback, the web UI and the service are read-only unless --allow-start, --allow-step or --allow-news is given.',
     )
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--port <n>', 'port to listen on; 0 picks a free port', integerFlag(0, 65535), 8080)
@@ -111,6 +122,10 @@ export function serveCommand(done: (code: number) => void): Command {
       '--allow-step',
       'let visitors step and reset the node services in --hosts; if GOSSIP_TOKEN is set, they need that token, and it must be set if the nodes require a token or a certificate',
     )
+    .option(
+      '--allow-news',
+      'let visitors send news to the node services in --hosts that take their own turns, which lowers their value permanently; the token is required as for --allow-step',
+    )
     .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');
   return tlsOptions(
     command,
@@ -121,7 +136,8 @@ export function serveCommand(done: (code: number) => void): Command {
 async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
   const token = allowStart ? readToken('--allow-start') : null;
-  const stepToken = flags.allowStep && process.env.GOSSIP_TOKEN ? readToken('--allow-step') : null;
+  const right = [STEP, NEWS].find(({ key }) => flags[key]);
+  const stepToken = right && process.env.GOSSIP_TOKEN ? readToken(right.flag) : null;
   const certificate = await readServerCredentials({ ...flags, tlsCa: undefined });
   const credentials = await keepRenewed(certificate, flags);
   guardToken(
@@ -130,7 +146,8 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
     notice,
   );
   const identity = await hostsIdentity(flags);
-  const readOnlyReason = findReadOnlyReason(flags, identity, stepToken);
+  const readOnlyReason = findRefusal(STEP, flags, identity, stepToken);
+  const newsRefusal = findRefusal(NEWS, flags, identity, stepToken);
   // Retry, because the storage may start after this server, for example when a cluster restarts.
   const place = await openResults(results, (name) => openWithRetries(name, { notice, signal }));
   if (place.folder !== null) {
@@ -145,7 +162,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
     environment: process.env,
     ...codeFolders(flags),
     limits: resolveLimits(flags),
-    hosts: { addresses: hosts, identity, readOnlyReason },
+    hosts: { addresses: hosts, identity, readOnlyReason, newsRefusal },
     notice,
     host,
     port,
@@ -161,9 +178,10 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   console.log(`Gossip is at ${publicUrl[0] ?? url}`);
   if (!server.mayStart)
     notice(
-      `the web UI ${readOnlyReason === null ? 'cannot start simulations' : 'is read-only'}; to let users who have the token start simulations, add --allow-start`,
+      `the web UI ${readOnlyReason === null || newsRefusal === null ? 'cannot start simulations' : 'is read-only'}; to let users who have the token start simulations, add --allow-start`,
     );
   if (flags.allowStep && readOnlyReason !== null) notice(readOnlyReason);
+  if (flags.allowNews && newsRefusal !== null) notice(newsRefusal);
   if (!signal.aborted) await once(signal, 'abort');
   await server.stop(STOP_DEADLINE_MS);
   return exitCodeOf(signal);
@@ -189,30 +207,32 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
 }
 
 /**
- * Returns why visitors may not step the node services, or null if they may.
+ * Returns why visitors do not have a right over the node services, or null if they do.
  *
- * @throws GossipError `input` if --allow-step has no nodes, or would let other websites step them
+ * @throws GossipError `input` if its flag has no nodes, or would give the right to other websites
  */
-function findReadOnlyReason(
-  { allowStep, hosts = [], host, publicUrl = [] }: ServeFlags,
+function findRefusal(
+  { key, flag, action }: NodeRight,
+  flags: ServeFlags,
   { token, credentials }: Identity,
   stepToken: string | null,
 ): string | null {
+  const { hosts = [], host, publicUrl = [] } = flags;
   // With these, the server would lend its own rights to every visitor.
   const hasCredentials = token !== '' || credentials?.cert !== undefined;
   const setToken = 'a new secret in GOSSIP_TOKEN, such as the output of openssl rand -hex 16';
-  if (!allowStep)
-    return `to step the nodes, run gossip serve with --allow-step${hasCredentials ? `, and with ${setToken}` : ''}`;
+  if (!flags[key])
+    return `to ${action}, run gossip serve with ${flag}${hasCredentials ? `, and with ${setToken}` : ''}`;
   if (hosts.length === 0)
-    throw inputError('--allow-step requires --hosts with the addresses of node services');
+    throw inputError(`${flag} requires --hosts with the addresses of node services`);
   if (stepToken === token)
     return `GOSSIP_TOKEN is the nodes' token, with which visitors could also stop them: run gossip serve with ${setToken}`;
   if (stepToken !== null) return null;
   if (hasCredentials)
-    return `the nodes require a ${token === '' ? 'certificate' : 'token'}, so visitors need a token to step them: run gossip serve with ${setToken}`;
+    return `the nodes require a ${token === '' ? 'certificate' : 'token'}, so visitors need a token to ${action}: run gossip serve with ${setToken}`;
   if (isLoopback(host) || publicUrl.length > 0) return null;
   throw inputError(
-    `with --host ${host}, any website could use --allow-step through a visitor's browser: add --public-url with the URL of the web UI, or set GOSSIP_TOKEN`,
+    `with --host ${host}, any website could use ${flag} through a visitor's browser: add --public-url with the URL of the web UI, or set GOSSIP_TOKEN`,
   );
 }
 

@@ -15,7 +15,7 @@ export interface AccessSettings extends NameSettings {
    * Null if the server has no token.
    */
   readonly token: string | null;
-  /** The token that callers must send to step node services, or null. It permits nothing else. */
+  /** The token that callers must send to act on node services, or null. It permits nothing else. */
   readonly stepToken: string | null;
 }
 
@@ -28,7 +28,13 @@ export interface Access extends GateRules {
 
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
-const STEP = '/gossip.v1.SimulationService/StepNodes';
+/** The methods that act on node services, and what messages call them. */
+const NODE_METHODS = new Map([
+  ['/gossip.v1.SimulationService/StepNodes', 'stepping the nodes'],
+  ['/gossip.v1.ClusterService/SendNews', 'sending news'],
+  ['/gossip.v1.ClusterService/StopNode', 'stopping a node'],
+  ['/gossip.v1.ClusterService/RestartNode', 'restarting a node'],
+]);
 /** The methods that change simulations or parse files uploaded by the caller. */
 const PRIVILEGED_METHODS = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
 /** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
@@ -49,13 +55,13 @@ export function createAccess(settings: AccessSettings): Access {
     judge(request, path) {
       const message = checkName(request, path);
       if (message !== null) return { code: 'permission_denied', message };
-      // Whether anyone may step can change, so the handler decides that.
-      if (path === STEP) {
+      // Whether anyone may call these can change, so their handlers decide that.
+      if (NODE_METHODS.has(path)) {
         if (stepToken === null) return 'unauthenticated';
         if (hasToken(request, stepToken)) return 'authenticated';
         return {
           code: 'unauthenticated',
-          message: `stepping the nodes requires the token of this server: send it in the header ${TOKEN_HEADER}`,
+          message: `${NODE_METHODS.get(path)} requires the token of this server: send it in the header ${TOKEN_HEADER}`,
         };
       }
       if (token === null) {

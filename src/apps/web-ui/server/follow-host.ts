@@ -44,6 +44,8 @@ export interface HostEvents {
   followNode(node: ConnectedNode): Promise<void>;
   /** Called with an error message when watching the host fails, and with null when the host responds again. */
   onProblem(text: string | null): void;
+  /** Returns a signal that ends the pause before the next attempt to connect. */
+  wakeSignal(): AbortSignal;
 }
 
 /**
@@ -103,7 +105,8 @@ export async function followHost(
       if (signal.aborted) return;
       events.onProblem(render(errorText(error), spellFlag));
     }
-    await sleep(pause, undefined, { signal }).catch(() => {});
+    const woken = AbortSignal.any([signal, events.wakeSignal()]);
+    await sleep(pause, undefined, { signal: woken }).catch(() => {});
     pause = Math.min(2 * pause, MAX_BACKOFF_MS);
   }
 }

@@ -10,6 +10,7 @@ import {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { AGGREGATE_CODES, findEnumName } from '../../../cluster/host/converters/index.ts';
 import { slowReader } from '../../../cluster/http/connect/index.ts';
+import type { Supervisor } from '../../../cluster/node-runner/supervisor.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';
@@ -31,17 +32,26 @@ const MAX_BUFFERED_ROUNDS = 64;
 /** The default convergence tolerance. It is assumed because hosts do not know the tolerance of their simulation. */
 const TOLERANCE = 0.001;
 
-/** The hosts or node services to watch. */
-export interface HostsTarget extends Omit<WatchedHostsOptions, 'draw'> {
-  /** Why callers may not step the node services, for users. Null if they may. */
+/** What callers may do to node services. */
+export interface NodeRights {
+  /** Why they may not step them, for users. Null if they may. */
   readonly readOnlyReason: string | null;
+  /** Why they may not send them news, for users. Null if they may. */
+  readonly newsRefusal: string | null;
+  /** Present if they may stop and restart them. */
+  readonly supervisor?: Supervisor;
 }
+
+/** The hosts or node services to watch. */
+export interface HostsTarget extends Omit<WatchedHostsOptions, 'draw'>, NodeRights {}
 
 /** The part of the server that watches hosts and node services. */
 export interface Hosts {
   readonly handlers: Pick<ServiceImpl<typeof SimulationService>, 'watchHosts' | 'stepNodes'>;
-  /** Returns the addresses of the latest target. */
-  addresses(): readonly string[];
+  /** Returns the latest target. */
+  target(): HostsTarget;
+  /** Returns the connections to it. Throws a ConnectError while it is being replaced. */
+  watched(): WatchedHosts;
   /** Moves all watchers to another target. With null, they keep what they have, and wait for the next one. */
   setTarget(target: HostsTarget | null): void;
 }
@@ -74,8 +84,14 @@ export function createHosts(first: HostsTarget, needsToken: boolean, ending: Abo
     for await (const event of slowReader(subscribe, dropRound, signal)) yield write(event);
   }
 
+  function getWatched(): WatchedHosts {
+    if (watched === null) throw failedPrecondition('the nodes are being replaced: try again');
+    return watched;
+  }
+
   return {
-    addresses: () => target.addresses,
+    target: () => target,
+    watched: getWatched,
     setTarget(next) {
       watched = next && createWatchedHosts({ ...next, draw });
       target = next ?? target;
@@ -95,8 +111,7 @@ export function createHosts(first: HostsTarget, needsToken: boolean, ending: Abo
       stepNodes(request, { signal }) {
         if (target.readOnlyReason !== null)
           throw new ConnectError(target.readOnlyReason, Code.PermissionDenied);
-        if (watched === null) throw failedPrecondition('the nodes are being replaced: try again');
-        return watched.withNodes((poller) => stepNodes(poller, request, signal));
+        return getWatched().withNodes((poller) => stepNodes(poller, request, signal));
       },
     },
   };

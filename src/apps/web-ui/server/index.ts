@@ -3,7 +3,8 @@
  *
  * server.ts listens, and access.ts decides who may call which method. simulation-service.ts collects the handlers:
  * stored/ reads results, jobs/ starts simulations and tracks their progress, and hosts.ts watches hosts and
- * node services, and steps the latter.
+ * node services, and steps the latter. cluster-service.ts sends them news, and stops and restarts them.
  */
+export type { NodeRights } from './hosts.ts';
 export { offlineFolder, pageFolder, playgroundFolder } from './page-folder.ts';
 export { serveSimulations } from './server.ts';

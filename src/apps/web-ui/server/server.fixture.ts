@@ -26,7 +26,12 @@ export function withServer(
         environment: {},
         strategies: [],
         protocols: [],
-        hosts: { addresses: [], identity: { token: '' }, readOnlyReason: 'read-only' },
+        hosts: {
+          addresses: [],
+          identity: { token: '' },
+          readOnlyReason: 'read-only',
+          newsRefusal: 'no news',
+        },
         notice: (text) => lines.push({ message: text, fields: {} }),
         host: '127.0.0.1',
         port: 0,

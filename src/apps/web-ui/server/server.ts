@@ -1,5 +1,6 @@
 import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
 import { setting } from '../../../base/errors/index.ts';
+import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
 import { nodeHandler, standardServices } from '../../../cluster/http/connect/index.ts';
 import {
   createGate,
@@ -13,6 +14,7 @@ import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { type Access, createAccess } from './access.ts';
 import { createCalls, serverMetrics } from './calls.ts';
+import { clusterHandlers } from './cluster-service.ts';
 import type { Hosts } from './hosts.ts';
 import {
   openSimulations,
@@ -36,7 +38,7 @@ export interface ServerOptions extends SimulationsOptions {
    * only when the server listens on a loopback address.
    */
   readonly token: string | null;
-  /** The token that callers need to step node services, or null. */
+  /** The token that callers need to act on node services, or null. */
   readonly stepToken: string | null;
   /** The folder with the web UI's static files. */
   readonly page: URL;
@@ -74,6 +76,10 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
 
   function routes(router: ConnectRouter): void {
     simulationService(router, simulations.handlers, {
+      interceptors: [calls.interceptor],
+      shutdownSignal: stopping.signal,
+    });
+    router.service(ClusterService, clusterHandlers(simulations.hosts), {
       interceptors: [calls.interceptor],
       shutdownSignal: stopping.signal,
     });

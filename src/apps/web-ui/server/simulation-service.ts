@@ -52,7 +52,7 @@ export function openSimulations(
     needsToken,
     limits,
     examples: mayStart ? examples() : [],
-    hosts: [...hosts.addresses()],
+    hosts: [...hosts.target().addresses],
     hasReports: true,
   });
 

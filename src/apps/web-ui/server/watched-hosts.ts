@@ -24,6 +24,8 @@ export interface WatchedHosts {
   watch(emit: (event: HostsEvent) => void): () => void;
   /** Keeps the connections open for `use`, as a watcher would. */
   withNodes<T>(use: (poller: NodePoller) => Promise<T>): Promise<T>;
+  /** Tries the addresses that have failed again, without waiting for their backoff. */
+  retryNow(): void;
 }
 
 /** The options for watching hosts. */
@@ -66,6 +68,7 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
   }
   return {
     watch,
+    retryNow: () => following?.retryNow(),
     async withNodes(use) {
       const leave = watch(() => {});
       return use(following!.poller).finally(leave);
@@ -91,6 +94,7 @@ function followAll(
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
   let areProblemsDue = false;
+  let wake = new AbortController();
   let nodeServices: WatchedNodes | null = null;
   const feed = createRoundFeed(draw, emit, emitProblems, controller.signal);
   const poller = pollNodes(addresses, knownNodes, emitNodes, controller.signal);
@@ -159,6 +163,7 @@ function followAll(
         },
         onRound: (round) => feed.add(address, round),
         followNode: poller.follow,
+        wakeSignal: () => wake.signal,
         onProblem(text) {
           if (text === null) unreachable.delete(address);
           else {
@@ -187,6 +192,10 @@ function followAll(
       ...feed.known(),
       ...(nodeServices === null ? [] : [{ nodeServices }]),
     ],
+    retryNow() {
+      wake.abort();
+      wake = new AbortController();
+    },
     end: () => controller.abort(),
   };
 }

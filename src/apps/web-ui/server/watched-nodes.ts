@@ -72,9 +72,12 @@ export interface NodePoller {
    * Once each address has answered or failed, calls the nodes that answer while nothing else does. Then polls them, and
    * returns the report, which therefore shows the effect of all calls at once.
    *
-   * @param call receives the clients by address, in the order of the nodes' numeric ids, or else of the addresses
+   * @param call receives the clients by address, in the order of the nodes' numeric ids, or else of the addresses,
+   * and a function that polls the nodes for a report that no watcher gets
    */
-  callAlone(call: (clients: Map<string, NodeClient>) => Promise<void>): Promise<WatchedNodes>;
+  callAlone(
+    call: (clients: Map<string, NodeClient>, refresh: () => Promise<WatchedNodes>) => Promise<void>,
+  ): Promise<WatchedNodes>;
 }
 
 /** Polls nodes, and reports all of them after each change, until the signal aborts. */
@@ -175,7 +178,10 @@ export function pollNodes(
         // A node that learns derives the round of an incoming call from the order of the ids.
         const idAt = (address: string): number => known.states.get(address)!.numericId ?? 0;
         answering.sort((a, b) => idAt(a) - idAt(b));
-        await call(new Map(answering.map((address) => [address, followed.get(address)!.client])));
+        const clients = new Map(
+          answering.map((address) => [address, followed.get(address)!.client]),
+        );
+        await call(clients, () => poll().then(known.report));
         await poll();
         return report();
       });

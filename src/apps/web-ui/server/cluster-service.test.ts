@@ -1,0 +1,97 @@
+import { Code, createClient } from '@connectrpc/connect';
+import { createConnectTransport } from '@connectrpc/connect-node';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
+import { serveNode } from '../../../cluster/node-service/index.ts';
+import { createMemoryTransport, MIN_VALUE } from '../../../cluster/node-service/transport.ts';
+import { withServer } from './server.fixture.ts';
+
+const NODE_TOKEN = 'the-token-of-the-nodes';
+const UI_TOKEN = 'the-token-of-the-web-ui';
+const METHODS = ['sendNews', 'stopNode', 'restartNode'];
+const showing = (token) => ({ headers: { 'gossip-token': token } });
+const errorOf = (call) =>
+  call.then(
+    () => assert.unreachable('the call succeeded'),
+    (error) => error,
+  );
+
+/** Serves the nodes a and b, whose clocks are not started, and a web UI that watches them. */
+async function withPair({ newsRefusal = null, b = {}, ...options }, use) {
+  const shared = {
+    transport: createMemoryTransport(),
+    token: NODE_TOKEN,
+    period: '1h',
+    port: 0,
+    log() {},
+  };
+  const nodes = await Promise.all([
+    serveNode({ ...shared, name: 'a', neighbors: ['b'], value: 9 }, '127.0.0.1'),
+    serveNode({ ...shared, name: 'b', neighbors: ['a'], value: 5, ...b }, '127.0.0.1'),
+  ]);
+  const addresses = nodes.map(({ port }) => `127.0.0.1:${port}`);
+  const hosts = { addresses, identity: { token: NODE_TOKEN }, readOnlyReason: null, newsRefusal };
+  const values = () => nodes.map(({ controller }) => controller.node.value());
+  try {
+    await withServer({ hosts, ...options }, (baseUrl) => {
+      const transport = createConnectTransport({ baseUrl, httpVersion: '1.1' });
+      return use({ client: createClient(ClusterService, transport), nodes, addresses, values });
+    });
+  } finally {
+    await Promise.all(nodes.map((node) => node.stop()));
+  }
+}
+
+test('each piece of news is below all values, even those of a node that is down', () =>
+  withPair({}, async ({ client, nodes, values }) => {
+    assert.is((await client.sendNews({ node: 'a' })).value, 4);
+    await Promise.all([client.sendNews({ node: 'b' }), client.sendNews({ node: 'b' })]);
+    assert.equal(values(), [4, 2]);
+    await nodes[1].stop();
+    assert.is((await client.sendNews({ node: 'a' })).value, 1);
+    assert.match(
+      (await errorOf(client.sendNews({ node: 'b' }))).message,
+      'no node named "b" is up',
+    );
+  }));
+
+test('says so if no value is smaller', () =>
+  withPair({ b: { value: MIN_VALUE } }, async ({ client, values }) => {
+    const { code, message } = await errorOf(client.sendNews({ node: 'a' }));
+    assert.is(code, Code.FailedPrecondition);
+    assert.match(message, 'no value is smaller than -2147483648');
+    assert.equal(values(), [9, MIN_VALUE]);
+  }));
+
+test('news goes only to the name of a node that takes its own turns', () =>
+  withPair({ b: { period: undefined } }, async ({ client, addresses, values }) => {
+    for (const node of ['b', '', addresses[0]])
+      assert.is((await errorOf(client.sendNews({ node }))).code, Code.FailedPrecondition);
+    assert.equal(values(), [9, 5]);
+  }));
+
+test('the right to step permits none of the methods, even with the token', () =>
+  withPair({ newsRefusal: 'no news', stepToken: UI_TOKEN }, async ({ client, values }) => {
+    const { newsRefusal, mayStop } = await client.getCluster({});
+    assert.equal([newsRefusal, mayStop], ['no news', false]);
+    for (const method of METHODS) {
+      const { code } = await errorOf(client[method]({ node: 'a' }, showing(UI_TOKEN)));
+      assert.is(code, Code.PermissionDenied, method);
+    }
+    assert.equal(values(), [9, 5]);
+  }));
+
+test('all methods need the token of the server', () =>
+  withPair({ stepToken: UI_TOKEN }, async ({ client, values }) => {
+    for (const method of METHODS) {
+      for (const options of [{}, showing(NODE_TOKEN)]) {
+        const { code } = await errorOf(client[method]({ node: 'a' }, options));
+        assert.is(code, Code.Unauthenticated, method);
+      }
+    }
+    assert.equal(values(), [9, 5]);
+    assert.is((await client.sendNews({ node: 'a' }, showing(UI_TOKEN))).value, 4);
+  }));
+
+test.run();

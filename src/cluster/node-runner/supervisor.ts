@@ -1,0 +1,116 @@
+/** Keeps track of which local node services are up, and stops and restarts single ones. */
+import pLimit from 'p-limit';
+import { GossipError, type Message, msg } from '../../base/errors/index.ts';
+import { formatCount, quoted } from '../../base/text/index.ts';
+import { type NodeClient, SHORT_DEADLINE } from '../node-service/client.ts';
+import type { Variables } from '../node-service/variables.ts';
+import type { Child, Children } from '../processes/children.ts';
+
+/** A node service in a child process. */
+export interface SupervisedNode {
+  /** Its name in the graph, for messages. */
+  readonly label: string;
+  readonly variables: Variables;
+  /** Absent if it was not started. */
+  readonly client?: NodeClient;
+  readonly child: Child;
+}
+
+/** Its methods take a node's HOSTNAME, run one at a time, and throw a GossipError if they fail. */
+export interface Supervisor {
+  /** Resolves when the last node has gone down, unless `stop` caused that, after which it may be restarted. */
+  readonly allDown: Promise<void>;
+  /** Stops a node unless it is down, and resolves when its ports are free. */
+  stop(name: string): Promise<void>;
+  /** Stops a node, and starts it again in a process of its own, because its old one may be gone. */
+  restart(name: string): Promise<void>;
+  /** Kills the processes that `restart` has started. */
+  close(): Promise<void>;
+}
+
+/**
+ * Reports each node when it goes down, with the cause, and when it is back.
+ *
+ * @param startProcess starts one more process, without nodes
+ */
+export function superviseNodes(
+  nodes: readonly SupervisedNode[],
+  startProcess: (signal: AbortSignal) => Promise<Children>,
+  report: (text: Message) => void,
+): Supervisor {
+  const byName = new Map(nodes.map((node) => [node.variables.HOSTNAME, node]));
+  /** The process of each node that is up. */
+  const homes = new Map(nodes.map((node) => [node, node.child]));
+  const allDown = Promise.withResolvers<void>();
+  const added = new Map<SupervisedNode, Children>();
+  const closed = new AbortController();
+  const alone = pLimit(1);
+  let stopping: { readonly node: SupervisedNode; readonly resolve: () => void } | undefined;
+
+  function markDown(lost: readonly SupervisedNode[], text: Message): void {
+    for (const node of lost) homes.delete(node);
+    report(text);
+    if (stopping !== undefined && lost.includes(stopping.node)) stopping.resolve();
+    else if (homes.size === 0) allDown.resolve();
+  }
+
+  function watch(child: Child): void {
+    child.onNodeStop((name) => {
+      const node = byName.get(name);
+      if (node === undefined || homes.get(node) !== child) return;
+      markDown([node], `node ${quoted(node.label)} is down: it was stopped`);
+    });
+    void child.ended.then((fate) => {
+      const lost = nodes.filter((node) => homes.get(node) === child);
+      if (lost.length > 0) markDown(lost, describeLoss(lost, fate));
+    });
+  }
+
+  function find(name: string): SupervisedNode {
+    const node = byName.get(name);
+    if (node?.client !== undefined) return node;
+    throw new GossipError('failed', `the cluster has no node named ${quoted(name)}`);
+  }
+
+  async function stop(node: SupervisedNode): Promise<void> {
+    if (!homes.has(node)) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    stopping = { node, resolve };
+    try {
+      // A process that ends with its last node may not get its response out.
+      await Promise.race([promise, node.client!.stopApplication({}, SHORT_DEADLINE)]);
+      await promise;
+    } finally {
+      stopping = undefined;
+    }
+  }
+
+  async function restart(node: SupervisedNode): Promise<void> {
+    await stop(node);
+    await added.get(node)?.kill();
+    const started = await startProcess(closed.signal);
+    added.set(node, started);
+    const [child] = started.children;
+    await child.tell(JSON.stringify([node.variables]));
+    homes.set(node, child);
+    watch(child);
+    report(`node ${quoted(node.label)} has restarted`);
+  }
+
+  for (const child of new Set(homes.values())) watch(child);
+  return {
+    allDown: allDown.promise,
+    stop: (name) => alone(() => stop(find(name))),
+    restart: (name) => alone(() => restart(find(name))),
+    async close() {
+      closed.abort();
+      await Promise.all([...added.values()].map(({ kill }) => kill()));
+    },
+  };
+}
+
+function describeLoss([first, ...others]: readonly SupervisedNode[], fate: Message): Message {
+  const name = quoted(first.label);
+  if (others.length === 0) return msg`node ${name} is down: its process ${fate}`;
+  return msg`node ${name} and ${formatCount(others.length, 'other node')} are down: their process ${fate}`;
+}
