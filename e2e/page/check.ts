@@ -10,6 +10,7 @@ import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
+import { allowNews, disturbCluster } from './flows/disturb.ts';
 import { comparisonDownloads, runDownloads } from './flows/downloads.ts';
 import { badFile, hostileFile, hostileGraph, readFile } from './flows/dropped.ts';
 import { epidemic } from './flows/epidemic.ts';
@@ -86,6 +87,9 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'stepping: the URL of --keep steps nine nodes, also without one that is killed': stepKept,
   'stepping: fetch handlers, for visitors with the token': stepFetchHandlers,
   'stepping: 1,000 nodes': stepThousand,
+  'disturb: gossip cluster spreads news, also past a stopped node, which then catches up':
+    disturbCluster,
+  'disturb: gossip serve sends news with --allow-news, and not with --allow-step': allowNews,
   'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
   'task: from a latency table to the cheapest failure detector, also in an export': crashTask,
   'words: titles, rumors, the axis of a ranking and the form are for people': words,

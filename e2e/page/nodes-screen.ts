@@ -23,6 +23,14 @@ export async function clickStep(page: Page, name: string): Promise<void> {
   await (await response).finished();
 }
 
+/** Selects a node that takes its own turns, clicks one of its buttons, and waits for the server's response. */
+export async function actOnNode(page: Page, node: string, name: string): Promise<void> {
+  const details = await selectNode(page, node);
+  const response = page.waitForResponse(/ClusterService/);
+  await details.getByRole('button', { name, exact: true }).click();
+  await (await response).finished();
+}
+
 /** Resets the nodes, and plays until the view stops by itself. */
 export async function resetAndPlay(page: Page): Promise<void> {
   await clickStep(page, 'Reset nodes');

@@ -1,54 +1,57 @@
 // node e2e/page/readme-picture.ts [nodes.gif|time.gif|web-ui.png]: takes the pictures of the web UI in docs/images.
 // Needs Chromium.
 import { readdirSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { launchChromium } from '../../testing/chromium.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { startCluster } from './cluster.ts';
 import { encodeGif, type Frame, toFrame } from './film.ts';
-import { keep } from './kept.ts';
-import { clickStep, selectNode, showsMoment } from './nodes-screen.ts';
+import { selectNode, showsMoment } from './nodes-screen.ts';
 import { serve } from './served.ts';
 import { gossip } from './stage.ts';
 import { openTab } from './tab.ts';
 
-/** The time between two frames of a round, in milliseconds. */
-const FRAME_MS = 80;
+/** The shortest time between two frames of the nodes, in milliseconds. */
+const FRAME_MS = 250;
 
-/** Steps ten node services, each a process, from their start values to agreement, and shows whom one of them picks. */
+/** Sends news to ten node services, each a process, stops one, sends more, and restarts it. The film runs in real time. */
 async function filmNodes(browser: Browser): Promise<Uint8Array> {
-  const flags = '--algorithm default_memory --repetitions 5'.split(' ');
-  const kept = await keep('examples/networks/kite.txt', ...flags, '--results', temporaryFolder());
+  const cluster = await startCluster('examples/networks/kite.txt', '--algorithm', 'untold');
   try {
-    const { page } = await openTab(browser, kept.url, { width: 1120, height: 700 });
-    await page.clock.install();
+    const { page } = await openTab(browser, cluster.url, { width: 1120, height: 700 });
     await showsMoment(page, '10 of 10 nodes hold');
-    const says = async (text: RegExp) => text.test(await page.locator('.moment').innerText());
     await page.locator('.storage').evaluate((folder) => folder.remove());
     const shots: [png: Uint8Array, delay: number][] = [];
-    const shoot = async (delay: number) => shots.push([await page.screenshot(), delay]);
-    await clickStep(page, 'Reset nodes');
-    await showsMoment(page, 'round 0:');
-    await shoot(1500);
-    // Screenshots are slower than the messages, so the film sets the page's clock.
-    await page.clock.pauseAt(Date.now() + 1000);
-    for (let round = 1; !(await says(/round \d+: 10 of 10/)); round++) {
-      await clickStep(page, 'One round');
-      while (!(await says(new RegExp(`round ${round}:`)))) {
-        await page.clock.runFor(FRAME_MS);
-        if (await says(/exchange/)) await shoot(FRAME_MS);
-      }
-      await shoot(900);
+    async function shoot(delay: number): Promise<void> {
+      shots.push([await page.screenshot(), delay]);
     }
-    await page.clock.resume();
-    await selectNode(page, 'Diane');
-    await page.locator('.sigma-picks:not(.empty)').waitFor();
-    await page.evaluate(() => (document.activeElement as HTMLElement).blur());
-    await shoot(4000);
+    /** Clicks a button of a node, and films until the view says a text. */
+    async function film(node: string, name: string, text: RegExp): Promise<void> {
+      const details = await selectNode(page, node);
+      await details.getByRole('button', { name, exact: true }).focus();
+      await shoot(1200);
+      await page.keyboard.press('Enter');
+      await page.waitForResponse(/ClusterService/);
+      // A selection fades the rest of the graph.
+      await page.keyboard.press('Escape');
+      while (!text.test(await page.locator('.hosts').innerText())) {
+        const start = performance.now();
+        const [png] = await Promise.all([page.screenshot(), sleep(FRAME_MS)]);
+        shots.push([png, performance.now() - start]);
+      }
+      await shoot(2000);
+    }
+    await shoot(1000);
+    await film('Diane', 'Send news', /reached 10 of 10/);
+    await film('Heather', 'Stop', /Heather is down/);
+    await film('Andre', 'Send news', /cut off/);
+    await film('Heather', 'Restart', /10 of 10 nodes hold.*caught up/s);
     const frames: Frame[] = [];
     for (const shot of shots) frames.push(await toFrame(page, ...shot));
     return encodeGif(frames, 127);
   } finally {
-    await kept.stop();
+    await cluster.stop();
   }
 }
 

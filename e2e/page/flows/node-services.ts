@@ -59,10 +59,10 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       if (!(await canvas!.evaluate((element) => element.isConnected)))
         wrong.push('a new value or a stop has reset the graph, and with it the zoom');
       await ann.controller.gossip();
-      await page.getByText('the nodes cannot all agree').waitFor();
-      await page.getByText('1 more problem').click();
+      await page.getByText('The nodes cannot all agree, because node bob is down').waitFor();
+      await page.getByText('Details', { exact: true }).click();
       await page.getByText('ann got no answer from bob').waitFor();
-      await page.getByRole('status').getByText(`127.0.0.1:${bob.port}`).waitFor();
+      await page.locator('.problems details').getByText(`127.0.0.1:${bob.port}`).waitFor();
 
       await page.reload();
       await showsBob('down 10');
@@ -75,7 +75,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       nodes.push(await serveNode({ ...PATH[1], ...shared, port: bob.port }, '127.0.0.1'));
       await showsBob('30');
       await showsMoment(page, /1 of 3 nodes hold 10\s*$/);
-      await page.getByText('the nodes cannot all agree').waitFor({ state: 'detached' });
+      await page.locator('.problems p').first().waitFor({ state: 'detached' });
       return wrong;
     });
   } finally {
@@ -100,10 +100,11 @@ export async function highestPicks(stage: Stage): Promise<string[]> {
     async function checkPanel(picture: string): Promise<string> {
       const table = page.getByRole('region', { name: 'Table of neighbors' });
       const next = await table
-        .getByRole('row', { name: /\d next/ })
+        .getByRole('row', { name: /(\d|planned) next/ })
         .getByRole('rowheader')
         .innerText();
       if ((await table.innerHTML()).includes('%')) wrong.push(`${picture} shows a probability`);
+      if (!(await table.innerText()).includes('planned')) wrong.push(`${picture} has no plan`);
       wrong.push(...(await auditPage(tab, picture)), ...(await findClipped(tab)));
       return next;
     }

@@ -57,7 +57,7 @@ export async function stepKept(stage: Stage): Promise<string[]> {
       // The processes were started in the order of their nodes.
       process.kill(childrenOf(kept.pid).sort((a, b) => a - b)[NAMES.indexOf('Elif')], 'SIGKILL');
       await showsMoment(page, '8 of 8 nodes hold');
-      await page.getByRole('status').getByText('node Elif at').waitFor();
+      await page.getByRole('status').getByText('node Elif is down').waitFor();
       await resetAndPlay(page);
       await page.getByText('the nodes cannot all agree').waitFor();
       await showsMoment(page, /run 8, round \d+: 4 of 8 nodes hold \d+, 1 down/);

@@ -98,7 +98,7 @@ function drawDot(
 }
 
 /** Marks where a message was lost. */
-function drawCross(
+export function drawCross(
   context: CanvasRenderingContext2D,
   x: number,
   y: number,

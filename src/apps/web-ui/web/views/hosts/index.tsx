@@ -19,12 +19,13 @@ import { type HostsState, initialHostsState, withMessage } from './watched.ts';
 const Nodes: PageView = ({ params }) => {
   const { watched, error } = useWatched();
   const { picture, history, services } = watched;
-  const problems = [...(error === null ? [] : [error]), ...watched.problems];
+  const trouble = { problems: error === null ? [] : [error], details: watched.problems };
+  const problems = [...trouble.problems, ...trouble.details];
   const wantsHosts = params.has('node') || params.get('show') === 'hosts';
   const link = (show: string | null) => linkWith('hosts', params, { show, node: null });
   if (services !== null && (picture === null || !wantsHosts)) {
     return (
-      <ServicesScreen services={services} problems={problems} params={params}>
+      <ServicesScreen services={services} trouble={trouble} params={params}>
         {picture !== null && <a href={link('hosts')}>Show the hosts</a>}
       </ServicesScreen>
     );

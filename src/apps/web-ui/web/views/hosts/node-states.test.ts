@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasNode } from '../../../replay/affected.ts';
 import { JUST_NOW } from '../../graph/paint.ts';
-import { listNeighbors, listProblems, toPicks, toTrack } from './node-states.ts';
+import { listNeighbors, toPicks, toTrack } from './node-states.ts';
 
 /** A report of the nodes a, b, c and so on. Each has its history, and fields that differ from the defaults. */
 function report(...states) {
@@ -14,6 +14,7 @@ function report(...states) {
     repetition: 4,
     turns: 0,
     lastPartner: '',
+    neighbors: [],
     ...more,
   }));
   const addresses = nodes.map(({ name }) => `${name}:1`);
@@ -28,7 +29,10 @@ test('marks who has the minimum, who just got it, and the exchange that brought 
   assert.equal([...shown.paint.held], [1, JUST_NOW, 0]);
   assert.equal(shown.scale, { low: 3, high: 15 });
   assert.is(text, 'run 4, round 0: 2 of 3 nodes hold 3');
-  assert.equal([flashes, exchangeText], [[{ initiator: 1, partner: 0 }], 'b asked a']);
+  assert.equal(
+    [flashes, exchangeText],
+    [[{ initiator: 1, partner: 0, hasFailed: false }], 'b asked a'],
+  );
 });
 
 test('nothing is new in the first report, or in one that is the same', () => {
@@ -73,13 +77,21 @@ test('neighbors that are down or not watched keep their probability', () => {
   ]);
 });
 
-test('the nodes cannot agree only if the nodes between them are known to be down', () => {
-  const via = (name, more) => ({ neighbors: [{ name }], problem: '', ...more });
-  const path = (name, middle) =>
-    report([[3], via(name)], [[3], via('a', middle)], [[8], via(name)]);
-  assert.match(listProblems(path('b', { down: true })).join(), 'cannot all agree');
-  assert.equal(listProblems(path('b')), []);
-  assert.equal(listProblems(path('unseen', { down: true })), []);
+test('a call that failed is drawn once, and gets no arrow', () => {
+  const failed = report(
+    [[3], { turns: 1, neighbors: [{ name: 'b', failedAtMs: 5 }] }],
+    [[8]],
+    [[15]],
+  );
+  const { flashes, exchange, exchangeText } = toTrack({ report: failed, before: START });
+  assert.equal(flashes, [{ initiator: 0, partner: 1, hasFailed: true }]);
+  assert.equal([exchange, exchangeText], [null, 'a got no answer from b']);
+  assert.equal(toTrack({ report: failed, before: failed }).flashes, []);
+});
+
+test('nodes on their own clocks have no run and no round', () => {
+  const clocked = report([[3], { clock: {} }], [[8], { clock: {} }]);
+  assert.is(toTrack({ report: clocked, before: null }).text, '1 of 2 nodes hold 3');
 });
 
 test('edges show chances, or weights if the node picks the highest', () => {

@@ -2,11 +2,7 @@
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import {
-  assessAgreement,
-  indexNames,
-  pickProbabilities,
-} from '../../../../../cluster/node-service/state.ts';
+import { indexNames, pickProbabilities } from '../../../../../cluster/node-service/state.ts';
 import { formsRumor, markReceived } from '../../../../../simulation/pictures/paint.ts';
 import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
@@ -17,11 +13,13 @@ import { computePaint } from '../../graph/paint.ts';
 import type { NeighborPick } from '../../graph/picks.ts';
 import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
+import { haveClocks, type News } from './news.ts';
 
 /** The latest report of node services, which has at least one node, and the one before. */
 export interface Services {
   readonly report: WatchedNodes;
   readonly before: WatchedNodes | null;
+  readonly news: News | null;
 }
 
 /**
@@ -51,12 +49,14 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
   const down = createSet((node) => isDown[node], nodes.length);
   const affected = isDown.includes(true) ? { down, cutOff: none, restarted: none } : undefined;
   const flashes = listFlashes(report, previous);
-  const exchange = flashes.length === 1 ? flashes[0] : null;
-  const nameOf = (node: number): string => shortName(nodes[node].name);
+  const isStepped = !haveClocks(report);
+  const call = isStepped && flashes.length === 1 ? flashes[0] : null;
+  const isRumor = isStepped && formsRumor(seen, false) && low === minimum;
+  const position = isStepped && up.length > 0 ? `${describePosition(up)}${within}: ` : '';
   return {
     shown: {
       values,
-      paint: { ...paint, affected, isRumor: formsRumor(seen, false) && low === minimum },
+      paint: { ...paint, affected, isRumor },
       scale,
       final: minimum,
       isMean: false,
@@ -69,11 +69,11 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
     text: describeNodes(
       report,
       up,
-      `${within}: ${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
+      `${position}${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
     ),
     flashes,
-    exchange,
-    exchangeText: exchange ? `${nameOf(exchange.initiator)} asked ${nameOf(exchange.partner)}` : '',
+    exchange: call?.hasFailed ? null : call,
+    exchangeText: call ? describeCall(call, nodes) : '',
   };
 }
 
@@ -82,7 +82,7 @@ export function isSameRun(a: NodeState, b: NodeState): boolean {
   return a.execution === b.execution && a.repetition === b.repetition && a.runnerId === b.runnerId;
 }
 
-/** Lists the latest exchange of each node that has had a turn since the previous report. */
+/** Lists the latest exchange of each node that has had a turn since the previous report, and the calls that failed. */
 function listFlashes(
   { nodes }: WatchedNodes,
   previous: readonly (NodeState | undefined)[],
@@ -90,14 +90,33 @@ function listFlashes(
   const indexes = indexNames(nodes);
   return nodes.flatMap((state, initiator) => {
     const last = previous[initiator];
-    const partner = indexes.get(state.lastPartner);
-    if (last === undefined || partner === undefined) return [];
+    if (last === undefined) return [];
     const isOld =
       isSameRun(last, state) &&
       last.turns === state.turns &&
       last.lastPartner === state.lastPartner;
-    return isOld ? [] : { initiator, partner };
+    const failed = listNewFailures(last, state);
+    return (isOld ? failed : [state.lastPartner, ...failed]).flatMap((name) => {
+      const partner = indexes.get(name);
+      if (partner === undefined) return [];
+      return { initiator, partner, hasFailed: failed.includes(name) };
+    });
   });
+}
+
+/** Returns the names of the neighbors to which a call has failed between two states of a node. */
+export function listNewFailures(last: NodeState, { neighbors }: NodeState): string[] {
+  return neighbors
+    .filter(({ failedAtMs }, slot) => failedAtMs && failedAtMs !== last.neighbors[slot]?.failedAtMs)
+    .map(({ name }) => name);
+}
+
+function describeCall(
+  { initiator, partner, hasFailed }: Flash,
+  nodes: readonly NodeState[],
+): string {
+  const verb = hasFailed ? 'got no answer from' : 'asked';
+  return `${shortName(nodes[initiator].name)} ${verb} ${shortName(nodes[partner].name)}`;
 }
 
 /** Describes all nodes: "run 3, round 2: 7 of 8 nodes hold 5, 1 down". */
@@ -109,7 +128,7 @@ function describeNodes(
   const down = nodes.length - up.length;
   const unknown = addressCount - nodes.length;
   const parts = [
-    up.length === 0 ? 'no node answers' : `${describePosition(up)}${holdingText}`,
+    up.length === 0 ? 'no node answers' : holdingText,
     down > 0 && `${count(down)} down`,
     unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a known node`,
   ];
@@ -122,16 +141,6 @@ function describePosition(up: readonly NodeState[]): string {
   const run = areInStep ? `run ${count(up[0].repetition)}` : 'different run numbers';
   if (up.some(({ turns }) => turns === undefined)) return run;
   return `${run}, round ${count(computeBounds(up.map(({ turns }) => turns!))[0])}`;
-}
-
-/** Says if the nodes that answer cannot agree, and lists their latest failed exchanges. */
-export function listProblems({ nodes, isDown }: WatchedNodes): string[] {
-  const { agree, isSettled } = assessAgreement(nodes, isDown);
-  const failed = nodes.flatMap(({ problem }, node) =>
-    isDown[node] || problem === '' ? [] : problem,
-  );
-  if (agree || !isSettled) return failed;
-  return ['the nodes cannot all agree, because those that answer are not all connected', ...failed];
 }
 
 /** Names the algorithm of the nodes, or counts them if there are several. */

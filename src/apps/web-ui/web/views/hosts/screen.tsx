@@ -12,6 +12,7 @@ import { Panel } from '../run/panel/panel.tsx';
 import type { PanelState } from '../run/panel/use-panel.ts';
 import { ValueTable } from '../run/panel/value-table.tsx';
 import { Stage, type StageProps, type StageTrack } from '../run/stage/stage.tsx';
+import type { Trouble } from './problems.ts';
 
 interface ScreenProps extends Pick<StageProps, 'picks' | 'widths'> {
   readonly picture: GraphPicture;
@@ -25,6 +26,8 @@ interface ScreenProps extends Pick<StageProps, 'picks' | 'widths'> {
   readonly selected: number | null;
   readonly panel: PanelState;
   readonly problems: readonly string[];
+  /** The errors behind `problems`, which are folded. */
+  readonly errors?: readonly string[];
   /** What stands in the place of a replay's timeline. */
   readonly controls?: ComponentChildren;
   /** The content of the panel above its table. */
@@ -79,7 +82,7 @@ export function Screen(props: ScreenProps) {
         </Panel>
         <div class="below">
           {props.controls}
-          <Problems problems={problems} />
+          <Problems problems={problems} details={props.errors} />
         </div>
       </div>
     </div>
@@ -89,22 +92,26 @@ export function Screen(props: ScreenProps) {
 /** The number of problems that are shown without a click. When a process dies, each of its nodes has one. */
 const SHOWN_PROBLEMS = 2;
 
-/** Lists the current problems, and announces them to screen readers. */
-export function Problems({ problems }: { problems: readonly string[] }) {
+/** Lists the current problems, and announces them to screen readers. Their details are folded. */
+export function Problems({ problems, details = [] }: Pick<Trouble, 'problems'> & Partial<Trouble>) {
   const paragraphs = [...new Set(problems)].map((problem) => (
     <p class="wrong" key={problem}>
       {problem}
     </p>
   ));
   const others = paragraphs.slice(SHOWN_PROBLEMS);
+  const summary = others.length > 0 ? formatCount(others.length, 'more problem') : 'Details';
   return (
     <div class="problems">
       <div role="status">{paragraphs.slice(0, SHOWN_PROBLEMS)}</div>
-      {others.length > 0 && (
+      {others.length + details.length > 0 && (
         <details>
-          <summary>{formatCount(others.length, 'more problem')}</summary>
-          <Scroll label="More problems" isTall>
+          <summary>{summary}</summary>
+          <Scroll label={summary} isTall>
             {others}
+            {[...new Set(details)].map((detail) => (
+              <p key={detail}>{detail}</p>
+            ))}
           </Scroll>
         </details>
       )}

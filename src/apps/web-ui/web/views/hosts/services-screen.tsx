@@ -2,37 +2,41 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { durationText } from '../../../../../base/schema/units.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { picksHighest } from '../../../../../cluster/node-service/state.ts';
-import { formatNumber } from '../../charts/axis.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
 import { goTo, linkWith } from '../../place.ts';
 import { Neighbors, NodeSection } from '../run/panel/node-section.tsx';
-import { percent } from '../run/panel/nodes.ts';
+import { percent, weightText } from '../run/panel/nodes.ts';
 import { usePanel } from '../run/panel/use-panel.ts';
+import { ClusterBar, NodeActions, useCluster } from './cluster-controls.tsx';
+import { findPeriod, haveClocks } from './news.ts';
 import {
   describeAlgorithms,
   listNeighbors,
-  listProblems,
   type Neighbor,
   type Services,
   toPicks,
 } from './node-states.ts';
+import { describeTrouble, type Trouble } from './problems.ts';
 import { Screen } from './screen.tsx';
 import { StepControls } from './step-controls.tsx';
 import { useTurns } from './turns.ts';
+import { useCalls } from './use-calls.ts';
 import { useSteps } from './use-steps.ts';
 
 interface ServicesScreenProps {
   readonly services: Services;
-  readonly problems: readonly string[];
+  /** What keeps the browser from the server, or the server from the nodes. */
+  readonly trouble: Trouble;
   readonly params: URLSearchParams;
   /** Shown at the top of the panel. */
   readonly children: ComponentChildren;
 }
 
-/** Shows node services, and lets the visitor step them if the server allows it. */
-export function ServicesScreen({ services, problems, params, children }: ServicesScreenProps) {
+/** Shows node services, and lets the visitor act on them if the server allows it. */
+export function ServicesScreen({ services, trouble, params, children }: ServicesScreenProps) {
   const { report } = services;
   const { nodes, graph, addresses, isDown } = report;
   // Indexes change when a node first answers, and names need not be unique.
@@ -50,19 +54,29 @@ export function ServicesScreen({ services, problems, params, children }: Service
     () => (selected === null ? null : toPicks(listNeighbors(shown, selected))),
     [shown, selected],
   );
-  const steps = useSteps(shown);
+  const calls = useCalls(shown);
+  const steps = useSteps(shown, calls);
+  const cluster = useCluster();
+  const troubles = [calls, trouble, useMemo(() => describeTrouble(report), [report])];
   return (
     <Screen
       picture={graph!}
       track={track}
-      details={[formatCount(nodes.length, 'real server'), describeAlgorithms(nodes)]}
+      details={listFacts(report)}
       picks={picks}
       widths={selected === null ? undefined : `${nameWidths(nodes[selected])}${when}`}
       heldName="Minimum"
       selected={selected}
       panel={panel}
-      problems={[...steps.problems, ...problems, ...listProblems(report)]}
-      controls={<StepControls steps={steps} />}
+      problems={troubles.flatMap(({ problems }) => problems)}
+      errors={troubles.flatMap(({ details }) => details)}
+      controls={
+        haveClocks(report) ? (
+          <ClusterBar services={services} cluster={cluster} calls={calls} />
+        ) : (
+          <StepControls steps={steps} calls={calls} />
+        )
+      }
     >
       {children}
       {selected === null ? (
@@ -73,22 +87,38 @@ export function ServicesScreen({ services, problems, params, children }: Service
           found={panel.found}
           onClose={() => panel.select(null)}
           actions={
-            <button
-              type="button"
-              class="main"
-              title="Let this node pick a neighbor and exchange with it"
-              disabled={!steps.isAllowed || isDown[selected]}
-              onClick={() => steps.take({ case: 'gossip', value: addresses[selected] })}
-            >
-              Gossip
-            </button>
+            !nodes[selected].clock && (
+              <button
+                type="button"
+                class="main"
+                title="Let this node pick a neighbor and exchange with it"
+                disabled={!steps.isAllowed || isDown[selected]}
+                onClick={() => steps.take({ case: 'gossip', value: addresses[selected] })}
+              >
+                Gossip
+              </button>
+            )
           }
         >
+          {nodes[selected].clock && (
+            <NodeActions
+              node={nodes[selected].name}
+              isDown={isDown[selected]}
+              cluster={cluster}
+              calls={calls}
+            />
+          )}
           <NodeDetails report={shown} node={selected} when={when} onSelect={panel.select} />
         </NodeSection>
       )}
     </Screen>
   );
+}
+
+function listFacts(report: WatchedNodes): string[] {
+  const facts = [formatCount(report.nodes.length, 'real server'), describeAlgorithms(report.nodes)];
+  const periodMs = findPeriod(report);
+  return periodMs === undefined ? facts : [...facts, `period ${durationText(1000 * periodMs)}`];
 }
 
 function nameWidths({ neighbors }: NodeState): string {
@@ -103,7 +133,7 @@ interface NodeDetailsProps {
   readonly onSelect: (node: number) => void;
 }
 
-const WEIGHT_COLUMN = { Weight: ({ weight }: Neighbor): string => formatNumber(weight) };
+const WEIGHT_COLUMN = { Weight: weightText };
 const DRAW_COLUMNS = {
   'Next pick': ({ chance }: Neighbor): string => percent(chance),
   ...WEIGHT_COLUMN,
@@ -119,8 +149,8 @@ function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
         <p class="wrong">This node is down. Below is its last known state.</p>
       )}
       <p>
-        Value: <b>{value}</b>, after {formatCount(participations, 'exchange')} in run{' '}
-        {state.repetition}
+        Value: <b>{value}</b>, after {formatCount(participations, 'exchange')}
+        {!state.clock && ` in run ${state.repetition}`}
         {when}.
       </p>
       <LineChart

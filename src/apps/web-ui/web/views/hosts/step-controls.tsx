@@ -1,9 +1,10 @@
 import { PlayIcon } from '../../playback/timeline.tsx';
-import { TokenInput } from '../../token-field.tsx';
+import { CallStatus } from './call-status.tsx';
+import type { Calls } from './use-calls.ts';
 import type { Steps } from './use-steps.ts';
 
 /** The buttons that step all node services, or the reason why the visitor cannot. */
-export function StepControls({ steps }: { steps: Steps }) {
+export function StepControls({ steps, calls }: { steps: Steps; calls: Calls }) {
   const { readOnlyReason, isAllowed, isPlaying, take } = steps;
   if (readOnlyReason !== '') return <p class="quiet">Read-only: {readOnlyReason}.</p>;
   const playText = steps.isSettled ? 'Reset and play' : 'Play until all agree';
@@ -29,14 +30,7 @@ export function StepControls({ steps }: { steps: Steps }) {
       >
         Reset nodes
       </button>
-      <span class="quiet" role="status">
-        {steps.isSlow && 'Waiting for the nodes…'}
-      </span>
-      {steps.asksForToken && (
-        <form onSubmit={(event) => event.preventDefault()}>
-          <TokenInput purpose="to step the nodes" onChange={steps.onToken} />
-        </form>
-      )}
+      <CallStatus calls={calls} purpose="to step the nodes" />
     </fieldset>
   );
 }

@@ -10,6 +10,7 @@ function report(turns, ...states) {
     value,
     turns,
     lastPartner,
+    neighbors: [],
     ...more,
   }));
   const addresses = nodes.map(({ name }) => `${name}:1`);
@@ -24,6 +25,7 @@ test('lists the exchanges of a round in turn, each with the values before it', (
     partners: [1, 2, 0],
     initiatorsBefore: [3, 3, 3],
     partnersBefore: [8, 15, 3],
+    fates: [0, 0, 0],
     values: [
       [3, 8, 15],
       [3, 3, 15],
@@ -32,9 +34,14 @@ test('lists the exchanges of a round in turn, each with the values before it', (
   });
 });
 
-test('skips the turn of a node that is down, and an exchange that failed', () => {
-  const after = report(1, [3, 'b'], [3, ''], [15, '', { down: true, turns: 0 }]);
-  assert.equal(findTurns({ before, report: after }).initiators, [0]);
+test('skips the turn of a node that is down, and shows a call to it as lost', () => {
+  const neighbors = [{ name: 'c', failedAtMs: 5 }];
+  const after = report(1, [3, 'b'], [3, '', { neighbors }], [15, '', { down: true, turns: 0 }]);
+  const { initiators, partners, fates } = findTurns({ before, report: after });
+  assert.equal(
+    { initiators, partners, fates },
+    { initiators: [0, 1], partners: [1, 2], fates: [0, 1] },
+  );
 });
 
 test('invents no round if the reports cannot come from exactly one', () => {
@@ -42,6 +49,7 @@ test('invents no round if the reports cannot come from exactly one', () => {
     'two rounds': report(2, [3, 'b'], [3, 'c'], [3, 'a']),
     'one exchange': report(0, [3, 'b', { turns: 1 }], [3], [15]),
     'another run': report(1, [3, 'b', { repetition: 2 }], [3, 'c'], [3, 'a']),
+    'turns on a clock': report(1, [3, 'b', { clock: {} }], [3, 'c'], [3, 'a']),
     'values that the turns do not explain': report(1, [3, 'b'], [3, 'a'], [8, 'b']),
   };
   for (const [name, after] of Object.entries(cases))

@@ -1,9 +1,10 @@
 /** Plays a round of node services exchange by exchange. The nodes report only its end, and whom each of them called. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import { indexNames } from '../../../../../cluster/node-service/state.ts';
 import { count } from '../../format.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
-import { isSameRun, type Services, toTrack } from './node-states.ts';
+import { isSameRun, listNewFailures, type Services, toTrack } from './node-states.ts';
 
 /** The exchanges of a round, in the order of their turns. */
 export interface Turns {
@@ -11,6 +12,8 @@ export interface Turns {
   readonly partners: number[];
   readonly initiatorsBefore: number[];
   readonly partnersBefore: number[];
+  /** A call that failed is drawn as a lost request. */
+  readonly fates: number[];
   /** The values of all nodes before each exchange. */
   readonly values: number[][];
 }
@@ -31,6 +34,8 @@ export function timeRound(nodes: number): number {
 export function findTurns({ report, before }: Services): Turns | null {
   const { nodes, isDown, addresses } = report;
   if (before === null || before.addresses.join() !== addresses.join()) return null;
+  // Turns on clocks have no order.
+  if (nodes.some(({ clock }) => clock !== undefined)) return null;
   const indexes = indexNames(nodes);
   const order = [...nodes.keys()]
     .filter((node) => !isDown[node])
@@ -40,6 +45,7 @@ export function findTurns({ report, before }: Services): Turns | null {
     partners: [],
     initiatorsBefore: [],
     partnersBefore: [],
+    fates: [],
     values: [],
   };
   const values = before.nodes.map(({ value }) => value);
@@ -47,15 +53,18 @@ export function findTurns({ report, before }: Services): Turns | null {
     const last = before.nodes[node];
     if (!isSameRun(last, nodes[node]) || nodes[node].turns !== (last.turns ?? Number.NaN) + 1)
       return null;
-    const partner = indexes.get(nodes[node].lastPartner);
-    // The exchange failed, or its partner is not watched.
+    const { lastPartner } = nodes[node];
+    const partner = indexes.get(lastPartner || listNewFailures(last, nodes[node])[0]);
+    // The partner is not watched, or an older node does not say whom it failed to reach.
     if (partner === undefined) continue;
     turns.initiators.push(node);
     turns.partners.push(partner);
     turns.initiatorsBefore.push(values[node]);
     turns.partnersBefore.push(values[partner]);
     turns.values.push([...values]);
-    values[node] = values[partner] = Math.min(values[node], values[partner]);
+    turns.fates.push(lastPartner === '' ? Fate.REQUEST_LOST : 0);
+    if (lastPartner !== '')
+      values[node] = values[partner] = Math.min(values[node], values[partner]);
   }
   const isExplained = nodes.every(({ value }, node) => value === values[node]);
   return isExplained && turns.values.length > 0 ? turns : null;
@@ -63,7 +72,7 @@ export function findTurns({ report, before }: Services): Turns | null {
 
 /** Returns what the stage draws. While a round plays, `isPlaying` is set, and the track is behind the latest report. */
 export function useTurns(services: Services): { track: StageTrack; isPlaying: boolean } {
-  const { report, before } = services;
+  const { report } = services;
   const duration = timeRound(report.nodes.length);
   const turns = useMemo(() => (duration > 0 ? findTurns(services) : null), [services]);
   const [progress, setProgress] = useState({ turns, share: 0 });
@@ -89,7 +98,7 @@ export function useTurns(services: Services): { track: StageTrack; isPlaying: bo
       value: turns.values[done][node],
     }));
     const within = `, exchange ${count(done + 1)} of ${count(exchanges)}`;
-    const during = toTrack({ report: { ...report, nodes }, before }, within);
+    const during = toTrack({ ...services, report: { ...report, nodes } }, within);
     return { ...during, flashes: [], exchange: null, exchangeText: '' };
   }, [services, turns, done]);
   if (turns === null || done === exchanges) return { track, isPlaying: false };

@@ -1,7 +1,10 @@
 import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { GraphPictureSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import {
+  GraphPictureSchema,
+  WatchedNodesSchema,
+} from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryEncoder } from '../../../replay/index.ts';
 import { byRound } from '../../charts/lines.ts';
 import { initialHostsState, withMessage } from './watched.ts';
@@ -31,7 +34,11 @@ test('collects graph, rounds and problems, and starts again with the next graph'
 });
 
 test('keeps the graph of node services while it is the same, and the report before', () => {
-  const receive = (watched, nodeServices) => withMessage(watched, { nodeServices, problems: [] });
+  const receive = (watched, report) =>
+    withMessage(watched, {
+      nodeServices: report && create(WatchedNodesSchema, report),
+      problems: [],
+    });
   const first = receive(initialHostsState(), { graph: graph('a') });
   const second = receive(first, { graph: graph('a') });
   assert.is(second.services.report.graph, first.services.report.graph);

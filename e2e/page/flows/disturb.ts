@@ -1,0 +1,100 @@
+/** Sends news to nodes that take their own turns, and stops and restarts one, from the view Nodes. */
+import type { Page } from 'playwright-core';
+import { serveNodes } from '../../../src/cluster/node-service/index.ts';
+import { createMemoryTransport } from '../../../src/cluster/node-service/transport.ts';
+import { auditPage, findClipped } from '../audit-page.ts';
+import { startCluster } from '../cluster.ts';
+import { actOnNode, selectNode, showsMoment } from '../nodes-screen.ts';
+import { serve } from '../served.ts';
+import { inTab, type Stage } from '../stage.ts';
+
+const says = (page: Page, text: string | RegExp) =>
+  page.getByRole('status').getByText(text).waitFor();
+
+/** In the kite, Heather connects Ike and Jane to the rest. */
+export async function disturbCluster(stage: Stage): Promise<string[]> {
+  const flags = '--period 200ms --nodes-per-host 5'.split(' ');
+  const cluster = await startCluster('examples/networks/kite.txt', ...flags);
+  return inTab(stage, cluster.url, async (tab) => {
+    const { page } = tab;
+    await showsMoment(page, /^10 of 10 nodes hold/);
+    await says(page, 'Select one to send it news');
+    const wrong = (
+      await page.getByRole('button', { name: /round|play|reset/i }).allInnerTexts()
+    ).map((name) => `nodes on clocks have the button "${name}"`);
+    const minimum = Number(/hold (\d+)/.exec(await page.locator('.moment').innerText())![1]);
+
+    await actOnNode(page, 'Diane', 'Send news');
+    await says(
+      page,
+      new RegExp(`news ${minimum - 1} reached 10 of 10 nodes in [\\d.]+ s \\([\\d.]+ period`),
+    );
+    await page.getByRole('img', { name: /news over time: 10 of 10/ }).waitFor();
+    wrong.push(...(await auditPage(tab, 'cluster-news')), ...(await findClipped(tab)));
+
+    await actOnNode(page, 'Heather', 'Stop');
+    await says(page, 'Node Heather is down.');
+    await actOnNode(page, 'Diane', 'Send news');
+    await says(page, /reached 7 of 10 nodes .* 1 was down and 2 were cut off/);
+    await says(page, 'The nodes cannot all agree, because node Heather is down.');
+    if (/127\.0\.0\.1|ECONN/.test(await page.locator('.below').innerText()))
+      wrong.push('an address or an error code is outside the details');
+    await page.getByText('Details', { exact: true }).click();
+    await page.getByText('Ike got no answer from Heather').waitFor();
+    wrong.push(...(await auditPage(tab, 'cluster-stopped')));
+
+    await actOnNode(page, 'Heather', 'Restart');
+    await showsMoment(page, `10 of 10 nodes hold ${minimum - 2}`);
+    await says(page, /Node Heather caught up [\d.]+ s after its restart/);
+    await page.locator('.problems p').first().waitFor({ state: 'detached' });
+    return [...wrong, ...(await auditPage(tab, 'cluster-restarted'))];
+  }).finally(cluster.stop);
+}
+
+export async function allowNews(stage: Stage): Promise<string[]> {
+  const shared = { transport: createMemoryTransport(), period: '100ms', port: 0, log() {} };
+  const pair = await serveNodes(
+    [
+      { ...shared, name: 'ann', neighbors: ['bob'], value: 7 },
+      { ...shared, name: 'bob', neighbors: ['ann'], value: 9 },
+    ],
+    '127.0.0.1',
+  );
+  const hosts = pair.nodes.map(({ port }) => `127.0.0.1:${port}`).join();
+  const flags = ['--results', stage.results, '--hosts', hosts];
+  const env = { GOSSIP_TOKEN: 'the-token-for-visitors' };
+  const [stepping, allowing] = await Promise.all([
+    serve([...flags, '--allow-step']),
+    serve([...flags, '--allow-news'], { env }),
+  ]);
+  try {
+    const wrong = await inTab(stage, `${stepping.url}#/hosts`, async ({ page }) => {
+      await says(page, 'Read-only: to send news, run gossip serve with --allow-news');
+      const details = await selectNode(page, 'ann');
+      const isEnabled = await details.getByRole('button', { name: 'Send news' }).isEnabled();
+      return isEnabled ? ['--allow-step offers news'] : [];
+    });
+    for (const method of ['SendNews', 'StopNode', 'RestartNode']) {
+      const request = {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: '{"node":"ann"}',
+      };
+      const { status } = await fetch(`${stepping.url}gossip.v1.ClusterService/${method}`, request);
+      if (status !== 403) wrong.push(`with --allow-step, ${method} has the status ${status}`);
+    }
+    return await inTab(stage, `${allowing.url}#/hosts`, async (tab) => {
+      const { page } = tab;
+      await showsMoment(page, '2 of 2 nodes hold 7');
+      await page.getByLabel('Token').fill(env.GOSSIP_TOKEN);
+      wrong.push(...(await auditPage(tab, 'cluster-token')));
+      await actOnNode(page, 'ann', 'Send news');
+      await says(page, 'The news 6 reached 2 of 2 nodes');
+      if (await page.getByRole('button', { name: 'Stop' }).isVisible())
+        wrong.push('gossip serve offers Stop');
+      return wrong;
+    });
+  } finally {
+    await Promise.all([stepping.stop(), allowing.stop(), pair.stop()]);
+  }
+}

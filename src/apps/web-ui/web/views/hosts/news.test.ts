@@ -1,0 +1,66 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { describeNews, followNews } from './news.ts';
+
+/** A report of the path a, b, c. Each node is given as its value, the time of that value, and further fields. */
+function path(...states) {
+  const nodes = states.map(([value, changedAtMs = 0, more], node) => ({
+    name: 'abc'[node],
+    value,
+    startedAtMs: 0,
+    clock: { periodMs: 500, changedAtMs },
+    neighbors: [...['b', 'ac', 'b'][node]].map((name) => ({ name })),
+    ...more,
+  }));
+  return { nodes, addresses: ['a', 'b', 'c'], isDown: nodes.map(({ down }) => !!down) };
+}
+
+const DOWN = { down: true };
+const AT_REST = path([7], [7], [7]);
+
+/** Returns the sentence after the last of the reports, which follow `AT_REST`. */
+function describe(...reports) {
+  const news = reports.reduce(
+    (last, report, index) => followNews(last, reports[index - 1] ?? AT_REST, report),
+    null,
+  );
+  return news && describeNews(news, reports.at(-1));
+}
+
+test('times news by the clocks of the nodes, even if a poll has missed its first node', () => {
+  const partial = path([7], [6, 1200], [7]);
+  assert.is(describe(partial), 'The news 6 is spreading.');
+  assert.is(
+    describe(partial, path([6, 1000], [6, 1200], [6, 2600])),
+    'The news 6 reached 3 of 3 nodes in 1.6 s (3.2 periods).',
+  );
+});
+
+test('nodes that are down or cut off are not reached, even if they had the news', () => {
+  assert.is(
+    describe(path([6, 1000], [7, 0, DOWN], [7])),
+    'The news 6 reached 1 of 3 nodes in 0 s (0 periods); 1 was down and 1 was cut off.',
+  );
+  assert.is(
+    describe(path([6, 1000], [7], [7]), path([6, 1000, DOWN], [6, 1100], [6, 1500])),
+    'The news 6 reached 2 of 3 nodes in 0.5 s (1 period); 1 was down.',
+  );
+  assert.is(describe(path([6, 1000, DOWN], [7], [7])), 'No node that is up has the news 6.');
+});
+
+test('a node that restarts later catches up, and leaves the time as it was', () => {
+  const spread = path([6, 1000], [6, 1025], [7, 0, DOWN]);
+  const back = path([6, 1000], [6, 1025], [6, 9300, { startedAtMs: 9000 }]);
+  assert.is(
+    describe(spread, back),
+    'The news 6 reached 2 of 3 nodes in 0.025 s (0.05 periods); 1 was down. Node c caught up 0.3 s after its restart.',
+  );
+});
+
+test('only a value below all earlier ones is news, and only among nodes with clocks', () => {
+  assert.is(describe(path([7], [50, 1000], [7]), path([7], [7, 1100], [7])), null);
+  assert.is(describe(path([6, 1000], [7, 0, { clock: undefined }], [7])), null);
+  assert.is(describe(path([6, 1000], [7], [7]), path([6], [7], [5])), 'The news 5 is spreading.');
+});
+
+test.run();

@@ -1,0 +1,82 @@
+/** Says what is wrong with node services. */
+import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { indexNames } from '../../../../../cluster/node-service/state.ts';
+import { count } from '../../format.ts';
+import { shortName } from '../../graph/names.ts';
+import { findComponents } from './components.ts';
+
+/** What is wrong. */
+export interface Trouble {
+  /** In plain words, the most important first. */
+  readonly problems: readonly string[];
+  /** Errors as they were reported, with addresses and codes. */
+  readonly details: readonly string[];
+}
+
+/** The most nodes that a sentence names. */
+const MAX_NAMES = 5;
+const LIST = new Intl.ListFormat('en');
+
+/** Describes the nodes that are down, the calls that fail between the others, and errors of their strategies. */
+export function describeTrouble(report: WatchedNodes): Trouble {
+  const { nodes, isDown } = report;
+  const calls = listFailedCalls(report);
+  const silent = new Set(calls.filter((call) => !call.isToDown).map(({ partner }) => partner));
+  // Older nodes have only one field for all their problems.
+  const errors = nodes.flatMap(({ strategyProblem, problem }, node) =>
+    isDown[node] ? [] : (strategyProblem ?? problem),
+  );
+  const problems = [
+    describeDown(report),
+    silent.size > 0 ? `Calls to ${nameNodes([...silent])} fail.` : '',
+    ...errors,
+  ];
+  return {
+    problems: problems.filter((problem) => problem !== ''),
+    details: calls.map(({ text }) => text),
+  };
+}
+
+function describeDown(report: WatchedNodes): string {
+  const down = report.nodes.filter((_, node) => report.isDown[node]).map(({ name }) => name);
+  const verb = down.length === 1 ? 'is' : 'are';
+  const fact = down.length === 0 ? 'they are not connected' : `${nameNodes(down)} ${verb} down`;
+  if (!canAgree(report)) return `The nodes cannot all agree, because ${fact}.`;
+  return down.length === 0 ? '' : `N${fact.slice(1)}.`;
+}
+
+/** False only if it is certain that the minimum cannot reach some node that is up. */
+function canAgree(report: WatchedNodes): boolean {
+  const { up, hasUnseen, componentOf } = findComponents(report);
+  const minimums = new Map<number, number>();
+  for (const node of up) {
+    const component = componentOf(node);
+    minimums.set(
+      component,
+      Math.min(minimums.get(component) ?? Infinity, report.nodes[node].value),
+    );
+  }
+  return hasUnseen || new Set(minimums.values()).size <= 1;
+}
+
+/** A node may not call a neighbor again for a long time, so a failure also ends when that neighbor has restarted. */
+function listFailedCalls({ nodes, isDown }: WatchedNodes) {
+  const indexes = indexNames(nodes);
+  return nodes
+    .filter((_, node) => !isDown[node])
+    .flatMap(({ name, neighbors }) =>
+      neighbors.flatMap(({ name: partner, problem, failedAtMs }) => {
+        const node = indexes.get(partner) ?? -1;
+        if (failedAtMs === undefined || failedAtMs < (nodes[node]?.startedAtMs ?? 0)) return [];
+        const text = `${name} got no answer from ${partner}: ${problem}`;
+        return { partner, isToDown: isDown[node], text };
+      }),
+    );
+}
+
+/** Returns "node 7" or "nodes 7 and 9". Without the noun, a name could pass for a count. */
+function nameNodes(names: readonly string[]): string {
+  const shown = names.slice(0, MAX_NAMES).map(shortName);
+  if (names.length > MAX_NAMES) shown.push(`${count(names.length - MAX_NAMES)} more`);
+  return `${names.length === 1 ? 'node' : 'nodes'} ${LIST.format(shown)}`;
+}
