@@ -30,6 +30,7 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
       new RegExp(`news ${minimum - 1} reached 10 of 10 nodes in [\\d.]+ s \\([\\d.]+ period`),
     );
     await page.getByRole('img', { name: /news over time: 10 of 10/ }).waitFor();
+    await page.locator('.sigma-picks:not(.empty)').waitFor();
     wrong.push(...(await auditPage(tab, 'cluster-news')), ...(await findClipped(tab)));
 
     await actOnNode(page, 'Heather', 'Stop');
@@ -39,6 +40,8 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
     await says(page, 'The nodes cannot all agree, because node Heather is down.');
     if (/127\.0\.0\.1|ECONN/.test(await page.locator('.below').innerText()))
       wrong.push('an address or an error code is outside the details');
+    if (await page.locator('.sigma-picks:not(.empty)').isVisible())
+      wrong.push('the picks of the selected node fade the nodes that lack the news');
     await page.getByText('Details', { exact: true }).click();
     await page.getByText('Ike got no answer from Heather').waitFor();
     wrong.push(...(await auditPage(tab, 'cluster-stopped')));

@@ -50,9 +50,12 @@ export function ServicesScreen({ services, trouble, params, children }: Services
   // The details of a node follow once the round has played.
   const shown = isPlaying ? services.before! : report;
   const when = isPlaying ? ', before this round' : '';
+  // Picks fade the rest of the graph, which would hide the effect of the buttons in the node's panel.
+  const isDisturbed = haveClocks(report) && (track.shown.holding < track.counted! || isDown[index]);
+  const picking = isDisturbed ? null : selected;
   const picks = useMemo(
-    () => (selected === null ? null : toPicks(listNeighbors(shown, selected))),
-    [shown, selected],
+    () => (picking === null ? null : toPicks(listNeighbors(shown, picking))),
+    [shown, picking],
   );
   const calls = useCalls(shown);
   const steps = useSteps(shown, calls);
@@ -64,7 +67,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
       track={track}
       details={listFacts(report)}
       picks={picks}
-      widths={selected === null ? undefined : `${nameWidths(nodes[selected])}${when}`}
+      widths={picking === null ? undefined : `${nameWidths(nodes[picking])}${when}`}
       heldName="Minimum"
       selected={selected}
       panel={panel}
