@@ -34,6 +34,16 @@ test('lists the exchanges of a round in turn, each with the values before it', (
   });
 });
 
+test('turns follow the numeric ids, not the order of the addresses', () => {
+  const after = report(
+    1,
+    [3, 'b', { numericId: 10 }],
+    [3, 'c', { numericId: 9 }],
+    [8, 'b', { numericId: 2 }],
+  );
+  assert.equal(findTurns({ before, report: after }).initiators, [2, 1, 0]);
+});
+
 test('skips the turn of a node that is down, and shows a call to it as lost', () => {
   const neighbors = [{ name: 'c', failedAtMs: 5 }];
   const after = report(1, [3, 'b'], [3, '', { neighbors }], [15, '', { down: true, turns: 0 }]);
