@@ -33,13 +33,14 @@ async function filmNodes(browser: Browser): Promise<Uint8Array> {
       await shoot(1200);
       await page.keyboard.press('Enter');
       await page.waitForResponse(/ClusterService/);
-      // A selection fades the rest of the graph.
-      await page.keyboard.press('Escape');
       while (!text.test(await page.locator('.hosts').innerText())) {
         const start = performance.now();
         const [png] = await Promise.all([page.screenshot(), sleep(FRAME_MS)]);
         shots.push([png, performance.now() - start]);
       }
+      // Once the nodes agree, a selection fades the rest of the graph.
+      await page.keyboard.press('Escape');
+      await page.waitForTimeout(FRAME_MS);
       await shoot(2000);
     }
     await shoot(1000);
