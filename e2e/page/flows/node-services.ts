@@ -61,7 +61,7 @@ export async function nodeServices(stage: Stage): Promise<string[]> {
       await ann.controller.gossip();
       await page.getByText('The nodes cannot all agree, because node bob is down').waitFor();
       await page.getByText('Details', { exact: true }).click();
-      await page.getByText('ann got no answer from bob').waitFor();
+      await page.locator('.problems details').getByText('ann got no answer from bob').waitFor();
       await page.locator('.problems details').getByText(`127.0.0.1:${bob.port}`).waitFor();
 
       await page.reload();
