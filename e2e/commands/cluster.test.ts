@@ -102,15 +102,18 @@ needs(test, 'POSIX')('ends when all nodes are down', () =>
   }),
 );
 
+/** Calls ClusterService at the URL that the command has printed, by default with the token in that URL. */
+function callCluster(said, method, node, shown) {
+  const [, url, token] = /nodes at (.*)#.*token=(.*)/.exec(said.stderr);
+  const headers = { 'content-type': 'application/json', 'gossip-token': shown ?? token };
+  const request = { method: 'POST', headers, body: JSON.stringify({ node }) };
+  return fetch(`${url}gossip.v1.ClusterService/${method}`, request);
+}
+
 needs(test, 'POSIX')('the token of the web UI stops and restarts nodes that share a process', () =>
   withCommand('cluster ring.txt --nodes-per-host 4', async ({ child, said, ended, folder }) => {
     await until('it prints curl', () => /curl /.test(said.stderr));
-    const [, url, token] = /nodes at (.*)#.*token=(.*)/.exec(said.stderr);
-    async function call(method, node, shown = token) {
-      const headers = { 'content-type': 'application/json', 'gossip-token': shown };
-      const request = { method: 'POST', headers, body: JSON.stringify({ node }) };
-      return (await fetch(`${url}gossip.v1.ClusterService/${method}`, request)).status;
-    }
+    const call = async (...args) => (await callCluster(said, ...args)).status;
     for (const method of ['SendNews', 'StopNode', 'RestartNode']) {
       assert.is(await call(method, 'a', ''), 401);
       assert.is(await call(method, `${listChildren(child)[0]}`), 400);
@@ -120,6 +123,8 @@ needs(test, 'POSIX')('the token of the web UI stops and restarts nodes that shar
     assert.is(await call('StopNode', 'a'), 200);
     await until('it reports the node', () => /"a" is down: it was stopped/.test(said.stderr));
     assert.equal([await call('SendNews', 'a'), await call('SendNews', 'b')], [400, 200]);
+    // The web UI has just failed to connect to it.
+    assert.equal([await call('RestartNode', 'a'), await call('StopNode', 'a')], [200, 200]);
     // Their process ends with the last one, but the command waits for a restart.
     for (const node of 'abcd') assert.is(await call('StopNode', node), 200);
     for (const node of 'aab') assert.is(await call('RestartNode', node), 200);
@@ -128,9 +133,25 @@ needs(test, 'POSIX')('the token of the web UI stops and restarts nodes that shar
     const children = listChildren(child);
     child.kill('SIGINT');
     assert.is(await ended, 130);
-    assert.is(said.stderr.match(/ down: /g).length, 5);
+    assert.is(said.stderr.match(/ down: /g).length, 6);
     assertNothingIsLeft(folder, children);
   }),
+);
+
+needs(test, 'POSIX')(
+  'a frozen node restarts once its process is killed, as the error advises',
+  () =>
+    withCommand('cluster ring.txt --nodes-per-host 2', async ({ child, said }) => {
+      await until('it prints curl', () => /curl /.test(said.stderr));
+      const [first] = listChildren(child).sort((a, b) => a - b);
+      process.kill(first, 'SIGSTOP');
+      const response = await callCluster(said, 'RestartNode', 'a').finally(() =>
+        process.kill(first, 'SIGKILL'),
+      );
+      assert.match((await response.json()).message, `kill its process, ${first},`);
+      await until('it reports the nodes', () => /1 other node are down/.test(said.stderr));
+      assert.is((await callCluster(said, 'RestartNode', 'a')).status, 200);
+    }),
 );
 
 test('times each algorithm in the same starts, among the survivors that news can reach', async () => {

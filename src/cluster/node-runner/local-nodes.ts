@@ -133,16 +133,15 @@ export function createLocalNodes(
     close,
     supervise(report) {
       const { children, token } = started!;
-      const clients = new Map(nodes.map(({ state, client }) => [state.name, client]));
       const supervised = variables.map((own, node) => ({
         label: labelOf(latest!.graph.source.graph, node),
         variables: own,
-        client: clients.get(own.HOSTNAME),
+        address: `${HOST}:${own.GRPC_PORT}`,
         child: children[Math.floor(node / nodesPerHost)],
       }));
       const startProcess = (signal: AbortSignal) =>
         startChildren(1, describeChildren(false), { signal, token });
-      supervisor = superviseNodes(supervised, startProcess, report);
+      supervisor = superviseNodes(supervised, token, startProcess, report);
       return supervisor;
     },
     describe: () => describeNodeServices(nodeCounts, nodesPerHost, 'process'),

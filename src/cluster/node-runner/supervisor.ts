@@ -1,8 +1,9 @@
 /** Keeps track of which local node services are up, and stops and restarts single ones. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import { GossipError, type Message, msg } from '../../base/errors/index.ts';
 import { formatCount, quoted } from '../../base/text/index.ts';
-import { type NodeClient, SHORT_DEADLINE } from '../node-service/client.ts';
+import { connectToNode, SHORT_DEADLINE } from '../node-service/client.ts';
 import type { Variables } from '../node-service/variables.ts';
 import type { Child, Children } from '../processes/children.ts';
 
@@ -11,8 +12,7 @@ export interface SupervisedNode {
   /** Its name in the graph, for messages. */
   readonly label: string;
   readonly variables: Variables;
-  /** Absent if it was not started. */
-  readonly client?: NodeClient;
+  readonly address: string;
   readonly child: Child;
 }
 
@@ -28,13 +28,18 @@ export interface Supervisor {
   close(): Promise<void>;
 }
 
+/** How long a node may take to answer and to stop, in milliseconds. */
+const STOP_DEADLINE_MS = 2 * SHORT_DEADLINE;
+
 /**
  * Reports each node when it goes down, with the cause, and when it is back.
  *
+ * @param token the token that the nodes require
  * @param startProcess starts one more process, without nodes
  */
 export function superviseNodes(
   nodes: readonly SupervisedNode[],
+  token: string,
   startProcess: (signal: AbortSignal) => Promise<Children>,
   report: (text: Message) => void,
 ): Supervisor {
@@ -68,21 +73,25 @@ export function superviseNodes(
 
   function find(name: string): SupervisedNode {
     const node = byName.get(name);
-    if (node?.client !== undefined) return node;
+    if (node !== undefined) return node;
     throw new GossipError('failed', `the cluster has no node named ${quoted(name)}`);
   }
 
   async function stop(node: SupervisedNode): Promise<void> {
-    if (!homes.has(node)) return;
+    const home = homes.get(node);
+    if (home === undefined) return;
     const { promise, resolve } = Promise.withResolvers<void>();
     stopping = { node, resolve };
-    try {
-      // A process that ends with its last node may not get its response out.
-      await Promise.race([promise, node.client!.stopApplication({}, SHORT_DEADLINE)]);
-      await promise;
-    } finally {
-      stopping = undefined;
-    }
+    // Only the report counts, because a process that ends with its last node may not get its response out.
+    askToStop(node, token).catch(() => {});
+    await Promise.race([promise, sleep(STOP_DEADLINE_MS, undefined, { ref: false })]);
+    stopping = undefined;
+    if (!homes.has(node)) return;
+    // Killing the process here could take other nodes with it.
+    throw new GossipError(
+      'failed',
+      `node ${quoted(node.label)} does not answer, so it cannot be stopped: try again, or kill its process, ${home.pid}, and then restart it`,
+    );
   }
 
   async function restart(node: SupervisedNode): Promise<void> {
@@ -107,6 +116,17 @@ export function superviseNodes(
       await Promise.all([...added.values()].map(({ kill }) => kill()));
     },
   };
+}
+
+/** Uses a new connection. One that has found the node down would refuse calls until its backoff ends. */
+async function askToStop({ label, address }: SupervisedNode, token: string): Promise<void> {
+  const { client } = await connectToNode(address, {
+    peerDescription: `node ${quoted(label)}`,
+    deadline: SHORT_DEADLINE,
+    token,
+    readToken: () => token,
+  });
+  await client.stopApplication({}).finally(client.close);
 }
 
 function describeLoss([first, ...others]: readonly SupervisedNode[], fate: Message): Message {
