@@ -26,7 +26,8 @@ const NEIGHBOR_COST = {
 const MAX_GROWTH = 3;
 /** The first stage of a race is always run. Its earlier rounds may cost this many budgets. */
 const MAX_OVERRUN = 10;
-const NEW_RUNS = { min: 10, max: 200 };
+/** The range of the number of new runs of each finalist. */
+export const NEW_RUNS = { min: 10, max: 200 };
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 

@@ -2,17 +2,12 @@
 import { headText, numericColumns, type Table } from '../../../analysis/answer/answer.ts';
 import { wrap } from '../../../analysis/answer/format.ts';
 import { createBestAnswer } from '../../../analysis/best/answer.ts';
-import type { Candidate, Search } from '../../../analysis/best/public.ts';
-import { toConfirmation } from '../../../analysis/best/search.ts';
-import type { Settings } from '../../../base/schema/record.ts';
-import { shellPath } from '../../../base/text/index.ts';
-import { pickReading } from '../../../graph/formats/index.ts';
+import type { Search } from '../../../analysis/best/public.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toSettings } from '../flags/setting-flags.ts';
 import { plainTable } from '../terminal/table.ts';
-import { fitsNodeServices } from './fits-node-services.ts';
-import { formatClusterCommand } from './real-cluster.ts';
+import { formatRunCommand, formatWinnerCommands } from './command-lines.ts';
 
 /** The length of the longest built-in name, with which the table still fits 100 columns. */
 const NAME_WIDTH = 50;
@@ -25,15 +20,15 @@ export function printBest(
   flags: RunFlags,
 ): void {
   const answer = createBestAnswer(search, completed, spellFlag);
-  const commandOf = (row: Candidate) =>
-    formatCommand(toConfirmation(row, search.repetitions), paths, flags);
-  const { plan } = completed.find(({ plan }) => plan.folder === answer.best.folder)!;
-  const runsOnNodeServices = fitsNodeServices(plan);
-  const clusterCommand = formatClusterCommand(answer.best, plan, paths, flags);
+  const given = { paths, conditions: toSettings(flags), flags };
+  const commands = formatWinnerCommands(answer, completed, given);
+  const { command, runsOnNodeServices, clusterCommand } = commands;
   if (flags.format === 'json') {
-    const finalists = answer.finalists.map((row) => ({ ...row, command: commandOf(row) }));
-    const command = commandOf(answer.best);
-    const json = { ...answer, finalists, command, runsOnNodeServices, clusterCommand };
+    const finalists = answer.finalists.map((row) => ({
+      ...row,
+      command: formatRunCommand(row, search.repetitions, given),
+    }));
+    const json = { ...answer, finalists, ...commands };
     console.log(JSON.stringify(json, null, 2));
     return;
   }
@@ -44,39 +39,10 @@ export function printBest(
     : 'Repeat it:';
   const notes = paragraph([...answer.notes.map(({ text }) => text), repeat]);
   console.log(
-    [
-      paragraph(answer.headline),
-      layOut(answer.tables[0]),
-      `${notes}\n  ${commandOf(answer.best)}`,
-    ].join('\n\n'),
+    [paragraph(answer.headline), layOut(answer.tables[0]), `${notes}\n  ${command}`].join('\n\n'),
   );
   if (clusterCommand !== undefined)
     console.log(`Time it on real nodes, with their own clocks:\n  ${clusterCommand}`);
-}
-
-function formatCommand(
-  { algorithm, ...own }: Settings,
-  paths: readonly string[],
-  flags: RunFlags,
-): string {
-  const { values, name, strategies, protocols, exact, sample, history, results } = flags;
-  const { seed, ...conditions } = toSettings(flags);
-  const folders = Object.entries({ strategies, protocols, results }).flatMap(([flag, path]) =>
-    path === undefined ? [] : `--${flag} ${shellPath(path)}`,
-  );
-  const settings = {
-    algorithm,
-    ...conditions,
-    ...own,
-    ...pickReading(flags),
-    values,
-    name,
-    exact,
-    sample,
-    history,
-    seed,
-  };
-  return ['gossip run', ...paths.map(shellPath), spellFlag(settings), ...folders].join(' ');
 }
 
 /** Lays out the table. The flags of an algorithm continue below its name. */

@@ -10,6 +10,15 @@ import { MAX_DOWN, MAX_RUNNING_FOR } from '../cluster/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { fitsNodeServices } from './fits-node-services.ts';
 
+/** The command line of a search. */
+export interface SearchArguments {
+  readonly paths: readonly string[];
+  /** The settings, including the seed and the defaults that the search chose. */
+  readonly conditions: Settings;
+  /** Only the flags that are no settings are read. */
+  readonly flags: Partial<RunFlags>;
+}
+
 const NEWS = 20;
 
 /**
@@ -21,12 +30,13 @@ const NEWS = 20;
 export function formatClusterCommand(
   winner: Candidate,
   plan: SimulationPlan,
-  paths: readonly string[],
-  flags: RunFlags,
+  given: SearchArguments,
 ): string | undefined {
   const down = findDownShare(plan);
-  if (down === null || !isNewsOnNodeServices(plan, flags)) return undefined;
-  const { nodes, connect, communities, strategies } = flags;
+  if (down === null || !isNewsOnNodeServices(plan, given)) return undefined;
+  const { paths, conditions, flags } = given;
+  const { nodes, connect, communities } = conditions;
+  const { strategies } = flags;
   const settings: Settings = {
     ...toConfirmation(winner, 1),
     repetitions: undefined,
@@ -48,13 +58,17 @@ export function formatClusterCommand(
 }
 
 /** Whether a plan spreads news from one random node of a running cluster, in a way that node services can. */
-function isNewsOnNodeServices(plan: SimulationPlan, flags: RunFlags): boolean {
+function isNewsOnNodeServices(
+  plan: SimulationPlan,
+  { conditions, flags }: SearchArguments,
+): boolean {
   const { runningFor = 0, redraw } = plan.spec;
   if (runningFor < 1 || runningFor > MAX_RUNNING_FOR || redraw !== 'run') return false;
   const [{ start }] = plan.graphs;
   if (start.kind !== 'source' || start.source !== 'random' || (start.count ?? 1) > 1) return false;
   // These change the graph or the weights, and gossip cluster lacks them.
-  if ((flags.nodeTable ?? flags.measureDecimals ?? flags.sample) !== undefined) return false;
+  if ((conditions.nodeTable ?? conditions.measureDecimals ?? flags.sample) !== undefined)
+    return false;
   // Clocks take the place of the schedule, and --down that of the faults.
   const spec = {
     ...plan.spec,
