@@ -34,6 +34,7 @@ try {
     if (await pause.isVisible()) await pause.click();
     assert.deepEqual(await auditPage(tab, `playground-${lesson}`), []);
   }
+  assert.equal(await page.getByRole('link', { name: 'Back to the web UI' }).count(), 0);
   assert.deepEqual(complaints, []);
   console.log(`ok    ${LESSONS.length} pages open from disk, without a network`);
 

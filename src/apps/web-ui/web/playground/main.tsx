@@ -15,6 +15,10 @@ import { LESSONS, LessonView } from './lesson-view.tsx';
 import { Sandbox } from './sandbox.tsx';
 import { createExperimentHandlers } from './use-experiment.ts';
 
+const app = document.getElementById('app')!;
+/** The file of `gossip page playground` has no web UI beside it, even if a web server delivers it. */
+const isServed = app.hasAttribute('data-served');
+
 /** The playground's root component. The URL fragment selects a lesson or the sandbox. */
 function Playground() {
   const [place, setPlace] = useState(location.hash);
@@ -52,6 +56,7 @@ function Playground() {
           </a>
         </nav>
         <div class="aside">
+          {isServed && <a href="./">Back to the web UI</a>}
           <ThemeSwitch />
         </div>
       </header>
@@ -70,5 +75,5 @@ render(
   <ClientProvider value={client}>
     <Playground />
   </ClientProvider>,
-  document.getElementById('app')!,
+  app,
 );
