@@ -4,6 +4,8 @@
  */
 export * as gossip from '../../base/gen/gossip/gossip_pb.ts';
 export { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
+export * as best from '../../base/gen/gossip/v1/best_pb.ts';
+export { BestService } from '../../base/gen/gossip/v1/best_pb.ts';
 export * as cluster from '../../base/gen/gossip/v1/cluster_pb.ts';
 export { ClusterService } from '../../base/gen/gossip/v1/cluster_pb.ts';
 export * as host from '../../base/gen/gossip/v1/host_pb.ts';

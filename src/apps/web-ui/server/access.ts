@@ -28,6 +28,7 @@ export interface Access extends GateRules {
 
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
+const SEARCH = '/gossip.v1.BestService/StartSearch';
 /** The methods that act on node services, and what messages call them. */
 const NODE_METHODS = new Map([
   ['/gossip.v1.SimulationService/StepNodes', 'stepping the nodes'],
@@ -36,7 +37,13 @@ const NODE_METHODS = new Map([
   ['/gossip.v1.ClusterService/RestartNode', 'restarting a node'],
 ]);
 /** The methods that change simulations or parse files uploaded by the caller. */
-const PRIVILEGED_METHODS = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
+const PRIVILEGED_METHODS = [
+  START,
+  PREVIEW,
+  SEARCH,
+  '/gossip.v1.SimulationService/CancelSimulation',
+  '/gossip.v1.BestService/CancelSearch',
+];
 /** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
 
@@ -79,7 +86,7 @@ export function createAccess(settings: AccessSettings): Access {
         message: `starting and canceling simulations require the token of this server: send it in the header ${TOKEN_HEADER}`,
       };
     },
-    methods: { [START]: 'large message', [PREVIEW]: 'large message' },
+    methods: { [START]: 'large message', [PREVIEW]: 'large message', [SEARCH]: 'large message' },
     largest: MAX_START_REQUEST_BYTES,
   };
 }

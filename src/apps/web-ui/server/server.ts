@@ -13,6 +13,7 @@ import {
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { type Access, createAccess } from './access.ts';
+import { bestService } from './best-service.ts';
 import { createCalls, serverMetrics } from './calls.ts';
 import { clusterHandlers } from './cluster-service.ts';
 import type { Hosts } from './hosts.ts';
@@ -76,6 +77,10 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
 
   function routes(router: ConnectRouter): void {
     simulationService(router, simulations.handlers, {
+      interceptors: [calls.interceptor],
+      shutdownSignal: stopping.signal,
+    });
+    bestService(router, simulations.searchHandlers, {
       interceptors: [calls.interceptor],
       shutdownSignal: stopping.signal,
     });

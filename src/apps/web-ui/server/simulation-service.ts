@@ -6,7 +6,13 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 import { runHandlers } from '../replay/index.ts';
 import { type Access, MAX_START_REQUEST_BYTES } from './access.ts';
 import { createHosts, type Hosts, type HostsTarget } from './hosts.ts';
-import { createJobs, examples, type JobsOptions, jobHandlers } from './jobs/index.ts';
+import {
+  createJobs,
+  examples,
+  type JobsOptions,
+  jobHandlers,
+  type SearchHandlers,
+} from './jobs/index.ts';
 import { openStoredReader } from './stored/index.ts';
 
 /** Specifies which stored simulations to serve, and how to start new simulations. */
@@ -20,6 +26,7 @@ export interface SimulationsOptions extends Omit<JobsOptions, 'graphOf'> {
 /** Stored and running simulations. */
 interface Simulations {
   readonly handlers: Required<Handlers>;
+  readonly searchHandlers: SearchHandlers;
   readonly hosts: Hosts;
   /** Returns the number of simulations started on this server, by state. */
   jobStates(): Record<string, number>;
@@ -65,6 +72,7 @@ export function openSimulations(
       previewGraph: async (request) => reader.preview(await jobs.read(request)),
       ...hosts.handlers,
     },
+    searchHandlers: jobs.searchHandlers,
     hosts,
     jobStates() {
       const [, ...states] = Object.entries(JobState);

@@ -1,4 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
+import { NEW_RUNS } from '../../../../analysis/best/budget.ts';
 import { GossipError } from '../../../../base/errors/index.ts';
 import { ProblemSchema, type SourceFile } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { parseReadingTexts } from '../../../../graph/formats/index.ts';
@@ -34,32 +35,45 @@ export function enforceLimits(
   simulations: readonly PreparedSimulation[],
   waiting: number,
 ): void {
-  const problems: string[] = [];
-  for (const { name, graphs, runs } of simulations) {
-    for (const { source } of graphs) {
-      const { nodeCount } = source.graph;
-      if (exceeds(nodeCount, limits.nodes))
-        problems.push(
-          `the graph ${source.name} has ${nodeCount} nodes: at most ${limits.nodes} are allowed on this server`,
-        );
-    }
-    if (exceeds(runs, limits.runs)) {
-      problems.push(
-        `${name} has ${runs} runs (graphs × parameter combinations × repetitions): at most ${limits.runs} are allowed on this server`,
-      );
-    }
-  }
-  if (exceeds(waiting, limits.waiting)) {
-    const fitsLater = !exceeds(simulations.length - limits.atOnce, limits.waiting);
-    const fix = fitsLater
-      ? 'try again later'
-      : 'start fewer at a time, or raise --max-waiting of gossip serve';
-    problems.push(
-      `${waiting} simulations would be queued: at most ${limits.waiting} are allowed on this server; ${fix}`,
-    );
-  }
-  if (problems.length > 0)
-    throw createRequestError([...new Set(problems)].map(requestProblem), Code.ResourceExhausted);
+  const problems = simulations.flatMap(({ name, graphs, runs }) => [
+    ...graphs.map(({ source }) => checkNodes(limits, source)),
+    exceeds(runs, limits.runs) &&
+      `${name} has ${runs} runs (graphs × parameter combinations × repetitions): at most ${limits.runs} are allowed on this server`,
+  ]);
+  rejectExcess([...problems, checkQueue(limits, simulations.length, waiting)]);
+}
+
+/**
+ * Like `enforceLimits`, for a search. The limit of runs applies to each simulation that it stores. Its trials have a
+ * budget instead, which callers cannot raise.
+ */
+export function enforceSearchLimits(limits: JobLimits, graph: GraphSource, waiting: number): void {
+  rejectExcess([
+    checkNodes(limits, graph),
+    exceeds(NEW_RUNS.max, limits.runs) &&
+      `a search stores simulations of up to ${NEW_RUNS.max} runs: at most ${limits.runs} are allowed on this server; use the command gossip best, or raise --max-runs of gossip serve`,
+    checkQueue(limits, 1, waiting),
+  ]);
+}
+
+function checkNodes(limits: JobLimits, { name, graph }: GraphSource): string | false {
+  if (!exceeds(graph.nodeCount, limits.nodes)) return false;
+  return `the graph ${name} has ${graph.nodeCount} nodes: at most ${limits.nodes} are allowed on this server`;
+}
+
+function checkQueue(limits: JobLimits, requested: number, waiting: number): string | false {
+  if (!exceeds(waiting, limits.waiting)) return false;
+  const fitsLater = !exceeds(requested - limits.atOnce, limits.waiting);
+  const fix = fitsLater
+    ? 'try again later'
+    : 'start fewer at a time, or raise --max-waiting of gossip serve';
+  return `${waiting} simulations would be queued: at most ${limits.waiting} are allowed on this server; ${fix}`;
+}
+
+function rejectExcess(checks: readonly (string | false)[]): void {
+  const problems = new Set(checks.filter((problem) => problem !== false));
+  if (problems.size > 0)
+    throw createRequestError([...problems].map(requestProblem), Code.ResourceExhausted);
 }
 
 function exceeds(count: number, limit: number): boolean {
@@ -173,8 +187,10 @@ export function checkedFiles(files: readonly UploadedFile[]): NamedBytes[] {
   }
 }
 
-/** Returns the prepared simulations. If the preparation found problems, throws a ConnectError that lists them. */
-export function accepted(preparation: Preparation): Exclude<Preparation, { problems: unknown }> {
+/** Returns what was prepared. If the preparation found problems, throws a ConnectError that lists them. */
+export function accepted<Result extends Preparation<object>>(
+  preparation: Result,
+): Exclude<Result, { problems: unknown }> {
   if ('problems' in preparation) throw createRequestError(preparation.problems);
-  return preparation;
+  return preparation as Exclude<Result, { problems: unknown }>;
 }

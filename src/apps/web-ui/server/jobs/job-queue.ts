@@ -1,20 +1,25 @@
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { ServerJob } from './job.ts';
+import type { SearchJob } from './search-job.ts';
+
+type QueuedJob = ServerJob | SearchJob;
 
 /** A first-in, first-out queue of jobs, which also keeps those that are running or have recently finished. */
 export interface JobQueue {
   /** See `Jobs.graphs`. */
   readonly graphs: ReadonlyMap<string, GraphSource>;
   /** Appends a job, which waits at least until the next `advance`. */
-  add(job: ServerJob): void;
+  add(job: QueuedJob): void;
   /** Starts queued jobs while there are free slots, and evicts the oldest finished jobs. */
   advance(): void;
   /** See `Jobs.list`. */
-  list(): ServerJob[];
+  simulations(): ServerJob[];
+  /** Returns the searches, in the same order. */
+  searches(): SearchJob[];
   /** Returns the unfinished job for the simulation in this folder, if there is one. */
   findUnfinished(folder: string): ServerJob | undefined;
   /** Returns the number of jobs ahead of a queued job. */
-  countAhead(job: ServerJob): number;
+  countAhead(job: QueuedJob): number;
   /** Returns how many jobs would have to wait if this many were added. */
   countWaiting(added: number): number;
   /** Returns the number of jobs that have ended. */
@@ -30,12 +35,14 @@ const MAX_FINISHED_JOBS = 20;
 /** Creates an empty queue that runs up to `slots` jobs at once, and calls `onChange` when it advances or stops. */
 export function createJobQueue(slots: number, onChange: () => void): JobQueue {
   const graphs = new Map<string, GraphSource>();
-  let jobs: ServerJob[] = [];
+  let jobs: QueuedJob[] = [];
   let stopped = false;
   let ended = 0;
 
   const waiting = () => jobs.filter((job) => job.isWaiting());
   const over = () => jobs.filter((job) => job.isOver());
+  const list = () => [...jobs.filter((job) => !job.isOver()), ...over()];
+  const simulations = () => list().filter((job) => job.kind === 'simulation');
   const freeSlots = () => slots - (jobs.length - waiting().length - over().length);
 
   function advance(): void {
@@ -59,8 +66,9 @@ export function createJobQueue(slots: number, onChange: () => void): JobQueue {
       });
     },
     advance,
-    list: () => [...jobs.filter((job) => !job.isOver()), ...over()],
-    findUnfinished: (folder) => jobs.find((job) => job.folder === folder && !job.isOver()),
+    simulations,
+    searches: () => list().filter((job) => job.kind === 'search'),
+    findUnfinished: (folder) => simulations().find((job) => job.folder === folder && !job.isOver()),
     countAhead(job) {
       const running = slots - freeSlots();
       return running + Math.max(0, waiting().indexOf(job));

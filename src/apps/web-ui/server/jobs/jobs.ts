@@ -27,6 +27,8 @@ import { createJobQueue } from './job-queue.ts';
 import { createNotifier } from './notifier.ts';
 import { formatResources, type PreparedSimulation, type PrepareRequest } from './prepare.ts';
 import { createPreparePool, type PreparePool } from './prepare-pool.ts';
+import { createSearchJob } from './search-job.ts';
+import { createSearchHandlers, type SearchHandlers } from './searches.ts';
 
 /** The options for starting simulations. */
 export interface JobsOptions {
@@ -107,6 +109,8 @@ export interface Jobs {
    * unknown id.
    */
   cancel(id: string): Promise<void>;
+  /** The handlers of BestService. Its searches wait in the same queue, but no other member lists them. */
+  readonly searchHandlers: SearchHandlers;
   /** Cancels all jobs, waits for them, and closes their streams. */
   stop(): Promise<void>;
 }
@@ -137,31 +141,28 @@ export function createJobs(options: JobsOptions): Jobs {
   const preparing = createPreparePool();
   const notifier = createNotifier();
   const queue = createJobQueue(limits.atOnce, notifier.notify);
+  const listeners = { onChange: notifier.notify, notice };
+  // Copy the environment, because Deno cannot send `process.env` to a thread.
+  const forThreads = {
+    results,
+    environment: { ...environment },
+    strategies,
+    protocols,
+    jobs: threads,
+  };
 
   function add(prepared: PreparedSimulation, started: string): ServerJob {
-    const job = createJob(
-      prepared,
-      {
-        results,
-        // Copy the environment, because Deno cannot send `process.env` to a thread.
-        environment: { ...environment },
-        strategies,
-        protocols,
-        jobs: threads,
-        history: hasLargeHistory(prepared) ? 'none' : null,
-        timestamp: started,
-      },
-      { onChange: notifier.notify, notice },
-    );
+    const history = hasLargeHistory(prepared) ? 'none' : null;
+    const job = createJob(prepared, { ...forThreads, history, timestamp: started }, listeners);
     queue.add(job);
     return job;
   }
 
   const toMessage = (job: ServerJob): JobMessage => job.message(queue.countAhead(job));
-  const list = (): JobMessage[] => queue.list().map(toMessage);
+  const list = (): JobMessage[] => queue.simulations().map(toMessage);
 
   function find(id: string): ServerJob {
-    const job = queue.list().find((job) => job.id === id);
+    const job = queue.simulations().find((job) => job.id === id);
     if (job !== undefined) return job;
     throw new ConnectError(
       'no current or recent simulation has this id; look for older simulations in the stored results',
@@ -229,6 +230,19 @@ export function createJobs(options: JobsOptions): Jobs {
       job.cancel();
       await job.over;
     },
+    searchHandlers: createSearchHandlers({
+      queue,
+      notifier,
+      limits,
+      async prepare(request) {
+        const full = await toPrepareRequest(request, options, threads);
+        const prepared = await preparing.prepareSearch(full);
+        throwIfStopped();
+        return prepared;
+      },
+      createJob: (search) =>
+        createSearchJob(search, { ...forThreads, timestamp: timestamp(new Date()) }, listeners),
+    }),
     async stop() {
       preparing.stop();
       await queue.stop();

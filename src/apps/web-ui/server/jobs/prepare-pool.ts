@@ -5,6 +5,7 @@ import pLimit from 'p-limit';
 import { resolveProgramModule } from '../../../../base/runtime/index.ts';
 import { createRequestError } from './admission.ts';
 import type { Preparation, PrepareRequest } from './prepare.ts';
+import type { SearchPreparation } from './prepare-search.ts';
 import { requestProblem } from './problems.ts';
 
 /**
@@ -17,10 +18,18 @@ const TIMEOUT_SECONDS = 30;
 /** The maximum number of running and queued requests. Further requests are rejected. */
 const MAX_WAITING = 16;
 
-/** Prepares simulations in a few threads, so that the server stays responsive. */
+/** A message to a thread of the pool. */
+export interface PrepareTask {
+  readonly kind: 'simulations' | 'search';
+  readonly request: PrepareRequest;
+}
+
+/** Prepares simulations and searches in a few threads, so that the server stays responsive. */
 export interface PreparePool {
   /** Throws ConnectError if a request needs too much memory or time, or if too many requests are waiting. */
   prepare(request: PrepareRequest): Promise<Preparation>;
+  /** Throws like `prepare`. */
+  prepareSearch(request: PrepareRequest): Promise<SearchPreparation>;
   /** Aborts all running and queued requests. */
   stop(): void;
 }
@@ -31,19 +40,23 @@ export function createPreparePool(seconds = TIMEOUT_SECONDS): PreparePool {
   const threads = Array.from({ length: THREADS }, () =>
     createPrepareThread(seconds, stopped.signal),
   );
+
+  async function submit<Result>(task: PrepareTask): Promise<Result> {
+    if (threads.reduce((sum, thread) => sum + thread.waiting(), 0) >= MAX_WAITING) {
+      throw new ConnectError(
+        'too many requests are being processed; try again in a moment',
+        Code.ResourceExhausted,
+      );
+    }
+    // Pick the least busy thread. Threads are started lazily, and ties go to the first thread, so the others are
+    // started only under load.
+    const [thread] = threads.toSorted((a, b) => a.waiting() - b.waiting());
+    return (await thread.prepare(task)) as Result;
+  }
+
   return {
-    async prepare(request) {
-      if (threads.reduce((sum, thread) => sum + thread.waiting(), 0) >= MAX_WAITING) {
-        throw new ConnectError(
-          'too many requests are being processed; try again in a moment',
-          Code.ResourceExhausted,
-        );
-      }
-      // Pick the least busy thread. Threads are started lazily, and ties go to the first thread, so the others are
-      // started only under load.
-      const [thread] = threads.toSorted((a, b) => a.waiting() - b.waiting());
-      return thread.prepare(request);
-    },
+    prepare: (request) => submit({ kind: 'simulations', request }),
+    prepareSearch: (request) => submit({ kind: 'search', request }),
     stop() {
       stopped.abort(new ConnectError('the server is shutting down', Code.Unavailable));
     },
@@ -64,7 +77,7 @@ interface PrepareThread {
    * Throws ConnectError if the request needs too much memory or time. Once the signal has aborted, throws the signal's
    * reason.
    */
-  prepare(request: PrepareRequest): Promise<Preparation>;
+  prepare(task: PrepareTask): Promise<unknown>;
 }
 
 /**
@@ -99,10 +112,10 @@ function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThrea
     if (thread === ended) thread = null;
   }
 
-  async function sendRequest(request: PrepareRequest): Promise<Preparation> {
+  async function sendRequest(task: PrepareTask): Promise<unknown> {
     signal.throwIfAborted();
     const worker = thread ?? (await open());
-    const { promise, resolve, reject } = Promise.withResolvers<Preparation>();
+    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     const abort = () => reject(signal.reason);
     const fail = (error: NodeJS.ErrnoException) =>
       reject(
@@ -118,7 +131,7 @@ function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThrea
     signal.addEventListener('abort', abort);
     worker.on('message', resolve).on('error', fail).on('exit', exit);
     try {
-      worker.postMessage(request);
+      worker.postMessage(task);
       return await promise;
     } catch (error) {
       close(worker);
@@ -135,7 +148,7 @@ function createPrepareThread(seconds: number, signal: AbortSignal): PrepareThrea
   });
   return {
     waiting: () => enqueue.activeCount + enqueue.pendingCount,
-    prepare: (request) => enqueue(sendRequest, request),
+    prepare: (task) => enqueue(sendRequest, task),
   };
 }
 

@@ -16,6 +16,7 @@ import {
 import { announceBetweenness, countRuns } from '../../../../simulation/index.ts';
 import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
 import {
+  type PlanInput,
   type PlannedSimulation,
   type SimulationPlan,
   summarizeReadGraphs,
@@ -32,7 +33,7 @@ import {
 import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { exampleFile } from './examples.ts';
-import { type Problem, requestProblem, toProblems } from './problems.ts';
+import { type Problem, toProblems } from './problems.ts';
 import { planWithSettings, SETTINGS_PLACE } from './settings.ts';
 
 /** The input for preparing simulations. */
@@ -82,34 +83,25 @@ export interface PreparedSimulation {
   readonly seconds: number;
 }
 
-export type Preparation =
-  | {
-      readonly simulations: readonly PreparedSimulation[];
+/** A prepared request with the notes for its user, or its problems. */
+export type Preparation<Prepared = { readonly simulations: readonly PreparedSimulation[] }> =
+  | (Prepared & {
       readonly warnings: readonly string[];
       /** Lines for the user that summarize what was read from the uploaded files. */
       readonly read: readonly string[];
-    }
+    })
   | { readonly problems: readonly Problem[] };
 
 /** The maximum total size of the files after decompression, in bytes. */
-const MAX_UNPACKED_BYTES = 64 * 2 ** 20;
+export const MAX_UNPACKED_BYTES = 64 * 2 ** 20;
 
 /**
  * Reads the files of a request and plans the Simulation resources in them, as the command `gossip run` does. If there
  * are problems, it returns all of them instead of stopping at the first.
  */
 export async function prepare(request: PrepareRequest): Promise<Preparation> {
-  const files = [...request.files];
-  for (const example of new Set(request.examples)) {
-    const file = await exampleFile(example);
-    if (file === null)
-      return { problems: [requestProblem(`unknown example ${JSON.stringify(example)}`)] };
-    files.push(file);
-  }
   try {
-    const { graphs, simulations, warnings } = await parseResources(files, MAX_UNPACKED_BYTES);
-    const resources = { graphs: [...graphs, ...request.graphs], simulations };
-    rejectDuplicateNames(resources.graphs);
+    const { resources, uploaded, warnings } = await readRequest(request);
     const { settings = '', tables = [] } = request;
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
     const notices = [...warnings];
@@ -147,7 +139,6 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
           ...new Map(problems.map((problem) => [JSON.stringify(problem), problem])).values(),
         ],
       };
-    const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
     const plans = planning.planned.map(({ plan }) => plan);
     const read = [...summarizeReadGraphs(uploaded, plans), ...tableSummaries].map((line) =>
       render(line, spellLabel),
@@ -161,6 +152,29 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
     if (!(error instanceof GossipError)) throw error;
     return { problems: toProblems(error) };
   }
+}
+
+/**
+ * Reads the files, examples and stored graphs of a request. `uploaded` has the graphs of its files.
+ *
+ * @throws GossipError `input` if a file is invalid, or an example is unknown
+ */
+export async function readRequest(request: PrepareRequest): Promise<{
+  readonly resources: PlanInput['resources'];
+  readonly uploaded: readonly GraphSource[];
+  readonly warnings: readonly Message[];
+}> {
+  const files = [...request.files];
+  for (const example of new Set(request.examples)) {
+    const file = await exampleFile(example);
+    if (file === null) throw inputError(`unknown example ${JSON.stringify(example)}`);
+    files.push(file);
+  }
+  const { graphs, simulations, warnings } = await parseResources(files, MAX_UNPACKED_BYTES);
+  const resources = { graphs: [...graphs, ...request.graphs], simulations };
+  rejectDuplicateNames(resources.graphs);
+  const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
+  return { resources, uploaded, warnings };
 }
 
 /** Returns an error if a timed simulation cannot run in the memory of this server. Otherwise returns null. */
@@ -229,6 +243,7 @@ export function formatResources(simulations: readonly PreparedSimulation[]): str
   );
 }
 
-function toSharedSource(source: GraphSource): GraphSource {
+/** Moves a graph into shared memory, so that threads need no copies. */
+export function toSharedSource(source: GraphSource): GraphSource {
   return { ...source, graph: shareGraph(source.graph) };
 }

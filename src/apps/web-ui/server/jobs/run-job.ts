@@ -1,4 +1,6 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, type Message, render, spellError } from '../../../../base/errors/index.ts';
+import type { GetSearchAnswerResponseSchema } from '../../../../base/gen/gossip/v1/best_pb.ts';
 import { createMeasurer, runSimulations } from '../../../../simulation/index.ts';
 import type { HistoryKind } from '../../../../simulation/manifests/index.ts';
 import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
@@ -9,21 +11,25 @@ import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/
 import { spellLabel } from '../../web/labels.ts';
 import { createRoundSampler, type RoundSamplerEvent } from './round-sampler.ts';
 
-/** The input of the worker thread that runs a simulation. */
-export interface JobRequest {
+/** What the server gives to the worker thread of any job. */
+export interface ThreadOptions {
   /** The results folder. It is passed to `openStorageToWrite` together with `environment`. */
   readonly results: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly strategies: readonly string[];
   readonly protocols: readonly string[];
+  /** The timestamp to record in manifests. */
+  readonly timestamp: string;
+  /** Number of threads that measure graphs. */
+  readonly jobs: number;
+}
+
+/** The input of the worker thread that runs a simulation. */
+export interface JobRequest extends ThreadOptions {
   readonly simulation: SimulationSource;
   readonly seed: number;
   readonly graphs: readonly SimulatedGraph[];
   readonly history: HistoryKind | null;
-  /** The timestamp to record in the manifest. */
-  readonly timestamp: string;
-  /** Number of threads that measure graphs. */
-  readonly jobs: number;
   /** Counters that the thread and the server share, at the indices `FOLLOWERS` and `PENDING_ROUNDS`. */
   readonly counters: Int32Array;
 }
@@ -35,8 +41,14 @@ export type JobEvent =
   | { readonly kind: 'notice'; readonly text: string }
   /** A batch of finished runs. */
   | { readonly kind: 'rows'; readonly rows: readonly RunRow[] }
+  /** The progress of a search, as in the message Search. */
+  | { readonly kind: 'trials'; readonly percent: number; readonly hasFinalists: boolean }
+  | { readonly kind: 'answer'; readonly answer: SearchAnswer }
   /** The thread's final message. */
   | ({ readonly kind: 'over' } & JobResult);
+
+/** The answer of a search. */
+export type SearchAnswer = MessageInitShape<typeof GetSearchAnswerResponseSchema>;
 
 /** The result of a job. */
 export interface JobResult {
@@ -49,26 +61,34 @@ export interface JobResult {
   readonly cpuSeconds: number;
 }
 
-type Post = (event: JobEvent, transfer?: ArrayBuffer[]) => void;
+/** Sends an event to the server. */
+export type Post = (event: JobEvent, transfer?: ArrayBuffer[]) => void;
 
 /** How long rows are collected before they are sent as a batch, in milliseconds. */
 const ROW_BATCH_MS = 200;
 
-/**
- * Runs a simulation like the command `gossip run`, except that all runs execute one after another in this thread.
- * Reports the progress and the final result through `post`.
- */
-export async function runJob(request: JobRequest, post: Post, signal: AbortSignal): Promise<void> {
+/** Does the work of a job, and posts its result. */
+export async function runJob(
+  work: () => Promise<void>,
+  post: Post,
+  signal: AbortSignal,
+): Promise<void> {
   const before = cpuSeconds();
-  const ending = await planAndRun(request, post, signal);
+  let ending: Omit<JobResult, 'cpuSeconds'> = { state: 'finished', problem: '', detail: '' };
+  try {
+    await work();
+  } catch (error) {
+    ending = signal.aborted ? { ...ending, state: 'canceled' } : toFailure(error);
+  }
   post({ kind: 'over', ...ending, cpuSeconds: cpuSeconds() - before });
 }
 
-async function planAndRun(
+/** Runs a simulation like the command `gossip run`, except that all runs execute one after another in this thread. */
+export async function runSimulation(
   request: JobRequest,
   post: Post,
   signal: AbortSignal,
-): Promise<Omit<JobResult, 'cpuSeconds'>> {
+): Promise<void> {
   const { simulation, graphs, seed, results, environment, jobs, history, timestamp } = request;
   const rows = createRowBatcher((rows) => post({ kind: 'rows', rows }));
   const notice = (text: Message) => post({ kind: 'notice', text: render(text, spellLabel) });
@@ -95,10 +115,6 @@ async function planAndRun(
       onMeasured: () => post({ kind: 'measured' }),
       watch: createRoundSampler(request.counters, post),
     });
-    return { state: 'finished', problem: '', detail: '' };
-  } catch (error) {
-    if (signal.aborted) return { state: 'canceled', problem: '', detail: '' };
-    return toFailure(error);
   } finally {
     rows.flush();
   }

@@ -58,7 +58,7 @@ function rejectTooMany(count: number): void {
 }
 
 /** Parses the JSON, in which each fault may have its own field, such as "faults.loss". */
-function parseSettings(text: string): Settings {
+export function parseSettings(text: string): Settings {
   const place = SETTINGS_PLACE;
   const expected = 'it must be a JSON object, such as {"protocol": "flood"}';
   let parsed: unknown;
