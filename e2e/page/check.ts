@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
+import { bestAnswer, bestCanceled } from './flows/best.ts';
 import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
 import { allowNews, disturbCluster } from './flows/disturb.ts';
@@ -55,7 +56,9 @@ import type { Stage } from './stage.ts';
 /** The flows in order. Later ones use the simulations of earlier ones. */
 const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]>>> = {
   'first minute: karate club and a published graph are offered, and play at a click': firstMinute,
-  'first answer: an edge list that is dropped leads to a ranking in two actions': firstAnswer,
+  'first answer: an edge list that is dropped leads to a ranking in three actions': firstAnswer,
+  'best answer: the form finds the winner and the numbers of gossip best': bestAnswer,
+  'best canceled: a search is in the overview, and stops there': bestCanceled,
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,
   'form questions: each shows what it needs, and the first fits on the screen': formQuestions,
@@ -107,7 +110,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'waiting: views say that they are loading, and long names fit': waiting,
   'restart: the page says that the server is away, and goes on by itself': restart,
   'first view: under 180 kB, from this server alone, under a strict policy': firstView,
-  'served playground: it is linked, and plays under the same policy': servedPlayground,
+  'served playground: it is linked both ways, and plays under the same policy': servedPlayground,
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,

@@ -69,7 +69,7 @@ export function readFile(stage: Stage): Promise<string[]> {
       .getByText('columns 2 and 3; 5 nodes, 4 edges, 2 components; using the largest')
       .waitFor();
     await page
-      .getByText(/gossip run contacts\.log .* --columns 2,3 --no-header/)
+      .getByText(/gossip best contacts\.log .* --columns 2,3 --no-header/)
       .waitFor({ state: 'attached' });
     return auditPage(tab, 'read-file');
   });

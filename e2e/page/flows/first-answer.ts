@@ -1,5 +1,5 @@
 /**
- * The first minutes of a new user: from an empty folder to a ranked answer on an edge list in 2 actions, and from there to
+ * The first minutes of a new user: from an empty folder to a ranked answer on an edge list in 3 actions, and from there to
  * the same run with each strategy in 1. Then the question about lost messages must lead to their effect.
  */
 import { join } from 'node:path';
@@ -19,6 +19,7 @@ export async function firstAnswer(stage: Stage): Promise<string[]> {
       await page.getByText('No simulations in').waitFor();
       await drop(page, 'mine.txt', [...EDGES, '0 6', '3 9'].join('\n'));
       await page.getByRole('img', { name: 'The graph mine' }).waitFor();
+      await page.getByText('Compare chosen algorithms').click();
       await page.locator('.jobs-to-be li').nth(3).waitFor();
       const wrong = await auditPage(tab, 'own-graph');
       await page.getByRole('button', { name: 'Start', exact: true }).click();

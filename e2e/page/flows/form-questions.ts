@@ -17,7 +17,8 @@ const SHOWN = {
   'What if messages are lost?': ['push-sum', 'Share of lost messages'],
   'Which broadcast is best?': ['Share of lost messages', 'Latency', 'Item size'],
   'When is a crash noticed?': ['Share of lost messages', 'Latency', 'Time of the crash'],
-  'Which strategy is fastest?': ['All algorithms'],
+  'Compare chosen algorithms': ['All algorithms'],
+  'Which strategy is fastest?': ['Running cluster', 'Share of lost messages'],
 };
 
 /** Chooses each question on a dropped graph. */
@@ -30,8 +31,8 @@ export function formQuestions(stage: Stage): Promise<string[]> {
     await page.getByRole('img', { name: 'The graph friends' }).waitFor();
     for (const control of [
       page.getByLabel('Graph', { exact: true }),
-      page.getByRole('radio', { checked: true }),
-      page.getByLabel('All algorithms'),
+      page.getByRole('radio', { name: 'Which strategy is fastest?', checked: true }),
+      page.getByLabel('Share of nodes that are down'),
       page.getByRole('button', { name: 'Start', exact: true }),
     ]) {
       const { y, height } = (await control.boundingBox())!;
@@ -57,6 +58,7 @@ export async function allAlgorithms(stage: Stage): Promise<string[]> {
   try {
     return await inTab(stage, `${served.url}#/start`, async (tab) => {
       const { page } = tab;
+      await page.getByText('Compare chosen algorithms').click();
       const all = page.getByLabel('All algorithms');
       await page.getByLabel('Repetitions').fill('2');
       await all.check();
@@ -131,5 +133,5 @@ export function formLinks(stage: Stage): Promise<string[]> {
 
 /** Waits until the server has accepted the current form. */
 function accepted(page: Page): Promise<void> {
-  return page.locator('.outcome[aria-busy=false] .jobs-to-be li').first().waitFor();
+  return page.locator('.outcome[aria-busy=false] .jobs-to-be').waitFor({ state: 'attached' });
 }

@@ -7,7 +7,7 @@ const BUSY = 1000;
 
 /** For each such view: its link, a field, and a value for it. The overview has a filter once a simulation is stored. */
 const VIEWS = [
-  ['#/start', 'Repetitions', '7'],
+  ['#/start', 'Seed', '7'],
   ['#/simulations', 'Filter', 'karate'],
 ] as const;
 

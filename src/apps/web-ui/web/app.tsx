@@ -26,6 +26,7 @@ const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
   time: lazyView(() => import('./views/time/index.tsx')),
   compare: lazyView(() => import('./views/compare/index.tsx')),
   start: lazyView(() => import('./views/start/index.tsx')),
+  best: lazyView(() => import('./views/best/index.tsx')),
   hosts: lazyView(() => import('./views/hosts/index.tsx')),
 };
 
@@ -35,6 +36,7 @@ const TITLES: Readonly<Record<ViewName, string>> = {
   time: 'Timed run',
   compare: 'Compare',
   start: 'New simulation',
+  best: 'Fastest strategy',
   hosts: 'Nodes',
   ask: 'Questions',
 };

@@ -2,7 +2,7 @@ import type { ComponentType } from 'preact';
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 
 /** The views. Each has a folder in views/. */
-const VIEWS = ['simulations', 'run', 'time', 'compare', 'start', 'hosts', 'ask'] as const;
+const VIEWS = ['simulations', 'run', 'time', 'compare', 'start', 'best', 'hosts', 'ask'] as const;
 
 export type ViewName = (typeof VIEWS)[number];
 

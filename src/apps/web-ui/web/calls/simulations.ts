@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
+import type { Search } from '../../../../base/gen/gossip/v1/best_pb.ts';
 import { JobState, type Simulation } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from './client.ts';
 import { useConnection } from './connection.ts';
@@ -25,12 +26,16 @@ const INITIAL_STATE: StoredSimulations = {
 /**
  * Loads all stored simulations, page by page. Reloads them when a simulation or a live run ends, and after reconnecting
  * to the server.
+ *
+ * @param searches if given, the end of one of these also reloads them
  */
-export function useSimulations(): StoredSimulations {
+export function useSimulations(searches: readonly Search[] = []): StoredSimulations {
   const client = useClient();
   const { version, jobs, liveRuns } = useConnection();
   const [stored, setStored] = useState(INITIAL_STATE);
-  const ended = jobs.filter(({ state }) => state >= JobState.FINISHED).map(({ id }) => id);
+  const ended = [...jobs, ...searches]
+    .filter(({ state }) => state >= JobState.FINISHED)
+    .map(({ id }) => id);
   useEffect(() => {
     const controller = new AbortController();
     const { signal } = controller;

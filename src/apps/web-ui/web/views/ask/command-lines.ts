@@ -4,12 +4,14 @@ import { flattenPaths } from '../../../../../simulation/requests/lists.ts';
 import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { placeLink } from '../../place.ts';
-import { formatRunCommand } from '../start/command.ts';
+import { formatCommand } from '../start/command.ts';
 import type { Lineup } from './questions.ts';
 
 /** Returns the shell commands that reproduce a lineup's results. */
 export function formatLineupCommands(lineup: Lineup): string[] {
-  return listCommandOptions(lineup).map((options) => formatRunCommand([], toFlags(options).flags));
+  return listCommandOptions(lineup).map((options) =>
+    formatCommand('run', [], toFlags(options).flags),
+  );
 }
 
 /** Returns a link to the form New simulation for each of those commands. */

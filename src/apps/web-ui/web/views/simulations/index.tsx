@@ -2,6 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { MANY_ROWS } from '../../../../../analysis/answer/arrange.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { useJobs } from '../../calls/connection.ts';
+import { useSearches } from '../../calls/searches.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { count } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
@@ -14,6 +15,7 @@ import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { LiveRuns } from './live-runs.tsx';
 import { filterRows, findFacets } from './rows.ts';
+import { Searches } from './searches.tsx';
 import { MAX_SELECTED } from './selection.ts';
 import { SimulationTable } from './table.tsx';
 import { Welcome } from './welcome.tsx';
@@ -22,7 +24,8 @@ import './simulations.css';
 /** The overview: running simulations, summaries of the latest comparisons, and all stored simulations. */
 const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
-  const { simulations, problems, isComplete, error } = useSimulations();
+  const searches = useSearches() ?? [];
+  const { simulations, problems, isComplete, error } = useSimulations(searches);
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
   // Leave running simulations out of the stored list, because the job list already shows them.
@@ -63,6 +66,7 @@ const Simulations: PageView = ({ params }) => {
     <div class="overview">
       <h1 class="unseen">Overview</h1>
       <Jobs />
+      <Searches searches={searches} />
       <LiveRuns />
       {error !== undefined && (
         <p role="alert" class="notice wrong">

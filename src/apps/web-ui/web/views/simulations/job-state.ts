@@ -1,3 +1,4 @@
+import type { CallOptions } from '@connectrpc/connect';
 import { useEffect, useState } from 'preact/hooks';
 import { type Job, JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
@@ -51,8 +52,15 @@ export function announcement(jobs: readonly Pick<Job, 'name' | 'state'>[]): stri
     .join(', ');
 }
 
-/** Returns a function that cancels a queued or running job, and the state of the cancellation. */
-export function useCancel(id: string): {
+/**
+ * Returns a function that cancels a queued or running job, and the state of the cancellation.
+ *
+ * @param send the RPC, if the job is no simulation
+ */
+export function useCancel(
+  id: string,
+  send?: (request: { id: string }, options: CallOptions) => Promise<unknown>,
+): {
   /** Whether cancellation was requested and has not been rejected. */
   readonly isEnding: boolean;
   /** The reason why cancellation was rejected, or an empty string. */
@@ -70,7 +78,7 @@ export function useCancel(id: string): {
     setEnding(true);
     setProblem('');
     try {
-      await client.cancelSimulation({ id }, { headers: tokenHeaders() });
+      await (send ?? client.cancelSimulation)({ id }, { headers: tokenHeaders() });
     } catch (error) {
       setProblem(errorText(error));
       setEnding(false);

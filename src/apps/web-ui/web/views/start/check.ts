@@ -2,9 +2,11 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
+import { bestClient } from '../../calls/searches.ts';
 import { startAndNavigate } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
 import { useRequest } from '../../calls/use-request.ts';
+import { goTo, placeLink } from '../../place.ts';
 import { useSettled } from '../../use-settled.ts';
 import { extractServerProblems, type ServerProblem } from './problems.ts';
 
@@ -16,8 +18,9 @@ export interface RequestFile {
   readonly reading?: Record<string, string>;
 }
 
-/** A request to start simulations. */
+/** A request to start simulations or a search. */
 export interface StartRequest {
+  readonly isSearch?: boolean;
   readonly files: readonly RequestFile[];
   readonly examples: readonly string[];
   readonly graphs: readonly { readonly folder: string; readonly graph: string }[];
@@ -25,11 +28,15 @@ export interface StartRequest {
   readonly tables?: readonly RequestFile[];
 }
 
+/** What would start. A search has only the notes. */
+export type Planned = Pick<StartSimulationsResponse, 'warnings' | 'read'> &
+  Partial<Pick<StartSimulationsResponse, 'jobs' | 'seconds' | 'resources'>>;
+
 /** The result of a dry run, in which the server validates a request without starting anything. */
 export interface CheckResult {
   readonly isChecking: boolean;
-  /** The simulations that would start; absent if the request has problems. */
-  readonly answer?: StartSimulationsResponse;
+  /** Absent if the request has problems. */
+  readonly answer?: Planned;
   readonly problems: readonly ServerProblem[];
   /** Whether the request lacks a valid token. */
   readonly needsToken: boolean;
@@ -44,10 +51,11 @@ function useCheck(request: StartRequest | null, token: string): CheckResult {
   const client = useClient();
   const settled = useSettled(request, DEBOUNCE_MS);
   const { value, cause, isPending } = useRequest(
-    async (signal) => {
+    async (signal): Promise<Planned | undefined> => {
       if (settled === null) return undefined;
       const message = { ...toRequestMessage(settled), onlyCheck: true };
-      return client.startSimulations(message, { signal, headers: tokenHeaders() });
+      const send = settled.isSearch ? bestClient.startSearch : client.startSimulations;
+      return send(message, { signal, headers: tokenHeaders() });
     },
     [client, settled, token],
   );
@@ -64,7 +72,7 @@ function toRejectedResult(error: unknown): CheckResult {
   return { ...NOT_CHECKED, problems: needsToken ? [] : extractServerProblems(error), needsToken };
 }
 
-/** Builds the request message for `StartSimulations`. */
+/** Builds the request message for `StartSimulations` or `StartSearch`. */
 function toRequestMessage({ files, examples, graphs, settings, tables = [] }: StartRequest) {
   return {
     files: [...files],
@@ -75,6 +83,13 @@ function toRequestMessage({ files, examples, graphs, settings, tables = [] }: St
   };
 }
 
+async function searchAndNavigate(request: StartRequest): Promise<void> {
+  const { id } = await bestClient.startSearch(toRequestMessage(request), {
+    headers: tokenHeaders(),
+  });
+  goTo(placeLink('best', { search: id }));
+}
+
 /** The state of a request that the user can submit. */
 export interface Submission {
   /** The result of the dry run, or why the server rejected the start. */
@@ -82,7 +97,7 @@ export interface Submission {
   readonly isStarting: boolean;
   readonly token: string;
   readonly setToken: (token: string) => void;
-  /** Starts the simulations and navigates to them. */
+  /** Starts the simulations or the search, and navigates there. */
   readonly start: () => Promise<void>;
 }
 
@@ -98,9 +113,10 @@ export function useSubmission(request: StartRequest | null): Submission {
     if (request === null || isStarting) return;
     setStarting(true);
     setRejection(null);
-    await startAndNavigate(client, toRequestMessage(request)).catch((error) =>
-      setRejection(toRejectedResult(error)),
-    );
+    const started = request.isSearch
+      ? searchAndNavigate(request)
+      : startAndNavigate(client, toRequestMessage(request));
+    await started.catch((error) => setRejection(toRejectedResult(error)));
     setStarting(false);
   }
   return { checked: rejection ?? checked, isStarting, token, setToken, start };

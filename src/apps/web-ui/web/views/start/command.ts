@@ -6,7 +6,11 @@ export function graphFile(graph: GraphChoice): string {
   return graph.kind === 'example' ? `examples/${graph.name}.yaml` : `${graph.name}.yaml`;
 }
 
-/** Returns a command line that runs these files with these flags. */
-export function formatRunCommand(files: readonly string[], flags: readonly string[] = []): string {
-  return ['gossip run', ...files.map(shellPath), ...flags.map(shellWord)].join(' ');
+/** Returns a command line with these files and flags. */
+export function formatCommand(
+  verb: 'run' | 'best',
+  files: readonly string[],
+  flags: readonly string[] = [],
+): string {
+  return [`gossip ${verb}`, ...files.map(shellPath), ...flags.map(shellWord)].join(' ');
 }

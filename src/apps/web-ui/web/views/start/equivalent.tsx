@@ -1,6 +1,7 @@
 import { download } from '../../charts/download.ts';
 import { CopyButton } from '../../copy.tsx';
 import { Scroll } from '../../table.tsx';
+import './equivalent.css';
 
 /** Shows a command or file that is equivalent to the form, with buttons to copy and download it. */
 export function Equivalent({

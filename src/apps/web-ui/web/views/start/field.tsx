@@ -48,6 +48,7 @@ export function SchemaField({
   value,
   defaultValue,
   problem,
+  label = labelOf(name),
   help,
   onInput,
 }: {
@@ -57,13 +58,14 @@ export function SchemaField({
   /** The default value to display. If omitted, the schema's default is shown. */
   defaultValue?: string;
   problem?: string;
+  label?: string;
   /** The help text. Defaults to `hintOf(name)`, the standard hint for this field of the Simulation spec. */
   help?: ComponentChildren;
   onInput: (text: string) => void;
 }) {
   const words = schema.type === 'boolean' ? ['true', 'false'] : schema.enum;
   const fallback = `${defaultValue ?? schema.default ?? schema['x-default'] ?? ''}`;
-  const common = { label: labelOf(name), help: help ?? hintOf(name, schema), problem };
+  const common = { label, help: help ?? hintOf(name, schema), problem };
   if (words !== undefined) {
     return (
       <Field {...common}>

@@ -3,7 +3,7 @@ import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/s
 import { useServer } from '../../calls/server.ts';
 import { findApplicable, listProtocols, type Offer, parseOffer } from './applicable.ts';
 import { type RequestFile, type StartRequest, useSubmission } from './check.ts';
-import { formatRunCommand, graphFile } from './command.ts';
+import { formatCommand, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { FORM_FILE, type Form, type GraphChoice, NO_GRAPH, splitList } from './form.ts';
 import { GraphField, Sliders } from './graph/graph-field.tsx';
@@ -13,7 +13,8 @@ import { type FileReading, ReadingFields, useReading } from './graph/reading-fie
 import { StartButton } from './outcome.tsx';
 import { partitionProblems } from './problems.ts';
 import { QuestionField } from './question-field.tsx';
-import { findQuestion, withQuestion } from './questions.ts';
+import { BEST, findQuestion, withQuestion } from './questions.ts';
+import { createSearchSettings, restrictToSearch } from './search.ts';
 import { listControls } from './sections.ts';
 import { SettingFields } from './setting-fields.tsx';
 import { createFormSettings, type FormSettings } from './settings.ts';
@@ -46,7 +47,9 @@ export function FormView({
   // An edit fixes the question. If it still followed from the settings, the controls would move while the user types.
   const edit = (changes: Partial<Form>) => onChange({ question: question.name, ...changes });
   const graph = chooseGraph(typed, offer, options);
+  const isSearch = question === BEST;
   const defaults = {
+    ...(isSearch && { start: typed.fields.runningFor?.trim() ? 'source' : 'random' }),
     repetitions: '30',
     seed,
     nodes: typed.fields.nodeTable ? '' : '100',
@@ -55,14 +58,17 @@ export function FormView({
   };
   const entered = Object.entries(typed.fields).filter(([, text]) => text.trim() !== '');
   const form = { ...typed, graph, fields: { ...defaults, ...Object.fromEntries(entered) } };
-  const applicable = findApplicable(form, offer);
+  const allApplicable = findApplicable(form, offer);
+  const applicable = isSearch ? restrictToSearch(allApplicable) : allApplicable;
   const reading = useReading(graph, given);
   const graphsInFile = given.find(({ name }) => name === reading.files[0]?.name)?.contents.graphs
     .length;
-  const made = createFormSettings(form, applicable, graphsInFile);
+  const made = isSearch
+    ? createSearchSettings(form, applicable)
+    : createFormSettings(form, applicable, graphsInFile);
   const startRequest = useMemo(
-    () => createStartRequest(graph, made, reading, tables),
-    [JSON.stringify([graph, made]), reading, tables],
+    () => ({ ...createStartRequest(graph, made, reading, tables), isSearch }),
+    [JSON.stringify([graph, made, isSearch]), reading, tables],
   );
   const isFilledIn = made.problems.length === 0 && graph !== null;
   const mayStart = server?.mayStart ?? false;
@@ -134,6 +140,7 @@ export function FormView({
           />
           {isFilledIn && beside.length === 0 && (
             <CommandLine
+              verb={isSearch ? 'best' : 'run'}
               graph={graph}
               made={made}
               reading={reading}
@@ -155,11 +162,13 @@ function chooseGraph(form: Form, offer: Offer, options: GraphOptions): GraphChoi
 
 /** Shows the command line that is equivalent to the form, and the file that it needs or that can replace it. */
 function CommandLine({
+  verb,
   graph,
   made: { settings, flags, yaml },
   reading,
   resources,
 }: {
+  verb: 'run' | 'best';
   graph: GraphChoice;
   made: FormSettings;
   reading: FileReading;
@@ -171,7 +180,8 @@ function CommandLine({
   // The command would name the simulation after the file, which for a Graph resource can differ from its name.
   const isRenamed =
     graph.kind === 'file' && !yaml && !settings.name && !files[0].startsWith(`${graph.name}.`);
-  const command = formatRunCommand(
+  const command = formatCommand(
+    verb,
     [...files, ...(yaml ? [FORM_FILE] : [])],
     [...flags, ...(isRenamed ? ['--name', graph.name] : [])],
   );

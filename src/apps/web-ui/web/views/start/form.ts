@@ -20,7 +20,7 @@ export const NO_GRAPH: GraphChoice = { kind: 'none', name: '' };
 /** The contents of the form. Values are stored as the user typed them, and an empty string stands for the default. */
 export interface Form {
   readonly graph: GraphChoice | null;
-  /** The name of the question, which only decides what is unfolded. */
+  /** The name of the question, which decides what is unfolded, and whether the form starts a search. */
   readonly question: string;
   readonly name: string;
   readonly algorithms: readonly string[];

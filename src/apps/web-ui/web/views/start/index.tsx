@@ -11,7 +11,7 @@ import { FileButton } from './field.tsx';
 import { type Form, formLink, parseForm } from './form.ts';
 import { FormView } from './form-view.tsx';
 import { graphOptions } from './graph/graph-options.ts';
-import { STRATEGY } from './questions.ts';
+import { BEST } from './questions.ts';
 import { RunFiles } from './run-files.tsx';
 import { type OpenedFile, useContents } from './use-contents.ts';
 
@@ -126,10 +126,9 @@ function sizeText(bytes: number): string {
   return bytes < 1e6 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
 
-/** Returns the form of a URL. Without parameters, it compares several strategies. */
+/** Returns the form of a URL. Without parameters, it searches for the fastest strategy. */
 function openForm(params: URLSearchParams): Form {
-  const { algorithms, fields } = STRATEGY;
-  return { ...parseForm(params), ...(params.size === 0 && { algorithms, fields }) };
+  return { ...parseForm(params), ...(params.size === 0 && { question: BEST.name }) };
 }
 
 /** Holds the state of the form, and writes it to the URL when typing pauses. */

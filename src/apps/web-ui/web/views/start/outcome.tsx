@@ -1,10 +1,9 @@
-import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { useServer } from '../../calls/server.ts';
 import { storedToken } from '../../calls/token.ts';
 import { displayName } from '../../simulation-titles.ts';
 import { TokenField } from '../../token-field.tsx';
-import type { Submission } from './check.ts';
+import type { Planned, Submission } from './check.ts';
 import type { ServerProblem } from './problems.ts';
 
 interface OutcomeProps {
@@ -63,8 +62,8 @@ function Outcome({ submission, problems, unfinished }: OutcomeProps) {
   );
 }
 
-function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
-  const { jobs, warnings, read, seconds } = answer;
+function PlannedJobs({ answer }: { answer: Planned }) {
+  const { jobs = [], warnings, read, seconds = 0 } = answer;
   const runs = jobs.reduce((sum, job) => sum + job.runs, 0);
   return (
     <>
@@ -73,6 +72,12 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
           <bdi>{line}</bdi>
         </p>
       ))}
+      {answer.jobs === undefined && (
+        <p>
+          The search races algorithms and settings of their parameters, and stores the runs of the
+          finalists.
+        </p>
+      )}
       {jobs.length > 0 && (
         <p>
           {formatCount(jobs.length, 'simulation')} with {formatCount(runs, 'run')} in total. Rough
@@ -94,7 +99,7 @@ function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
           </li>
         ))}
       </ul>
-      {jobs.length === 0 && <p>No simulations to run.</p>}
+      {answer.jobs?.length === 0 && <p>No simulations to run.</p>}
     </>
   );
 }

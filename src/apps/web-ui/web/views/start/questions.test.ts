@@ -24,6 +24,10 @@ const LINKS = {
   'question=loss': 'loss',
   'question=broadcast&protocol=push': 'broadcast',
   'question=unknown&start=source': 'rumor',
+  'question=best&runningFor=40&faults.loss=0.1&repetitions=5': 'best',
+  // A search would ignore these settings.
+  'question=best&algorithm=untold': 'strategy',
+  'question=best&faults.crash.count=2': 'strategy',
   // This question could not show the protocol.
   'question=strategy&protocol=swim': 'crash',
 };
@@ -33,7 +37,7 @@ test('a link opens with the question that fits it', () => {
     assert.is(findQuestion(formOf(query), offer).name, name, query);
 });
 
-test('the question of a link does not change what it starts', () => {
+test('the question of a link does not change the settings of its simulations', () => {
   for (const query of Object.keys(LINKS)) {
     const [first, ...others] = ['', ...QUESTIONS.map(({ name }) => name)].map((question) => {
       const form = { ...formOf(query), question };

@@ -1,5 +1,6 @@
 import { impliesRumor, listProtocolNames, type Offer } from './applicable.ts';
 import { CONTROL, type Form } from './form.ts';
+import { DOWN, isSearchField } from './search.ts';
 
 /** A question that a simulation can answer. It decides what the form fills in, and what it unfolds. */
 export interface Question extends Pick<Form, 'algorithms' | 'fields'> {
@@ -10,16 +11,39 @@ export interface Question extends Pick<Form, 'algorithms' | 'fields'> {
   readonly kind: 'exchange' | 'broadcast' | 'membership';
   /** The controls that are unfolded, where they apply. All others are in folded sections. */
   readonly needs: readonly string[];
+  /** The texts of the controls that mean something narrower in this question. */
+  readonly texts?: Readonly<Record<string, { readonly label?: string; readonly help: string }>>;
 }
 
 /** A single random start could decide a comparison. */
 const MANY_STARTS = { redraw: 'run' };
 const NETWORK = ['latency', 'roundTrip', 'latencyUnit', 'latencyColumn', 'faults.loss'];
 
-/** The question of a new form. */
-export const STRATEGY: Question = {
-  name: 'strategy',
+/** The question of a new form. It starts a search, and all others start simulations. */
+export const BEST: Question = {
+  name: 'best',
   title: 'Which strategy is fastest?',
+  kind: 'exchange',
+  needs: ['runningFor', 'start', 'faults.loss', DOWN, 'source'],
+  texts: {
+    runningFor: { help: 'Nodes learn about their neighbors during these rounds.' },
+    start: {
+      help: 'Random values, the values stored in the graph, node numbers, or a rumor that only a source node knows.',
+    },
+    'faults.loss': { help: 'For example, 0.05 or 5 %.' },
+    [DOWN]: {
+      label: 'Share of nodes that are down',
+      help: 'For example, 0.1. Each run selects other nodes, which are down throughout.',
+    },
+    seed: { help: 'The same seed gives the same answer.' },
+  },
+  algorithms: ['default'],
+  fields: {},
+};
+
+const STRATEGY: Question = {
+  name: 'strategy',
+  title: 'Compare chosen algorithms',
   kind: 'exchange',
   needs: ['algorithm', 'start', 'source'],
   algorithms: ['default', 'default_memory', 'default_complex_memory', 'community_probabilities'],
@@ -77,7 +101,15 @@ const CRASH: Question = {
 };
 
 /** The questions that the form offers. */
-export const QUESTIONS: readonly Question[] = [STRATEGY, RUMOR, AGREEMENT, LOSS, BROADCAST, CRASH];
+export const QUESTIONS: readonly Question[] = [
+  BEST,
+  STRATEGY,
+  RUMOR,
+  AGREEMENT,
+  LOSS,
+  BROADCAST,
+  CRASH,
+];
 
 /** Returns the changes that set the form up for a question. The graph, the name, the repetitions and the seed stay. */
 export function withQuestion(form: Form, { name, algorithms, fields }: Question): Partial<Form> {
@@ -86,15 +118,16 @@ export function withQuestion(form: Form, { name, algorithms, fields }: Question)
 }
 
 /**
- * Returns the question of a form. If a link names none, or one that has no controls for its protocols, the settings
- * decide. The question that a link names never changes what it starts.
+ * Returns the question of a form. If a link names none, or one that has no controls for its settings, the settings
+ * decide. Only `BEST` changes what a link starts, so a link must name it.
  */
 export function findQuestion(form: Form, { protocols }: Offer): Question {
   const names = listProtocolNames(form);
   const areAll = (kind: Question['kind']) =>
     names.every((name) => protocols.find((protocol) => protocol.name === name)?.kind === kind);
   const named = QUESTIONS.find(({ name }) => name === form.question);
-  if (named !== undefined && (named.kind !== 'exchange' || areAll('exchange'))) return named;
+  const isOpen = named !== undefined && (named !== BEST || fitsSearch(form));
+  if (isOpen && (named.kind !== 'exchange' || areAll('exchange'))) return named;
   if (!areAll('exchange')) {
     const hasPair = names.some((name) => name.includes('+'));
     return areAll('membership') && !hasPair ? CRASH : BROADCAST;
@@ -105,4 +138,10 @@ export function findQuestion(form: Form, { protocols }: Offer): Question {
     return RUMOR;
   if (form.fields.aggregate) return AGREEMENT;
   return form.fields.start === 'source' ? RUMOR : STRATEGY;
+}
+
+/** Whether a search would ignore nothing but the repetitions, which stay in the form for the other questions. */
+function fitsSearch({ algorithms, fields }: Form): boolean {
+  const given = Object.keys(fields).filter((path) => fields[path] && path !== 'repetitions');
+  return `${algorithms}` === 'default' && given.every(isSearchField);
 }

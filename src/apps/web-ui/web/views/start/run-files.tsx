@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { type StartRequest, useSubmission } from './check.ts';
-import { formatRunCommand, graphFile } from './command.ts';
+import { formatCommand, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
 import { type GraphChoice, graphParam } from './form.ts';
 import { type GraphOptions, missingGraphs } from './graph/graph-options.ts';
@@ -61,11 +61,11 @@ export function RunFiles({
       <StartButton
         submission={submission}
         problems={problems}
-        canStart={Boolean(answer?.jobs.length)}
+        canStart={Boolean(answer?.jobs?.length)}
       />
       <Equivalent
         title="Command line"
-        text={formatRunCommand([...given.map(({ name }) => name), ...missing.map(graphFile)])}
+        text={formatCommand('run', [...given.map(({ name }) => name), ...missing.map(graphFile)])}
       />
     </form>
   );

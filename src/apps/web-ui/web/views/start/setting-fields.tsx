@@ -6,6 +6,7 @@ import { listProtocolNames } from './applicable.ts';
 import { Control, type ControlProps } from './controls/control.tsx';
 import { CollapsibleSection } from './field.tsx';
 import { CONTROL, type Form, PARAMETER, textOf, withText } from './form.ts';
+import { BEST } from './questions.ts';
 import { SCHEDULE } from './schedule.ts';
 import { arrangeControls, type Section } from './sections.ts';
 
@@ -20,7 +21,8 @@ export function SettingFields(props: ControlProps) {
     (field) => field.startsWith('faults.') && textOf(form, field),
   );
   const isAboutFaults = unfolded.some((name) => name.startsWith('faults.'));
-  const withoutFaults = hasFaults && (
+  const isComparison = question !== BEST;
+  const withoutFaults = isComparison && hasFaults && (
     <label class="check">
       <input
         type="checkbox"
@@ -36,7 +38,9 @@ export function SettingFields(props: ControlProps) {
     <div class="filled">
       <Controls {...props} names={unfolded} />
       {isAboutFaults && withoutFaults}
-      <p class="quiet">To compare several values of a setting, separate them with commas.</p>
+      {isComparison && (
+        <p class="quiet">To compare several values of a setting, separate them with commas.</p>
+      )}
       {sections.map((section) => (
         <FoldedSection key={section.title} {...props} section={section} />
       ))}

@@ -11,7 +11,7 @@ import { file } from '../../../server/jobs/jobs.fixture.ts';
 import { prepare } from '../../../server/jobs/prepare.ts';
 import { reader } from '../../../server/stored/reading.fixture.ts';
 import { findApplicable, parseOffer } from './applicable.ts';
-import { formatRunCommand } from './command.ts';
+import { formatCommand } from './command.ts';
 import { FORM_FILE, parseForm } from './form.ts';
 import { extractServerProblems, findFormField } from './problems.ts';
 import { QUESTIONS, withQuestion } from './questions.ts';
@@ -222,7 +222,7 @@ test('escapes hostile names in YAML and in commands', () => {
   assert.is(documents.length, 1);
   assert.is(documents[0].toJS().spec.graphSelector.matchLabels.name, hostile);
   assert.is(
-    formatRunCommand(['a b.yaml', '$(x)'], ['--source', "it's"]),
+    formatCommand('run', ['a b.yaml', '$(x)'], ['--source', "it's"]),
     "gossip run 'a b.yaml' '$(x)' --source 'it'\\''s'",
   );
 });

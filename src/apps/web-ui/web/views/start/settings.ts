@@ -102,10 +102,10 @@ function readParameters(form: Form, { parameters }: Applicable): Settings {
     name,
     parseField(`parameter.${name}`, schema, form.parameters[name]),
   ]).filter(([, values]) => values.length > 0);
-  const { fields = [], named = [] } = Object.groupBy(given, ([name]) =>
+  const { fields = [], named } = Object.groupBy(given, ([name]) =>
     PARAMETER_FIELDS.includes(name) ? 'fields' : 'named',
   );
-  return { ...Object.fromEntries(fields), parameters: Object.fromEntries(named) };
+  return { ...Object.fromEntries(fields), ...(named && { parameters: Object.fromEntries(named) }) };
 }
 
 /** Finds the problems that need no server. */

@@ -3,9 +3,10 @@ import type { Applicable, Offer } from '../applicable.ts';
 import type { RequestFile } from '../check.ts';
 import { Pills, SchemaField } from '../field.tsx';
 import { type Form, PARAMETER, splitList, textOf, withText } from '../form.ts';
-import type { Question } from '../questions.ts';
+import { BEST, type Question } from '../questions.ts';
 import { SCHEDULE } from '../schedule.ts';
 import { Algorithms } from './algorithms.tsx';
+import { ClusterState } from './cluster-state.tsx';
 import { ParameterField } from './parameter-field.tsx';
 import { Protocols } from './protocols.tsx';
 import { ScheduleField } from './schedule-field.tsx';
@@ -36,6 +37,7 @@ export function Control({ name, ...props }: ControlProps & { name: string }) {
     <div>
       <SchemaField
         {...input}
+        {...question.texts?.[name]}
         name={name}
         schema={applicable.fields[name] ?? {}}
         // Setting any field of `interest` turns it on, so the default of `k` is not what an empty field means.
@@ -65,6 +67,12 @@ export function Control({ name, ...props }: ControlProps & { name: string }) {
       />
     );
   }
+  if (question === BEST && name === 'runningFor')
+    return (
+      <ClusterState value={value} onInput={onInput}>
+        {field()}
+      </ClusterState>
+    );
   switch (name) {
     case 'algorithm':
       return (

@@ -1,0 +1,47 @@
+/** Adapts the form to the question that runs the search of `gossip best`. */
+import { CONDITIONS } from '../../../../../analysis/best/public.ts';
+import { toYaml } from '../../../../../simulation/requests/to-yaml.ts';
+import type { Applicable } from './applicable.ts';
+import { type Form, NO_GRAPH } from './form.ts';
+import { generatedResource } from './graph/generated.ts';
+import { createFormSettings, type FormSettings } from './settings.ts';
+
+/** The field for the share of nodes that are down all along. */
+export const DOWN = 'faults.crash.share';
+
+/** The conditions whose controls are made for comparisons, or would show another default than the search has. */
+const ONLY_IN_COMMAND = ['protocol', 'nodeTable', 'redraw', 'faults'];
+
+/** Whether the form of a search has a control for this field. */
+export function isSearchField(path: string): boolean {
+  if (path === DOWN || path === 'faults.loss') return true;
+  const [name] = path.split('.');
+  return CONDITIONS.some((condition) => condition === name) && !ONLY_IN_COMMAND.includes(name);
+}
+
+/** Leaves only the conditions, because a search chooses algorithms, parameters and runs itself. */
+export function restrictToSearch(applicable: Applicable): Applicable {
+  const fields = Object.entries(applicable.fields).filter(([path]) => isSearchField(path));
+  return {
+    ...applicable,
+    usesAlgorithm: false,
+    parameters: new Map(),
+    fields: Object.fromEntries(fields),
+  };
+}
+
+/** Returns what the form of a search starts. */
+export function createSearchSettings(form: Form, applicable: Applicable): FormSettings {
+  const { graph, fields } = form;
+  // With some graphs, the settings would go into a Simulation, which a search refuses.
+  const made = createFormSettings(
+    {
+      ...form,
+      graph: graph && NO_GRAPH,
+      fields: { ...fields, 'faults.crash.at': fields[DOWN] ? '1' : '' },
+    },
+    { ...applicable, fields: { ...applicable.fields, 'faults.crash.at': {} } },
+  );
+  if (graph?.kind !== 'generated') return made;
+  return { ...made, yaml: toYaml([], [generatedResource(graph)]) };
+}
