@@ -25,8 +25,8 @@ const LARGEST = 1.5e6;
 const SCREENS = 8;
 const HOSTILE = '<img src=x onerror="document.title=1">';
 const VIEWS = [
-  { view: '1440-light', width: 1440, colorScheme: 'light' },
-  { view: '1440-dark', width: 1440, colorScheme: 'dark' },
+  { view: '1280-light', width: 1280, colorScheme: 'light' },
+  { view: '1280-dark', width: 1280, colorScheme: 'dark' },
   { view: '390-light', width: 390, colorScheme: 'light' },
 ] as const;
 
@@ -52,6 +52,13 @@ try {
   const small = join(folder, 'few.html');
   await gossip('compare', graphs, ...few, ...seeded, '12', '--report', small, ...all);
   await inspect(browser, small, 'few');
+
+  // The few rows of a search become the columns of its table, which makes their long names its heads.
+  const searched = join(folder, 'searched');
+  const finalists = join(folder, 'finalists.html');
+  await gossip('best', 'testing/data/best/offices.csv', '--seed', '1', '--results', searched);
+  await gossip('compare', searched, '--report', finalists);
+  await inspect(browser, finalists, 'finalists');
 
   const trend = join(folder, 'trend.html');
   const varied = ['--protocol', 'push,pull', '--loss', '0,0.1,0.3', '--name', 'trend'];
@@ -160,13 +167,14 @@ async function inspect(browser: Browser, file: string, name: string): Promise<vo
     );
     if (over > 0) wrong.push(`${view}: ${over} pixels are outside on the right`);
     wrong.push(...(await cutTexts(page)).map((text) => `${view}: is cut off: ${text}`));
+    wrong.push(...(await cutTables(page, width)).map((text) => `${view}: ${text}`));
     // This takes long, and would find the same problems in a large report.
     const objected = name !== 'many' ? await objections(page) : [];
     wrong.push(...objected.map((text) => `${view}: axe: ${text}`));
-    if (view === '1440-light') {
+    if (view === '1280-light') {
       await page.pdf({ path: join(PICTURES, `${name}.pdf`), preferCSSPageSize: true });
       // Wide rankings have their outcomes in rows, and cannot be sorted. The timed report also has a trend.
-      if (name !== 'mean-error')
+      if (name !== 'mean-error' && name !== 'finalists')
         await sortTables(page, name === 'timed' ? 'loss 0.05' : 'rounds (95 % CI)');
       await downloadFigures(page);
     }
@@ -205,6 +213,22 @@ function cutTexts(page: Page): Promise<string[]> {
         })
         .map(({ textContent }) => textContent ?? '');
     }),
+  );
+}
+
+/** Returns the answer's tables that scroll on a laptop, or that hide even their first result on a phone. */
+function cutTables(page: Page, width: number): Promise<string[]> {
+  return page.locator('.shown .scroll').evaluateAll(
+    (boxes, isPhone) =>
+      boxes.flatMap((box) => {
+        if (!isPhone) return box.scrollWidth > box.clientWidth ? `${box.ariaLabel} is clipped` : [];
+        const result = document.createRange();
+        result.selectNodeContents(box.querySelector('td.name + td:not(.name)')!);
+        const isHidden =
+          result.getBoundingClientRect().right > box.getBoundingClientRect().right + 1;
+        return isHidden ? `${box.ariaLabel} shows no results` : [];
+      }),
+    width < 1000,
   );
 }
 

@@ -185,7 +185,7 @@ export const ROUNDS_PRESENTATION: Presentation = {
       definition: 'must know: what a node must know to choose its partners.',
       cell({ knows }) {
         const text = knows ?? 'unknown';
-        // On one line, the longest value would push a report's table off the page.
+        // On one line, the longest value would push a LaTeX table off the page.
         return { ...textCell(text), lines: text.split(/ (?=and )/) };
       },
     },

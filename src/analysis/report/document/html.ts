@@ -31,11 +31,8 @@ export function breakable(text: string): Html {
   return html`${parts.map((part, index) => (index === 0 ? part : html`<wbr>${part}`))}`;
 }
 
-/**
- * In tables with more columns than this, confidence intervals may wrap onto a second line, so that the table fits the
- * page.
- */
-const FEW_COLUMNS = 8;
+/** A text with more characters than this wraps before its table has to scroll. */
+const MAX_UNWRAPPED_LENGTH = 18;
 /** In characters. Cells wrap, so more fit than in a terminal. */
 const MAX_TABLE_WIDTH = 160;
 
@@ -47,20 +44,24 @@ export function renderHtmlTable(table: Table): Html {
   const kinds = columns.map(({ type }, index): Column['type'] =>
     rows.some((cells) => typeof cells[index].value === 'number') ? 'number' : type,
   );
-  const content = ({ text, lines }: Cell) =>
-    columns.length > FEW_COLUMNS && lines.length > 1
-      ? html`${breakable(lines[0])} <wbr>(${lines.slice(1).join(', ')})`
-      : breakable(text);
-  const renderCell = (cell: Cell, index: number) =>
-    html`<td class="${kinds[index]}"${typeof cell.value === 'number' ? html` data-value="${cell.value}"` : null}>${content(cell)}</td>`;
   // Different outcomes have no order to sort them in.
   const renderHead = (column: Column, index: number) =>
-    html`<th scope="col" class="${kinds[index]}"${tooltip(column)}>${transposed ? headText(column) : html`<button type="button">${headText(column)}</button>`}</th>`;
+    html`<th scope="col" class="${kinds[index]}"${tooltip(column)}>${transposed ? breakable(headText(column)) : html`<button type="button">${headText(column)}</button>`}</th>`;
   return html`<div class="scroll" role="region" aria-label="Table: ${title}" tabindex="0"><table>
 <thead><tr>${columns.map(renderHead)}</tr></thead>
 <tbody>
-${rows.map((cells, row) => html`<tr${tooltip(transposed?.[row])}>${cells.map(renderCell)}</tr>\n`)}</tbody>
+${rows.map((cells, row) => html`<tr${tooltip(transposed?.[row])}>${cells.map((cell, index) => renderCell(cell, kinds[index]))}</tr>\n`)}</tbody>
 </table></div>`;
+}
+
+/** A cell may wrap before its interval or remark, and a long text between any words. */
+function renderCell({ text, value }: Cell, kind: Column['type']): Html {
+  const [first, ...details] = text.split(/ (?=[(±])/);
+  const content = html`${breakable(first)}${details.map((detail) => html` <wbr>${breakable(detail)}`)}`;
+  if (typeof value === 'number')
+    return html`<td class="${kind}" data-value="${value}">${content}</td>`;
+  const isPhrase = first.length > MAX_UNWRAPPED_LENGTH;
+  return html`<td class="${kind}${isPhrase ? ' phrase' : ''}">${content}</td>`;
 }
 
 function tooltip(column?: Column): Html | null {
