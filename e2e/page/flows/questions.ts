@@ -109,7 +109,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     if ((await effect(page, mesh)) !== said) wrong.push('its link shows another answer');
 
     await page.goto(`${stage.url}#/ask?question=broadcast&nodes=30&size=200&upload=2&loss=5`);
-    await answer(page, /^No conclusion for flooding, gossipsub and Plumtree: .* backlog/);
+    await answer(page, /^No conclusion for gossipsub, Plumtree and flooding: .* backlog/);
     return [...wrong, ...(await differences(stage, page))];
   });
 }
