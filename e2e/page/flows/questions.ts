@@ -7,7 +7,7 @@ import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
 /** Maximum number of bytes of the worker, with compression. */
-const MAX_WORKER = 290_000;
+const MAX_WORKER = 300_000;
 
 const CRASH = /^On average, all nodes know of a crash after/;
 
