@@ -6,6 +6,8 @@ import { createGrpcTransport } from '@connectrpc/connect-node';
 import fc from 'fast-check';
 import { startGossip } from '../../src/apps/cli/command.fixture.ts';
 import { Gossip } from '../../src/base/gen/gossip/gossip_pb.ts';
+import { BestService } from '../../src/base/gen/gossip/v1/best_pb.ts';
+import { ClusterService } from '../../src/base/gen/gossip/v1/cluster_pb.ts';
 import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
 import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
@@ -154,7 +156,10 @@ async function strangersToPage(): Promise<Target> {
   return {
     pid: child.pid!,
     port,
-    inputs: to(port, callsOf(port, [SimulationService, ...COMMON], {})),
+    inputs: to(
+      port,
+      callsOf(port, [SimulationService, BestService, ClusterService, ...COMMON], {}),
+    ),
     async run() {
       const content = Buffer.from(simulationOf(++seed));
       const { jobs } = await page.startSimulations(

@@ -6,9 +6,9 @@ import { flattenPaths, nestPaths } from '../simulation/requests/lists.ts';
 import { toFlags } from '../simulation/requests/to-flags.ts';
 import { toYaml } from '../simulation/requests/to-yaml.ts';
 import { INTERFACES, planArguments, planFile } from './interfaces.fixture.ts';
-import { formatTrialCommands } from './web-ui/web/views/ask/command-lines.ts';
+import { formatLineupCommands } from './web-ui/web/views/ask/command-lines.ts';
 import { parseQuestionInput } from './web-ui/web/views/ask/question-input.ts';
-import { createTrial, QUESTIONS } from './web-ui/web/views/ask/questions.ts';
+import { createLineup, QUESTIONS } from './web-ui/web/views/ask/questions.ts';
 
 const BASE = { nodes: 8, repetitions: 2, seed: 1 };
 const ROUNDS = { maxRounds: 20 };
@@ -241,15 +241,15 @@ test("a question's commands have the ids of its simulations", async () => {
   ]) {
     const question = QUESTIONS[name];
     const input = parseQuestionInput(question.settings, new URLSearchParams(`nodes=5&${query}`));
-    const trial = createTrial(question, input);
+    const lineup = createLineup(question, input);
     const idsOf = async (all, plan) => {
       const ids = [];
       for (const one of all) ids.push(...(await plan(one)).ids);
       return ids.sort();
     };
     assert.equal(
-      await idsOf(formatTrialCommands(trial), (line) => planArguments(line.split(' ').slice(2))),
-      await idsOf(trial.sides, ({ options }) => INTERFACES.simulate(options)),
+      await idsOf(formatLineupCommands(lineup), (line) => planArguments(line.split(' ').slice(2))),
+      await idsOf(lineup.sides, ({ options }) => INTERFACES.simulate(options)),
       query,
     );
   }

@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { deleteCommand } from '../../../cluster/kubernetes/submit/index.ts';
 import { formatRerunCommand } from '../../web-ui/web/views/run/words.ts';
-import { formatRunCommand } from '../../web-ui/web/views/start/command.ts';
+import { formatCommand } from '../../web-ui/web/views/start/command.ts';
 import { gossip, gossipFromShell, inFolder } from '../command.fixture.ts';
 
 const test = needs(suite, 'bash');
@@ -69,7 +69,7 @@ for (const name of NAMES) {
 
   test(`the page's command runs a file in ${shown}`, () =>
     within({ [`${name}/ring.txt`]: RING }, async () => {
-      assert.match(await shell(formatRunCommand([`${name}/ring.txt`])), 'ring');
+      assert.match(await shell(formatCommand('run', [`${name}/ring.txt`])), 'ring');
     }));
 }
 
