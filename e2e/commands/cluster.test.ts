@@ -156,9 +156,10 @@ needs(test, 'POSIX')(
 
 test('times each algorithm in the same starts, among the survivors that news can reach', async () => {
   const { stdout, stderr } = await outputOf(
-    'cluster path.txt --algorithm alike,timetable --strategies mine --news 6 --down 0.2 --period 20ms --running-for 5 --nodes-per-host 3 --seed 1 --format json',
+    'cluster path.txt --algorithm alike,timetable --strategies mine --news 6 --down 1 --period 20ms --running-for 5 --nodes-per-host 3 --seed 1 --format json',
   );
   assert.match(stderr, 'timetable has no plan');
+  assert.not.match(stderr, "file's order");
   const { algorithms, starts, baseline, processes } = JSON.parse(stdout);
   assert.equal([baseline, processes], ['alike', 2]);
   assert.ok(starts.every(({ down }) => down.length === 1));

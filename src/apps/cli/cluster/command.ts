@@ -26,7 +26,7 @@ export function clusterCommand(done: (code: number) => void): Command {
         '--period': `between turns (default: ${PERIODS.watching}; --news: ${PERIODS.timing})`,
         '--nodes-per-host': 'number of nodes per process',
         '--news': 'time this many pieces of news, and exit',
-        '--down': 'with --news, share of nodes that are down',
+        '--down': 'with --news, share or number of nodes that are down',
         '--format': 'with --news, table or json',
         '--algorithm': 'whom nodes pick (default: any neighbor)',
         '--strategies': 'folder with custom strategies',

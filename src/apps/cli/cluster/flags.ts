@@ -16,7 +16,7 @@ export interface ClusterFlags extends Omit<RunFlags, 'format' | 'jobs'> {
   readonly period?: string;
   readonly nodesPerHost?: number;
   readonly news?: number;
-  /** A share of the nodes. */
+  /** A share of the nodes or, from 1 on, their number. */
   readonly down?: number;
   /** In periods. */
   readonly runningFor?: number;
@@ -67,7 +67,7 @@ export function clusterOptions(command: Command): Command {
     )
     .option(
       '--down <share>',
-      `share of the nodes that are down, from 0 to ${MAX_DOWN}; they are drawn again for each start of the cluster (default: 0)`,
+      `share of the nodes that are down, from 0 to ${MAX_DOWN}, or their number; they are drawn again for each start of the cluster (default: 0)`,
       downFlag,
     )
     .option(
@@ -105,7 +105,9 @@ export function rejectTimingFlags(flags: ClusterFlags): void {
 }
 
 function downFlag(text: string): number {
-  const share = Number(text);
-  if (share >= 0 && share <= MAX_DOWN) return share;
-  throw new InvalidArgumentError(`It must be a share from 0 to ${MAX_DOWN}, such as 0.1.`);
+  const down = Number(text);
+  if (down >= 0 && (down <= MAX_DOWN || Number.isInteger(down))) return down;
+  throw new InvalidArgumentError(
+    `It must be a share from 0 to ${MAX_DOWN}, such as 0.1, or a number of nodes, such as 1. To stop a node of your choice, remove --news, and use the web UI.`,
+  );
 }

@@ -17,7 +17,7 @@ export async function planCluster(
   // In a plan, these two would ask for simulations that node services refuse.
   { period, runningFor, ...flags }: ClusterFlags,
 ): Promise<SimulationPlan[]> {
-  const planWith = await openPlanner(paths, { ...flags, format: 'table', jobs: 1 });
+  const planWith = await openPlanner(paths, { ...flags, format: 'table', jobs: 1 }, true);
   const [{ simulation }] = await planWith({});
   if (!simulation.isPlain)
     throw inputError(

@@ -96,13 +96,13 @@ export async function timeNews(
 }
 
 /** Returns the number of nodes that --down stops. Throws GossipError `input` if that is none, or leaves under two. */
-function countDown(share: number, nodeCount: number): number {
-  const count = Math.round(share * nodeCount);
-  const given = `--down ${share} of ${formatCount(nodeCount, 'node')}`;
+function countDown(down: number, nodeCount: number): number {
+  const count = down >= 1 ? down : Math.round(down * nodeCount);
+  const given = `--down ${down} of ${formatCount(nodeCount, 'node')}`;
   if (nodeCount - count < 2)
-    throw inputError(`${given} leaves fewer than 2: use a smaller share, or remove the flag`);
-  if (share > 0 && count === 0)
-    throw inputError(`${given} rounds to 0 nodes: use a larger share, or remove the flag`);
+    throw inputError(`${given} leaves fewer than 2: lower it, or remove the flag`);
+  if (down > 0 && count === 0)
+    throw inputError(`${given} rounds to 0 nodes: use --down 1, or remove the flag`);
   return count;
 }
 

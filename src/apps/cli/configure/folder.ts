@@ -50,7 +50,7 @@ export async function writeFolderWithPeriod(
   await writeFiles(folder, nodes);
   const addresses = nodes.map(({ address }) => address);
   const variables = nodes.map((node) => node.variables);
-  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Start each node:
+  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node. Start each node:
   gossip node --variables ${shellPath(locateVariables(folder, 0))}
 Give one of them news, which is a value below their minimum:
   ${formatOffer(addresses[0], variables)}

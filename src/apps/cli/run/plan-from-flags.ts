@@ -20,6 +20,7 @@ import { nameWithoutGraph } from '../../../simulation/networks/nodes-graph.ts';
 import {
   type PlannedSimulation,
   type Planning,
+  type SimulationPlan,
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { planResources } from '../../../simulation/plan/plan-resources.ts';
@@ -64,10 +65,13 @@ export async function planFromFlags(
 /**
  * Reads the files once, and returns a function that plans as `planFromFlags` does, with further settings in the place
  * of flags. Only its first call prints what was read, and no warning is printed twice.
+ *
+ * @param hasClocks whether the nodes will take their own turns, so that the file's order does not matter
  */
 export async function openPlanner(
   paths: readonly string[],
   flags: RunFlags,
+  hasClocks = false,
 ): Promise<(further: Settings) => Promise<readonly PlannedSimulation[]>> {
   const { complete, implied } = await loadNodeData(flags);
   const parse = (graphs: readonly GraphSource[], further?: Settings) =>
@@ -112,7 +116,10 @@ export async function openPlanner(
         eigenvector: cachedEigenvector,
       });
     } finally {
-      const plans = planning?.planned.map(({ plan }) => plan);
+      const plans = planning?.planned.map(({ plan }): SimulationPlan => {
+        if (!hasClocks) return plan;
+        return { ...plan, spec: { ...plan.spec, schedule: 'shuffled' } };
+      });
       if (isFirst) printRead(summarizeReadGraphs(resources.graphs, plans, flags.explain));
       isFirst = false;
       for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) warn(warning);

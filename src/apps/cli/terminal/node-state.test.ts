@@ -31,7 +31,7 @@ test('shows the times of a node with a period as that node has them', () => {
 period 200ms; 1,200 turns taken, 2 missed
 value 3 since 2030-01-02 12:00:00 UTC
 
-neighbor  weight  probability  last answered a call
+neighbor  weight  probability  last answered its call
 ────────  ──────  ───────────  ───────────────────────
 b              2       50.0 %  2030-01-02 12:00:05 UTC
 c              1       25.0 %  2030-01-02 12:00:00 UTC

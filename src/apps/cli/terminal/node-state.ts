@@ -86,7 +86,7 @@ function neighborsText({ neighbors, clock }: NodeState): string {
       'right',
       (_, slot) => `${(100 * probabilities[slot]).toFixed(1)} %`,
     ]);
-  if (clock) columns.push(['last answered a call', 'left', answerText]);
+  if (clock) columns.push(['last answered its call', 'left', answerText]);
   const table = plainTable(
     columns.map(([heading]) => heading),
     neighbors.map((neighbor, slot) => columns.map(([, , cell]) => cell(neighbor, slot))),
