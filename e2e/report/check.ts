@@ -60,6 +60,12 @@ try {
   await gossip('compare', searched, '--report', finalists);
   await inspect(browser, finalists, 'finalists');
 
+  // Runs that are cut off add a remark to each mean.
+  const faulty = ['--running-for', '40', '--loss', '0.2', '--crash', '0.1@1', '--seed', '5'];
+  await gossip('best', 'testing/data/best/offices.csv', ...faulty, '--results', `${searched}-2`);
+  await gossip('compare', `${searched}-2`, '--report', finalists);
+  await inspect(browser, finalists, 'finalists-cut-off');
+
   const trend = join(folder, 'trend.html');
   const varied = ['--protocol', 'push,pull', '--loss', '0,0.1,0.3', '--name', 'trend'];
   const asked = ['--by', 'loss', '--require', 'rounds<=30', '--report', trend];
@@ -174,7 +180,7 @@ async function inspect(browser: Browser, file: string, name: string): Promise<vo
     if (view === '1280-light') {
       await page.pdf({ path: join(PICTURES, `${name}.pdf`), preferCSSPageSize: true });
       // Wide rankings have their outcomes in rows, and cannot be sorted. The timed report also has a trend.
-      if (name !== 'mean-error' && name !== 'finalists')
+      if (name !== 'mean-error' && !name.startsWith('finalists'))
         await sortTables(page, name === 'timed' ? 'loss 0.05' : 'rounds (95 % CI)');
       await downloadFigures(page);
     }

@@ -54,9 +54,9 @@ ${rows.map((cells, row) => html`<tr${tooltip(transposed?.[row])}>${cells.map((ce
 </table></div>`;
 }
 
-/** A cell may wrap before its interval or remark, and a long text between any words. */
+/** A cell may wrap before its interval, and before each remark, and a long text between any words. */
 function renderCell({ text, value }: Cell, kind: Column['type']): Html {
-  const [first, ...details] = text.split(/ (?=[(±])/);
+  const [first, ...details] = text.split(/ (?=[(±])|(?<=[,:]) /);
   const content = html`${breakable(first)}${details.map((detail) => html` <wbr>${breakable(detail)}`)}`;
   if (typeof value === 'number')
     return html`<td class="${kind}" data-value="${value}">${content}</td>`;

@@ -121,7 +121,9 @@ export function AnswerCells({ cells, isNumber }: { cells: readonly Cell[]; isNum
       {humanizeText(text)
         .split(/(?= \()/)
         .map((part) => (
-          <span key={part}>{part}</span>
+          <span key={part} class={part.length > MAX_UNWRAPPED_LENGTH ? 'remark' : undefined}>
+            {part}
+          </span>
         ))}
     </td>
   ));
