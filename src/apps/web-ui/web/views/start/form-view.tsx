@@ -81,6 +81,10 @@ export function FormView({
     Object.fromEntries(fields.map((field) => [field, typed.fields[field] ?? ''])),
   );
   const problemOf = (field: string) => beside.find((problem) => problem.field === field)?.text;
+  const lostFile =
+    graph === null && typed.graph !== null
+      ? `The file of ${typed.graph.name} is no longer open. Open it again, or select another graph.`
+      : undefined;
   function keep(table: RequestFile) {
     uploaded = [...uploaded.filter(({ name }) => name !== table.name), table];
     setTables(uploaded);
@@ -100,7 +104,7 @@ export function FormView({
           <GraphField
             options={options}
             chosen={graph}
-            problem={problemOf('graph')}
+            problem={lostFile ?? problemOf('graph')}
             onChange={(chosen) => onChange({ graph: chosen })}
           />
           {graph?.kind === 'generated' && (

@@ -37,16 +37,16 @@ export function graphOptions(
 }
 
 /**
- * Returns the selected graph. Falls back to the first available graph if nothing is selected, or if the selected
- * graph's file was removed.
+ * Returns the selected graph, or the first available one if nothing is selected. If its file is no longer open, as after
+ * a reload, only another open file takes its place: an example would answer a question that nobody asked.
  */
 export function graphOrFirst(
   chosen: GraphChoice | null,
   { files, examples, stored }: GraphOptions,
 ): GraphChoice | null {
-  const isGone = chosen?.kind === 'file' && !files.some(({ name }) => name === chosen.name);
-  if (chosen !== null && !isGone) return chosen;
-  return [...files, ...examples, ...stored][0] ?? null;
+  if (chosen === null) return [...files, ...examples, ...stored][0] ?? null;
+  const isGone = chosen.kind === 'file' && !files.some(({ name }) => name === chosen.name);
+  return isGone ? (files[0] ?? null) : chosen;
 }
 
 /**
