@@ -53,7 +53,7 @@ test('a node that restarts later catches up, and leaves the time as it was', () 
   const back = path([6, 1000], [6, 1025], [6, 9300, { startedAtMs: 9000 }]);
   assert.is(
     describe(spread, back),
-    'The news 6 reached 2 of 3 nodes in 0.025 s (0.05 periods); 1 was down. Node c caught up 0.3 s after its restart.',
+    'The news 6 reached 2 of 3 nodes in 0.025 s (0.05 periods); 1 was down. Node c caught up 0.3 s after its restart. Now 3 have it.',
   );
 });
 
@@ -61,6 +61,11 @@ test('only a value below all earlier ones is news, and only among nodes with clo
   assert.is(describe(path([7], [50, 1000], [7]), path([7], [7, 1100], [7])), null);
   assert.is(describe(path([6, 1000], [7, 0, { clock: undefined }], [7])), null);
   assert.is(describe(path([6, 1000], [7], [7]), path([6], [7], [5])), 'The news 5 is spreading.');
+});
+
+test('news that its only holder took down with it is lost', () => {
+  const alone = path([6, 1000], [7, 0, DOWN], [7]);
+  assert.is(describe(alone, AT_REST), 'No node that is up has the news 6.');
 });
 
 test.run();

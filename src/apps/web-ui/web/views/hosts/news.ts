@@ -71,7 +71,9 @@ function measureNews(value: number, knownStartMs: number, report: WatchedNodes):
 /** Says how far news has come, or how long it took. */
 export function describeNews(news: News, report: WatchedNodes): string {
   const { value, delays, up, down, isOver } = news;
-  if (delays.length === 0) return `No node that is up has the news ${value}.`;
+  const { up: nowUp } = findComponents(report);
+  const holders = nowUp.filter((node) => report.nodes[node].value === value).length;
+  if (holders === 0) return `No node that is up has the news ${value}.`;
   if (!isOver) return `The news ${value} is spreading.`;
   const reached = `The news ${value} reached ${count(delays.length)} of ${formatCount(up + down, 'node')}`;
   const missed = Object.entries({ down, 'cut off': up - delays.length })
@@ -79,7 +81,8 @@ export function describeNews(news: News, report: WatchedNodes): string {
     .map(([state, number]) => `${count(number)} ${number === 1 ? 'was' : 'were'} ${state}`);
   const time = describeTime(delays.at(-1)!, findPeriod(report));
   const others = missed.length === 0 ? '' : `; ${missed.join(' and ')}`;
-  return `${reached} in ${time}${others}.${describeCatchUp(news, report)}`;
+  const since = holders > delays.length ? ` Now ${count(holders)} have it.` : '';
+  return `${reached} in ${time}${others}.${describeCatchUp(news, report)}${since}`;
 }
 
 /** Polling often misses the short time in which a restarted node has its start value. */
