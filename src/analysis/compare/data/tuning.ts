@@ -2,19 +2,24 @@
 import { PARAMETER_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { type Levels, namedLevels } from './variables.ts';
 
-const DEFAULTS = Object.entries(namedLevels(PARAMETER_DEFAULTS));
+const DEFAULTS = namedLevels(PARAMETER_DEFAULTS);
 
 /**
- * Returns the parameters of a row that differ from their defaults, such as "factor 3". Leaves out those that vary among
- * the rows that have them, which are variables, and those that all rows share.
+ * Checks whether a parameter of a row differs from its default. Those that vary among the rows that have them are
+ * variables instead, and those that all rows share tell no row apart.
  *
  * @param all the levels of all rows, with the shared ones
  */
+export function isTuned(name: string, row: Levels, all: readonly Levels[]): boolean {
+  if (!Object.hasOwn(DEFAULTS, name)) return false;
+  if (row[name] === undefined || row[name] === DEFAULTS[name]) return false;
+  const others = all.filter((levels) => levels[name] !== row[name]);
+  return others.length > 0 && !others.some((levels) => name in levels);
+}
+
+/** Returns the tuned parameters of a row, such as "factor 3". */
 export function listTuning(row: Levels, all: readonly Levels[]): string[] {
-  return DEFAULTS.flatMap(([name, standard]) => {
-    if (row[name] === undefined || row[name] === standard) return [];
-    const others = all.filter((levels) => levels[name] !== row[name]);
-    if (others.length === 0 || others.some((levels) => name in levels)) return [];
-    return `${name.replaceAll('_', ' ')} ${row[name]}`;
-  });
+  return Object.keys(DEFAULTS)
+    .filter((name) => isTuned(name, row, all))
+    .map((name) => `${name.replaceAll('_', ' ')} ${row[name]}`);
 }

@@ -253,6 +253,7 @@ test('a row is named with the parameters that differ from their defaults', async
   const tuned = 'default_complex_memory (prior partner factor 0.001)';
   const ranking = await compareRows(`${rows} --prior-partner-factor 0.001`, KARATE);
   assert.match(readHeadline(ranking.text), `${tuned} is fastest`);
+  assert.not.match(ranking.text, '; prior partner factor');
   const choice = await ask(`${rows} --prior-partner-factor 0.001 --minimize rounds`, KARATE);
   assert.match(choice.headline, `${tuned} has the lowest`);
   const untuned = await ask(`${rows} --prior-partner-factor 0.5`, KARATE);

@@ -6,6 +6,7 @@ import { joinWithOr, listText, rangeText } from '../../../answer/format.ts';
 import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';
 import { WORKLOAD_SETTINGS } from '../kinds/workloads.ts';
+import { isTuned } from '../tuning.ts';
 import { type Design, levelText, levelValue, type Variable } from '../variables.ts';
 
 /**
@@ -49,8 +50,12 @@ function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Va
 export function settingsLine(design: Design, runs: readonly number[]): string {
   const { shared, following, placed } = design;
   const graphs = distinctGraphs(placed.map(({ sample }) => sample.conditions));
+  const all = placed.map(({ allLevels }) => allLevels);
+  // Here, the tuning in the names of some rows would read as a setting of all.
+  const hasTunedNames = design.variables.some(({ name, texts }) => name === 'algorithm' && texts);
+  const isInNames = (name: string) => hasTunedNames && all.some((row) => isTuned(name, row, all));
   const settings = withoutDefaults(design, [...shared, ...following]).filter(
-    ({ name }) => name !== 'measurement',
+    ({ name }) => name !== 'measurement' && !isInNames(name),
   );
   const findGroup = ({ name }: Variable) =>
     NESTED.find(
