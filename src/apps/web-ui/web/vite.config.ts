@@ -7,8 +7,12 @@ import { writeLicenses } from '../../licenses/plugin.ts';
  */
 const server = 'http://localhost:8080';
 
-/** Small modules that several views need. They share a chunk, because each file costs almost 1 kB of headers. */
-const SHARED = /[\\/]web[\\/](.*[\\/])?(download|format|place|svg|table|titles|token-field)\.tsx?$/;
+/** Small modules that several views need, the first one among them. They share a chunk, because each file costs almost 1 kB of headers. */
+const SHARED = [
+  /[\\/]web[\\/](.*[\\/])?(download|format|place|svg|table|titles|token-field)\.tsx?$/,
+  /[\\/]web[\\/].*[\\/](job-state|live-runs|search-state|searches|simulations)\.tsx?$/,
+  /[\\/]src[\\/](analysis|base)[\\/].*[\\/](arrange|errors|units)\.ts$/,
+];
 
 /**
  * The Vite configuration of the web UI. `npm run page` builds the web UI into src/apps/web-ui/web/dist, and the `gossip
@@ -58,7 +62,11 @@ export default defineConfig({
     chunkSizeWarningLimit: 300,
     rolldownOptions: {
       input: ['index', 'playground'].map((name) => `${import.meta.dirname}/${name}.html`),
-      output: { codeSplitting: { groups: [{ name: 'shared', test: SHARED }] } },
+      output: {
+        codeSplitting: {
+          groups: [{ name: 'shared', test: (id) => SHARED.some((pattern) => pattern.test(id)) }],
+        },
+      },
     },
   },
 });
