@@ -27,10 +27,11 @@ export async function scrapes(): Promise<Record<string, string>> {
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
   const live = createLiveHost(createTcp(), () => null);
   const node = { value: () => 0, participations: () => 0 };
-  const clock = { turns: { taken: 1 }, failures: new Map() };
+  const clock = { turns: { taken: 1 } };
   const published = nodeMetrics({
     node,
     clock,
+    failures: new Map(),
     counters: { initiated: 1 },
   } as unknown as NodeController);
   return {
