@@ -76,18 +76,10 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
   const calls = createCalls(log);
 
   function routes(router: ConnectRouter): void {
-    simulationService(router, simulations.handlers, {
-      interceptors: [calls.interceptor],
-      shutdownSignal: stopping.signal,
-    });
-    bestService(router, simulations.searchHandlers, {
-      interceptors: [calls.interceptor],
-      shutdownSignal: stopping.signal,
-    });
-    router.service(ClusterService, clusterHandlers(simulations.hosts), {
-      interceptors: [calls.interceptor],
-      shutdownSignal: stopping.signal,
-    });
+    const shared = { interceptors: [calls.interceptor], shutdownSignal: stopping.signal };
+    simulationService(router, simulations.handlers, shared);
+    bestService(router, simulations.searchHandlers, shared);
+    router.service(ClusterService, clusterHandlers(simulations.hosts), shared);
     standardServices(router, stopping.signal);
   }
 
