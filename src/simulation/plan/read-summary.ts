@@ -34,14 +34,14 @@ interface LoadedGraph {
  * 6301 nodes, 20777 edges, 2 components; using the largest, without 2 nodes". Generated graphs get no line.
  *
  * @param plans the simulations on these graphs that were planned successfully
- * @param isExplained whether to mention the order of turns even if no ranking depends on it
+ * @param inFileOrder the graphs of which to say that their nodes take turns in the file's order
  */
 export function summarizeReadGraphs(
   graphs: readonly GraphSource[],
   plans: readonly SimulationPlan[] = [],
-  isExplained = false,
+  inFileOrder: readonly PlannedGraph[] = findFileOrderGraphs(plans),
 ): Message[] {
-  const ordered = new Set(findFileOrderGraphs(plans, isExplained).map(({ source }) => source.name));
+  const ordered = new Set(inFileOrder.map(({ source }) => source.name));
   const all = graphs
     .filter(({ read }) => read)
     .map((source): LoadedGraph => ({ source, uses: [], showsOrder: ordered.has(source.name) }));

@@ -22,6 +22,7 @@ import {
   type Strategies,
 } from '../../model/strategies/index.ts';
 import {
+  findFileOrderGraphs,
   type PlannedSimulation,
   type Planning,
   planResources,
@@ -110,8 +111,8 @@ export async function planStudy(read: StudyFile, context: StudyContext): Promise
     await checkQuestionFields(read, errors, (question) => checkAnswerable(plans, question));
     await checkEach(read, ['baseline'], errors, (name) => checkBaseline(plans, name));
   }
-  for (const line of summarizeReadGraphs(graphs, plans, context.isExplained))
-    onRead(render(line, spell));
+  const inFileOrder = findFileOrderGraphs(plans, context.isExplained);
+  for (const line of summarizeReadGraphs(graphs, plans, inFileOrder)) onRead(render(line, spell));
   if (errors.length > 0) {
     const lineOf = ({ place }: GossipError) => (place?.file === file && place.line) || Infinity;
     const located = errors.map((error) => spellError(locateError(error, read), spell));

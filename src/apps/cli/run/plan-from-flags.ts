@@ -18,9 +18,9 @@ import { createNodeNames } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
 import { nameWithoutGraph } from '../../../simulation/networks/nodes-graph.ts';
 import {
+  findFileOrderGraphs,
   type PlannedSimulation,
   type Planning,
-  type SimulationPlan,
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { planResources } from '../../../simulation/plan/plan-resources.ts';
@@ -116,11 +116,9 @@ export async function openPlanner(
         eigenvector: cachedEigenvector,
       });
     } finally {
-      const plans = planning?.planned.map(({ plan }): SimulationPlan => {
-        if (!hasClocks) return plan;
-        return { ...plan, spec: { ...plan.spec, schedule: 'shuffled' } };
-      });
-      if (isFirst) printRead(summarizeReadGraphs(resources.graphs, plans, flags.explain));
+      const plans = planning?.planned.map(({ plan }) => plan) ?? [];
+      const inFileOrder = hasClocks ? [] : findFileOrderGraphs(plans, flags.explain);
+      if (isFirst) printRead(summarizeReadGraphs(resources.graphs, plans, inFileOrder));
       isFirst = false;
       for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) warn(warning);
     }
