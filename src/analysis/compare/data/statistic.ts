@@ -14,6 +14,7 @@ import { excerpt, nearest, splitCamelCase, visibleLine } from '../../../base/tex
 import { canDieOut } from '../../../model/setting-values.ts';
 import {
   EXAMPLE_FAULTS,
+  hasAnyFault,
   hasEndingFault,
   hasFault,
   hasRecoveries,
@@ -504,6 +505,16 @@ export function checkOutcome(
   throw questionError(field, statistic.name, why);
 }
 
+/**
+ * Infers from a sample's runs that its graph is disconnected. Without faults, nothing else cuts a run off, or makes it
+ * store `reached` unasked. With faults, the runs cannot tell, and this returns false.
+ */
+export function isDisconnected(sample: Sample): boolean {
+  const isSign = (run: ComparedRun) =>
+    run.cut_off || (run.reached != null && !sample.settings.until);
+  return !hasAnyFault(sample) && sample.runs.some(isSign);
+}
+
 /** Explains why runs in rounds have no column for an outcome, although others of their kind can. Null if they have it. */
 export function explainUnrecorded(
   samples: readonly Sample[],
@@ -514,7 +525,6 @@ export function explainUnrecorded(
     (sample) => !sample.timedKind && sample.runs.some((run) => read(run, sample) === undefined),
   );
   const { isAddedTo } = OUTCOMES.find(({ name }) => name === statistic.outcome) ?? {};
-  const isDisconnected = ({ runs }: Sample) => runs.some((run) => run.cut_off);
   if (lacking.some((sample) => isAddedTo?.(sample.settings, isDisconnected(sample))))
     return STORED_BEFORE;
   return lacking.length > 0 && hasTrait(statistic, 'outbreak size')

@@ -13,7 +13,7 @@ import { formatCount } from '../../../../base/text/index.ts';
 import { MAX_TIME_MICROS } from '../../../../model/time/settings.ts';
 import { describeBadEnd, listBadEnds } from '../../../../simulation/evidence/bad-ends.ts';
 import { countEvidence } from '../../../../simulation/evidence/evidence.ts';
-import { hasAnyFault, isSteady, readFaults } from '../../../../simulation/evidence/faults.ts';
+import { isSteady, readFaults } from '../../../../simulation/evidence/faults.ts';
 import {
   type Evidence,
   sumEvidence,
@@ -31,6 +31,7 @@ import {
   defaultStatistic,
   findCeiling,
   hasCeiling,
+  isDisconnected,
   type Kinds,
   lowerBoundsIn,
   outcomeBounds,
@@ -444,10 +445,8 @@ function testRequirement(
   return { verdict: 'undecided', isPromising: false, runsToDecide: null, objection };
 }
 
-/** On a disconnected graph, no round limit is high enough. Only there do runs store `reached` unasked. */
+/** On a disconnected graph, no round limit is high enough. */
 function adviseOnRoundLimit(samples: readonly Sample[]): Message {
-  const isDisconnected = (sample: Sample) =>
-    sample.runs[0].reached != null && !hasAnyFault(sample) && !sample.settings.until;
   if (samples.some(isDisconnected)) return msg`use ${setting({ connect: 'largest' })}`;
   return msg`raise ${setting('maxRounds')}`;
 }
