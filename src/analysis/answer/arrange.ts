@@ -15,6 +15,8 @@ export const TABLE_WIDTH = 120;
 const GAP = 2;
 /** With more rows than this, a table or a chart is set densely, so that it still fits one screen or page. */
 export const MANY_ROWS = 12;
+/** On a page, a text with more characters than this wraps before its table has to scroll. */
+export const MAX_UNWRAPPED_LENGTH = 18;
 /** Announces intervals, in parentheses after a column's label or a table's title. */
 const INTERVAL_HINT = '95 % CI';
 

@@ -1,7 +1,7 @@
 import { visible } from '../../../base/text/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
 import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
-import { arrangeTable } from '../../answer/arrange.ts';
+import { arrangeTable, MAX_UNWRAPPED_LENGTH } from '../../answer/arrange.ts';
 import { captionText } from '../../answer/caption.ts';
 import { svgText } from '../charts/canvas.ts';
 import type { Figure } from '../charts/figure.ts';
@@ -31,8 +31,6 @@ export function breakable(text: string): Html {
   return html`${parts.map((part, index) => (index === 0 ? part : html`<wbr>${part}`))}`;
 }
 
-/** A text with more characters than this wraps before its table has to scroll. */
-const MAX_UNWRAPPED_LENGTH = 18;
 /** In characters. Cells wrap, so more fit than in a terminal. */
 const MAX_TABLE_WIDTH = 160;
 

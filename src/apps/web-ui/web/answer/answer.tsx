@@ -7,7 +7,11 @@ import {
   numericColumns,
   type Table,
 } from '../../../../analysis/answer/answer.ts';
-import { arrangeTable, explainTables } from '../../../../analysis/answer/arrange.ts';
+import {
+  arrangeTable,
+  explainTables,
+  MAX_UNWRAPPED_LENGTH,
+} from '../../../../analysis/answer/arrange.ts';
 import { humanizeText } from '../simulation-titles.ts';
 import { Scroll } from '../table.tsx';
 import { splitClaim } from './claim.ts';
@@ -20,8 +24,6 @@ const CLAIM_STYLES = [
 ];
 /** Enough for a ranking of all built-in algorithms and a few custom ones. */
 const MAX_UNSCROLLED_ROWS = 40;
-/** A text with more characters than this wraps before its table has to scroll. */
-const MAX_UNWRAPPED_LENGTH = 18;
 
 /** Shows the notes of an answer that could change a decision. The rest is folded. */
 export function AnswerNotes({ answer }: { answer: Answer }) {
