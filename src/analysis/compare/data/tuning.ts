@@ -5,12 +5,12 @@ import { type Levels, namedLevels } from './variables.ts';
 const DEFAULTS = namedLevels(PARAMETER_DEFAULTS);
 
 /**
- * Checks whether a parameter of a row differs from its default. Those that vary among the rows that have them are
- * variables instead, and those that all rows share tell no row apart.
+ * Checks whether a parameter of a row differs from its default, and no column shows it. Those that vary among the rows
+ * that have them are variables instead, and those that all rows share tell no row apart.
  *
  * @param all the levels of all rows, with the shared ones
  */
-export function isTuned(name: string, row: Levels, all: readonly Levels[]): boolean {
+export function isHiddenTuning(name: string, row: Levels, all: readonly Levels[]): boolean {
   if (!Object.hasOwn(DEFAULTS, name)) return false;
   if (row[name] === undefined || row[name] === DEFAULTS[name]) return false;
   const others = all.filter((levels) => levels[name] !== row[name]);
@@ -20,6 +20,6 @@ export function isTuned(name: string, row: Levels, all: readonly Levels[]): bool
 /** Returns the tuned parameters of a row, such as "factor 3". */
 export function listTuning(row: Levels, all: readonly Levels[]): string[] {
   return Object.keys(DEFAULTS)
-    .filter((name) => isTuned(name, row, all))
+    .filter((name) => isHiddenTuning(name, row, all))
     .map((name) => `${name.replaceAll('_', ' ')} ${row[name]}`);
 }

@@ -6,7 +6,7 @@ import { joinWithOr, listText, rangeText } from '../../../answer/format.ts';
 import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';
 import { WORKLOAD_SETTINGS } from '../kinds/workloads.ts';
-import { isTuned } from '../tuning.ts';
+import { isHiddenTuning } from '../tuning.ts';
 import { type Design, levelText, levelValue, type Variable } from '../variables.ts';
 
 /**
@@ -53,7 +53,8 @@ export function settingsLine(design: Design, runs: readonly number[]): string {
   const all = placed.map(({ allLevels }) => allLevels);
   // Here, the tuning in the names of some rows would read as a setting of all.
   const hasTunedNames = design.variables.some(({ name, texts }) => name === 'algorithm' && texts);
-  const isInNames = (name: string) => hasTunedNames && all.some((row) => isTuned(name, row, all));
+  const isInNames = (name: string) =>
+    hasTunedNames && all.some((row) => isHiddenTuning(name, row, all));
   const settings = withoutDefaults(design, [...shared, ...following]).filter(
     ({ name }) => name !== 'measurement' && !isInNames(name),
   );
