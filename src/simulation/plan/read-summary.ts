@@ -39,7 +39,7 @@ interface LoadedGraph {
 export function summarizeReadGraphs(
   graphs: readonly GraphSource[],
   plans: readonly SimulationPlan[] = [],
-  inFileOrder: readonly PlannedGraph[] = findFileOrderGraphs(plans),
+  inFileOrder: readonly Pick<PlannedGraph, 'source'>[] = findFileOrderGraphs(plans),
 ): Message[] {
   const ordered = new Set(inFileOrder.map(({ source }) => source.name));
   const all = graphs
