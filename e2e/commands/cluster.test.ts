@@ -159,7 +159,7 @@ test('times each algorithm in the same starts, among the survivors that news can
     'cluster path.txt --algorithm alike,timetable --strategies mine --news 6 --down 1 --period 20ms --running-for 5 --nodes-per-host 3 --seed 1 --format json',
   );
   assert.match(stderr, 'timetable has no plan');
-  assert.not.match(stderr, "file's order");
+  assert.not.match(stderr, /file's order|takes at least/);
   const { algorithms, starts, baseline, processes } = JSON.parse(stdout);
   assert.equal([baseline, processes], ['alike', 2]);
   assert.ok(starts.every(({ down }) => down.length === 1));
@@ -183,6 +183,7 @@ needs(test, 'POSIX')('fails if a node dies while it times news', () =>
     await sleep(3000);
     process.kill(children[1], 'SIGKILL');
     assert.is(await ended, 1);
+    assert.match(said.stderr, 'timing news takes at least 2000 s, for 1 start with');
     assert.match(said.stderr, 'process was killed by SIGKILL');
     assert.is(said.stdout, '');
     assertNothingIsLeft(folder, children);

@@ -30,6 +30,8 @@ import { renderForCluster } from './messages.ts';
 
 /** How long the end of a process may be reported after a call to it has failed, in milliseconds. */
 const EXIT_DELAY_MS = 500;
+/** A longer wait is announced, because without a terminal nothing else shows that the command is working. In seconds. */
+const MAX_SILENT_SECONDS = 10;
 
 /**
  * Times news with each plan on real nodes, and then predicts the same, with a progress bar.
@@ -72,6 +74,12 @@ export async function timeNews(
       prepared.push({ plan, graph, measures, predict });
     }
     const periodMs = parsePeriod(period)!;
+    const startCount = plans.length * scenarios.length;
+    const seconds = Math.floor((startCount * runningFor * periodMs) / 1000);
+    if (seconds > MAX_SILENT_SECONDS)
+      notice(
+        `timing news takes at least ${seconds} s, for ${formatCount(startCount, 'start')} with ${formatCount(runningFor, 'period')} of ${period} before the first piece: to finish sooner, lower --period`,
+      );
     const timing = { periodMs, runningFor, signal, onPiece: () => progress.step() };
     const onStart = () => progress.pause(null);
     const measured = await measureAll(provider, prepared, scenarios, timing, onStart);
