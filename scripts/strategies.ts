@@ -8,7 +8,7 @@ import { findBuiltinNames } from '../src/simulation/plugins/builtin-folder.ts';
 
 const PATH = 'src/model/strategies/builtin-strategies.gen.ts';
 
-// The released order shows in JSON. Other strategies follow alphabetically.
+// The other strategies follow alphabetically.
 const names = [...new Set([...ESTABLISHED_STRATEGIES, ...findBuiltinNames()])];
 // The suffix makes an identifier of a reserved word, such as `default`.
 const imports = names.map((name) => `import ${name}_strategy from './builtin/${name}.ts';`);

@@ -1,8 +1,8 @@
 /** Explains the failure of a strategy that reads what it did not declare. */
 
 import { inputError } from '../../base/errors/index.ts';
-import { ALL_MEASURES } from './all-measures.ts';
 import type { Measure, View } from './strategy.ts';
+import { MEASURES } from './strategy.ts';
 
 /** The lists in which a strategy declares what it reads, and what their items are called. */
 const NOUNS = { measures: 'measure', attributes: 'attribute', edgeAttributes: 'edge attribute' };
@@ -10,8 +10,8 @@ type List = keyof typeof NOUNS;
 
 /** Returns the message for a function of a strategy that reads `name`, which its `list` lacks. */
 export function describeUndeclared(hook: string, list: List, name: string): string {
-  return list === 'measures' && !ALL_MEASURES.includes(name as Measure)
-    ? `the function "${hook}" reads "${name}", which is not a measure; the measures are ${ALL_MEASURES.join(', ')}`
+  return list === 'measures' && !MEASURES.includes(name as Measure)
+    ? `the function "${hook}" reads "${name}", which is not a measure; the measures are ${MEASURES.join(', ')}`
     : `the function "${hook}" reads the undeclared ${NOUNS[list]} "${name}"; add it to the strategy's "${list}" list`;
 }
 
