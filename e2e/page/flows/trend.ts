@@ -41,8 +41,6 @@ export async function trend(stage: Stage): Promise<string[]> {
         wrong.push(...(await opens(page, results)));
         await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
         wrong.push(...(await auditPage(tab, 'trend')), ...(await chooses(page, results)));
-        // Released links name the route `trend`.
-        await page.goto(page.url().replace('#/compare', '#/trend'));
         await page.reload();
         await page.getByRole('img', { name: 'Median messages by fan-out' }).waitFor();
         wrong.push(...(await reports(page, results)));

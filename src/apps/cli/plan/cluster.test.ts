@@ -74,7 +74,7 @@ test('does not claim that a simulation fits if no cluster answers', async () => 
   assert.is(code, 0);
   assert.not.match(stdout, /^It fits/m);
   assert.match(stdout, /^No cluster responded, so it is unknown.*KUBECONFIG names/m);
-  const given = await gossip(...ON_KUBERNETES, '--most-pods', '40');
+  const given = await gossip(...ON_KUBERNETES, '--max-pods', '40');
   assert.match(
     given.stdout,
     /^It fits the limits of --max-pods\. No cluster responded, so it is unknown whether the simulation fits/m,

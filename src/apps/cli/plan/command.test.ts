@@ -121,13 +121,13 @@ test('counts pods on Kubernetes, and reports what does not fit', async () => {
     lineOf(fits.stdout, 'API objects'),
     /5 Pods, 2 Jobs, 1 Service, 1 EndpointSlice, 1 Secret, 1 NetworkPolicy$/,
   );
-  const tooMany = await gossip(...ON_KUBERNETES, '--most-pods', '20');
+  const tooMany = await gossip(...ON_KUBERNETES, '--max-pods', '20');
   assert.is(tooMany.code, 2);
   assert.match(
     tooMany.stdout,
     /^Does not fit: it needs 35 pods, but the limit is 20 pods: set --nodes-per-host 2 or more\.$/m,
   );
-  assert.is((await gossip(...ON_KUBERNETES, '--most-pods', '20', '--nodes-per-host', '2')).code, 0);
+  assert.is((await gossip(...ON_KUBERNETES, '--max-pods', '20', '--nodes-per-host', '2')).code, 0);
   assert.is((await gossip(...ON_KUBERNETES, '--memory', '100Mi')).code, 2);
   assert.is((await gossip(...ON_KUBERNETES, '--cpu', '0.1')).code, 2);
 });
@@ -162,7 +162,7 @@ test('rejects flags that have no effect on a plan', async () => {
     [[], /no graphs were given: pass/],
     [[KARATE, '--resume'], /--resume is not supported by gossip plan/],
     [[KARATE, '--format', 'csv'], /--format csv is not supported by gossip plan/],
-    [[KARATE, '--most-pods', '3'], /--max-pods requires --on kubernetes/],
+    [[KARATE, '--max-pods', '3'], /--max-pods requires --on kubernetes/],
     [[KARATE, '--machines', '3'], /--machines requires --on kubernetes/],
     [[KARATE, '--cpu', '3'], /--cpu requires --on kubernetes/],
     [[KARATE, '--deployment', 'hosts'], /--deployment hosts requires --on kubernetes/],

@@ -250,7 +250,7 @@ test('exports a simulation to one file and imports it unchanged', () =>
     assert.is(code, 2);
     assert.match(stderr, 'differs');
     assert.is(filesBelow(there)[run], 'mine');
-    assert.is((await gossip('results', 'import', file, '--most', '0.00001')).code, 2);
+    assert.is((await gossip('results', 'import', file, '--max-size', '0.00001')).code, 2);
   }));
 
 slow(test)('exports a simulation to a pipe, and ignores that the reader closes it', () =>
