@@ -67,7 +67,6 @@ export async function observeRun(
 
   function addEvent(event: TraceEvent): void {
     const fields = toTraceLine(event, plan.graphs[graph].source.graph);
-    // Released programs expect every line to be a message that has left its sender.
     if (isComplete) trace!.add(formatLine({ event: event.event, ...fields }));
     else if (event.event === 'message' && event.left !== null) trace!.add(formatLine(fields));
   }

@@ -213,7 +213,7 @@ function parseWorkerIndex(text = '0'): number {
  * @param readVariables returns the variables of its node services, or null if there are none yet
  * @throws GossipError `input` if the port is not available
  */
-export function serveRunnerPages(
+function serveRunnerPages(
   progress: ProgressTracker,
   port: number,
   readVariables: () => PodVariables | null = () => null,
