@@ -11,7 +11,7 @@ import {
   SHORT_DEADLINE,
 } from '../node-service/client.ts';
 import { permanentFailure } from '../processes/retry.ts';
-import { findTlsMismatch } from '../tls/mismatch.ts';
+import { explainTlsError } from '../tls/explain-error.ts';
 import { type Endpoint, formatEndpoint } from '../transport/endpoint.ts';
 import type { ListedNode } from './environment.ts';
 import type { DrivenNode, SimulationNode } from './simulation.ts';
@@ -49,7 +49,7 @@ export async function connectToListed(
     try {
       return { ...(await connectToNode(address, settings)), number };
     } catch (cause) {
-      const mismatch = await findTlsMismatch(address, credentials, signal);
+      const mismatch = explainTlsError(cause, address, credentials);
       throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });
     }
   });

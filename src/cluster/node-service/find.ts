@@ -3,7 +3,7 @@ import { Code } from '@connectrpc/connect';
 import { errorText, GossipError, inputError, msg } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import type { Identity } from '../host/client/index.ts';
-import { findTlsMismatch } from '../tls/mismatch.ts';
+import { explainTlsError } from '../tls/explain-error.ts';
 import { parseEndpoint } from '../transport/endpoint.ts';
 import {
   CALL_DEADLINE,
@@ -29,7 +29,7 @@ export async function findNodeServices(
   identity: Identity,
   settings: FindSettings = {},
 ): Promise<ConnectedNode[]> {
-  const { hostError, signal } = settings;
+  const { hostError } = settings;
   const results = await Promise.all(
     addresses.map((address) =>
       connect(address, identity, settings).catch((error: GossipError) => ({ address, error })),
@@ -51,7 +51,7 @@ export async function findNodeServices(
   // Hosts are called over HTTP/2, which many servers at a URL lack. That error would hide the cause.
   const isHostErrorUseful = !isUrl || ANSWERS_OF_HOSTS.includes(statusOf(hostError));
   if (mayBeHosts && !mayBeNode && isHostErrorUseful) throw hostError;
-  const mismatch = await findTlsMismatch(address, identity.credentials, signal);
+  const mismatch = explainTlsError(error, address, identity.credentials);
   if (mismatch === null && statusOf(error) === Code.DeadlineExceeded) {
     throw new GossipError(
       'failed',

@@ -3,6 +3,7 @@ import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import type { HostClient, Identity } from '../host/client/index.ts';
+import { explainTlsError } from '../tls/explain-error.ts';
 import { formatAddress } from '../transport/address.ts';
 import { parseEndpoint } from '../transport/endpoint.ts';
 import type { Processes } from './processes.ts';
@@ -88,7 +89,7 @@ function loadClient() {
  * do not match, the handler throws an error that says so. Otherwise, it rethrows the original error.
  */
 function explainFailure({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
-  return async (cause: unknown): Promise<never> => {
+  return (cause: unknown): never => {
     signal?.throwIfAborted();
     const status = toRecord(cause).cause;
     if (toRecord(status).code === UNIMPLEMENTED) {
@@ -99,8 +100,7 @@ function explainFailure({ address }: HostClient, { credentials }: Identity, sign
         { cause: status },
       );
     }
-    const { findTlsMismatch } = await import('../tls/mismatch.ts');
-    const mismatch = await findTlsMismatch(address, credentials, signal);
+    const mismatch = explainTlsError(cause, address, credentials);
     throw mismatch === null ? cause : new GossipError('failed', mismatch, { cause });
   };
 }

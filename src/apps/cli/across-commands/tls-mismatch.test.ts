@@ -1,14 +1,11 @@
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { render } from '../../../base/errors/index.ts';
 import { VERSION } from '../../../base/runtime/version.ts';
 import { withHosts } from '../../../cluster/host/server/host.fixture.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
 import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
-import { findTlsMismatch } from '../../../cluster/tls/mismatch.ts';
 import { timedTest } from '../../../cluster/transport/within.fixture.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const soon = new Date(Date.now() + 3_600_000);
@@ -20,7 +17,11 @@ type Shown = Required<Credentials> | undefined;
 /** The credentials of a host and of its caller, and the message; null: the command succeeds. */
 const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]> = {
   'matching certificates': [ours.host, ours.runner, null],
-  'no certificates': [ours.host, undefined, /uses TLS: add --tls-cert, --tls-key and --tls-ca/],
+  'no certificates': [
+    ours.host,
+    undefined,
+    /if it uses TLS, add --tls-cert, --tls-key and --tls-ca/,
+  ],
   'a host without TLS': [undefined, ours.runner, /does not use TLS: remove --tls-cert/],
   'another authority': [
     ours.host,
@@ -35,7 +36,7 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'an expired host': [
     old.host,
     ours.runner,
-    /certificate that expired at \d{4}-.*: run "gossip certificates" to create new/,
+    /certificate that has expired: run "gossip certificates" to create new/,
   ],
   'a caller with the role of a host': [
     ours.host,
@@ -83,26 +84,5 @@ for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
     ),
   );
 }
-
-timedTest("if a host only closes the connection, the caller's own certificate is examined", () =>
-  withHosts(
-    1,
-    async ([{ port }]) => {
-      const cause = (caller: Required<Credentials>, ca = ours.runner.ca) =>
-        findTlsMismatch(`127.0.0.1:${port}`, { ...caller, ca });
-      assert.is(await cause(ours.runner), null);
-      assert.match(
-        render((await cause(other.runner))!, spellFlag),
-        /--tls-cert must be currently valid, and signed by/,
-      );
-      const both = `${ours.runner.ca}\n${old.runner.ca}`;
-      assert.match(
-        render((await cause(old.runner, both))!, spellFlag),
-        /--tls-cert must be currently valid, and signed by/,
-      );
-    },
-    { credentials: ours.host, version: VERSION.gossip },
-  ),
-);
 
 test.run();

@@ -98,7 +98,7 @@ timedTest('says what is wrong with a URL', () =>
       [`https://127.0.0.1:${secure}`, TRUSTING, /^1 .*certificate that is not for 127.0.0.1/],
       [`localhost:${secure}`, TRUSTING, /^1 .*without the name host.gossip.internal/],
       [`localhost:${plain}`, TRUSTING, /^1 .*does not use TLS/],
-      [`http://localhost:${secure}`, {}, /^1 .*uses TLS: write https:/],
+      [`http://localhost:${secure}`, {}, /^1 .*if it uses TLS, write https:/],
       [toUrl(plain), {}, /^1 .*does not use TLS: write http:/],
       [`${toUrl(secure)}s`, TRUSTING, /^1 .*HTTP 404: check the path/],
       ['http://b.invalid', TRUSTING, /^2 .*GOSSIP_TOKEN would cross .*: use https:/],

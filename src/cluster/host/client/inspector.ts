@@ -1,6 +1,6 @@
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
-import { GossipError, inputError, type Message } from '../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../base/errors/index.ts';
 import {
   type DescribeResponse,
   type ExplainResponse,
@@ -10,7 +10,7 @@ import {
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { patchDenoHttp2 } from '../../http/deno-http2.ts';
 import { createClientTlsOptions } from '../../tls/client-options.ts';
-import { findTlsMismatch } from '../../tls/mismatch.ts';
+import { explainTlsError } from '../../tls/explain-error.ts';
 import { parseEndpoint, toBaseUrl } from '../../transport/endpoint.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Identity } from './host-client.ts';
@@ -55,23 +55,21 @@ export function createInspector(
   const client = createClient(HostService, createGrpcTransport({ baseUrl, sessionManager }));
   const headers: Record<string, string> = token === '' ? {} : { [TOKEN_HEADER]: token };
   const options = { headers, timeoutMs: TIMEOUT_MS };
-  const closed = new AbortController();
-  let mismatch: Promise<Message | null> | undefined;
+  /** Once the host has answered, TLS settings cannot be the cause of a failure. */
+  let hasAnswered = false;
 
-  async function fail(reason: unknown): Promise<never> {
+  function fail(reason: unknown): never {
     const error = ConnectError.from(reason);
     const rejection = toInputError(address, variable, error);
     if (rejection !== null) throw rejection;
-    if (!closed.signal.aborted) mismatch ??= findTlsMismatch(address, credentials, closed.signal);
-    const message =
-      (await mismatch) ?? `the host at ${address} does not answer: ${error.rawMessage}`;
+    const mismatch = hasAnswered ? null : explainTlsError(error, address, credentials);
+    const message = mismatch ?? `the host at ${address} does not answer: ${error.rawMessage}`;
     throw new GossipError('failed', message, { cause: error });
   }
 
   async function withErrorHandling<T>(call: Promise<T>): Promise<T> {
     const answer = await call.catch(fail);
-    // The host has answered, so later failures cannot be caused by a TLS mismatch.
-    mismatch = Promise.resolve(null);
+    hasAnswered = true;
     return answer;
   }
 
@@ -81,15 +79,15 @@ export function createInspector(
     explain: (node) => withErrorHandling(client.explain({ node }, options)),
     async *watch(signal) {
       try {
-        yield* client.watch({}, { headers, signal });
+        for await (const update of client.watch({}, { headers, signal })) {
+          hasAnswered = true;
+          yield update;
+        }
       } catch (error) {
-        if (!signal.aborted) await fail(error);
+        if (!signal.aborted) fail(error);
       }
     },
-    close() {
-      closed.abort();
-      sessionManager.abort();
-    },
+    close: () => sessionManager.abort(),
   };
 }
 
