@@ -1,6 +1,6 @@
 /**
- * Creates the official OTLP exporter for the configured protocol. The exporter reads its environment variables itself,
- * but reports invalid values vaguely or not at all, so they are validated here.
+ * Creates the official OTLP exporter for the configured protocol. The exporter reads and checks its environment
+ * variables itself. Only those are checked here that it would ignore silently, or whose secrets its errors would show.
  */
 import { readFileSync } from 'node:fs';
 import { Agent, type ClientRequest, type IncomingMessage } from 'node:http';
@@ -10,14 +10,7 @@ import { type ExportResult, parseKeyPairsIntoRecord } from '@opentelemetry/core'
 import type { SpanExporter } from '@opentelemetry/sdk-trace';
 import { inputError } from '../../base/errors/index.ts';
 import { patchDenoHttp2 } from '../http/deno-http2.ts';
-import {
-  integerFrom,
-  listSetVariables,
-  oneOf,
-  otlpNames,
-  readVariable,
-  type Variable,
-} from './variables.ts';
+import { listSetVariables, oneOf, otlpNames, readVariable, type Variable } from './variables.ts';
 
 const EXPORTERS = {
   grpc: () => import('@opentelemetry/exporter-trace-otlp-grpc'),
@@ -59,13 +52,13 @@ export async function createExporter(
   const [ca, cert, key] = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map((option) =>
     readPemOption(option, notice),
   );
+  const hasTimeout = listSetVariables(otlpNames('TIMEOUT')).length > 0;
   let httpError: string | null = null;
   if (isGrpc) patchDenoHttp2();
   const { OTLPTraceExporter } = await EXPORTERS[protocol]();
   const exporter = new OTLPTraceExporter({
-    timeoutMillis: readVariable(otlpNames('TIMEOUT'), integerFrom(1), notice) ?? DEFAULT_TIMEOUT_MS,
-    // The cast is safe, because the library's type is an enum of these same strings.
-    compression: readVariable(otlpNames('COMPRESSION'), oneOf('gzip', 'none'), notice) as never,
+    // An option would override the variables.
+    timeoutMillis: hasTimeout ? undefined : DEFAULT_TIMEOUT_MS,
     httpAgentOptions: (scheme) =>
       createReportingAgent(scheme, { ca, cert, key }, (text) => {
         httpError = text;

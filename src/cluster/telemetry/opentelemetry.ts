@@ -76,11 +76,11 @@ export async function createTracing(
     if (!hasReported) notice(`cannot send traces: ${shown}`);
     hasReported = true;
   };
-  // The SDK reports lost spans only as warnings, so forward the warnings about lost spans. Ignore its other warnings:
-  // they are about environment variables, which this module validates itself.
+  // The SDK reports lost spans and invalid variables only as warnings. Its other warnings can quote secrets.
   const warn = (...words: unknown[]) => {
     const text = words.join(' ');
     if (/Partial Success.*"rejectedSpans":"?[1-9]|^Dropped \d+ spans/.test(text)) reportOnce(text);
+    if (/OTEL_\w+_(TIMEOUT|COMPRESSION)/.test(text)) notice(visibleLine(text));
   };
   const silent = () => {};
   const logger = { error: reportOnce, warn, info: silent, debug: silent, verbose: silent };

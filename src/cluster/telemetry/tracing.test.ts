@@ -105,7 +105,7 @@ for (const protocol of PROTOCOLS) {
         OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: protocol.toUpperCase(),
         OTEL_EXPORTER_OTLP_HEADERS: 'authorization=Bearer%20abcdef,team=a',
         OTEL_EXPORTER_OTLP_TRACES_HEADERS: 'team=b',
-        OTEL_EXPORTER_OTLP_COMPRESSION: 'GZIP',
+        OTEL_EXPORTER_OTLP_COMPRESSION: 'gzip',
       },
       { protocol },
     );
@@ -262,7 +262,7 @@ test('warns once about an invalid value, and traces without it', async () => {
   })) {
     const { spans, said } = await traced({ OTEL_TRACES_SAMPLER: 'traceidratio', [name]: value });
     assert.equal([spans.length, said.length], [1, 1], name);
-    assert.match(said[0], new RegExp(`^${name} is (partly )?ignored: `));
+    assert.match(said[0], name);
     assert.not.match(said[0], 'secret');
     const empty = await traced({ [name]: '' });
     assert.equal([empty.spans.length, empty.said], [1, []], name);
