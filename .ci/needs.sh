@@ -79,6 +79,9 @@ need_page() { npm run --silent page; }
 # need_deno: Deno on the PATH, or else installed from PyPI
 need_deno() { command -v deno || from_pypi deno deno; }
 
+# need_denos: the oldest Deno that the docs name and the newest of npm, which are installed from npm and stay off the PATH
+need_denos() { from_npm deno-oldest deno@2.9.0 && from_npm deno-newest deno@2.9.6; }
+
 # need_wrangler: Cloudflare's wrangler, which includes workerd, on the PATH, or else installed from npm
 need_wrangler() { command -v wrangler || from_npm wrangler wrangler@4.173.1; }
 

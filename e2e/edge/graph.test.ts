@@ -95,7 +95,7 @@ const NODES = {
     });
   },
   b() {
-    const command = `deno serve --no-prompt --allow-env --allow-net --allow-sys=ca --host 127.0.0.1 --port ${b} examples/edge/deno.ts`;
+    const command = `deno serve --no-prompt --allow-env --allow-net --allow-sys --host 127.0.0.1 --port ${b} examples/edge/deno.ts`;
     return start('b', command.split(' '), {
       NEIGHBORS: `a=${URLS.a},c=${URLS.c},d=127.0.0.1:${peerOfD}`,
       PEER_PORT: peerOfB,

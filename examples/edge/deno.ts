@@ -1,5 +1,5 @@
 // A node service that keeps its state in Deno's localStorage. Environment variables configure it:
-//   deno serve --no-prompt --allow-env --allow-net --allow-sys=ca --host 127.0.0.1 --port 8102 \
+//   deno serve --no-prompt --allow-env --allow-net --allow-sys --host 127.0.0.1 --port 8102 \
 //     --location http://127.0.0.1:8102 examples/edge/deno.ts
 // Nodes with the same --location, or with none, share a database, and can lock each other out of it.
 import process from 'node:process';

@@ -106,7 +106,7 @@ export async function stepFetchHandlers(stage: Stage): Promise<string[]> {
   const urls = (await findFreePorts(3)).map((port) => `http://127.0.0.1:${port}`);
   const tokens = { GOSSIP_TOKEN: 'for-the-nodes', PEER_TOKEN: 'for-peers', REQUIRE_TOKEN: 'True' };
   const handlers = [[1], [0, 2], [1]].map((neighbors, node) => {
-    const flags = ['--allow-env', '--allow-net', '--allow-sys=ca', '--host', '127.0.0.1'];
+    const flags = ['--allow-env', '--allow-net', '--allow-sys', '--host', '127.0.0.1'];
     const place = ['--port', new URL(urls[node]).port, '--location', urls[node]];
     const NEIGHBORS = neighbors.map((other) => `${NAMES[other]}=${urls[other]}`).join();
     const variables = { HOSTNAME: NAMES[node], NEIGHBORS, NODE_VALUE: `${15 - 5 * node}` };

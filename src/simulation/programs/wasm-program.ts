@@ -34,7 +34,7 @@ const NO_THREADS =
 export function compileProgram(bytes: Uint8Array): Launch {
   if (!canSuspend()) {
     throw new Error(
-      'this runtime cannot suspend WebAssembly (JSPI): use Node 24 or later, or Deno 2.8 or later',
+      'this runtime cannot suspend WebAssembly (JSPI): use Node 24 or later, or Deno 2.9 or later',
     );
   }
   const original = compile(bytes);
