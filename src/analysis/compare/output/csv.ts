@@ -224,7 +224,6 @@ function buildResultCells(
 ): Cells {
   const { interval, ranks, contrast } = row;
   const { connection } = conditions;
-  // The released column `traffic` is empty unless nodes can lose interest, so `mean_traffic` has it for all rumors.
   const { traffic, ...outcomes } = row.outcomes ?? {};
   const { until_coverage, until_fixed } = row.settings;
   const hasOwnReach =
@@ -261,7 +260,6 @@ function buildResultCells(
     ...(!isPlain(row.behavior) && {
       messages: row.messages,
       residue: row.rumor?.residue ?? null,
-      traffic: row.rumor?.traffic ?? null,
       t_last: row.rumor?.tLast ?? null,
       ...Object.fromEntries(
         Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),

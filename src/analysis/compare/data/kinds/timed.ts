@@ -59,7 +59,7 @@ export const TIMED: Kind<Timed<Sample>> = {
   csv: {
     trendShares: ['delivered'],
     omittedColumns:
-      /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/,
+      /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|t_last|interest)$/,
   },
   supportChecks: [
     checkEach(findCutShort),
