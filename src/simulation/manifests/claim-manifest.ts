@@ -4,6 +4,7 @@ import { VERSION } from '../../base/runtime/index.ts';
 import { LATEST_RULES } from '../plan/rules.ts';
 import { pickIdFields } from '../plan/simulation-id.ts';
 import { manifestKey, type Storage } from '../storage/index.ts';
+import { formatContinueCommand } from './continue-command.ts';
 import { endsCutOff, type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
 
 /**
@@ -28,7 +29,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   }
   if (endsCutOff(found) === endsCutOff(wanted)) return found;
   throw inputError(
-    msg`${storage.describe()}/${folder} holds the same simulation with a different stopping rule: the stored runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another ${setting('results')} folder`,
+    msg`${storage.describe()}/${folder} holds the same simulation with a different stopping rule: the stored runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another ${setting('results')} folder, or finish the stored simulation as it began:\n${formatContinueCommand(storage, folder)}`,
   );
 }
 

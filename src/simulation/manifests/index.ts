@@ -4,6 +4,7 @@ export {
   isSameSimulation,
   rejectNewerRules,
 } from './claim-manifest.ts';
+export { formatContinueCommand } from './continue-command.ts';
 export {
   alignPart,
   computeBlockSize,

@@ -317,7 +317,7 @@ export function describeOutdated(manifest: Manifest): string | null {
       `before congestion windows were simulated for streams, and such a window can slow down items of ${itemSize}`,
   ].filter(Boolean);
   if (reasons.length === 0) return null;
-  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For up-to-date results, repeat the original command instead of using gossip run --resume or --from`;
+  return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For up-to-date results, repeat the original command instead of using gossip run --from`;
 }
 
 /** Checks whether a manifest's runs stop when nodes are permanently cut off. */

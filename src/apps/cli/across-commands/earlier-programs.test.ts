@@ -41,14 +41,14 @@ function withModule(
   });
 }
 
-for (const [name, items, ...more] of [
-  ['module', 1],
-  ['exact-reads', 101],
-  ['sparse-reads', 101],
-  ['final-reads', 1, '--read-interval', 'end'],
-  ['forgotten', 1, '--restart', 'name=2@1s-2s'],
-  ['early-topology', 1, '--read-interval', '1min'],
-  ['common-topology', 1, '--read-interval', '1min'],
+for (const name of [
+  'module',
+  'exact-reads',
+  'sparse-reads',
+  'final-reads',
+  'forgotten',
+  'early-topology',
+  'common-topology',
 ])
   needs(test, 'Node 24')(
     `lists, verifies, repeats and resumes the results in programs/${name}`,
@@ -67,16 +67,7 @@ for (const [name, items, ...more] of [
 
           for (const key of ['runs.csv', '_gossip/4-nodes/runs-2-2.jsonl'])
             rmSync(join(results, simulation, key));
-          const flags = `--nodes 4 --latency 10ms..50ms --items ${items} --repetitions 2 --jobs 1 --resume`;
-          const resumed = output(
-            'run',
-            ...flags.split(' '),
-            ...more,
-            '--protocol',
-            file,
-            '--results',
-            results,
-          );
+          const resumed = output('run', '--from', manifest, ...code, '--results', results);
           assert.match(await resumed, '1 of 2 runs');
           assert.equal(filesBelow(results), expected);
         },

@@ -1,55 +1,72 @@
-/** Sweeps and a study that a version with revision 9 of the rules stored (testing/make-results.ts). */
-import { cpSync, readdirSync } from 'node:fs';
+/** Sweeps and studies that earlier versions stored (testing/make-results.ts). */
+import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
+import { needs } from '../../../base/needs.fixture.ts';
+import { filesBelow, gossip, gossipFromShell, inFolder } from '../command.fixture.ts';
 import { SWEEPS_OF_RULES_9 } from './corrected.fixture.ts';
 
 const TESTING = fileURLToPath(new URL('../../../../testing/data/results', import.meta.url));
+const SWEEPS = readdirSync(join(TESTING, 'sweeps')).map((name) => `sweeps/${name}`);
+const STUDIES = readdirSync(TESTING).filter((name) => name.startsWith('study-'));
 
-const tablesIn = (folder) =>
-  Object.entries(filesBelow(folder)).filter(([path]) => path.endsWith('runs.csv'));
+const objectsIn = (folder: string) =>
+  Object.entries(filesBelow(folder)).filter(([path]) => !path.endsWith('timings.csv'));
 
-/** Copies stored results as if they had been interrupted before the first run of the simulation `first`. */
-function copyStarted(stored, first, folder) {
-  cpSync(stored, folder, {
-    recursive: true,
-    filter: (path) =>
-      path === stored ||
-      path.endsWith('.study.json') ||
-      (path.includes(first) && !/runs(\.csv|-.*\.jsonl)$/.test(path)),
-  });
+/** Copies stored results as if each simulation had been interrupted in its second run. */
+function copyInterrupted(stored: string, folder: string): void {
+  cpSync(stored, folder, { recursive: true });
+  for (const [path] of objectsIn(folder))
+    if (/runs(\.csv|-\d-2\.jsonl)$/.test(path)) rmSync(join(folder, path));
 }
 
-for (const [name, flags] of Object.entries(SWEEPS_OF_RULES_9)) {
-  const stored = join(TESTING, 'sweeps', name);
-  const [, protocol] = flags.match(/--protocol (\w+)/);
-  const first = readdirSync(stored).find((simulation) => simulation.includes(protocol));
-
-  test(`${name}: verifies runs`, async () => {
-    assert.is((await gossip('verify', stored)).stdout, '4 of 4 equal\n');
-  });
-
-  test(`${name}: --resume keeps the rules and defaults, also in a row that never started`, () =>
+for (const name of [...SWEEPS, ...STUDIES])
+  test(`${name}: --from continues each simulation, and its runs verify`, () =>
     inFolder({}, async (folder) => {
-      copyStarted(stored, first, folder);
-      const { stderr } = await gossip('run', ...flags.split(' '), '--resume', '--results', folder);
-      assert.match(stderr, 'an earlier version of Gossip');
-      assert.equal(tablesIn(folder), tablesIn(stored));
+      const stored = join(TESTING, name);
+      copyInterrupted(stored, folder);
+      for (const [path] of objectsIn(folder).filter(([key]) => key.endsWith('manifest.json'))) {
+        const from = join(folder, path);
+        const { code, stderr } = await gossip('run', '--from', from, '--results', folder);
+        assert.is(code, 0, stderr);
+      }
+      assert.equal(objectsIn(folder), objectsIn(stored));
+      assert.match((await gossip('verify', folder)).stdout, /^(\d+) of \1 equal\n$/);
     }));
-}
 
-test('an interrupted study continues as it began, and is then run again', () =>
-  inFolder({}, async (folder) => {
-    const stored = join(TESTING, 'study-rollouts');
-    const study = () => gossip('study', join(TESTING, 'inputs/rollouts.yaml'), '--results', folder);
-    copyStarted(stored, 'rollouts-swim', folder);
-    assert.match((await study()).stderr, 'an earlier version of Gossip');
-    assert.equal(tablesIn(folder), tablesIn(stored));
-    await study();
-    assert.is((await gossip('verify', folder)).stdout, '8 of 8 equal\n');
-  }));
+needs(test, 'POSIX')(
+  '--resume prints a command for each unfinished simulation of an earlier sweep',
+  () =>
+    inFolder({}, async (parent) => {
+      const folder = join(parent, "ann's $results");
+      const stored = join(TESTING, 'sweeps/first-batch');
+      copyInterrupted(stored, folder);
+      const args = ['run', ...SWEEPS_OF_RULES_9['first-batch'].split(' '), '--results', folder];
+      const { code, stderr } = await gossip(...args, '--resume');
+      assert.is(code, 2);
+      for (const [command] of stderr.matchAll(/gossip run --from .*/g))
+        await gossipFromShell(command);
+      assert.equal(objectsIn(folder), objectsIn(stored));
+      assert.not.match((await gossip(...args, '--resume')).stderr, '--from');
+    }),
+);
+
+for (const [name, file] of [
+  ['study-no-window', 'blocks.yaml'],
+  ['study-rollouts', 'rollouts.yaml'],
+])
+  test(`${name}: an interrupted study starts again, and leaves what is stored`, () =>
+    inFolder({}, async (folder) => {
+      copyInterrupted(join(TESTING, name), folder);
+      const before = objectsIn(folder);
+      const study = join(TESTING, 'inputs', file);
+      const { code, stderr } = await gossip('study', study, '--results', folder);
+      assert.is(code, 0, stderr);
+      const after = filesBelow(folder);
+      for (const [path, text] of before) assert.is(after[path], text, path);
+      assert.is(readdirSync(folder).filter((entry) => entry.endsWith('.study.json')).length, 2);
+    }));
 
 test.run();

@@ -3,9 +3,11 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { startS3Server } from '../../../simulation/storage/s3-server.fixture.ts';
 import {
   filesBelow,
   gossip,
+  gossipWith,
   graphYaml,
   inFolder,
   simulationYaml,
@@ -196,11 +198,36 @@ test('--from does not run the custom strategy of a manifest unless --strategies 
     assert.equal(filesBelow(join(folder, 'again')), files);
   }));
 
-test('--from rejects an address of S3, and says how to get the file', async () => {
-  const { code, stderr } = await gossip('run', '--from', 's3://bucket/a-0123abcd/manifest.json');
-  assert.is(code, 2);
-  assert.match(stderr, /--from needs a local file, .* "gossip results export"/);
-});
+for (const [kind, flags, where] of [
+  ['simulation', '--history none', ''],
+  [
+    'measurement',
+    '--live --protocol flood --items 1 --duration 200ms',
+    '--on processes --processes 1',
+  ],
+])
+  test(`--from continues a ${kind} in a bucket`, async () => {
+    const { environment, objects, stop } = await startS3Server('honored');
+    const run = (line: string) => gossipWith(environment, ...wordsOf(`${line} ${where}`));
+    const listKeys = () => [...objects.keys()].sort();
+    try {
+      const command = `run --nodes 4 ${flags} --seed 1 --results s3://bucket/a`;
+      await run(`${command} --repetitions 2`);
+      const whole = listKeys();
+      for (const key of whole) if (/runs(\.csv|-2-2\.jsonl)$/.test(key)) objects.delete(key);
+      const refused = await run(`${command} --repetitions 3 --resume`);
+      const { code, stderr } = await run(/gossip (run --from .*)/.exec(refused.stderr)[1]);
+      assert.is(code, 0, stderr);
+      assert.match(stderr, '1 of 2 runs');
+      assert.equal(listKeys(), whole);
+      assert.match(
+        (await run('run --from s3://bucket/a/b/manifest.json')).stderr,
+        'no such object',
+      );
+    } finally {
+      await stop();
+    }
+  });
 
 test('--from rejects a folder and asks for its manifest.json', () =>
   inFolder({}, async (folder) => {

@@ -1,5 +1,5 @@
 import { readFile, realpath } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { loadManifestGraphs } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
@@ -16,7 +16,8 @@ import {
   summarizeReadGraphs,
   withMeasurement,
 } from '../../../simulation/plan/index.ts';
-import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
+import { isFolder, openStorage } from '../../../simulation/storage/open.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
@@ -47,12 +48,13 @@ export async function loadRepetition(
       `${other} cannot be combined with --from: the manifest defines the whole simulation`,
     );
   }
-  const manifest = parseManifest(await readManifestFile(file), file);
+  const place = dirname(isFolder(file) ? resolve(file) : file);
+  const results = await openStorage(dirname(place), process.env, { notice });
+  const bytes = await (isFolder(file) ? readManifestFile(file) : readManifestObject(file, results));
+  const manifest = parseManifest(bytes, file);
   rejectNewerRules(manifest, file);
   const strategies = openCustomCode(flags);
   rejectUnavailableCode(manifest, strategies, dirname(file));
-  const place = dirname(resolve(file));
-  const results = createDirectoryStorage(dirname(place));
   const graphs = await loadManifestGraphs(results, basename(place), manifest, {
     paths,
     reading: pickReading(flags),
@@ -83,18 +85,26 @@ export async function resolveMeasurement(
   plan: SimulationPlan,
   given: string | undefined,
 ): Promise<{ plan: SimulationPlan; results: string | undefined; isNew: boolean }> {
-  const results = given ?? join(file, '..', '..');
-  const targetFolder = await realpath(join(results, plan.folder)).catch(() => null);
-  if (targetFolder === (await realpath(dirname(file)))) return { plan, results, isNew: false };
+  const results = given ?? (isFolder(file) ? join(file, '..', '..') : dirname(dirname(file)));
+  const target = await normalizePlace(`${results}/${plan.folder}`);
+  if (target === (await normalizePlace(dirname(file)))) return { plan, results, isNew: false };
   return { plan: withMeasurement(plan, drawMeasurement()), results: given, isNew: true };
 }
 
+/** Returns one name for all spellings of a folder or an S3 prefix; null for a folder that does not exist. */
+async function normalizePlace(place: string): Promise<string | null> {
+  return isFolder(place) ? realpath(place).catch(() => null) : posix.normalize(place);
+}
+
+async function readManifestObject(url: string, results: Storage): Promise<Uint8Array> {
+  const bytes = await results.get(`${basename(dirname(url))}/${basename(url)}`);
+  if (bytes !== null) return bytes;
+  throw inputError(
+    `--from ${url}: there is no such object; pass the manifest.json of a simulation`,
+  );
+}
+
 async function readManifestFile(file: string): Promise<Uint8Array> {
-  if (file.startsWith('s3://')) {
-    throw inputError(
-      `--from needs a local file, not ${file}: first copy the simulation to a local folder, by running "gossip results export" and then "gossip results import"`,
-    );
-  }
   try {
     return await readFile(file);
   } catch (error) {

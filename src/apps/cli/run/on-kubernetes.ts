@@ -24,7 +24,7 @@ import {
 import { listPodAccessCommands } from '../../../cluster/kubernetes/submit/kubectl.ts';
 import { liveTimeText } from '../../../simulation/estimate/index.ts';
 import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
-import { endsCutOff, type Manifest } from '../../../simulation/manifests/index.ts';
+import type { Manifest } from '../../../simulation/manifests/index.ts';
 import {
   type PlannedSimulation,
   withMeasurement,
@@ -216,7 +216,7 @@ async function readFinished(
     manifest = simulation.manifest;
     for await (const row of readRows(storage, simulation, null)) rows.push(row as RunRow);
   }
-  return { plan: { ...plan, endsCutOff: endsCutOff(manifest!) }, manifest: manifest!, rows };
+  return { plan, manifest: manifest!, rows };
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Selects one timed run for --trace, --log and --only, and writes the command that repeats a failed run. */
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { parametersText } from '../../../analysis/compare/data/samples.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
@@ -108,14 +108,13 @@ export function describeRepeat(
   const { protocol, algorithm, graphs } =
     plans.find((plan) => plan.folder === folder) ?? plans.find(({ name }) => name === simulation)!;
   if (protocol.sha256 === null) return null;
-  const isRemote = results.startsWith('s3://');
   const only = [
     `run=${run}`,
     ...(executions > 1 ? [`execution=${execution}`] : []),
     ...(graphs.length > 1 ? [`graph=${graph}`] : []),
   ];
   const command = [
-    `gossip run --from ${shellPath(join(isRemote ? DEFAULT_RESULTS : results, manifestKey(folder)))}`,
+    `gossip run --from ${shellPath(`${results}/${manifestKey(folder)}`)}`,
     // In a folder, a script of the same name would hide a module.
     isModuleFile(protocol.file)
       ? `--programs ${shellPath(protocol.file)}`
@@ -123,8 +122,5 @@ export function describeRepeat(
     ...(algorithm.sha256 === null ? [] : [`--strategies ${shellPath(dirname(algorithm.file))}`]),
     `--only ${only.join(',')} --log run-${run}.log`,
   ];
-  const first = isRemote
-    ? `copy ${folder} to ${DEFAULT_RESULTS} with "gossip results export" and "gossip results import", and then `
-    : '';
-  return `To repeat only this run and write its log, ${first}run\n${command.join(' ')}`;
+  return `To repeat only this run and write its log, run\n${command.join(' ')}`;
 }

@@ -4,7 +4,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { publishedObjects } from '../../../analysis/results/storage.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
-import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  graphYaml,
+  inFolder,
+  simulationYaml,
+  wordsOf,
+} from '../command.fixture.ts';
 
 const FILES = {
   'values.yaml': graphYaml(
@@ -192,6 +199,8 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
     const { code, stdout, stderr } = await gossip('verify', results);
     assert.equal([code, stdout], [1, '15 of 15 equal\n']);
     assert.match(stderr, 'the stored records of 1 of its 16 runs are missing');
+    await gossip(...wordsOf(/gossip (run --from .*)/.exec(stderr)[1]));
+    assert.is((await gossip('verify', results)).stdout, '16 of 16 equal\n');
   }));
 
 test('runs a custom strategy only if its folder is named', () =>

@@ -13,6 +13,7 @@ import { deriveKey, seedWords, sequence } from '../../../base/random/index.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import { pickReading, type Reading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { formatContinueCommand } from '../../../simulation/manifests/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import {
@@ -158,11 +159,11 @@ async function* findRepeatableRuns(
     if (found < simulation.finished) {
       const { folder, finished } = simulation;
       const advice = live.has(folder)
-        ? 'rerun the original command with --resume, which restores these runs from their traces, or measures them again if they have no trace'
-        : 'rerun the original command with --resume to repeat these runs';
+        ? 'restore these runs from their traces, or measure them again if they have no trace'
+        : 'repeat these runs';
       failed.add(
         inputError(
-          `${folder}: the simulation is complete, but the stored records of ${finished - found} of its ${finished} runs are missing; ${advice}`,
+          `${folder}: the simulation is complete, but the stored records of ${finished - found} of its ${finished} runs are missing; to ${advice}, run ${formatContinueCommand(storage, folder)}`,
         ),
       );
     }

@@ -14,7 +14,7 @@ const ITEMS_PER_MS = 10;
 const DEADLINE_SHARE = 1 / 20;
 
 /** Checks whether a value of `readInterval` asks for fewer reads than one after every event. */
-export function asksForSparseReads(readInterval = '0ms'): boolean {
+function asksForSparseReads(readInterval = '0ms'): boolean {
   return readInterval === 'end' || microseconds(readInterval) > 0;
 }
 

@@ -80,7 +80,7 @@ const defaultsShape = z.strictObject(
 );
 
 /** Returns the maximum of each field. An absent field counts as the global default. */
-export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
+function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
   const fields = ['items', 'itemBytes', 'streamTimeout', 'mtu', 'warmUp', 'afterFaults'] as const;
   const fallback: TimedDefaults = DEFAULTS;
   return Object.fromEntries(
@@ -242,11 +242,7 @@ export function resolveWorkload(
  * If a fault would begin or end after the last item, the default is raised so that the protocol's count is published
  * after the fault.
  */
-export function resolveItemCount(
-  spec: SimulationSpec,
-  defaults: TimedDefaults,
-  maxBeforeFault = MAX_ITEMS_BEFORE_FAULT,
-): number {
+export function resolveItemCount(spec: SimulationSpec, defaults: TimedDefaults): number {
   if (spec.items !== undefined) return spec.items;
   const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
   const count = (defaults.items ?? DEFAULTS.items) || (areWanted ? DEFAULTS.items : 0);
@@ -259,7 +255,7 @@ export function resolveItemCount(
     ...faultChanges(spec)
       .filter((time) => time < horizon)
       .map((time) => Math.ceil(time / interval))
-      .filter((items) => items <= maxBeforeFault),
+      .filter((items) => items <= MAX_ITEMS_BEFORE_FAULT),
   );
   if (count === 0 || before < fitting) return fitting;
   const drained = Math.floor((horizon - DEFAULT_TAIL_MS * 1000) / interval);
