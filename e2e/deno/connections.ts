@@ -9,6 +9,7 @@ import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { Client, credentials } from '@grpc/grpc-js';
 import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
 import { ROLE_NAMES } from '../../src/cluster/tls/credentials.ts';
+import { PROTOCOL } from '../../src/cluster/transport/protocol.ts';
 import { within } from '../../src/cluster/transport/within.fixture.ts';
 import { DENO, startServer } from './entries.ts';
 
@@ -121,7 +122,7 @@ export async function checkClient(name, count) {
   }
   const routes = (router) =>
     router.service(HostService, {
-      describe: () => ({ peerPort: sockets.length }),
+      describe: () => ({ protocol: PROTOCOL, peerPort: sockets.length }),
       inspect() {
         end();
         return {};

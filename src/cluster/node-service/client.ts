@@ -20,6 +20,7 @@ import {
 } from '../host/client/index.ts';
 import { createAgent } from '../http/agent.ts';
 import { parseEndpoint, toBaseUrl } from '../transport/endpoint.ts';
+import { rejectOtherProtocol } from '../transport/protocol.ts';
 import { TOKEN_HEADER } from '../transport/token.ts';
 import { explainStatus } from './http.ts';
 import { STEP_METHODS } from './steps/steps.ts';
@@ -79,7 +80,7 @@ export const CALL_DEADLINE = 30_000;
  * gRPC. A URL is always called with Connect, which passes any HTTP proxy. `state` is null for a gRPC server without
  * NodeService, such as a node of the original Python implementation.
  *
- * @throws GossipError `input` if the node rejects the token, and `failed` if it does not answer
+ * @throws GossipError `input` if the node rejects the token or speaks another protocol, and `failed` if it does not answer
  */
 export async function connectToNode(
   address: string,
@@ -120,10 +121,17 @@ export async function connectToNode(
     }
   }
 
-  return connect(
+  const node = await connect(
     parseEndpoint(address).url === undefined ? createCaller : createConnectCaller,
     settings.token,
   );
+  try {
+    if (node.state !== null) rejectOtherProtocol(peerDescription, node.state.protocol);
+    return node;
+  } catch (error) {
+    node.client.close();
+    throw error;
+  }
 }
 
 /**

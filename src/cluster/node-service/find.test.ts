@@ -6,6 +6,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NodeService } from '../../base/gen/gossip/v1/node_pb.ts';
 import { openHosts } from '../processes/addresses.ts';
+import { PROTOCOL } from '../transport/protocol.ts';
 import { closeAll, SHORT_DEADLINE } from './client.ts';
 import { findNodeServices } from './find.ts';
 
@@ -41,7 +42,7 @@ test('a probe that times out or fails does not report another kind of server', a
 test('a server that has answered that it is no host gets the long deadline', async () => {
   const inspectNode = (_, { requestHeader }) => {
     assert.ok(Number.parseInt(requestHeader.get('grpc-timeout'), 10) > SHORT_DEADLINE);
-    return { node: { name: 'a' } };
+    return { node: { name: 'a', protocol: PROTOCOL } };
   };
   assert.is(await probe(inspectNode), undefined);
 });

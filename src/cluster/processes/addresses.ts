@@ -6,6 +6,7 @@ import type { HostClient, Identity } from '../host/client/index.ts';
 import { explainTlsError } from '../tls/explain-error.ts';
 import { formatAddress } from '../transport/address.ts';
 import { parseEndpoint } from '../transport/endpoint.ts';
+import { rejectOtherProtocol } from '../transport/protocol.ts';
 import type { Processes } from './processes.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
@@ -20,7 +21,7 @@ const UNIMPLEMENTED = 12;
  * Connects to hosts that are already running at the given addresses or URLs. The hosts use the same host names to
  * reach each other. The returned `kill` only closes the connections; the hosts keep running.
  *
- * @throws GossipError `input` if an address is invalid or does not resolve
+ * @throws GossipError `input` if an address is invalid or does not resolve, or if a host speaks another protocol
  * @throws GossipError `failed` if a host does not respond, requires a different token or runs a different version. The
  * message names the host.
  */
@@ -108,16 +109,17 @@ function explainFailure({ address }: HostClient, { credentials }: Identity, sign
 /**
  * Creates a `RemoteProcess` from a host's Describe response.
  *
- * @throws GossipError `failed` if the host's version differs from this runner's
+ * @throws GossipError `input` if the host speaks another protocol, and `failed` if it runs another version
  */
 export function toRemoteProcess(
   client: HostClient,
-  { version, peerPort, epoch }: DescribeResponse,
+  { version, protocol, peerPort, epoch }: DescribeResponse,
 ): RemoteProcess {
+  rejectOtherProtocol(`the host at ${client.address}`, protocol);
   if (version !== VERSION.gossip) {
     throw new GossipError(
       'failed',
-      `the host at ${client.address} runs gossip ${version || 'before 0.1.0'}, but this runner is version ${VERSION.gossip}: use the same version for both`,
+      `the host at ${client.address} runs gossip ${version}, but this runner is version ${VERSION.gossip}: use the same version for both`,
     );
   }
   const { host } = parseEndpoint(client.address);

@@ -12,6 +12,7 @@ import { patchDenoHttp2 } from '../../http/deno-http2.ts';
 import { createClientTlsOptions } from '../../tls/client-options.ts';
 import { explainTlsError } from '../../tls/explain-error.ts';
 import { parseEndpoint, toBaseUrl } from '../../transport/endpoint.ts';
+import { rejectOtherProtocol } from '../../transport/protocol.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Identity } from './host-client.ts';
 
@@ -74,7 +75,11 @@ export function createInspector(
   }
 
   return {
-    describe: () => withErrorHandling(client.describe({}, options)),
+    async describe() {
+      const described = await withErrorHandling(client.describe({}, options));
+      rejectOtherProtocol(`the host at ${address}`, described.protocol);
+      return described;
+    },
     inspect: () => withErrorHandling(client.inspect({}, options)),
     explain: (node) => withErrorHandling(client.explain({ node }, options)),
     async *watch(signal) {

@@ -9,6 +9,7 @@ import {
   type StepService,
   type TakeStepsResponseSchema,
 } from '../../../base/gen/gossip/v1/node_pb.ts';
+import { PROTOCOL } from '../../transport/protocol.ts';
 import type { IsAbandoned } from '../controller/controller.ts';
 import type { OpenedNode } from '../open-node.ts';
 import { throwAsStatus } from './statuses.ts';
@@ -133,6 +134,7 @@ function inspectNode({
     seed: seed === undefined ? undefined : BigInt(seed),
     runnerId: node.runnerId(),
     settingsHash,
+    protocol: PROTOCOL,
     acceptsValue: true,
     turns: node.turns() % COUNT_MODULUS,
     lastPartner: controller.lastPartner(),
