@@ -28,17 +28,6 @@ const SETUP = {
 };
 const RUNS = [1, 2].flatMap((execution) => [1, 2].map((repetition) => ({ execution, repetition })));
 
-/** Hides the fields that nodes of commit 753e9477 do not have. */
-function asOlder({ client, state, address }) {
-  const hide = (node) => ({ ...node, runnerId: undefined, settingsHash: '' });
-  const older = {
-    ...client,
-    inspectNode: async () => ({ node: hide((await client.inspectNode({})).node) }),
-    configureNode: (request) => client.configureNode({ ...request, skippedRuns: 0 }),
-  };
-  return { address, client: older, state: hide(state) };
-}
-
 function onPath(what, body) {
   timedTest(what, async () => {
     const transport = createMemoryTransport();
@@ -85,18 +74,14 @@ async function runAll(drive, disturb) {
   return results;
 }
 
-for (const [what, disturb, notice, wrap = (node) => node] of [
+for (const [what, disturb, notice] of [
   ['a restart', ({ restart }) => restart('b'), /"b" has restarted; retrying/],
-  ['the restart of an older node', ({ restart }) => restart('b'), /"b" has restarted, or/, asOlder],
   ["a client's Reset", ({ nodes }) => nodes[1].client.reset({}), /"b" was reset by another/],
 ]) {
   onPath(`after ${what}, the runs are the same as without it`, async (path) => {
     const expected = await runAll(path.createDriver());
     assert.equal(path.notices, []);
-    assert.equal(
-      await runAll(path.createDriver(path.nodes.map(wrap)), () => disturb(path)),
-      expected,
-    );
+    assert.equal(await runAll(path.createDriver(), () => disturb(path)), expected);
     assert.is(path.notices.length, 1);
     assert.match(path.notices[0], notice);
     assert.equal([...path.served.b.controller.node.weights()], [1000, 1]);
@@ -208,14 +193,17 @@ onPath('runs are not stored under parameters that the nodes do not use', async (
   assert.is(stored, 0);
 });
 
-onPath('without a plan, older nodes do not repeat a run', async ({ nodes, served }) => {
-  const older = nodes.map(asOlder);
-  older[1].client.reset = () => {
+onPath('with a node of the original, a failed run is not repeated', async ({ nodes, served }) => {
+  const { reset } = nodes[1].client;
+  nodes[1].client.reset = () => {
     served.b.controller.node.reset();
-    return nodes[1].client.reset({});
+    return reset({});
   };
-  const [error, stored] = await runByHand(older, SWEEP.FACTOR);
-  assert.match(error, '"b" has restarted, or was reset');
+  const [error, stored] = await runByHand(
+    nodes.with(0, { ...nodes[0], state: null }),
+    SWEEP.FACTOR,
+  );
+  assert.match(error, '"b" was reset');
   assert.is(stored, 1);
 });
 

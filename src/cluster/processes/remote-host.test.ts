@@ -20,7 +20,6 @@ import { createSimulationHost } from '../host/server/simulation-host.ts';
 import { standardServices } from '../http/connect/standard-services.ts';
 import { createReliable, createTcp, type Transport } from '../transport/index.ts';
 import { allFaults, createFaulty, type TransportFaults } from '../transport/testing/faulty.ts';
-import { createProcessExecutor } from './process-executor.ts';
 import { createRemoteHosts } from './remote-host.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
@@ -219,41 +218,5 @@ test('rejects an answer without all rounds and nodes, and names the host', () =>
       }
     },
   ));
-
-/** What a response of each earlier version lacks. */
-const EARLIER = {
-  'does not count them': ({ rounds }) => ({
-    rounds: rounds.map((round) => ({ ...round, rumors: 0 })),
-  }),
-  'counts them without saying so': () => ({}),
-};
-
-for (const [name, change] of Object.entries(EARLIER)) {
-  test(`the messages with a rumor are right or left out if one host ${name}`, () =>
-    withHosts(
-      () => allFaults(1, 0),
-      () => ENOUGH,
-      async ([first, ...others]) => {
-        async function play(request) {
-          const response = await first.client.play(request);
-          return { ...response, countsRumors: false, ...change(response) };
-        }
-        const remotes = [{ ...first, client: { ...first.client, play } }, ...others];
-        const executor = createProcessExecutor({
-          nodesPerHost: NODES / 3,
-          processes: 3,
-          runsAtOnce: 1,
-          retries: 0,
-          notice() {},
-          start: async () => ({ remotes, pids: [], async kill() {} }),
-        });
-        const host = configuration();
-        const { counts } = await executor.execute({ host, run: RUN }, 1).finally(executor.close);
-        const { rumors } = (await inMemory(host, 1)).counts;
-        assert.ok(rumors > 0);
-        assert.is(counts.rumors, name.startsWith('counts') ? rumors : 0);
-      },
-    ));
-}
 
 test.run();

@@ -6,7 +6,6 @@ import * as assert from 'uvu/assert';
 import { ConfigureRequestSchema, type FaultsSchema } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
 import { BASE, configurations, epidemics } from '../../../model/configuration.fixture.ts';
-import { PLAIN } from '../../../model/node/settings.ts';
 import flood from '../../../model/protocols/builtin/flood.ts';
 import { loadSetup, toSetup } from '../../../model/setup.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
@@ -33,10 +32,6 @@ test('hosts read the setup that the runner has sent', () => {
     }),
     { seed: 1 },
   );
-});
-
-test('sends no unset settings, which a host of an earlier version would refuse', () => {
-  assert.is(configureRequest({ ...BASE, behavior: PLAIN }, 1, '').behavior.settings, '{}');
 });
 
 test('rejects an invalid behavior and names the field', () => {

@@ -152,8 +152,7 @@ function toBehaviorMessage({ protocol, fanOut, interest, learning, ...others }: 
         ? undefined
         : { blind: interest.after === 'blind', coin: interest.by === 'coin', k: interest.k },
     learning: learning && toLearningMessage(learning),
-    // Hosts refuse a setting that they do not know, even if it is unset.
-    settings: JSON.stringify(others, (_, value) => value ?? undefined),
+    settings: JSON.stringify(others),
   };
 }
 

@@ -135,7 +135,6 @@ function inspectNode({
     runnerId: node.runnerId(),
     settingsHash,
     protocol: PROTOCOL,
-    acceptsValue: true,
     turns: node.turns() % COUNT_MODULUS,
     lastPartner: controller.lastPartner(),
     numericId: settings.numbers?.[0],

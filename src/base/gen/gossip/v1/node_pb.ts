@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIxChFPZmZlclZhbHVlUmVxdWVzdBISCgV2YWx1ZRgBIAEoBUgAiAEBQggKBl92YWx1ZSIyChJPZmZlclZhbHVlUmVzcG9uc2USEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiFAoSSW5zcGVjdE5vZGVSZXF1ZXN0IjkKE0luc3BlY3ROb2RlUmVzcG9uc2USIgoEbm9kZRgBIAEoCzIULmdvc3NpcC52MS5Ob2RlU3RhdGUi7wQKCU5vZGVTdGF0ZRIMCgRuYW1lGAEgASgJEhEKCWFsZ29yaXRobRgCIAEoCRISCgpleGVjdXRpb25zGAMgAygJEhEKCWV4ZWN1dGlvbhgEIAEoDRISCgpyZXBldGl0aW9uGAUgASgNEg0KBXZhbHVlGAYgASgFEhYKDnBhcnRpY2lwYXRpb25zGAcgASgNEg8KB2hpc3RvcnkYCCADKAUSKgoJbmVpZ2hib3JzGAkgAygLMhcuZ29zc2lwLnYxLk5vZGVOZWlnaGJvchIPCgdwcm9ibGVtGAogASgJEhEKBHNlZWQYCyABKARIAIgBARIWCglydW5uZXJfaWQYDCABKAlIAYgBARIVCg1zZXR0aW5nc19oYXNoGA0gASgJEhUKDWFjY2VwdHNfdmFsdWUYDiABKAgSEgoFdHVybnMYDyABKA1IAogBARIUCgxsYXN0X3BhcnRuZXIYECABKAkSFwoKbnVtZXJpY19pZBgRIAEoAUgDiAEBEhoKDWxlYXJuaW5nX2hhc2gYEiABKAlIBIgBARIjCgVjbG9jaxgTIAEoCzIULmdvc3NpcC52MS5Ob2RlQ2xvY2sSGgoNc3RhcnRlZF9hdF9tcxgUIAEoAUgFiAEBEh0KEHN0cmF0ZWd5X3Byb2JsZW0YFSABKAlIBogBARIQCghwcm90b2NvbBgWIAEoDUIHCgVfc2VlZEIMCgpfcnVubmVyX2lkQggKBl90dXJuc0INCgtfbnVtZXJpY19pZEIQCg5fbGVhcm5pbmdfaGFzaEIQCg5fc3RhcnRlZF9hdF9tc0ITChFfc3RyYXRlZ3lfcHJvYmxlbSKSAQoJTm9kZUNsb2NrEhYKCXBlcmlvZF9tcxgBIAEoAUgAiAEBEhQKDG1pc3NlZF90dXJucxgCIAEoDRIVCg1jaGFuZ2VkX2F0X21zGAMgASgBEh0KEHN0cmF0ZWd5X3Byb2JsZW0YBCABKAlIAYgBAUIMCgpfcGVyaW9kX21zQhMKEV9zdHJhdGVneV9wcm9ibGVtItwBCgxOb2RlTmVpZ2hib3ISDAoEbmFtZRgBIAEoCRIOCgZ3ZWlnaHQYAiABKAESHAoPc3RyYXRlZ3lfd2VpZ2h0GAMgASgBSACIAQESGwoOYW5zd2VyZWRfYXRfbXMYBCABKAFIAYgBARIUCgdwcm9ibGVtGAUgASgJSAKIAQESGQoMZmFpbGVkX2F0X21zGAYgASgBSAOIAQFCEgoQX3N0cmF0ZWd5X3dlaWdodEIRCg9fYW5zd2VyZWRfYXRfbXNCCgoIX3Byb2JsZW1CDwoNX2ZhaWxlZF9hdF9tcyKRAgoUQ29uZmlndXJlTm9kZVJlcXVlc3QSGAoLcmVwZXRpdGlvbnMYASABKA1IAIgBARIRCgRzZWVkGAIgASgESAGIAQESFwoKZ3JhcGhfaGFzaBgDIAEoCUgCiAEBEhIKBWluZGV4GAQgASgNSAOIAQESEQoJcnVubmVyX2lkGAUgASgJEhQKDHNraXBwZWRfcnVucxgGIAEoDRIXCgppc191bmlmb3JtGAcgASgISASIAQESEgoFdmFsdWUYCCABKAVIBYgBAUIOCgxfcmVwZXRpdGlvbnNCBwoFX3NlZWRCDQoLX2dyYXBoX2hhc2hCCAoGX2luZGV4Qg0KC19pc191bmlmb3JtQggKBl92YWx1ZSIXChVDb25maWd1cmVOb2RlUmVzcG9uc2UqbAoEU3RlcBIUChBTVEVQX1VOU1BFQ0lGSUVEEAASDgoKU1RFUF9SRVNFVBABEg8KC1NURVBfR09TU0lQEAISFgoSU1RFUF9DVVJSRU5UX1ZBTFVFEAMSFQoRU1RFUF9JTlNQRUNUX05PREUQBDKvAQoLTm9kZVNlcnZpY2USTAoLSW5zcGVjdE5vZGUSHS5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXF1ZXN0Gh4uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVzcG9uc2USUgoNQ29uZmlndXJlTm9kZRIfLmdvc3NpcC52MS5Db25maWd1cmVOb2RlUmVxdWVzdBogLmdvc3NpcC52MS5Db25maWd1cmVOb2RlUmVzcG9uc2UyWAoLTmV3c1NlcnZpY2USSQoKT2ZmZXJWYWx1ZRIcLmdvc3NpcC52MS5PZmZlclZhbHVlUmVxdWVzdBodLmdvc3NpcC52MS5PZmZlclZhbHVlUmVzcG9uc2UyVgoPTmVpZ2hib3JTZXJ2aWNlEkMKCEV4Y2hhbmdlEhouZ29zc2lwLnYxLkV4Y2hhbmdlUmVxdWVzdBobLmdvc3NpcC52MS5FeGNoYW5nZVJlc3BvbnNlMlkKC1N0ZXBTZXJ2aWNlEkoKCVRha2VTdGVwcxIbLmdvc3NpcC52MS5UYWtlU3RlcHNSZXF1ZXN0GhwuZ29zc2lwLnYxLlRha2VTdGVwc1Jlc3BvbnNlKAEwAWIGcHJvdG8z");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIxChFPZmZlclZhbHVlUmVxdWVzdBISCgV2YWx1ZRgBIAEoBUgAiAEBQggKBl92YWx1ZSIyChJPZmZlclZhbHVlUmVzcG9uc2USEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiFAoSSW5zcGVjdE5vZGVSZXF1ZXN0IjkKE0luc3BlY3ROb2RlUmVzcG9uc2USIgoEbm9kZRgBIAEoCzIULmdvc3NpcC52MS5Ob2RlU3RhdGUi8wQKCU5vZGVTdGF0ZRIMCgRuYW1lGAEgASgJEhEKCWFsZ29yaXRobRgCIAEoCRISCgpleGVjdXRpb25zGAMgAygJEhEKCWV4ZWN1dGlvbhgEIAEoDRISCgpyZXBldGl0aW9uGAUgASgNEg0KBXZhbHVlGAYgASgFEhYKDnBhcnRpY2lwYXRpb25zGAcgASgNEg8KB2hpc3RvcnkYCCADKAUSKgoJbmVpZ2hib3JzGAkgAygLMhcuZ29zc2lwLnYxLk5vZGVOZWlnaGJvchIPCgdwcm9ibGVtGAogASgJEhEKBHNlZWQYCyABKARIAIgBARIWCglydW5uZXJfaWQYDCABKAlIAYgBARIVCg1zZXR0aW5nc19oYXNoGA0gASgJEhkKDWFjY2VwdHNfdmFsdWUYDiABKAhCAhgBEhIKBXR1cm5zGA8gASgNSAKIAQESFAoMbGFzdF9wYXJ0bmVyGBAgASgJEhcKCm51bWVyaWNfaWQYESABKAFIA4gBARIaCg1sZWFybmluZ19oYXNoGBIgASgJSASIAQESIwoFY2xvY2sYEyABKAsyFC5nb3NzaXAudjEuTm9kZUNsb2NrEhoKDXN0YXJ0ZWRfYXRfbXMYFCABKAFIBYgBARIdChBzdHJhdGVneV9wcm9ibGVtGBUgASgJSAaIAQESEAoIcHJvdG9jb2wYFiABKA1CBwoFX3NlZWRCDAoKX3J1bm5lcl9pZEIICgZfdHVybnNCDQoLX251bWVyaWNfaWRCEAoOX2xlYXJuaW5nX2hhc2hCEAoOX3N0YXJ0ZWRfYXRfbXNCEwoRX3N0cmF0ZWd5X3Byb2JsZW0ikgEKCU5vZGVDbG9jaxIWCglwZXJpb2RfbXMYASABKAFIAIgBARIUCgxtaXNzZWRfdHVybnMYAiABKA0SFQoNY2hhbmdlZF9hdF9tcxgDIAEoARIdChBzdHJhdGVneV9wcm9ibGVtGAQgASgJSAGIAQFCDAoKX3BlcmlvZF9tc0ITChFfc3RyYXRlZ3lfcHJvYmxlbSLcAQoMTm9kZU5laWdoYm9yEgwKBG5hbWUYASABKAkSDgoGd2VpZ2h0GAIgASgBEhwKD3N0cmF0ZWd5X3dlaWdodBgDIAEoAUgAiAEBEhsKDmFuc3dlcmVkX2F0X21zGAQgASgBSAGIAQESFAoHcHJvYmxlbRgFIAEoCUgCiAEBEhkKDGZhaWxlZF9hdF9tcxgGIAEoAUgDiAEBQhIKEF9zdHJhdGVneV93ZWlnaHRCEQoPX2Fuc3dlcmVkX2F0X21zQgoKCF9wcm9ibGVtQg8KDV9mYWlsZWRfYXRfbXMikQIKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBEhIKBXZhbHVlGAggASgFSAWIAQFCDgoMX3JlcGV0aXRpb25zQgcKBV9zZWVkQg0KC19ncmFwaF9oYXNoQggKBl9pbmRleEINCgtfaXNfdW5pZm9ybUIICgZfdmFsdWUiFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlKmwKBFN0ZXASFAoQU1RFUF9VTlNQRUNJRklFRBAAEg4KClNURVBfUkVTRVQQARIPCgtTVEVQX0dPU1NJUBACEhYKElNURVBfQ1VSUkVOVF9WQUxVRRADEhUKEVNURVBfSU5TUEVDVF9OT0RFEAQyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlMlgKC05ld3NTZXJ2aWNlEkkKCk9mZmVyVmFsdWUSHC5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlcXVlc3QaHS5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlc3BvbnNlMlYKD05laWdoYm9yU2VydmljZRJDCghFeGNoYW5nZRIaLmdvc3NpcC52MS5FeGNoYW5nZVJlcXVlc3QaGy5nb3NzaXAudjEuRXhjaGFuZ2VSZXNwb25zZTJZCgtTdGVwU2VydmljZRJKCglUYWtlU3RlcHMSGy5nb3NzaXAudjEuVGFrZVN0ZXBzUmVxdWVzdBocLmdvc3NpcC52MS5UYWtlU3RlcHNSZXNwb25zZSgBMAFiBnByb3RvMw");
 
 /**
  * @generated from message gossip.v1.TakeStepsRequest
@@ -305,7 +305,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
   seed?: bigint | undefined;
 
   /**
-   * The runner_id of the latest ConfigureNode; empty if there was none since the node started. Older nodes lack it.
+   * The runner_id of the latest ConfigureNode; empty if there was none since the node started.
    *
    * @generated from field: optional string runner_id = 12;
    */
@@ -319,14 +319,15 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
   settingsHash: string;
 
   /**
-   * Whether it uses the value of ConfigureNode. Older nodes lack this field, and ignore that one.
+   * Never set.
    *
-   * @generated from field: bool accepts_value = 14;
+   * @generated from field: bool accepts_value = 14 [deprecated = true];
+   * @deprecated
    */
   acceptsValue: boolean;
 
   /**
-   * The number of its turns in this run, modulo 2^32. Without a clock, these are the calls of Gossip. Older nodes lack it.
+   * The number of its turns in this run, modulo 2^32. Without a clock, these are the calls of Gossip.
    *
    * @generated from field: optional uint32 turns = 15;
    */
@@ -349,7 +350,7 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
 
   /**
    * A hash of the numeric ids and the measures that its strategy reads, which a runner compares with its graph. Empty
-   * unless the strategy learns from exchanges. Older nodes lack this field, and cannot run such strategies.
+   * unless the strategy learns from exchanges.
    *
    * @generated from field: optional string learning_hash = 18;
    */
@@ -363,14 +364,14 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
   clock?: NodeClock | undefined;
 
   /**
-   * When it started, as a time of NodeClock. Older nodes lack it.
+   * When it started, as a time of NodeClock.
    *
    * @generated from field: optional double started_at_ms = 20;
    */
   startedAtMs?: number | undefined;
 
   /**
-   * The first error of its strategy in this run; empty if there was none. Older nodes lack it.
+   * The first error of its strategy in this run; empty if there was none.
    *
    * @generated from field: optional string strategy_problem = 21;
    */
@@ -467,15 +468,14 @@ export type NodeNeighbor = Message<"gossip.v1.NodeNeighbor"> & {
   answeredAtMs?: number | undefined;
 
   /**
-   * Why the latest call to this neighbor failed, until it answers again or a new run begins. Older nodes report it only
-   * if they have a clock.
+   * Why the latest call to this neighbor failed, until it answers again or a new run begins.
    *
    * @generated from field: optional string problem = 5;
    */
   problem?: string | undefined;
 
   /**
-   * When that call failed, as a time of NodeClock. Older nodes lack it.
+   * When that call failed, as a time of NodeClock.
    *
    * @generated from field: optional double failed_at_ms = 6;
    */

@@ -52,12 +52,10 @@ test('a failed call to a node that is up counts, unless that node has restarted 
   });
 });
 
-test('shows errors of strategies, and any problem of an older node', () => {
-  const older = { strategyProblem: undefined, problem: 'older' };
-  assert.equal(
-    problemsOf(path([3, { strategyProblem: 'boom' }], [3, older], [3, { problem: 'over' }])),
-    ['boom', 'older'],
-  );
+test('shows errors of strategies, but no other problem of a node', () => {
+  assert.equal(problemsOf(path([3, { strategyProblem: 'boom' }], [3, { problem: 'over' }])), [
+    'boom',
+  ]);
 });
 
 test.run();

@@ -51,11 +51,10 @@ export function findTurns({ report, before }: Services): Turns | null {
   const values = before.nodes.map(({ value }) => value);
   for (const node of order) {
     const last = before.nodes[node];
-    if (!isSameRun(last, nodes[node]) || nodes[node].turns !== (last.turns ?? Number.NaN) + 1)
-      return null;
+    if (!isSameRun(last, nodes[node]) || nodes[node].turns !== last.turns! + 1) return null;
     const { lastPartner } = nodes[node];
     const partner = indexes.get(lastPartner || listNewFailures(last, nodes[node])[0]);
-    // The partner is not watched, or an older node does not say whom it failed to reach.
+    // The partner is not watched.
     if (partner === undefined) continue;
     turns.initiators.push(node);
     turns.partners.push(partner);
