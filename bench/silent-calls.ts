@@ -21,7 +21,7 @@ const SIEGE = 10_000;
 const LONGEST = 1000;
 const LARGEST = 512e6;
 const SERVERS = {
-  host: { args: ['node', '--peer-port', '0'], path: '/gossip.v1.HostService/Configure' },
+  host: { args: ['host', '--peer-port', '0'], path: '/gossip.v1.HostService/Configure' },
   page: { args: ['serve'], path: '/gossip.v1.SimulationService/StartSimulations' },
 };
 

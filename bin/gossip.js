@@ -11,7 +11,7 @@ if (major < 22 || (major === 22 && minor < 18)) {
 Or run "npm run package" in a checkout and install the resulting tarball, which needs no scripts.`);
   process.exitCode = 2;
 } else {
-  if (isNodeService() && !process.argv.includes('--large-heap')) preferLittleMemory();
+  if (process.argv[2] === 'node' && !process.argv.includes('--large-heap')) preferLittleMemory();
   const {
     HOME,
     LOCALAPPDATA,
@@ -26,13 +26,6 @@ Or run "npm run package" in a checkout and install the resulting tarball, which 
   }
   if (['node', 'host'].includes(process.argv[2])) import('#host');
   else import('#cli');
-}
-
-/** Without a node's variables, `gossip node` starts a host, which needs V8's full speed. The rule is the command's. */
-function isNodeService() {
-  if (process.argv[2] !== 'node') return false;
-  const variables = process.argv.find((word) => word.startsWith('--variables'));
-  return (variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
 }
 
 /**

@@ -131,7 +131,7 @@ same 'grpcurl OfferValue' '{"value": 0}' call "${token[@]}" -d '{"value": 0}' "$
 same 'curl OfferValue, of a larger value' '{"value": 0}' curl_offer 5 "${token[@]}"
 stop_node "${token[@]}"
 
-GOSSIP_TOKEN=secret "${gossip[@]}" node --host "$net.5" --port 11054 --peer-port 11091 2>"$work/host.log" &
+GOSSIP_TOKEN=secret "${gossip[@]}" host --host "$net.5" --port 11054 --peer-port 11091 2>"$work/host.log" &
 listens host
 host=$started
 # to METHOD [JSON]: calls the host as its runner.

@@ -21,8 +21,9 @@ const REJECTIONS = [
 ];
 
 async function withServer([program, ...words], variables, call) {
+  const command = variables === HOST ? 'host' : 'node';
   const flags = ['--with-parent', '--port=0', '--peer-port=0'];
-  const server = spawn(program, [...words, 'bin/gossip.js', 'node', ...flags], {
+  const server = spawn(program, [...words, 'bin/gossip.js', command, ...flags], {
     env: { ...process.env, ...variables },
   });
   try {

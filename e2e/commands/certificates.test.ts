@@ -19,7 +19,7 @@ const RUN = [KARATE, '--seed', '3', '--repetitions', '3', '--format', 'csv'];
 const TOKEN = '~'.repeat(32);
 /** Address of the hosts. They are called at the same ports of 127.0.0.1, which forward to them. */
 const HOSTS = '127.0.0.9';
-const NODE = ['node', '--with-parent', '--host', HOSTS];
+const HOST = ['host', '--with-parent', '--host', HOSTS];
 
 /** Forwards a port of 127.0.0.1 to the same port of HOSTS, and records the traffic. */
 async function record(port: number): Promise<{ server: Server; bytes: Buffer[] }> {
@@ -42,7 +42,7 @@ async function runRecorded(hostFlags: string[], runnerFlags: string[], results: 
   // With port 0, a host could get a port that is free on HOSTS, but that a connection uses on 127.0.0.1.
   const ports = await findFreePorts(4);
   const hosts = [0, 2].map((first) =>
-    startGossip(...NODE, `--port=${ports[first]}`, `--peer-port=${ports[first + 1]}`, ...hostFlags),
+    startGossip(...HOST, `--port=${ports[first]}`, `--peer-port=${ports[first + 1]}`, ...hostFlags),
   );
   const lines = hosts.map(({ child }) => once(child.stdout!, 'data'));
   const servers: Server[] = [];

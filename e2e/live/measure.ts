@@ -53,12 +53,12 @@ function traceOf(bytes: Buffer): StoredTrace {
 }
 
 /**
- * Starts `gossip node`, which ends with this process. Returns its address for the runner.
+ * Starts `gossip host`, which ends with this process. Returns its address for the runner.
  *
  * @param wrapper the start of the command line
  */
 export async function startHost(address: string, wrapper: readonly string[] = []): Promise<string> {
-  const flags = `node --with-parent --no-token --host ${address} --port 0 --peer-port 0`;
+  const flags = `host --with-parent --no-token --host ${address} --port 0 --peer-port 0`;
   const [program, ...args] = [...wrapper, ...commandLine(...flags.split(' ')).flat()];
   const child = spawn(program, args);
   let said = '';

@@ -45,7 +45,7 @@ test('rejects invalid certificate and key files, and names the flag', async () =
     assert.match(stderr, said);
     assert.is(code, 2);
   }
-  const half = await gossip('node', '--tls-cert', cert, '--tls-key', key);
+  const half = await gossip('host', '--tls-cert', cert, '--tls-key', key);
   assert.match(half.stderr, '--tls-cert, --tls-key and --tls-ca must be given together');
 });
 
@@ -53,7 +53,7 @@ test('sends a token over an unencrypted network only with --insecure', async () 
   const { GOSSIP_TOKEN } = process.env;
   process.env.GOSSIP_TOKEN = 'the-token-of-this-test';
   const commands = [
-    ['node', '--host', '192.0.2.1'],
+    ['host', '--host', '192.0.2.1'],
     ['inspect', '192.0.2.1:1'],
     ['runner', 'x.txt', '--hosts', '127.0.0.1:1,192.0.2.1:1'],
     ['serve', '--allow-start', '--host', '192.0.2.1'],
@@ -67,7 +67,7 @@ test('sends a token over an unencrypted network only with --insecure', async () 
       );
       assert.is(code, 2);
     }
-    const { stderr } = await gossip('node', '--host', '192.0.2.1', '--insecure');
+    const { stderr } = await gossip('host', '--host', '192.0.2.1', '--insecure');
     assert.match(stderr, 'traffic at 192.0.2.1 is not encrypted');
     assert.match(stderr, 'cannot listen on 192.0.2.1');
   } finally {

@@ -66,7 +66,7 @@ test('a host that other machines can reach requires a token, certificates or --n
     stderr,
     /^gossip: everyone who can reach 0\.0\.0\.0 .* require authentication with GOSSIP_TOKEN .* --no-token\n$/,
   );
-  const { child, ended } = startGossip('node', '--with-parent', '--no-token', ...ports);
+  const { child, ended } = startGossip('host', '--with-parent', '--no-token', ...ports);
   await within('a host says its ports', once(child.stdout!, 'data'));
   child.stdin!.end();
   assert.is((await within('leaving with its parent', ended)).code, 1);
@@ -90,19 +90,11 @@ needs(test, 'IPv6')('a host with --host ::, as in a pod, listens on both familie
   }
 });
 
-test('gossip node says when it is a host, and names a near miss of NEIGHBORS', async () => {
-  // A host refuses this address without a token, which ends the command.
-  const start = async (command, variables) =>
-    (await gossipWith(variables, command, '--host', '0.0.0.0')).stderr;
-  assert.match(
-    await start('node', {}),
-    /this process is a host.* set NEIGHBORS; for a host, run gossip host/,
-  );
-  assert.match(
-    await start('node', { NEIGHBOURS: 'b' }),
-    /NEIGHBOURS is ignored: .* rename it to NEIGHBORS/,
-  );
-  assert.match(await start('host', { NEIGHBORS: 'b' }), /^gossip: everyone who can reach/);
+test('gossip node without its variables names them, and a near miss', async () => {
+  const { code, stderr } = await gossipWith({ NEIGHBOURS: 'b' }, 'node');
+  assert.is(code, 2);
+  assert.match(stderr, /NEIGHBOURS is ignored: .* rename it to NEIGHBORS/);
+  assert.match(stderr, 'NEIGHBORS is missing');
 });
 
 test('flags replace the variables of a node, even invalid ones such as service links', async () => {
@@ -156,20 +148,15 @@ for (const words of [
   });
 }
 
-needs(test, 'Node')('the program saves memory exactly if the command starts a node service', () => {
+needs(test, 'Node')('the program saves memory for a node service, but not for a host', () => {
   const spy = `process.getBuiltinModule('v8').setFlagsFromString = () => process.exit(7)`;
-  const { ALGORITHM, NEIGHBORS, ...others } = process.env;
-  const savesMemory = (variables, ...flags) => {
-    const [program, args] = commandLine('node', ...flags, '--help');
-    const env = { ...others, ...variables };
-    return (
-      spawnSync(program, [`--import=data:text/javascript,${spy}`, ...args], { env }).status === 7
-    );
+  const savesMemory = (...words) => {
+    const [program, args] = commandLine(...words, '--help');
+    return spawnSync(program, [`--import=data:text/javascript,${spy}`, ...args]).status === 7;
   };
-  assert.ok(savesMemory({ ALGORITHM: 'default' }));
-  assert.ok(savesMemory({ NEIGHBORS: 'b' }));
-  assert.ok(savesMemory({}, '--variables=a.env'));
-  assert.not(savesMemory({}));
+  assert.ok(savesMemory('node'));
+  assert.not(savesMemory('node', '--large-heap'));
+  assert.not(savesMemory('host'));
 });
 
 test.run();

@@ -4,13 +4,11 @@ import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { jsonLog } from '../../../cluster/http/index.ts';
 import type { ServedNodes, ServeOptions } from '../../../cluster/node-service/index.ts';
-import { findNearMisses } from '../../../cluster/node-service/warnings.ts';
 import { isLoopback, isOrigin } from '../../../cluster/transport/address.ts';
 import type { NodeCode } from '../../../model/setup.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import {
   type CodeFlags,
-  codeArguments,
   codeFolders,
   PROGRAMS_FLAG,
   PROTOCOLS_FLAG,
@@ -28,8 +26,12 @@ import { DocumentedCommand } from '../help/documented-command.ts';
 import { spellInPod } from '../runner/spelling.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 
-const HOST_PORT = 50051;
-const HOST_PEER_PORT = 50052;
+const HOST_DEFAULTS = { port: 50051, peerPort: 50052, host: '127.0.0.1' };
+const NODE_DEFAULTS = {
+  port: 'GRPC_PORT',
+  peerPort: 'PEER_PORT',
+  host: '127.0.0.1 if all neighbors have a loopback address and a port, otherwise all addresses',
+};
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 1500;
 /** The flags that set an option of a node service in place of its variable. */
@@ -66,16 +68,25 @@ export function hostCommand(done: (code: number) => void): Command {
     .description(
       'start a host\n\nA host is a process that runs the nodes that a runner assigns to it (see gossip runner --hosts). It does not serve gossip.Gossip; for that, start a node service with gossip node.',
     )
-    .examples('gossip host', 'gossip host --port 50061 --peer-port 50062');
-  return serverOptions(command).action(async (flags: NodeFlags) => done(await serve(host, flags)));
+    .examples('gossip host', 'gossip host --port 50061 --peer-port 50062')
+    .option(...STRATEGIES_FLAG)
+    .option(...PROTOCOLS_FLAG)
+    .option(...PROGRAMS_FLAG)
+    .option(
+      '--no-token',
+      'start without GOSSIP_TOKEN or TLS, so that anyone can control this host',
+    );
+  return serverOptions(command, HOST_DEFAULTS).action(async (flags: NodeFlags) =>
+    done(await serve(host, flags)),
+  );
 }
 
-/** Creates the command `gossip node`. Without a node's variables, it starts a host, as released programs expect. */
+/** Creates the command `gossip node`. */
 function nodeCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('node')
     .summary('start a node service')
     .description(
-      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph. For all of them and an example with two nodes, see the end of --help, or gossip help node-service.\n\nWithout NEIGHBORS, ALGORITHM and --variables, this command acts as gossip host. The defaults below are those of a host.',
+      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph. For all of them and an example with two nodes, see the end of --help, or gossip help node-service. To start a host, use gossip host.',
     )
     .option(
       '--variables <file>',
@@ -84,13 +95,9 @@ function nodeCommand(done: (code: number) => void): Command {
     // bin/gossip.js reads it, before this code is loaded.
     .addOption(new Option('--large-heap', 'prefer speed to a small heap').hideHelp())
     .examples('gossip node --variables nodes/node-0.env');
-  return serverOptions(command).action(async (flags: NodeFlags) => {
-    // bin/gossip.js has the same rule.
-    const isNodeService =
-      (flags.variables ?? process.env.ALGORITHM ?? process.env.NEIGHBORS) !== undefined;
-    if (!isNodeService) explainMissingNeighbors();
-    done(await serve(isNodeService ? nodeService : host, flags));
-  });
+  return serverOptions(command, NODE_DEFAULTS).action(async (flags: NodeFlags) =>
+    done(await serve(nodeService, flags)),
+  );
 }
 
 /** Loads what the help of `gossip node` needs, which would slow down the start of hosts, and returns that command. */
@@ -102,36 +109,28 @@ export async function loadNodeCommand(): Promise<typeof nodeCommand> {
     );
 }
 
-function explainMissingNeighbors(): void {
-  for (const warning of findNearMisses(process.env, ['NEIGHBORS', 'ALGORITHM'])) jsonLog(warning);
-  jsonLog(
-    'NEIGHBORS is not set, so this process is a host, which does not serve gossip.Gossip: for a node service, set NEIGHBORS; for a host, run gossip host',
-  );
-}
-
-function serverOptions(command: Command): Command {
+function serverOptions(
+  command: Command,
+  defaults: Record<'port' | 'peerPort' | 'host', string | number>,
+): Command {
   const port = integerFlag(0, 65535);
   command
     .option(
       '--port <n>',
-      `port that the runner connects to; it accepts the protocols gRPC, gRPC-web and Connect (default: ${HOST_PORT})`,
+      `port that the runner connects to; it accepts the protocols gRPC, gRPC-web and Connect (default: ${defaults.port})`,
       port,
     )
     .option(
       '--peer-port <n>',
-      `port for exchanges between nodes (default: ${HOST_PEER_PORT})`,
+      `port for exchanges between nodes (default: ${defaults.peerPort})`,
       port,
     )
-    .option('--host <address>', 'address to listen on (default: 127.0.0.1)')
+    .option('--host <address>', `address to listen on (default: ${defaults.host})`)
     .option(
       '--allow-origin <origin...>',
       'allow browser requests from these origins',
       parseOriginFlag,
     )
-    .option(...STRATEGIES_FLAG)
-    .option(...PROTOCOLS_FLAG)
-    .option(...PROGRAMS_FLAG)
-    .option('--no-token', 'start without GOSSIP_TOKEN or TLS, so that anyone can control this host')
     .option(
       '--with-parent',
       'run as a child process: print the ports when ready, and exit when standard input closes',
@@ -171,13 +170,6 @@ async function serve(
 }
 
 async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
-  const cause = `${flags.variables === undefined ? 'ALGORITHM or NEIGHBORS' : '--variables'} is set, so this process is a node service`;
-  const [flag] = codeArguments(flags);
-  if (flag !== undefined) {
-    throw inputError(
-      `${cause}, which does not support ${flag}: to load custom strategies, set STRATEGY_DIR instead`,
-    );
-  }
   const { readNodeOptions, serveNodes } = await import('../../../cluster/node-service/index.ts');
   const { readServerCredentials } = await import('../../../cluster/tls/read-credentials.ts');
   const credentials = await keepRenewed(await readServerCredentials(flags), flags);
@@ -205,7 +197,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
 }
 
 async function host(flags: NodeFlags): Promise<Server> {
-  const { port, peerPort, host = '127.0.0.1', allowOrigin = [] } = flags;
+  const { port, peerPort, host, allowOrigin = [] } = { ...HOST_DEFAULTS, ...flags };
   const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   const credentials = await keepRenewed(await loadCredentials(flags), flags);
   if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
@@ -218,8 +210,8 @@ async function host(flags: NodeFlags): Promise<Server> {
   );
   const { serveHost } = await import('../../../cluster/host/server/serve-host.ts');
   return serveHost({
-    port: port ?? HOST_PORT,
-    peerPort: peerPort ?? HOST_PEER_PORT,
+    port,
+    peerPort,
     host,
     token,
     credentials,
