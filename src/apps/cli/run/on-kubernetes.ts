@@ -181,7 +181,8 @@ function exitCode(ended: readonly EndedSimulation[]): number {
 
 function toStoredInCluster({ name, uid, deployment, status }: EndedSimulation): StoredInCluster {
   const { results, runner } = status;
-  if (results !== undefined) return { name, uid, results, runner, pod: deployment.pod };
+  if (results !== undefined && runner !== undefined)
+    return { name, uid, results, runner, pod: deployment.pod };
   throw new GossipError(
     'failed',
     `${name} is complete, but its status does not say where its results are stored`,

@@ -6,7 +6,9 @@ import { LABELS, MANAGER } from '../operator/names.ts';
 import { describePodProblem, fetchPod, resolvePodTemplate } from './fetch.ts';
 
 const { signal } = new AbortController();
-const SIMULATION = { name: 'sim', uid: 'uid-of-sim' };
+const RUNNER = { image: 'earlier:1', imagePullSecrets: [{ name: 'pull' }], storageSecret: 'then' };
+const OWNER = { name: 'sim', uid: 'uid-of-sim' };
+const SIMULATION = { ...OWNER, runner: RUNNER };
 
 function containers(image: string, secret?: string) {
   const envFrom = secret === undefined ? [] : [{ secretRef: { name: secret } }];
@@ -35,12 +37,6 @@ const job = (name: string, uid: string, spec: object) => ({
 test('copies the template from a Job of the simulation, or else from the operator', async () => {
   const cluster = clusterFixture();
   const template = () => resolvePodTemplate([SIMULATION], cluster, 'n', signal);
-  try {
-    await template();
-    assert.unreachable();
-  } catch (error) {
-    assert.match((error as Error).message, /cannot download the results, because the gossip image/);
-  }
   cluster.put(DEPLOYMENT, operator('elsewhere'));
   assert.is((await template()).image, 'operators:1');
   cluster.put(JOB, job('others', 'uid-of-other', containers('others:1', 'theirs')));
@@ -56,11 +52,9 @@ test('copies the template from a Job of the simulation, or else from the operato
   assert.equal(pod.metadata?.ownerReferences?.[0], {
     apiVersion: 'gossip.io/v1',
     kind: 'Simulation',
-    ...SIMULATION,
+    ...OWNER,
   });
 });
-
-const RUNNER = { image: 'earlier:1', imagePullSecrets: [{ name: 'pull' }], storageSecret: 'then' };
 
 /** Returns the pod's spec for a simulation whose Jobs are gone, as JSON has it. */
 async function withoutJobs(
@@ -89,16 +83,9 @@ function withOperator(args: string[]) {
   return cluster;
 }
 
-test("without Jobs, uses the runner's Secret, or else that of the operator's flag", async () => {
-  for (const [args, runner, name] of [
-    [['operator'], undefined, 'gossip-storage'],
-    [['operator', '--storage-secret', 'mine'], undefined, 'mine'],
-    [['operator', '--storage-secret=first', '--storage-secret=last'], undefined, 'last'],
-    [['operator', '--storage-secret=now'], RUNNER, 'then'],
-  ] as const) {
-    const { envFrom, image } = await withoutJobs(withOperator([...args]), { runner });
-    assert.equal([envFrom, image], [[{ secretRef: { name } }], 'operators:1']);
-  }
+test("without Jobs, uses the runner's Secret and the operator's image", async () => {
+  const { envFrom, image } = await withoutJobs(withOperator(['operator', '--storage-secret=now']));
+  assert.equal([envFrom, image], [[{ secretRef: { name: 'then' } }], 'operators:1']);
   assert.is((await withoutJobs(withOperator(['operator', '--image=own:2']))).image, 'own:2');
 });
 
@@ -125,7 +112,7 @@ test("without Jobs, needs no rights in the operator's namespace", async () => {
     if (namespace === null) throw new KubernetesError('input', 'forbidden', answer);
     return cluster.list(kind, namespace, options);
   };
-  const pod = await withoutJobs({ ...cluster, list }, { runner: RUNNER });
+  const pod = await withoutJobs({ ...cluster, list });
   assert.equal(
     [pod.image, pod.imagePullSecrets, pod.envFrom],
     ['earlier:1', [{ name: 'pull' }], [{ secretRef: { name: 'then' } }]],

@@ -5,14 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { V1PodSpec } from '@kubernetes/client-node';
-import {
-  GossipError,
-  inputError,
-  type Message,
-  msg,
-  withPlace,
-} from '../../../base/errors/index.ts';
-import { locateProgramFile } from '../../../base/runtime/index.ts';
+import { GossipError, type Message, msg, withPlace } from '../../../base/errors/index.ts';
 import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import {
@@ -38,8 +31,8 @@ export interface StoredInCluster {
   readonly results: string;
   /** The Simulation's `spec.pod`. */
   readonly pod?: DeploymentSpec['pod'];
-  /** The Simulation's `status.runner`. Older operator versions did not write this field. */
-  readonly runner?: SimulationStatus['runner'];
+  /** The Simulation's `status.runner`. */
+  readonly runner: NonNullable<SimulationStatus['runner']>;
 }
 
 export interface FetchOptions {
@@ -133,8 +126,6 @@ const PROGRAM: readonly string[] = ['node', '/gossip/bin/gossip.js'];
  */
 const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
 const MAX_LIFETIME_SECONDS = 3600;
-/** The default of the operator's --storage-secret. */
-const STORAGE_SECRET = 'gossip-storage';
 
 /**
  * The fields that the download pod copies from existing pods: the image, the environment and the scheduling
@@ -149,8 +140,6 @@ type Template = Pick<
 /**
  * Returns the template for the download pod, copied from a Job of one of these simulations. If the Jobs are gone, the
  * template is assembled from the first Simulation and the operator's Deployment.
- *
- * @throws GossipError `input` if no image can be found in the Jobs, the Simulation or the Deployment
  */
 export async function resolvePodTemplate(
   simulations: readonly Pick<StoredInCluster, 'uid' | 'pod' | 'runner'>[],
@@ -172,27 +161,18 @@ export async function resolvePodTemplate(
   const operator = await findOperator(cluster, namespace, signal);
   // Prefer the operator's image: after an upgrade, the image that the runner used may be gone from the registry.
   const source = operator ?? runner;
-  if (source === undefined) {
-    throw inputError(
-      `cannot download the results, because the gossip image for the download pod is unknown: there is no Job of the Simulation in the namespace ${namespace}, and no operator Deployment is visible to you. To read the results directly from the storage, run "gossip results export" (${locateProgramFile('docs/operate/kubernetes/use.md')})`,
-    );
-  }
-  const { storageSecret } = runner ?? source;
   return pickTemplateFields(
     { ...pod, imagePullSecrets: pod.imagePullSecrets ?? source.imagePullSecrets },
-    { ...source, envFrom: [{ secretRef: { name: storageSecret } }] },
+    { ...source, envFrom: [{ secretRef: { name: runner.storageSecret } }] },
   );
 }
 
-/**
- * Returns the image and storage Secret that the operator currently gives its runners, or undefined if no operator is
- * visible to the user.
- */
+/** Returns the image that the operator currently gives its runners, or undefined if the user can see no operator. */
 async function findOperator(
   cluster: Cluster,
   namespace: string,
   signal: AbortSignal,
-): Promise<SimulationStatus['runner']> {
+): Promise<Template | undefined> {
   const labels = { [LABELS.name]: 'gossip', [LABELS.component]: 'operator' };
   for (const where of [namespace, null]) {
     const found = await cluster.list(DEPLOYMENT, where, { labels, signal }).catch((error) => {
@@ -204,13 +184,10 @@ async function findOperator(
     if (pod === undefined) continue;
     const container = pod.containers.find(({ name }) => name === 'operator') ?? pod.containers[0];
     const words = (container.args ?? []).flatMap((argument) => argument.split('='));
-    const flag = (name: string) =>
-      words.includes(name) ? words[words.lastIndexOf(name) + 1] : undefined;
     return {
-      image: flag('--image') ?? container.image ?? '',
+      image: words.includes('--image') ? words[words.lastIndexOf('--image') + 1] : container.image,
       imagePullPolicy: container.imagePullPolicy,
       imagePullSecrets: pod.imagePullSecrets,
-      storageSecret: flag('--storage-secret') ?? STORAGE_SECRET,
     };
   }
   return undefined;
