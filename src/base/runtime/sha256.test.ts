@@ -2,19 +2,19 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createPortableSha256, createSha256 } from './sha256.ts';
+import { createSha256 } from './sha256.ts';
 
-test('both ways give the bytes of node:crypto, for bytes and texts in any pieces', () => {
+test('gives the bytes of node:crypto, for bytes and texts in any pieces', () => {
   // Any code units, halves of surrogate pairs too.
   const text = fc.array(fc.nat(0xffff)).map((units) => String.fromCharCode(...units));
   const piece = fc.oneof(fc.uint8Array({ maxLength: 200 }), text);
   fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const expected = createHash('sha256');
-      const found = [createSha256(), createPortableSha256()];
-      for (const one of pieces) for (const hash of [expected, ...found]) hash.update(one);
+      const found = createSha256();
+      for (const one of pieces) for (const hash of [expected, found]) hash.update(one);
       const bytes = new Uint8Array(expected.digest());
-      for (const hash of found) assert.equal(hash.digest(), bytes);
+      assert.equal(found.digest(), bytes);
     }),
     { seed: 1 },
   );

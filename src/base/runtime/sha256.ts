@@ -8,23 +8,8 @@ export interface Sha256 {
   digest(): Uint8Array;
 }
 
-/**
- * Creates a SHA-256 hasher. On Node and Deno, it uses the native implementation, which is three times as fast as the
- * JavaScript implementation.
- */
+/** Creates a SHA-256 hasher that also works in browsers, where `crypto.subtle` is asynchronous and needs HTTPS. */
 export function createSha256(): Sha256 {
-  // Use getBuiltinModule, because browsers could not resolve an import of node:crypto.
-  const crypto = globalThis.process?.getBuiltinModule?.('node:crypto');
-  if (crypto === undefined) return createPortableSha256();
-  const hash = crypto.createHash('sha256');
-  return {
-    update: (data) => void hash.update(data),
-    digest: () => new Uint8Array(hash.digest()),
-  };
-}
-
-/** Creates a SHA-256 hasher that is implemented in pure JavaScript. */
-export function createPortableSha256(): Sha256 {
   const hash = sha256.create();
   const utf8 = new TextEncoder();
   return {
