@@ -1,7 +1,6 @@
 /** Plain HTTP on another host is not a secure context: it lacks crypto.randomUUID, crypto.subtle and navigator.clipboard. */
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import type { Page } from 'playwright-core';
 import { freePort } from '../../../src/cluster/transport/free-port.fixture.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
@@ -22,7 +21,8 @@ export async function insecureOrigin(stage: Stage): Promise<string[]> {
     const problems = await inTab(stage, `${url}#/ask?nodes=5`, async ({ page }) => {
       if (await page.evaluate('isSecureContext')) return [`${url} is a secure context`];
       await page.getByText(/in 1\.6 node-hours/).waitFor();
-      const pasted = await copyAndPaste(page);
+      await page.getByRole('heading', { name: 'The same numbers in a terminal' }).waitFor();
+      const copyButtons = await page.getByRole('button', { name: /^Copy/ }).count();
 
       await page.route('**/playground.html', (route) => route.fulfill({ path: playground }));
       await page.goto(`${url}playground.html#/gossip`);
@@ -35,21 +35,13 @@ export async function insecureOrigin(stage: Stage): Promise<string[]> {
         `gossip.simulate('0 1\\n1 2', { algorithm: 'betweenness_weighted', seed: 1 })`,
       );
       await page.evaluate(`gossip.simulate({ nodes: 5, protocol: 'flood', seed: 1 })`);
-      return pasted.includes('--nodes 5') ? [] : [`the copied command is "${pasted}"`];
+      return copyButtons === 0 ? [] : ['it offers a Copy button without a clipboard'];
     });
     // Chromium says this of every such origin, and nothing depends on the header.
     return problems.filter((text) => !text.includes('Opener-Policy header has been ignored'));
   } finally {
     await served.stop();
   }
-}
-
-/** Returns what the Copy button puts on the clipboard. Scripts on this origin cannot read it directly. */
-async function copyAndPaste(page: Page): Promise<string> {
-  await page.getByRole('button', { name: /^Copy/ }).click();
-  await page.evaluate(() => document.body.appendChild(document.createElement('textarea')).focus());
-  await page.keyboard.press('ControlOrMeta+V');
-  return page.locator('body > textarea').inputValue();
 }
 
 async function bundleLibrary(): Promise<string> {

@@ -1,8 +1,12 @@
 import { useState } from 'preact/hooks';
 
-/** A button that copies a text, and says whether that worked. */
+/** Whether there is a clipboard. Browsers offer none over plain HTTP, except on localhost. */
+export const CAN_COPY = globalThis.navigator?.clipboard !== undefined;
+
+/** A button that copies a text, and says whether that worked. Renders nothing without a clipboard. */
 export function CopyButton({ text }: { text: string }) {
   const [status, setStatus] = useState('');
+  if (!CAN_COPY) return null;
   return (
     <>
       <button type="button" onClick={() => copyText(text).then(setStatus)}>
@@ -20,19 +24,7 @@ export async function copyText(text: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
   } catch {
-    if (!copyWithCommand(text)) return 'The browser blocked copying. Select the text and copy it.';
+    return 'The browser blocked copying. Select the text and copy it.';
   }
   return 'Copied.';
-}
-
-/** Copies with the deprecated `execCommand`, as a fallback: `navigator.clipboard` exists only in secure contexts. */
-function copyWithCommand(text: string): boolean {
-  const setText = (event: ClipboardEvent) => {
-    event.clipboardData?.setData('text/plain', text);
-    event.preventDefault();
-  };
-  document.addEventListener('copy', setText);
-  const isCopied = document.execCommand('copy');
-  document.removeEventListener('copy', setText);
-  return isCopied;
 }

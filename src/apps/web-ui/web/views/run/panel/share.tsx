@@ -4,7 +4,7 @@ import { resolvePalette } from '../../../charts/colors.ts';
 import { csv, downloadCsv, fileName } from '../../../charts/download.ts';
 import { FormatButton } from '../../../charts/frame.tsx';
 import { downloadPng, downloadSvg } from '../../../charts/svg.ts';
-import { copyText } from '../../../copy.tsx';
+import { CAN_COPY, copyText } from '../../../copy.tsx';
 import { resolveGraphTheme } from '../../../graph/colors.ts';
 import { type GraphMoment, graphPicture } from '../../../graph/graph-picture.ts';
 import type { valueRecords } from './nodes.ts';
@@ -19,8 +19,11 @@ export function Share({ link, children }: { link: string; children: ComponentChi
     <section class="sharing" aria-label="Share this moment">
       <p class="row tight">
         <b class="grow">Share</b>
-        <button type="button" onClick={async () => setCopied({ url, said: await copyText(url) })}>
-          Copy link
+        <button
+          type="button"
+          onClick={async () => setCopied({ url, said: CAN_COPY ? await copyText(url) : '' })}
+        >
+          {CAN_COPY ? 'Copy link' : 'Show link'}
         </button>
         {children}
       </p>
