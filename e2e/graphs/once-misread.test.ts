@@ -44,7 +44,7 @@ const GRAPHS = {
   'semi.csv': [3, 2],
   'quoted-comma.csv': [3, 2],
   'quoted-semi.csv': [4, 3],
-  'latin1.graphml': [2, 1],
+  'latin1.graphml': /not UTF-8 text/,
   'nodejson.json': [2, 1],
   'hyperedge.graphml': /hyperedge(?!\.graphml)/,
   'colons.adjlist': [3, 3],

@@ -18,7 +18,7 @@ import networkx as nx
 from xml_changes import change
 from xml_programs import GEXF, GRAPHML, PROGRAMS, random_graph
 
-ENCODINGS = ["utf-16", "iso-8859-1", "windows-1252", "us-ascii"]
+ENCODINGS = ["utf-8", "us-ascii"]
 
 
 def no_namespace(root, graph, space):
@@ -89,11 +89,8 @@ def main(count, path, seed=1):
             draw = random.Random(f"{seed}/{number}")
             program = PROGRAMS[number % len(PROGRAMS)]
             text, changes = change(draw, program(random_graph(draw), draw), draw.choice([0, 1, 1, 1, 2, 2, 3]))
-            encoding = draw.choice(ENCODINGS) if draw.random() < 0.1 else "utf-8"
-            declared = draw.choice(ENCODINGS) if draw.random() < 0.02 else encoding
-            data = f'<?xml version="1.0" encoding="{declared}"?>\n{text}'.encode(encoding, "xmlcharrefreplace")
-            if declared != encoding:
-                changes.append(f"{encoding} declared as {declared}")
+            encoding = draw.choice(ENCODINGS)
+            data = f'<?xml version="1.0" encoding="{encoding}"?>\n{text}'.encode(encoding, "xmlcharrefreplace")
             format = re.match(r"<(?:\w+:)?(\w+)", text)[1]
             about = {"file": f"{number}.{format}", "program": program.__name__, "changes": changes}
             content = {"data": base64.b64encode(data).decode()}

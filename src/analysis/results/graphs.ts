@@ -7,8 +7,15 @@ import type { ReaderOptions } from '../../graph/formats/reading.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
 import { connectionOf, type Manifest } from '../../simulation/manifests/index.ts';
 import { prepareSimulatedGraph } from '../../simulation/networks/index.ts';
-import { findFiles, readResources, unusedReading } from '../../simulation/requests/index.ts';
+import {
+  findFiles,
+  parseResources,
+  type Resources,
+  readResources,
+  unusedReading,
+} from '../../simulation/requests/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
+import { convertToUtf8 } from './other-encodings.ts';
 import { rebuildGraph } from './rebuilt-graph.ts';
 
 type WantedGraph = Manifest['graphs'][number];
@@ -109,11 +116,7 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
     const isNamed = (file: string) =>
       files.length === 1 || basename(file) === basename(wanted.file);
     for (const file of files.filter(isNamed)) {
-      for (const reading of earlierReadings(file, given)) {
-        const graphs = await readResources([file], reading).then(
-          (found) => found.graphs,
-          (error) => (error instanceof GossipError ? [] : Promise.reject(error)),
-        );
+      for await (const graphs of readAsEarlier(file, given, readable.has(file))) {
         const match = findMatchingGraph(graphs, wanted, spec);
         if (match === null) continue;
         readable.add(file);
@@ -144,6 +147,28 @@ function createSearch(files: readonly string[], spec: Spec, requested: Reading =
       return [...results.values()].flat();
     },
   };
+}
+
+/** Yields the graphs of a file, once for each way in which earlier versions of Gossip may have read it. */
+async function* readAsEarlier(
+  file: string,
+  given: Reading,
+  isUtf8: boolean,
+): AsyncGenerator<readonly GraphSource[]> {
+  const readings = earlierReadings(file, given);
+  for (const reading of readings) yield graphsOrNone(readResources([file], reading));
+  if (isUtf8) return;
+  for await (const content of convertToUtf8(file)) {
+    for (const reading of [given, ...readings])
+      yield graphsOrNone(parseResources([{ name: file, content, reading }], Infinity));
+  }
+}
+
+function graphsOrNone(reading: Promise<Resources>): Promise<readonly GraphSource[]> {
+  return reading.then(
+    (found) => found.graphs,
+    (error) => (error instanceof GossipError ? [] : Promise.reject(error)),
+  );
 }
 
 /** Returns the parsing options that reproduce how earlier versions of Gossip misread a file. */

@@ -1,5 +1,6 @@
 export { toBoolean } from './boolean.ts';
 export { formatCount } from './count.ts';
+export { decodeText } from './decode.ts';
 export { nearest } from './nearest.ts';
 export {
   excerpt,

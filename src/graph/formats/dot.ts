@@ -33,7 +33,7 @@ export async function readDot(
   into: Collector,
 ): Promise<FileMetadata> {
   const { file } = into;
-  const { children } = await parseDot(file, await wholeText(chunks, into, MAX_BYTES));
+  const { children } = await parseDot(file, await wholeText(chunks, file, MAX_BYTES));
   const graph = children.find((child) => child.type === 'Graph');
   if (graph === undefined)
     throw inputError('invalid DOT: it has no "graph { … }"', { place: file });

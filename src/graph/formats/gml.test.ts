@@ -65,12 +65,12 @@ test('warns about nodes outside the graph', async () => {
   }
 });
 
-test('reads arcs, and Windows-1252', async () => {
+test('reads arcs', async () => {
   const items = 'node [ id 1 label "Zürich" ] node [ id 2 label "b" ] edge [ source 1 target 2 ]';
   for (const text of [`graph [ directed 1 ${items} ]`, `directed 1 graph [ ${items} ]`]) {
-    const { graph, warnings } = await readWith(readGml, 'g.gml', Buffer.from(text, 'latin1'));
+    const { graph, warnings } = await readWith(readGml, 'g.gml', text);
     assert.equal(graph.labels, ['Zürich', 'b']);
-    assert.match(messageKey(warnings[1]), /the graph is directed.* 1 of 1 arcs? had no reverse/);
+    assert.match(messageKey(warnings[0]), /the graph is directed.* 1 of 1 arcs? had no reverse/);
   }
 });
 

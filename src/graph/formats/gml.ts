@@ -17,7 +17,7 @@ export async function readGml(
   into: Collector,
 ): Promise<FileMetadata> {
   const { file } = into;
-  const top = parseGml(file, await wholeText(chunks, into, MAX_BYTES));
+  const top = parseGml(file, await wholeText(chunks, file, MAX_BYTES));
   const graphs = findLists(top, 'graph');
   if (graphs.length !== 1) {
     throw inputError(

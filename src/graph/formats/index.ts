@@ -17,7 +17,6 @@
 
 export { fieldError, type Locate, locateField } from './field-error.ts';
 export { isGraphFile, nameFromFile, nameFromGraphFile, nameProblem } from './name.ts';
-export { readText } from './read-text.ts';
 export { INPUT_FORMATS, type Reading } from './reading.ts';
 export {
   isSwitch,

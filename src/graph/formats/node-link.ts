@@ -37,7 +37,7 @@ export async function readJson(
   chunks: AsyncGenerator<Uint8Array>,
   into: Collector,
 ): Promise<FileMetadata> {
-  const about = collectJson(await wholeText(chunks, into, MAX_BYTES), into);
+  const about = collectJson(await wholeText(chunks, into.file, MAX_BYTES), into);
   if (about !== null) return about;
   throw inputError(
     `this file is a Kubernetes resource; use a plain graph file, such as an edge list, instead`,

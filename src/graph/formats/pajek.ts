@@ -30,7 +30,7 @@ export async function readPajek(
   into: Collector,
 ): Promise<FileMetadata> {
   const { file } = into;
-  const text = await wholeText(chunks, into, MAX_BYTES);
+  const text = await wholeText(chunks, into.file, MAX_BYTES);
   // Four numbers per edge: its two vertices, 1 if it is an arc (otherwise 0), and its weight.
   const listed: number[] = [];
   let isWeighted = false;

@@ -1,31 +1,6 @@
 import { type GossipError, inputError } from '../../base/errors/index.ts';
 import { HEAP_VARIABLE, heapLimit, oldSpaceLimit } from '../../base/runtime/memory.ts';
 
-/**
- * Reads the text of a UTF-8 file without its byte order mark.
- *
- * @param maxBytes maximum size in bytes
- * @throws GossipError with the file's name
- */
-export async function readText(
-  file: string,
-  chunks: AsyncIterable<Uint8Array>,
-  maxBytes: number,
-): Promise<string> {
-  const read: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of chunks) {
-    bytes += chunk.length;
-    if (bytes > maxBytes) throw tooLarge(file, maxBytes);
-    read.push(chunk);
-  }
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(joinBytes(read));
-  } catch (cause) {
-    throw inputError('the file is not valid UTF-8; save the file as UTF-8', { place: file, cause });
-  }
-}
-
 /** Creates the error for a file of more than `maxBytes` bytes. */
 export function tooLarge(file: string, maxBytes: number): GossipError {
   return inputError(

@@ -27,11 +27,11 @@ test('skips lines that look like another format', async () => {
   }
 });
 
-test('skips lines in any encoding, and of any length', async () => {
+test('skips lines with any line end, and of any length', async () => {
   const contents = [
     TRACE.replaceAll('\n', '\r\n'),
     TRACE.replaceAll('\n', '\r'),
-    Buffer.from(`\ufeff${TRACE}`, 'utf16le'),
+    `\ufeff${TRACE}`,
     gzipSync(TRACE.replace('lab', 'lab'.repeat(200_000))),
   ];
   for (const content of contents)

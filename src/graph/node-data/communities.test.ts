@@ -32,7 +32,6 @@ test('reads tables with column names in any order and with any separator', async
     'graph,node,community\ng,d,7\ng,b,8\ng,a,7\nother,a,1\nother,z,1\n',
     'node,club,community\nd,x,7\nb,x,8\na,y,7\n',
     '{"d": 7,\n "b": "8", "\\u0061": 7}\n',
-    Buffer.from('\ufeffd\t7\nb\t8\na\t7\n', 'utf16le'),
   ]) {
     const { communities, said } = await given(text);
     assert.is(communities, '7,8,7', `${text}`);

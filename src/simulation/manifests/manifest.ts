@@ -3,6 +3,7 @@ import { inputError } from '../../base/errors/index.ts';
 import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
 import { createListSchema, createMapSchema } from '../../base/schema/index.ts';
 import { sizeInBytes } from '../../base/schema/units.ts';
+import { decodeText } from '../../base/text/index.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import {
@@ -247,10 +248,11 @@ export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const tooMuch = 'it is larger, or has more values, than a manifest may have';
   if (bytes.length > MAX_MANIFEST_BYTES || hasMoreValuesThan(bytes, MAX_VALUES))
     throw refuse(tooMuch);
+  const text = decodeText(place, bytes);
   let json: { readonly spec?: unknown } | null;
   let spec: string;
   try {
-    json = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+    json = JSON.parse(text);
     spec = JSON.stringify(json?.spec ?? null);
   } catch (error) {
     throw refuse((error as Error).message, error);

@@ -64,11 +64,9 @@ export async function readInputFile(
     graphs.push(await readGraph(chunks));
     return;
   }
-  const warn = (sentence: Message) => void warnings.push(msg`${file}: ${sentence}`);
   let documents = chunks;
   if (isJson(file)) {
-    // Detect the encoding, because PowerShell writes redirected output as UTF-16.
-    const text = await wholeText(chunks, { file, warn }, MAX_JSON_LENGTH);
+    const text = await wholeText(chunks, file, MAX_JSON_LENGTH);
     // With lines to skip, the start of the text does not tell the format.
     const isData =
       /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json' && !reading.skipLines;
@@ -83,7 +81,7 @@ export async function readInputFile(
     documents = encodeAsChunks(text);
   }
   const { readYaml } = await import('./yaml/yaml.ts');
-  const parsed = await readYaml(file, documents, warn);
+  const parsed = await readYaml(file, documents);
   if (parsed.length === 1 && isPlainData(parsed[0].value)) {
     const { readYamlGraph } = await import('../../graph/formats/node-link.ts');
     const graph = readYamlGraph(parsed[0].toTree(), reading);

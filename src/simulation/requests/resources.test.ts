@@ -48,10 +48,40 @@ test('reads files in memory like files on disk', async () => {
   assert.is(simulations[0].name, 'sweep');
 });
 
-test('reads a .json file in UTF-16, as PowerShell writes it', async () => {
-  const content = Buffer.from('\ufeff{"nodes": [{"id": "Zoë"}], "links": []}', 'utf16le');
-  const { graphs } = await parseResources([named('g.json', content)], MAX);
-  assert.equal(graphs[0].graph.labels, ['Zoë']);
+const TEXT_FILES = {
+  'g.csv': 'source,target\nZoë,Al\n',
+  'g.json': '{"nodes": [{"id": "Zoë"}, {"id": "Al"}], "links": []}',
+  'g.yaml': 'Zoë: [Al]\nAl: [Zoë]\n',
+  'g.gml': 'graph [ node [ id 1 label "Zoë" ] node [ id 2 label "Al" ] ]',
+  'g.dot': 'graph { "Zoë" -- Al }',
+  'g.net': '*Vertices 2\n1 "Zoë"\n2 "Al"\n*Edges\n1 2\n',
+  'g.gexf': '<gexf><graph><nodes><node id="Zoë"/><node id="Al"/></nodes></graph></gexf>',
+  'g.graphml':
+    '<?xml version="1.0" encoding="ISO-8859-1"?><graphml><graph><node id="Zoë"/><node id="Al"/></graph></graphml>',
+};
+
+test('reads every format as UTF-8, with or without a byte order mark', async () => {
+  for (const [name, text] of Object.entries(TEXT_FILES)) {
+    for (const content of [text, `\ufeff${text}`]) {
+      const { graphs } = await parseResources([named(name, content)], MAX);
+      assert.equal(graphs[0].graph.labels, ['Zoë', 'Al'], name);
+    }
+  }
+});
+
+test('rejects other encodings in every format, and says how to save UTF-8', async () => {
+  for (const [name, text] of Object.entries(TEXT_FILES)) {
+    for (const content of [
+      Buffer.from(text, 'latin1'),
+      Buffer.from(`\ufeff${text}`, 'utf16le'),
+      Buffer.from(text.replaceAll('ë', 'e'), 'utf16le'),
+      Buffer.from(text.replaceAll('ë', 'e'), 'utf16le').swap16(),
+      Buffer.from(`${text}${'\n'.repeat(1 << 19)}ë`, 'latin1'),
+    ]) {
+      const message = await parseResources([named(name, content)], MAX).then(() => '', String);
+      assert.match(message, /g\.\w+: the file is not UTF-8 text: in Excel, .* PowerShell/, name);
+    }
+  }
 });
 
 test('reads resources and node-link graphs from .json files', async () => {

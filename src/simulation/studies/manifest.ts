@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
+import { decodeText } from '../../base/text/index.ts';
 import type { PlannedSimulation } from '../plan/index.ts';
 import type { Storage } from '../storage/index.ts';
 import type { Study } from './spec.ts';
@@ -83,9 +84,10 @@ export async function readStudyManifestFile(file: string): Promise<StudyManifest
 }
 
 function parse(bytes: Uint8Array, place: string): StudyManifest {
+  const text = bytes.length <= MAX_MANIFEST_BYTES ? decodeText(place, bytes) : '';
   let json: unknown = null;
   try {
-    if (bytes.length <= MAX_MANIFEST_BYTES) json = JSON.parse(new TextDecoder().decode(bytes));
+    json = JSON.parse(text);
   } catch {
     // Invalid JSON is reported below, like any other invalid manifest.
   }

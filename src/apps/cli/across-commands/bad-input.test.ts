@@ -241,7 +241,7 @@ refuses(
   { 'graph.doc': 'a\0b' },
   ['graph.doc'],
   'graph.doc',
-  'a binary file',
+  'not UTF-8 text',
 );
 refuses('no path', {}, [], 'no graphs were given: pass');
 refuses(

@@ -181,12 +181,13 @@ needs(test, 'bash')('a shell reads the same variables from the files', () =>
 
 test('a file of variables may have an empty value, and may be saved on Windows', () =>
   inFolder({}, async (folder) => {
-    for (const encoding of ['utf8', 'utf16le']) {
-      const file = join(folder, encoding);
-      writeFileSync(file, '\ufeffHOSTNAME=a\r\nCOMMUNITY_NEIGHBORS=\r\nSEED=1\r\n', encoding);
-      const [{ HOSTNAME, COMMUNITY_NEIGHBORS, SEED }] = await readVariables(file, {});
-      assert.equal([HOSTNAME, COMMUNITY_NEIGHBORS, SEED], ['a', '', '1']);
-    }
+    const file = join(folder, 'node.env');
+    const text = '\ufeffHOSTNAME=a\r\nCOMMUNITY_NEIGHBORS=\r\nSEED=1\r\n';
+    writeFileSync(file, text);
+    const [{ HOSTNAME, COMMUNITY_NEIGHBORS, SEED }] = await readVariables(file, {});
+    assert.equal([HOSTNAME, COMMUNITY_NEIGHBORS, SEED], ['a', '', '1']);
+    writeFileSync(file, text, 'utf16le');
+    assert.match(await readVariables(file, {}).catch(String), 'not UTF-8 text');
   }));
 
 test('the environment can turn off framing for a file of variables', async () => {

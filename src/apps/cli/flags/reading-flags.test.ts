@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
@@ -139,5 +139,28 @@ test('verifies and repeats results on files that an earlier version misread', ()
       for (const [key, text] of Object.entries(stored)) assert.is(repeated[key], text, key);
     }
   }));
+
+test('verifies results whose graph is only in a file that is not UTF-8', async () => {
+  const list = 'Zoë €uro\n€uro Al\n';
+  const xml =
+    '<?xml version="1.0" encoding="ISO-8859-2"?><graphml><graph><node id="Ł"/><node id="b"/><edge source="Ł" target="b"/></graph></graphml>';
+  for (const [name, text, bytes] of [
+    ['g.txt', list, Buffer.from(list.replaceAll('€', '\x80'), 'latin1')],
+    ['g.txt', list, Buffer.from(`\ufeff${list}`, 'utf16le')],
+    ['g.txt', list, Buffer.from(`\ufeff${list}`, 'utf16le').swap16()],
+    ['g.graphml', xml, Buffer.from(xml.replaceAll('Ł', '\xa3'), 'latin1')],
+  ] as const) {
+    await inFolder({ [name]: text }, async (folder) => {
+      await run(folder, name);
+      const results = join(folder, '.results');
+      rmSync(join(results, readdirSync(results)[0], '_gossip/g/graph.json'));
+      writeFileSync(join(folder, name), bytes);
+      for (const paths of [[], [join(folder, name)]]) {
+        const { stdout, stderr } = await gossip('verify', results, ...paths);
+        assert.is(stdout, '2 of 2 equal\n', stderr);
+      }
+    });
+  }
+});
 
 test.run();

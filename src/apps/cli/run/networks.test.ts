@@ -12,7 +12,6 @@ test('warns of what may be wrong, and of nothing in ordinary files', async () =>
   const warnings = async (name: string) =>
     (await simulate(join(FOLDER, name))).stderr.match(/^gossip: .*/gm)?.join() ?? '';
   assert.match(await warnings('case.csv'), /"Cid" and "CID" differ only in case/);
-  assert.match(await warnings('cp1252.csv'), /read as Windows-1252/);
   for (const name of ['gephi_dir.csv', 'snap_dir.txt', 'yed_directed.graphml'])
     assert.match(await warnings(name), /the graph is directed\. .* (\d) of \1 arcs had no reverse/);
   for (const name of ['book.xlsx', 'caida.txt', 'cy.cyjs', 'net.dot', 'tij.txt', 'value.graphml'])

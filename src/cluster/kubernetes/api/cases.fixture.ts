@@ -149,7 +149,11 @@ function merging(mock: MockCluster): KubeconfigCase[] {
       }),
       kubectl: REFUSED,
     },
-    only('UTF-16 with CRLF', Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')),
+    only('a byte order mark and CRLF', `\ufeff${text.replaceAll('\n', '\r\n')}`),
+    {
+      ...only('UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le'), /not UTF-8 text/),
+      kubectl: 'Bearer a',
+    },
     only('a key twice, and a second document', `current-context: z\n${text}---\nusers: []\n`),
     only('invalid YAML', `${text}a: [`, /line \d+: invalid YAML/),
     only('an unknown current-context', { ...config, 'current-context': 'z' }, /no context "z"/),

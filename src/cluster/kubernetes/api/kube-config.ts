@@ -7,7 +7,7 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { LineCounter, parseAllDocuments } from 'yaml';
 import * as z from 'zod';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import { quoted, visibleLine } from '../../../base/text/index.ts';
+import { decodeText, quoted, visibleLine } from '../../../base/text/index.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -190,7 +190,9 @@ function read(path: string, source: string): ConfigFile['content'] {
       throw configError(`it has more than ${MAX_FILE_BYTES} bytes`);
     const lineCounter = new LineCounter();
     const options = { lineCounter, merge: true, uniqueKeys: false, logLevel: 'error' } as const;
-    const [document] = parseAllDocuments(decode(readFileSync(path)), options);
+    // The parser does not take a CR alone for a line end.
+    const text = decodeText(path, readFileSync(path)).replace(/\r\n?/g, '\n');
+    const [document] = parseAllDocuments(text, options);
     const [error] = document?.errors ?? [];
     if (error === undefined) return document?.toJS({ maxAliasCount: 10_000 }) ?? null;
     // Report only the error code. The parser's message quotes the file, which may contain a private key.
@@ -200,15 +202,6 @@ function read(path: string, source: string): ConfigFile['content'] {
     if (error instanceof GossipError) throw error;
     throw configError((error as { code?: string }).code ?? 'it is not a kubeconfig');
   }
-}
-
-/**
- * Decodes UTF-8, or the UTF-16 that `>` redirection writes in Windows PowerShell. Normalizes line endings, including
- * lone carriage returns.
- */
-function decode(bytes: Buffer): string {
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
-  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
 }
 
 type EntryKind = 'cluster' | 'user' | 'context';

@@ -256,7 +256,7 @@ test('names the cause where no flag can help', async () => {
   const files: [RegExp, ...(string | Uint8Array)[]][] = [
     [/a gzip file: unpack it/, gzipSync(gzipSync('1 2\n2 3\n'))],
     [/an archive: unpack it/, 'BZh91AY&SY', `${'x'.padEnd(257, '\0')}ustar`],
-    [/a binary file, or UTF-16/, Buffer.from('ann bob\n', 'utf16le')],
+    [/not UTF-8 text/, Buffer.from('ann bob\n', 'utf16le')],
     [/a Git LFS pointer/, 'version https://git-lfs.github.com/spec/v1\noid sha256:ab\nsize 9\n'],
     [/a web page/, '\n<!DOCTYPE html>\n<html>', '<html lang="en">'],
     [/XML, but neither GraphML nor GEXF/, '<?xml version="1.0"?>\n<osm/>'],

@@ -44,18 +44,9 @@ test('keeps labels as written', async () => {
   assert.equal((await read('0 0\t0 1\n0 1\t1 1\n')).graph.labels, ['0 0', '0 1', '1 1']);
 });
 
-test('reads mixed line ends and UTF-16', async () => {
+test('reads mixed line ends', async () => {
   assert.is(await text('0 1\r1 2\r2 3\r'), '0 1,1 2,2 3,3');
   assert.is(await text('0 1\r1 2\r\n2 3\n3 4'), '0 1,1 2,2 3,3 4,4');
-  const utf16 = Buffer.from('\ufeffSource\tTarget\r\nZoë\tAl\r\n', 'utf16le');
-  assert.equal((await read(utf16)).graph.labels, ['Zoë', 'Al']);
-  assert.equal((await read(Buffer.from(utf16).swap16())).graph.labels, ['Zoë', 'Al']);
-});
-
-test('reads Windows-1252 with a warning', async () => {
-  const { graph, warnings } = await read(Buffer.from('J\xf6rg,\x80uro\n', 'latin1'));
-  assert.equal(graph.labels, ['Jörg', '€uro']);
-  assert.match(warnings[0], /was read as Windows-1252\. If "Jörg" is spelled wrong/);
 });
 
 test('says what was dropped and merged', async () => {
@@ -181,9 +172,7 @@ test('rejects a file without edges', async () => {
   );
 });
 
-test('rejects invalid encodings and huge labels', async () => {
-  const mixed = [Buffer.from('Zoë Al\n'), Buffer.from('Zoë Bo\n', 'latin1')];
-  assert.match(await refused(Buffer.concat(mixed)), /part of the file is UTF-8 and part is not/);
+test('rejects control characters and huge labels', async () => {
   assert.match(await refused('0 1\na\u0001 b\n'), /line 2: the label "a\\u0001" has control/);
   assert.match(await refused(`0 ${'9'.repeat(2000)}`), /line 1: a label has 2000 characters/);
 });

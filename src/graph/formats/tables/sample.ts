@@ -66,7 +66,7 @@ export async function openSample(
   { file, reading, warn }: Pick<Collector, 'file' | 'reading' | 'warn'>,
   empty = 'the graph is empty: it has no nodes and no edges',
 ): Promise<Sample> {
-  const plain = await peek(textBlocks(chunks, { file, warn }), MAX_CHARACTERS);
+  const plain = await peek(textBlocks(chunks, file), MAX_CHARACTERS);
   const markdown = reading.separator
     ? null
     : fromMarkdown(file, plain.first.join(''), plain.isAll, plain.stream);

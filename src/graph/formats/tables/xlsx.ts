@@ -1,5 +1,6 @@
 import { SaxesParser } from 'saxes';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { decodeText } from '../../../base/text/index.ts';
 import { checkMemory, joinBytes } from '../read-text.ts';
 
 /** The size limit for the file, for the unpacked XML in it, and for the resulting CSV. */
@@ -144,7 +145,7 @@ interface Part {
 const EMPTY_SHEET = new TextEncoder().encode('<worksheet><sheetData/></worksheet>');
 
 function splitPart(file: string, bytes: Uint8Array): Part {
-  const xml = new TextDecoder().decode(bytes);
+  const xml = decodeText(file, bytes);
   const { rows, columns, cuts } = measureSheet(file, xml);
   const cells = Math.min(rows, BATCH_ROWS) * columns;
   if (rows <= BATCH_ROWS) return { batches: [bytes], rest: rows > 0 ? EMPTY_SHEET : bytes, cells };

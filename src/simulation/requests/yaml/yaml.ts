@@ -1,6 +1,6 @@
 import { type Document, isNode, LineCounter } from 'yaml';
-import { inputError, type Message } from '../../../base/errors/index.ts';
-import { type Locate, readText } from '../../../graph/formats/index.ts';
+import { inputError } from '../../../base/errors/index.ts';
+import type { Locate } from '../../../graph/formats/index.ts';
 import { wholeText } from '../../../graph/formats/text.ts';
 import type { TreeFile } from '../../../graph/formats/trees/tree.ts';
 import { convertDocument } from '../../../graph/formats/trees/yaml.ts';
@@ -25,17 +25,13 @@ export interface YamlDocument {
 /**
  * Reads the documents of a YAML file.
  *
- * @param warn receives a warning if the encoding is a guess. Without it, the file must be UTF-8.
  * @throws GossipError `input` with the file and the line if the file is invalid or has no document
  */
 export async function readYaml(
   file: string,
   chunks: AsyncGenerator<Uint8Array>,
-  warn?: (text: Message) => void,
 ): Promise<YamlDocument[]> {
-  const decoded = await (warn
-    ? wholeText(chunks, { file, warn }, MAX_FILE_BYTES)
-    : readText(file, chunks, MAX_FILE_BYTES));
+  const decoded = await wholeText(chunks, file, MAX_FILE_BYTES);
   // The parser does not take a CR alone for a line end.
   const text = decoded.replace(/\r(?!\n)/g, '\n');
   const lines = new LineCounter();

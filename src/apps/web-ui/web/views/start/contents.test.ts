@@ -5,7 +5,12 @@ import { readContents } from './contents.ts';
 import { graphOptions, graphOrFirst, missingGraphs } from './graph/graph-options.ts';
 
 function inspect(name: string, text: string, size = text.length) {
-  return readContents({ name, size, text: async () => text });
+  return readContents({
+    name,
+    size,
+    text: async () => text,
+    arrayBuffer: () => new Blob([text]).arrayBuffer(),
+  });
 }
 
 const graph = (name: string) =>
@@ -112,6 +117,11 @@ test('deselects the graph of a removed file', () => {
   assert.is(graphOrFirst(null, options), file);
   assert.is(graphOrFirst(file, { ...options, files: [] }), null);
   assert.is(graphOrFirst(null, { files: [], examples: [], stored: [] }), null);
+});
+
+test('says how to save a file that is not UTF-8', async () => {
+  const file = new File([Buffer.from('\ufeffkind: Graph', 'utf16le')], 'g.yaml');
+  assert.match((await readContents(file)).problem!, 'g.yaml: the file is not UTF-8 text');
 });
 
 test.run();

@@ -1,4 +1,5 @@
 import { isCollection, LineCounter, parseAllDocuments } from 'yaml';
+import { decodeText } from '../../../../../base/text/index.ts';
 import { nameFromGraphFile } from '../../../../../graph/formats/name.ts';
 
 /**
@@ -28,7 +29,7 @@ const MAX_YAML_BYTES = 4 * 2 ** 20;
 const MAX_JSON_BYTES = 32 * 2 ** 20;
 
 /** The part of a File that the preview uses. */
-type PreviewFile = Pick<File, 'name' | 'size' | 'text'>;
+type PreviewFile = Pick<File, 'name' | 'size' | 'text' | 'arrayBuffer'>;
 
 /** Lists the graphs and Simulations in a file. The file is untrusted, and may be invalid or malicious. */
 export async function readContents(file: PreviewFile): Promise<Contents> {
@@ -47,7 +48,14 @@ export async function readContents(file: PreviewFile): Promise<Contents> {
       problem: `${truncateName(file.name)} is too large for a preview. The server will still validate the file.`,
     };
   }
-  return contentsOfYaml(file.name, await file.text());
+  try {
+    return contentsOfYaml(
+      file.name,
+      decodeText(file.name, new Uint8Array(await file.arrayBuffer())),
+    );
+  } catch (error) {
+    return { ...nothing, problem: (error as Error).message };
+  }
 }
 
 function mayHaveResources(file: string): boolean {
