@@ -1,4 +1,4 @@
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import type { Labels, Metric } from './prometheus.ts';
 
 export type { Metric } from './prometheus.ts';

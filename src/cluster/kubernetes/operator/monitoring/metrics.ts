@@ -1,4 +1,4 @@
-import { Histogram } from 'prom-client';
+import { Histogram } from '@prometheus-io/client';
 import { metricsPage, type ServedPages, servePages, textPage } from '../../../http/index.ts';
 import type { Metric } from '../../../telemetry/metrics.ts';
 import { createRegistry } from '../../../telemetry/prometheus.ts';
