@@ -10,7 +10,6 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { median } from '../src/base/statistics/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
-import { readGraphFile } from '../src/graph/formats/graph-file.ts';
 import type { GraphSource } from '../src/graph/source.ts';
 
 const { values: flags, positionals } = parseArgs({
@@ -33,11 +32,17 @@ const FILES: readonly (readonly [name: string, line: Line])[] = [
   ['names.txt', (a, b) => `n${a} n${b}\n`],
 ];
 
-const readers: Read[] = [readGraphFile];
-if (positionals.length > 0) {
-  const url = pathToFileURL(resolve(positionals[0], 'src/graph/formats/graph-file.ts')).href;
-  readers.push((await import(url)).readGraphFile);
+async function loadReader(checkout: string): Promise<Read> {
+  const load = (name: string) =>
+    import(pathToFileURL(resolve(checkout, 'src/graph/formats', name)).href);
+  const { readGraphChunks } = await load('graph-chunks.ts');
+  const { readChunks } = await load('read-chunks.ts');
+  return (path) => readGraphChunks(path, readChunks(path));
 }
+
+const readers = await Promise.all(
+  [join(import.meta.dirname, '..'), ...positionals.slice(0, 1)].map(loadReader),
+);
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
 try {

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageKey } from '../../src/base/errors/index.ts';
-import { readGraphFile } from '../../src/graph/formats/graph-file.ts';
+import { readGraphFile } from '../../src/graph/formats/graph-file.fixture.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { slow } from '../../base/slow.fixture.ts';
-import { readGraphFile } from './graph-file.ts';
+import { readGraphFile } from './graph-file.fixture.ts';
 import { hostileFile } from './hostile-files.fixture.ts';
 import { checkSimilarLabels } from './label.ts';
 import { readChunksFromBytes } from './read-chunks.ts';

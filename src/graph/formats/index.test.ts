@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { adjacencyLines } from '../adjacency-text.ts';
 import { contentHash } from '../content-hash.ts';
 import { graphFromEdges } from '../csr.ts';
-import { readGraphFile } from './graph-file.ts';
+import { readGraphFile } from './graph-file.fixture.ts';
 import { isGraphFile } from './name.ts';
 import { parseGraphResource } from './resource/graph-resource.ts';
 import { messageOf, withFile } from './temporary-file.fixture.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { readGraphFile } from '../formats/graph-file.ts';
+import { readGraphFile } from '../formats/graph-file.fixture.ts';
 import { messageOf, withFile } from '../formats/temporary-file.fixture.ts';
 import { readCommunities, withCommunityAttribute } from './index.ts';
 

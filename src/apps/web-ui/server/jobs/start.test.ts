@@ -4,7 +4,7 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../../base/slow.fixture.ts';
-import { readGraphFile } from '../../../../graph/formats/graph-file.ts';
+import { readGraphFile } from '../../../../graph/formats/graph-file.fixture.ts';
 import { readResources } from '../../../../simulation/requests/index.ts';
 import { examples } from './index.ts';
 import {
