@@ -3,4 +3,4 @@
  * from an earlier version of an algorithm are never reused. When the code changes, cache.test.ts fails and prints the
  * new value.
  */
-export const ALGORITHMS = '29897fb5790bf33f';
+export const ALGORITHMS = 'a32dc47dad2fb0d4';
