@@ -41,7 +41,7 @@ async function loadReader(checkout: string): Promise<Read> {
 }
 
 const readers = await Promise.all(
-  [join(import.meta.dirname, '..'), ...positionals.slice(0, 1)].map(loadReader),
+  [join(import.meta.dirname!, '..'), ...positionals.slice(0, 1)].map(loadReader),
 );
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-bench-'));
