@@ -39,13 +39,12 @@ slow(test)('a new outcome reaches the table, requirements, the report and CSV', 
   }),
 );
 
-slow(test)('results from before it are compared, verified and resumed without it', () =>
+slow(test)('results from before it are compared, verified and continued without it', () =>
   inFolder({}, async (folder) => {
     const stored = path('../../../../testing/data/results');
     cpSync(join(stored, 'format-2/time-half-finished'), folder, { recursive: true });
-    const flags = '--protocol flood --latency edges --items 3 --loss 0.1 --repetitions 5 --jobs 1';
-    const graph = join(stored, 'inputs/calls.csv');
-    assert.not.match(ask(`run ${flags} --resume --results`, folder, graph), /(?<!de)tail/);
+    const manifest = join(folder, 'calls-default-c8fc32f5/manifest.json');
+    assert.not.match(ask('run --jobs 1 --from', manifest, '--results', folder), /(?<!de)tail/);
     assert.not.match(ask('compare', folder), /(?<!de)tail/);
     assert.match(ask('verify --jobs 1', join(folder, 'calls-default-c8fc32f5')), '5 of 5 equal');
     const { stderr } = gossip('compare --outcome tail_ms', folder);
