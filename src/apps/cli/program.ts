@@ -5,6 +5,7 @@ import { addFlagValidation } from './flags/validate-flags.ts';
 import { DocumentedCommand } from './help/documented-command.ts';
 import { TOPICS_SECTION } from './help/topics.ts';
 import { describeUsageError, UsageError } from './help/usage-error.ts';
+import { protectFiles } from './output/protection.ts';
 import { notice } from './terminal/print.ts';
 import { makeOutputVisible } from './terminal/visible-output.ts';
 
@@ -79,6 +80,7 @@ export async function createProgram(
     // List commands without their arguments, so that each fits on one line.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
+    .hook('preAction', (_, command) => protectFiles(command))
     // A command and its subcommands may have options with the same name.
     .enablePositionalOptions()
     .showSuggestionAfterError(false);

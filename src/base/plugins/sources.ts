@@ -1,9 +1,11 @@
 /** Reads custom code and the local files that it imports, without running any of the code. */
+
 import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { inputError } from '../errors/index.ts';
+import { recordInput } from '../runtime/input-files.ts';
 import { MAX_IMPORTS } from './hashes.ts';
 
 /** A file of custom code. */
@@ -86,6 +88,7 @@ async function readSource(file: string | URL): Promise<Source> {
   // Reading a device or a pipe may never end.
   if (!(await stat(path)).isFile()) throw new Error('it is not a file');
   const bytes = await readFile(path);
+  recordInput(path);
   const sha256 = createHash('sha256').update(bytes).digest('hex');
   return { url: pathToFileURL(path).href, bytes, sha256 };
 }

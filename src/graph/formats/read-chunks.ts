@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { GossipError, inputError } from '../../base/errors/index.ts';
+import { recordInput } from '../../base/runtime/input-files.ts';
 import { joinBytes } from './read-text.ts';
 import { peek, toStream } from './text.ts';
 
@@ -18,6 +19,7 @@ export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
     const stats = await stat(file);
     if (stats.isDirectory()) throw inputError(`${file} is a folder, not a file`);
     if (!stats.isFile()) throw inputError(`${file} is not a regular file`);
+    recordInput(file);
     yield* gunzipIfNeeded(createReadStream(file, { highWaterMark: chunkBytes }));
   } catch (error) {
     throw error instanceof GossipError ? error : readError(file, error as NodeJS.ErrnoException);

@@ -209,7 +209,7 @@ test('refuses what one set of nodes cannot run, and a folder with files', () =>
         'do not support faults: leave that out, or simulate it with gossip run --deployment memory',
       ],
       [['--format', 'json', '--host-names', 'node'], 'contains {index}'],
-      [['--format', 'env', '--output', folder], 'it is not empty'],
+      [['--format', 'env', '--output', folder], 'add --force to replace it'],
       [['--keep', '1min'], '--keep does not apply to --format compose'],
       [['--format', 'kubernetes', '--results', 's3://runs'], 'use --format compose or env'],
       [['--format', 'kubernetes', '--name', 'n'.repeat(70)], 'Kubernetes allows at most 63'],
@@ -287,7 +287,7 @@ test("warns if a Compose file has the project of the checkout's compose.yaml", (
     ]) {
       const file = join(folder, parent, 'nodes.yaml');
       const flags = name ? ['--project-name', name] : [];
-      const { stderr } = await gossip('configure', GRAPH, '--output', file, ...flags);
+      const { stderr } = await gossip('configure', GRAPH, '--output', file, '--force', ...flags);
       assert.is(stderr.includes('--project-name'), isShared, stderr);
       assert.is(parse(readFileSync(file, 'utf8')).name, name);
     }

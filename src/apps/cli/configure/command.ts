@@ -18,9 +18,10 @@ import { type RunFlags, simulationOptions } from '../flags/run-flags.ts';
 import { listAttributeNames, settingOptions } from '../flags/setting-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { TOPICS } from '../help/topics.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
+import { writeTexts } from '../output/write-texts.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
-import { writeTexts } from '../terminal/write-texts.ts';
 import {
   formatCompose,
   formatComposeWithPeriod,
@@ -133,8 +134,9 @@ function formatOptions(command: Command): Command {
     )
     .option(
       '--output <path>',
-      `write to this file instead of printing; with --format env, a new or empty folder (default: ${DEFAULT_FOLDER})`,
+      `write to this file instead of printing; with --format env, a folder (default: ${DEFAULT_FOLDER})`,
     )
+    .option(...FORCE_FLAG)
     .option(
       '--project-name <name>',
       "with --format compose, the project, after which Compose names the containers and the volume of results (default: the file's folder)",

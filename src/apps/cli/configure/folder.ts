@@ -1,9 +1,9 @@
 /** The folder of `gossip configure --format env`. */
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { inputError } from '../../../base/errors/index.ts';
 import { formatCount, shellPath, shellWord, visibleLine } from '../../../base/text/index.ts';
 import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
 import type { DescribedNode } from './nodes.ts';
 import { formatOffer } from './own-clocks.ts';
@@ -72,17 +72,16 @@ async function writeFiles(
     path: locateVariables(folder, node),
     text: `# ${visibleLine(JSON.stringify(label))}\n${formatVariables(variables)}`,
   }));
-  try {
-    await mkdir(folder, { recursive: true });
-    // The files of an earlier graph would start nodes that do not belong to this one.
-    if ((await readdir(folder)).length > 0) throw new Error('it is not empty');
-    for (const { path, text } of [...files, ...others]) await writeFile(path, text);
-  } catch (cause) {
-    throw inputError(
-      `cannot write to the folder ${folder}: ${(cause as Error).message}; give a new or empty folder with --output`,
-      { cause },
-    );
-  }
+  const written = [...files, ...others].map(({ path, text }) => ({ path, content: text }));
+  const paths = new Set(written.map(({ path }) => path));
+  // The files of an earlier graph would start nodes that do not belong to this one.
+  const obsolete = (await readdir(folder).catch(() => []))
+    .filter((name) => /^node-\d+\.env$/.test(name) && !paths.has(join(folder, name)))
+    .map((name) => ({ path: join(folder, name), content: null }));
+  await writeOutputs(
+    [...written, ...obsolete].map((file) => ({ ...file, flag: '--output' })),
+    folder,
+  );
   warnAboutDocker(files);
 }
 

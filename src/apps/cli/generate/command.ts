@@ -30,8 +30,8 @@ import { isYaml, readResources } from '../../../simulation/requests/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { createChoiceOption, integerFlag, MEASURES_FLAG } from '../flags/flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
+import { writeTexts } from '../output/write-texts.ts';
 import { notice, printRead } from '../terminal/print.ts';
-import { writeTexts } from '../terminal/write-texts.ts';
 import { parameterFlags, promptForMissing, terminalStreams } from './parameters.ts';
 
 /** The flags that all graph families share. In addition, each parameter of a family has a flag of the same name. */

@@ -29,9 +29,9 @@ import { createChoiceOption, integerFlag, listFlag, MEASURES_FLAG } from '../fla
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
+import { OUTPUT_FLAG, writeTexts } from '../output/write-texts.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
-import { OUTPUT_FLAG, writeTexts } from '../terminal/write-texts.ts';
 
 interface MeasureFlags extends Reading {
   readonly only?: readonly string[];

@@ -29,9 +29,9 @@ import { connectionNote } from '../../../simulation/networks/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
 import { type DescribedRow, writeAtomically } from '../../../simulation/storage/index.ts';
+import { writeTexts } from '../output/write-texts.ts';
 import { notice } from '../terminal/print.ts';
 import { displayWidth, plainTable } from '../terminal/table.ts';
-import { writeTexts } from '../terminal/write-texts.ts';
 import { type ChoiceFlags, chosenSimulations, createProblemCounter } from './location.ts';
 
 /** The flags of `gossip results`. */

@@ -1,0 +1,26 @@
+/** Remembers which files a command has read, so that none of its outputs replaces them. */
+import { realpathSync, statSync } from 'node:fs';
+
+/** Null unless a command with outputs is running: a server would collect files forever. */
+let inputs: Set<string> | null = null;
+
+/** Forgets all inputs, and sets whether to record further ones. */
+export function resetInputs(isRecording: boolean): void {
+  inputs = isRecording ? new Set() : null;
+}
+
+/** Records an existing file as an input. Every reader of a user's files calls this. */
+export function recordInput(file: string): void {
+  inputs?.add(identify(file));
+}
+
+/** Checks whether an existing file was recorded, under any of its names. */
+export function isInput(file: string): boolean {
+  return inputs?.has(identify(file)) ?? false;
+}
+
+function identify(file: string): string {
+  const { dev, ino } = statSync(file, { bigint: true });
+  // Some file systems do not number their files.
+  return ino ? `${dev}:${ino}` : realpathSync(file);
+}
