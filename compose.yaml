@@ -79,7 +79,7 @@ services:
 
   web:
     <<: *gossip
-    command: [serve, *hosts, --allow-step, --results=s3://simulations, --host=0.0.0.0, '--public-url=http://localhost:${GOSSIP_WEB_PORT:-8080}']
+    command: [serve, *hosts, --allow-step, --results=s3://simulations, --host=0.0.0.0, --server-name=web, '--public-url=http://localhost:${GOSSIP_WEB_PORT:-8080}']
     environment: *storage
     ports: ['127.0.0.1:${GOSSIP_WEB_PORT:-8080}:8080']
     depends_on:

@@ -38,7 +38,19 @@ spec:
           image: gossip:dev
           imagePullPolicy: IfNotPresent
           # "::" includes the addresses of IPv4.
-          args: [serve, --host, "::", --results, "s3://simulations"]
+          args:
+            - serve
+            - --host
+            - "::"
+            - --results
+            - s3://simulations
+            # The names of the Service below.
+            - --server-name=gossip-page,gossip-page.$(POD_NAMESPACE),gossip-page.$(POD_NAMESPACE).svc,gossip-page.$(POD_NAMESPACE).svc.cluster.local
+          env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
           envFrom:
             - secretRef:
                 name: gossip-storage

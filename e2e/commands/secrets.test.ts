@@ -191,14 +191,18 @@ for (const end of ['', '\r\n']) {
     assert.match(answers, /not_found.*\n.*unauthenticated/);
     outputs.push(answers);
     const watching = new AbortController();
-    for await (const { problems, nodeServices } of ui.watchHosts({}, watching)) {
+    const headers = { 'gossip-token': secretOf('start') };
+    for await (const { problems, nodeServices } of ui.watchHosts(
+      {},
+      { headers, signal: watching.signal },
+    )) {
       assert.not.match(problems.join(), new RegExp(`${MARK}|token`));
       if (nodeServices?.nodes.length) break;
     }
     watching.abort();
     const getServer = {
       method: 'POST',
-      headers: { 'content-type': 'application/json' },
+      headers: { ...headers, 'content-type': 'application/json' },
       body: '{}',
     };
     const pages = [

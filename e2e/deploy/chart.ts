@@ -126,7 +126,7 @@ await check('operator and page get an existing Secret, and the bucket beside it'
   const [operator, page] = ['gossip-operator', 'gossip-page'].map(
     (name) => rendered({ storage }, 'Deployment', name).spec.template.spec.containers[0],
   );
-  const found = [...operator.args, page.args.at(-1), page.envFrom[0].secretRef.name].join(' ');
+  const found = [...operator.args, page.args[4], page.envFrom[0].secretRef.name].join(' ');
   return found === 'operator --storage-secret=mine --results=s3://lab s3://lab mine' ? [] : [found];
 });
 await check('no pod names a user or a group', async () => {

@@ -162,11 +162,12 @@ async function strangersToPage(): Promise<Target> {
     ),
     async run() {
       const content = Buffer.from(simulationOf(++seed));
+      const options = { headers: { 'gossip-token': TOKEN } };
       const { jobs } = await page.startSimulations(
         { files: [{ name: 's.yaml', content }], examples: ['karate'] },
-        { headers: { 'gossip-token': TOKEN } },
+        options,
       );
-      for await (const _ of page.followSimulation({ id: jobs[0].id }));
+      for await (const _ of page.followSimulation({ id: jobs[0].id }, options));
       const file = join(folder, 's.yaml');
       writeFileSync(file, content);
       const simulated = await startGossip('run', KARATE, file, '--results', memory).ended;

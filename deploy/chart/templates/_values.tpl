@@ -25,6 +25,7 @@
 - "::"
 - --results
 - {{ include "gossip.results" . | quote }}
+- --server-name=gossip-page,gossip-page.$(POD_NAMESPACE),gossip-page.$(POD_NAMESPACE).svc,gossip-page.$(POD_NAMESPACE).svc.cluster.local
 {{- range .Values.page.arguments }}
 - {{ quote . }}
 {{- end }}

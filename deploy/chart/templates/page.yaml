@@ -54,6 +54,11 @@ spec:
       automountServiceAccountToken: false
       containers:
         - args: {{ include "gossip.pageArguments" . | fromYamlArray | toJson }}
+          env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
           envFrom:
             - secretRef:
                 name: {{ include "gossip.storageSecret" . }}

@@ -7,6 +7,7 @@ import { startCluster } from '../cluster.ts';
 import { actOnNode, selectNode, showsMoment } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
+import { enterToken } from '../token.ts';
 
 const says = (page: Page, text: string | RegExp) =>
   page.getByRole('status').getByText(text).waitFor();
@@ -88,8 +89,8 @@ export async function allowNews(stage: Stage): Promise<string[]> {
     }
     return await inTab(stage, `${allowing.url}#/hosts`, async (tab) => {
       const { page } = tab;
+      await enterToken(tab, env.GOSSIP_TOKEN);
       await showsMoment(page, '2 of 2 nodes hold 7');
-      await page.getByLabel('Token').fill(env.GOSSIP_TOKEN);
       wrong.push(...(await auditPage(tab, 'cluster-token')));
       await actOnNode(page, 'ann', 'Send news');
       await says(page, 'The news 6 reached 2 of 2 nodes');

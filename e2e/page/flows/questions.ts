@@ -11,11 +11,10 @@ const MAX_WORKER = 300_000;
 
 const CRASH = /^On average, all nodes know of a crash after/;
 
-/** By keyboard alone, and without the token that starting a simulation needs. */
+/** By keyboard alone. */
 export async function crashQuestion(stage: Stage): Promise<string[]> {
   const results = join(stage.folder, 'none');
-  const env = { GOSSIP_TOKEN: 'a-token-that-nobody-enters' };
-  const served = await serve(['--allow-start', '--results', results], { env });
+  const served = await serve(['--results', results]);
   try {
     return await inTab(stage, served.url, async (tab) => {
       const { page } = tab;

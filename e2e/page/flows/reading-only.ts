@@ -4,6 +4,7 @@ import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
 import { folderOf } from '../stored.ts';
 import type { Tab } from '../tab.ts';
+import { enterToken } from '../token.ts';
 
 const EVERYWHERE = ['--host', '0.0.0.0'];
 const TOKEN = 'the-token-of-this-check';
@@ -35,29 +36,28 @@ async function checkReadOnlyForm(tab: Tab, screenshot: string): Promise<string[]
   return buttons === 0 ? seen : [...seen, 'there is a button that starts'];
 }
 
-/** A caller with the token may start simulations, but no other one. */
+/** The web UI shows only the prompt until it has the token. Then calls, streams and a reload work. */
 export async function token(stage: Stage): Promise<string[]> {
   const flags = [...EVERYWHERE, '--allow-start', '--insecure', '--results', stage.results];
   const served = await serve(flags, { env: { GOSSIP_TOKEN: TOKEN } });
   try {
     const wrong = await inTab(stage, served.url + FORM, async (tab) => {
       const { page } = tab;
-      await page.getByText('Enter the access token for this server.').waitFor();
+      await page.getByRole('heading', { name: 'This server requires a token' }).waitFor();
+      if (await page.getByRole('navigation').count()) return ['it shows views without the token'];
+      await enterToken(tab, `${TOKEN}?`);
+      await page.getByText('the token is invalid').waitFor();
       const seen = await auditPage(tab, 'token');
-      const field = page.getByLabel('Token');
-      await field.fill(`${TOKEN}?`);
-      await page.getByRole('button', { name: 'Start', exact: true }).click();
-      await page.getByText('The token is invalid.').waitFor();
-      await field.fill(TOKEN);
+      await enterToken(tab, TOKEN);
+      await page.locator('.jobs-to-be li').first().waitFor();
+      await page.reload();
       await page.locator('.jobs-to-be li').first().waitFor();
       await page.getByRole('button', { name: 'Start', exact: true }).click();
       await page.getByRole('link', { name: 'View runs' }).waitFor();
       await folderOf(stage.results, 'token-default');
       return seen;
     });
-    // The browser prints this for a rejected request.
-    const others = wrong.filter((text) => !/the server responded with a status of 401/.test(text));
-    return [...others, ...(await refused(served.url, 'unauthenticated'))];
+    return [...wrong, ...(await refused(served.url, 'unauthenticated'))];
   } finally {
     await served.stop();
   }

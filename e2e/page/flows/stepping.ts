@@ -17,6 +17,7 @@ import {
 } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
+import { enterToken } from '../token.ts';
 
 /** Nine nodes, in the order of their turns. Without Elif, they fall into two groups. */
 const NAMES = 'Amara Bashir Chloe Dmitri Elif Farid Greta Hiroshi Ines'.split(' ');
@@ -85,19 +86,11 @@ async function selectReplayedNode(page) {
 function visitWithoutToken(stage: Stage, printedUrl: string, nodeToken: string): Promise<string[]> {
   return inTab(stage, printedUrl.split('?')[0], async (tab) => {
     const { page } = tab;
-    await selectNode(page, 'Dmitri');
+    await enterToken(tab, nodeToken);
+    await page.getByText('the token is invalid').waitFor();
     const wrong = await auditPage(tab, 'nodes-without-token');
-    for (const name of ['Gossip', 'One round', 'Reset nodes', 'Reset and play']) {
-      if (await page.getByRole('button', { name, exact: true }).isEnabled())
-        wrong.push(`"${name}" is enabled without a token`);
-    }
-    await page.getByLabel('Token').fill(nodeToken);
-    await clickStep(page, 'Reset nodes');
-    await page.getByText('the server has another token').waitFor();
     await page.goto(printedUrl);
-    await page.getByLabel('Token').waitFor({ state: 'hidden' });
-    // The browser logs the rejection.
-    tab.complaints.length = 0;
+    await selectNode(page, 'Dmitri');
     return wrong;
   });
 }
@@ -131,9 +124,10 @@ export async function stepFetchHandlers(stage: Stage): Promise<string[]> {
       );
       return response.status === 403 ? [] : ["the server lends the nodes' token to a visitor"];
     });
-    return await inTab(stage, `${guarded.url}#/hosts`, async ({ page }) => {
+    return await inTab(stage, `${guarded.url}#/hosts`, async (tab) => {
+      const { page } = tab;
+      await enterToken(tab, env.GOSSIP_TOKEN);
       await showsMoment(page, 'of 3 nodes hold 5');
-      await page.getByLabel('Token').fill(env.GOSSIP_TOKEN);
       await resetAndPlay(page);
       await showsMoment(page, '3 of 3 nodes hold 5');
       // A fetch handler has no native gRPC, which grpcurl needs.

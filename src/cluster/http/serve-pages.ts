@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import { setting } from '../../base/errors/index.ts';
 import type { Credentials } from '../tls/credentials.ts';
 import { type Listening, listenOn } from '../transport/listening.ts';
+import { rejectForeignPage } from './gate/names.ts';
 import { catchingErrors } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
 import { type Page, textPage } from './pages.ts';
@@ -25,7 +26,10 @@ export async function servePages(
 ): Promise<ServedPages> {
   const notFoundText = `not found; available paths: ${Object.keys(pages).join(', ')}\n`;
   const renderPage = (request: IncomingMessage) => {
-    const { method, url = '' } = request;
+    const { method, url = '', headers } = request;
+    const names = { host: address.host, credentials };
+    const rejection = rejectForeignPage(headers, names, 'use its IP address');
+    if (rejection !== null) return textPage(`${rejection.message}\n`, 403);
     const [path] = url.split('?', 1);
     if (method !== 'GET' && method !== 'HEAD')
       return textPage('only GET and HEAD are allowed\n', 405);

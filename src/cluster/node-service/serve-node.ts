@@ -11,7 +11,6 @@ import {
 } from '../http/index.ts';
 import { removePathPrefix } from '../http/pages.ts';
 import type { Credentials } from '../tls/credentials.ts';
-import { isLoopback } from '../transport/address.ts';
 import { rejectManualPeriod } from './clock/clock.ts';
 import type { NodeController } from './controller/controller.ts';
 import { EXCHANGE_PATH } from './http.ts';
@@ -72,9 +71,6 @@ export async function serveNode(
   );
   const opened = await openNode(settings, platform);
   const address = { host: host ?? findCallerHost(settings), port: options.port };
-  // A foreign page knows no token, and a browser rejects a certificate for another name.
-  const trustsLoopback =
-    isLoopback(address.host ?? '') && settings.token === undefined && credentials === undefined;
   const stopped = Promise.withResolvers<void>();
   let stopping: Promise<void> | null = null;
   let web: OnePort;
@@ -111,8 +107,9 @@ export async function serveNode(
       certified: ca !== undefined,
       methods: { '/gossip.v1.StepService/TakeSteps': 'stream' },
       peerPath: EXCHANGE_PATH,
-      judge: (request) =>
-        (trustsLoopback && rejectForeignPage(request, allowOrigins)) || 'unauthenticated',
+      judge: ({ headers }) =>
+        rejectForeignPage(headers, { host: address.host, credentials, allowOrigins }) ??
+        'unauthenticated',
     };
     const gate = createGate(rules, withDirectCalls(opened, callConnect));
     return (request, response) => {

@@ -442,7 +442,7 @@ for (const [what, headers, status, variables = {}] of [
   [
     'a page with the token',
     { ...FOREIGN, 'gossip-token': 't' },
-    200,
+    403,
     { REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 't' },
   ],
   ['a page behind a local proxy', { host: 'localhost:5173', origin: 'http://localhost:5173' }, 200],

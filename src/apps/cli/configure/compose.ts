@@ -140,7 +140,7 @@ async function createParts(origin: MeasuredPlanGraph, firstPort?: number, period
     ],
     createWeb: (flags: readonly string[], storage?: object) => ({
       ...gossip,
-      command: ['serve', '--host=0.0.0.0', `--public-url=${url}`, ...flags],
+      command: ['serve', '--host=0.0.0.0', '--server-name=web', `--public-url=${url}`, ...flags],
       ...storage,
       ports: [`127.0.0.1:${webPort}:${WEB_PORT}`],
     }),

@@ -11,7 +11,7 @@ import { type NodeRights, pageFolder, serveSimulations } from '../../web-ui/serv
 
 /** A running web UI. */
 export interface NodesUi {
-  /** Opens the view Nodes. Its fragment has the token that lets a visitor act on the nodes and start simulations. */
+  /** Opens the view Nodes. Its fragment has the token that every visitor needs. */
   readonly url: string;
   /** Returns the same nodes, which the web UI follows from graph to graph without changing them. */
   watch(provider: LocalNodes): LocalNodes;
@@ -65,7 +65,7 @@ export async function serveNodesUi(
         port: 0,
         publicUrls: [],
         token,
-        stepToken: token,
+        allowStart: false,
         page,
         log: jsonLog,
       }),

@@ -87,6 +87,7 @@ test('rejects invalid flags before it serves anything', async () => {
       const { code, stderr } = await gossip('serve', '--allow-start');
       assert.is(code, 2);
       assert.match(stderr, '--allow-start requires GOSSIP_TOKEN to be set to at least 16');
+      assert.match((await gossip('serve')).stderr, 'the web UI requires GOSSIP_TOKEN to be set');
     }
   } finally {
     if (GOSSIP_TOKEN === undefined) delete process.env.GOSSIP_TOKEN;
@@ -95,12 +96,11 @@ test('rejects invalid flags before it serves anything', async () => {
   for (const [flags, expected] of [
     [['--public-url', 'gossip.example.org'], 'It must be a URL'],
     [['--public-url', 'ftp://gossip.example.org'], 'It must be a URL'],
+    [['--server-name', 'lab.example:8080'], 'It must be host names without ports'],
     [['--port', '65536'], 'It must be an integer from 0 to 65535'],
     [['--simulations-at-once', '0'], 'It must be an integer from 1'],
     [['--allow-step'], '--allow-step requires --hosts'],
-    [['--allow-step', '--hosts', '127.0.0.1:1', '--host', '0.0.0.0'], 'add --public-url'],
     [['--allow-news'], '--allow-news requires --hosts'],
-    [['--allow-news', '--hosts', '127.0.0.1:1', '--host', '0.0.0.0'], 'could use --allow-news'],
   ] as const) {
     const { code, stderr } = await gossip('serve', ...flags);
     assert.is(code, 2, flags.join(' '));

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Rejection } from '../../../cluster/http/gate/message.ts';
@@ -13,7 +14,7 @@ function access(settings: Partial<AccessSettings> = {}) {
     port: () => 8080,
     publicUrls: [],
     token: null,
-    stepToken: null,
+    allowStart: false,
     ...settings,
   });
 }
@@ -95,13 +96,20 @@ test('loopback: checks the name for metrics too', () => {
   assert.not(answers({}, 'evil.example', undefined, '/healthz'));
 });
 
-test('other addresses: accepts any name, and pages of the same name', () => {
-  const settings = { host: '0.0.0.0' };
-  assert.ok(answers(settings, '10.1.2.3:8080'));
+test('other addresses: accepts the names that no other website can have, and their pages', () => {
+  const settings = { host: '0.0.0.0', serverNames: ['lab.example'] };
+  for (const name of ['10.1.2.3:8080', '[2001:db8::1]', 'localhost:9090', `${hostname()}:8080`])
+    assert.ok(answers(settings, name, `http://${name.toLowerCase()}`), name);
+  assert.ok(answers({ host: 'lab.example' }, 'lab.example:8080'));
   assert.ok(answers(settings, 'lab.example:8080', 'http://lab.example:8080'));
   assert.ok(answers(settings, 'lab.example', 'https://lab.example'), 'behind a proxy with TLS');
   assert.not(answers(settings, 'lab.example:8080', 'http://evil.example'));
   assert.not(answers(settings, 'lab.example:8080', 'null'));
+  for (const name of ['evil.example', '10.1.2.3.evil.example', `${hostname()}.evil.example`, '']) {
+    assert.not(answers(settings, name), name);
+    assert.not(answers(settings, name, undefined, '/metrics'), name);
+    assert.ok(answers(settings, name, undefined, '/healthz'), name);
+  }
 });
 
 test('behind a proxy: accepts the public name and local names', () => {
@@ -117,6 +125,7 @@ test('behind a proxy: accepts the public name and local names', () => {
     assert.not(answers(settings, 'gossip.example.org', 'https://evil.example'));
     // Kubelets and Prometheus use the IP address.
     assert.ok(answers(settings, '10.1.2.3:8080', undefined, '/healthz'));
+    assert.ok(answers(settings, '10.1.2.3:8080', undefined, '/metrics'));
     assert.not(answers(settings, '10.1.2.3:8080', undefined, '/healthz/'));
   }
 });
@@ -146,19 +155,27 @@ function starting(settings: Partial<AccessSettings>, shown: string | null): stri
 
 test('starting is allowed on the loopback address, or with the token', () => {
   const proxy = { publicUrls: [new URL('http://gossip.example.org')] };
+  const named = { serverNames: ['lab.example'] };
   assert.is(starting({}, null), 'unauthenticated');
-  for (const settings of [{ host: '0.0.0.0' }, { host: '10.1.2.3' }, { host: '::' }, proxy]) {
+  for (const settings of [
+    { host: '0.0.0.0' },
+    { host: '10.1.2.3' },
+    { host: '::' },
+    proxy,
+    named,
+  ]) {
     assert.is(starting(settings, null), 'permission_denied');
     assert.is(starting(settings, TOKEN), 'permission_denied');
-    assert.not(access(settings).mayStart);
+    assert.is(starting({ ...settings, token: TOKEN }, TOKEN), 'permission_denied');
+    assert.not(access(settings).mayStart(() => false));
   }
   for (const settings of [{}, { host: '0.0.0.0' }, proxy]) {
-    const guarded = { ...settings, token: TOKEN };
+    const guarded = { ...settings, token: TOKEN, allowStart: true };
     assert.is(starting(guarded, TOKEN), 'authenticated');
     for (const shown of [null, '', 'f'.repeat(16), `${TOKEN}0`, TOKEN.slice(1)]) {
       assert.is(starting(guarded, shown), 'unauthenticated');
     }
-    assert.ok(access(guarded).mayStart);
+    assert.ok(access(guarded).mayStart(() => true));
     assert.ok(access(guarded).needsToken);
   }
 });

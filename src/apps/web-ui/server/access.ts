@@ -1,41 +1,32 @@
 import {
   createNameCheck,
   type GateRules,
+  HEALTH_PATHS,
   hasToken,
   isLocal,
   type NameSettings,
 } from '../../../cluster/http/index.ts';
 import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 
-/** The addresses of a server, and the token that it requires. */
+/** The addresses of a server, the token that it requires, and what it allows. */
 export interface AccessSettings extends NameSettings {
   readonly publicUrls: readonly URL[];
-  /**
-   * The token that callers must send to start or cancel simulations, regardless of the address that they call from.
-   * Null if the server has no token.
-   */
+  /** The token that every call must send, except for health checks and /metrics. Null if the server has none. */
   readonly token: string | null;
-  /** The token that callers must send to act on node services, or null. It permits nothing else. */
-  readonly stepToken: string | null;
+  /** Whether callers from other machines may start and cancel simulations, if they have the token. */
+  readonly allowStart: boolean;
 }
 
 /** Decides which requests are accepted, and who may start simulations. */
 export interface Access extends GateRules {
-  readonly mayStart: boolean;
+  /** Whether an admitted caller may start simulations. `hasHeader` says whether its request has a header. */
+  mayStart(hasHeader: (name: string) => boolean): boolean;
   readonly needsToken: boolean;
-  readonly needsStepToken: boolean;
 }
 
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
 const SEARCH = '/gossip.v1.BestService/StartSearch';
-/** The methods that act on node services, and what messages call them. */
-const NODE_METHODS = new Map([
-  ['/gossip.v1.SimulationService/StepNodes', 'stepping the nodes'],
-  ['/gossip.v1.ClusterService/SendNews', 'sending news'],
-  ['/gossip.v1.ClusterService/StopNode', 'stopping a node'],
-  ['/gossip.v1.ClusterService/RestartNode', 'restarting a node'],
-]);
 /** The methods that change simulations or parse files uploaded by the caller. */
 const PRIVILEGED_METHODS = [
   START,
@@ -47,44 +38,53 @@ const PRIVILEGED_METHODS = [
 /** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
 
+/** A request with one of these headers came through a proxy, so its caller can be anywhere. */
+const PROXY_HEADERS = [
+  'forwarded',
+  'via',
+  'x-forwarded-for',
+  'x-forwarded-host',
+  'x-forwarded-proto',
+  'x-real-ip',
+];
+const OPEN_PATHS = [...HEALTH_PATHS, '/metrics'];
+
 /**
- * Creates the access rules. If the server has a token, only callers with that token may start simulations. If it has no
- * token and listens on the loopback address, all callers may start simulations. Otherwise, the server is read-only.
+ * Creates the access rules. If the server has a token, every call needs it. Callers on this machine may start
+ * simulations, and others only with `allowStart`. The handlers decide who may act on node services, which can change.
+ *
+ * @param isStaticFile whether a path is a file of the web UI, which has no data and must load to ask for the token
  */
-export function createAccess(settings: AccessSettings): Access {
-  const { token, stepToken } = settings;
+export function createAccess(
+  settings: AccessSettings,
+  isStaticFile: (path: string) => boolean = () => false,
+): Access {
+  const { token, allowStart } = settings;
   const local = isLocal(settings);
   const checkName = createNameCheck(settings);
+  const mayStart: Access['mayStart'] = (hasHeader) =>
+    (allowStart && token !== null) || (local && !PROXY_HEADERS.some(hasHeader));
   return {
-    mayStart: local || token !== null,
+    mayStart,
     needsToken: token !== null,
-    needsStepToken: stepToken !== null,
     judge(request, path) {
       const message = checkName(request, path);
       if (message !== null) return { code: 'permission_denied', message };
-      // Whether anyone may call these can change, so their handlers decide that.
-      if (NODE_METHODS.has(path)) {
-        if (stepToken === null) return 'unauthenticated';
-        if (hasToken(request, stepToken)) return 'authenticated';
+      const isAuthenticated = token !== null && hasToken(request, token);
+      if (token !== null && !isAuthenticated && !OPEN_PATHS.includes(path) && !isStaticFile(path)) {
         return {
           code: 'unauthenticated',
-          message: `${NODE_METHODS.get(path)} requires the token of this server: send it in the header ${TOKEN_HEADER}`,
+          message: `this server requires its token: send it in the header ${TOKEN_HEADER}`,
         };
       }
-      if (token === null) {
-        if (local || !PRIVILEGED_METHODS.includes(path)) return 'unauthenticated';
+      if (PRIVILEGED_METHODS.includes(path) && !mayStart((name) => name in request.headers)) {
         return {
           code: 'permission_denied',
           message:
             'this server is read-only; to let callers with a token start simulations, run gossip serve --allow-start',
         };
       }
-      if (hasToken(request, token)) return 'authenticated';
-      if (!PRIVILEGED_METHODS.includes(path)) return 'unauthenticated';
-      return {
-        code: 'unauthenticated',
-        message: `starting and canceling simulations require the token of this server: send it in the header ${TOKEN_HEADER}`,
-      };
+      return isAuthenticated ? 'authenticated' : 'unauthenticated';
     },
     methods: { [START]: 'large message', [PREVIEW]: 'large message', [SEARCH]: 'large message' },
     largest: MAX_START_REQUEST_BYTES,

@@ -72,8 +72,8 @@ test('news goes only to the name of a node that takes its own turns', () =>
   }));
 
 test('the right to step permits none of the methods, even with the token', () =>
-  withPair({ newsRefusal: 'no news', stepToken: UI_TOKEN }, async ({ client, values }) => {
-    const { newsRefusal, mayStop } = await client.getCluster({});
+  withPair({ newsRefusal: 'no news', token: UI_TOKEN }, async ({ client, values }) => {
+    const { newsRefusal, mayStop } = await client.getCluster({}, showing(UI_TOKEN));
     assert.equal([newsRefusal, mayStop], ['no news', false]);
     for (const method of METHODS) {
       const { code } = await errorOf(client[method]({ node: 'a' }, showing(UI_TOKEN)));
@@ -83,7 +83,7 @@ test('the right to step permits none of the methods, even with the token', () =>
   }));
 
 test('all methods need the token of the server', () =>
-  withPair({ stepToken: UI_TOKEN }, async ({ client, values }) => {
+  withPair({ token: UI_TOKEN }, async ({ client, values }) => {
     for (const method of METHODS) {
       for (const options of [{}, showing(NODE_TOKEN)]) {
         const { code } = await errorOf(client[method]({ node: 'a' }, options));

@@ -60,7 +60,7 @@ export interface Hosts {
  * Implements the RPCs WatchHosts and StepNodes. All clients share one connection to each address. The connections are
  * open only while at least one client is watching or stepping.
  *
- * @param needsToken whether the gate asks callers of StepNodes for a token
+ * @param needsToken whether the gate asks callers for a token
  * @param ending stops the worker threads when it aborts
  */
 export function createHosts(first: HostsTarget, needsToken: boolean, ending: AbortSignal): Hosts {

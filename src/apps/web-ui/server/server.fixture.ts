@@ -37,7 +37,7 @@ export function withServer(
         port: 0,
         publicUrls: [],
         token: null,
-        stepToken: null,
+        allowStart: false,
         page,
         log: (message, fields) => lines.push({ message, fields }),
         ...options,

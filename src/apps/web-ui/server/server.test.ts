@@ -9,6 +9,8 @@ import {
 } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { BestService } from '../../../base/gen/gossip/v1/best_pb.ts';
+import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
 import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
   Health,
@@ -16,6 +18,7 @@ import {
 } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
+import { requestStatus } from '../../../cluster/http/status.fixture.ts';
 import { ask } from './page.fixture.ts';
 import { withServer } from './server.fixture.ts';
 import { HEADERS } from './server.ts';
@@ -255,6 +258,30 @@ test('stopping closes streams, completes other calls, and frees the port', () =>
       socket.on('error', () => resolve(false));
     });
     assert.is(open, false);
+  }));
+
+test('a request through a proxy is not a local user', () =>
+  withServer({}, async (url) => {
+    const service = `${url}/gossip.v1.SimulationService`;
+    const body = '{"examples":["karate"],"settings":"{\\"repetitions\\":2,\\"seed\\":1}"}';
+    for (const proxy of [{ 'X-Forwarded-For': '203.0.113.9' }, { Forwarded: 'for=203.0.113.9' }]) {
+      const init = { method: 'POST', headers: { ...proxy, 'Content-Type': 'application/json' } };
+      const started = await fetch(`${service}/StartSimulations`, { ...init, body });
+      assert.match(await started.text(), /permission_denied.*--allow-start/);
+      const server = await fetch(`${service}/GetServer`, { ...init, body: '{}' });
+      assert.not((await server.json()).mayStart);
+    }
+  }));
+
+test('with a token, every method needs it, but not the files, health checks or metrics', () =>
+  withServer({ token: '0123456789abcdef' }, async (url) => {
+    for (const { typeName, methods } of [SimulationService, BestService, ClusterService]) {
+      for (const { name } of methods)
+        assert.is(await requestStatus(`${url}/${typeName}/${name}`, { body: '{}' }), 401, name);
+    }
+    for (const path of ['/', '/healthz', '/metrics'])
+      assert.is(await requestStatus(url + path), 200, path);
+    assert.is(await requestStatus(`${url}/grpc.health.v1.Health/Check`, { body: '{}' }), 200);
   }));
 
 test.run();

@@ -12,7 +12,7 @@ import {
 } from '../../../cluster/http/index.ts';
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
-import { type Access, createAccess } from './access.ts';
+import { type Access, type AccessSettings, createAccess } from './access.ts';
 import { bestService } from './best-service.ts';
 import { createCalls, serverMetrics } from './calls.ts';
 import { clusterHandlers } from './cluster-service.ts';
@@ -25,22 +25,13 @@ import {
 import { readStaticFiles, type StaticFiles } from './static-files.ts';
 
 /** The options of a server. */
-export interface ServerOptions extends SimulationsOptions {
-  /** The address to listen on. */
-  readonly host: string;
+export interface ServerOptions
+  extends SimulationsOptions,
+    Omit<AccessSettings, 'port' | 'allowOrigins'> {
   /** The port to listen on, or 0 to pick a free port. */
   readonly port: number;
   /** The TLS certificate and key. Without them, the server does not use TLS. */
   readonly credentials?: Omit<Credentials, 'ca'>;
-  /** The public URLs of this server behind a proxy. */
-  readonly publicUrls: readonly URL[];
-  /**
-   * The token that callers need to start and cancel simulations. If null, these calls need no token, but are allowed
-   * only when the server listens on a loopback address.
-   */
-  readonly token: string | null;
-  /** The token that callers need to act on node services, or null. */
-  readonly stepToken: string | null;
   /** The folder with the web UI's static files. */
   readonly page: URL;
   readonly log: Log;
@@ -49,7 +40,7 @@ export interface ServerOptions extends SimulationsOptions {
 /** A running server for the web UI and SimulationService. */
 export interface Server {
   readonly port: number;
-  /** Whether callers may start and cancel simulations. */
+  /** Whether callers that use no proxy may start and cancel simulations. */
   readonly mayStart: boolean;
   /** Replaces the hosts or node services that the web UI watches. */
   readonly setHosts: Hosts['setTarget'];
@@ -67,11 +58,11 @@ export interface Server {
  * @throws GossipError `input` if the server cannot listen on the address
  */
 export async function serveSimulations(options: ServerOptions): Promise<Server> {
-  const { host, publicUrls, token, stepToken, credentials, log } = options;
+  const { host, credentials, log } = options;
   const files = await readStaticFiles(options.page);
   const stopping = new AbortController();
   let web: OnePort;
-  const access = createAccess({ host, port: () => web.port, publicUrls, token, stepToken });
+  const access = createAccess({ ...options, port: () => web.port }, files.has);
   const simulations = openSimulations(options, access, stopping.signal);
   const calls = createCalls(log);
 
@@ -92,7 +83,7 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
   web = await serveOnePort(async () => handler, listening, setting('port'), credentials);
   return {
     port: web.port,
-    mayStart: access.mayStart,
+    mayStart: access.mayStart(() => false),
     setHosts: simulations.hosts.setTarget,
     async stop(deadline) {
       stopping.abort(new ConnectError('the server is shutting down', Code.Unavailable));

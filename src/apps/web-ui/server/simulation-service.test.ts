@@ -33,7 +33,7 @@ function withService(
       ...settings,
       port: () => web.port,
       publicUrls: [],
-      stepToken: null,
+      allowStart: settings.token !== null,
     });
     const gate = createGate(access, answer);
     const web = await serveOnePort(async () => gate, { host: '127.0.0.1', port: 0 }, '--port');
@@ -91,7 +91,7 @@ for (const [settings, expected] of [
   [{ host: '127.0.0.1', token: TOKEN }, 'Unauthenticated'],
 ] as const) {
   const where = `${settings.host}, ${settings.token === null ? 'no' : 'a'} token`;
-  test(`${where}: rejects starting, but allows reading`, () => {
+  test(`${where}: rejects starting, but allows reading with the token`, () => {
     const never = () => {
       throw new ConnectError('it was called', Code.DataLoss);
     };
@@ -110,7 +110,10 @@ for (const [settings, expected] of [
         ];
         assert.equal(said, [expected, expected, expected], protocol);
       }
-      assert.is((await client.getSimulation({})).manifest, '{}');
+      assert.is(
+        (await client.getSimulation({}, { headers: { 'gossip-token': TOKEN } })).manifest,
+        '{}',
+      );
     });
   });
 }

@@ -42,26 +42,29 @@ interface Simulations {
  */
 export function openSimulations(
   options: SimulationsOptions,
-  { mayStart, needsToken, needsStepToken }: Access,
+  { mayStart, needsToken }: Access,
   signal: AbortSignal,
 ): Simulations {
   const { storage, limits, notice } = options;
-  const hosts = createHosts(options.hosts, needsStepToken, signal);
+  const hosts = createHosts(options.hosts, needsToken, signal);
   const strategies = openStrategies(options.strategies, openProtocols(options.protocols));
   const loadGraph = (folder: string, graph: string) => reader.graphOf(folder, graph);
   const jobs = createJobs({ ...options, graphOf: loadGraph });
   const { graphs, ended } = jobs;
   const reader = openStoredReader({ storage, strategies, graphs, ended, signal, notice });
-  const getServer = () => ({
-    version: VERSION.gossip,
-    storage: storage.describe(),
-    mayStart,
-    needsToken,
-    limits,
-    examples: mayStart ? examples() : [],
-    hosts: [...hosts.target().addresses],
-    hasReports: true,
-  });
+  const getServer: Handlers['getServer'] = (_, { requestHeader }) => {
+    const callerMayStart = mayStart((name) => requestHeader.has(name));
+    return {
+      version: VERSION.gossip,
+      storage: storage.describe(),
+      mayStart: callerMayStart,
+      needsToken,
+      limits,
+      examples: callerMayStart ? examples() : [],
+      hosts: [...hosts.target().addresses],
+      hasReports: true,
+    };
+  };
 
   return {
     handlers: {

@@ -48,8 +48,8 @@ const codeOf = (call) =>
   );
 
 /** Returns a function that reads a stream until it has a report that passes a check. */
-function watch(client) {
-  const messages = client.watchHosts({ includesDownNodes: true })[Symbol.asyncIterator]();
+function watch(client, options = {}) {
+  const messages = client.watchHosts({ includesDownNodes: true }, options)[Symbol.asyncIterator]();
   return async (isWanted = (_) => true) => {
     for (;;) {
       const { nodeServices } = (await messages.next()).value;
@@ -136,23 +136,22 @@ test('calls only watched nodes, and only for a step that it understands', () =>
 test('no token steps a read-only server, until it gets a target that allows it', () =>
   withPath({ readOnlyReason: 'not yet', token: UI_TOKEN }, async (path) => {
     const { client, server, hosts, histories } = path;
-    const next = watch(client);
+    const next = watch(client, showing(UI_TOKEN));
     assert.is((await next()).readOnlyReason, 'not yet');
-    for (const token of [UI_TOKEN, NODE_TOKEN])
-      assert.is(await codeOf(client.stepNodes(ROUND, showing(token))), Code.PermissionDenied);
+    assert.is(await codeOf(client.stepNodes(ROUND, showing(UI_TOKEN))), Code.PermissionDenied);
     assert.equal(histories(), [[9], [7], [5]]);
 
     server.setHosts(null);
     server.setHosts({ ...hosts, addresses: hosts.addresses.slice(0, 1), readOnlyReason: null });
     const { nodes } = await next(({ readOnlyReason }) => readOnlyReason === '');
     assert.is(nodes.length, 1);
-    await client.stepNodes(ROUND);
+    await client.stepNodes(ROUND, showing(UI_TOKEN));
     assert.equal(histories(), [[9, 7], [7, 7], [5]]);
   }));
 
-test('the token for steps is required, and permits nothing else', () => {
+test('steps require the token, which does not permit starting', () => {
   const publicUrls = [new URL('http://gossip.example.org')];
-  return withPath({ stepToken: UI_TOKEN, publicUrls }, async ({ client, addresses, histories }) => {
+  return withPath({ token: UI_TOKEN, publicUrls }, async ({ client, addresses, histories }) => {
     for (const request of [ROUND, RESET, gossipAt(addresses[0])]) {
       for (const options of [{}, showing(NODE_TOKEN), showing(UI_TOKEN.slice(1))])
         assert.is(await codeOf(client.stepNodes(request, options)), Code.Unauthenticated);

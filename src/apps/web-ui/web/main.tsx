@@ -4,6 +4,7 @@ import { createSimulationClient } from './calls/client.ts';
 import { takeTokenFromLink } from './calls/token.ts';
 import { createServerTransport } from './calls/transport.ts';
 import { setLayoutWorker } from './graph/layout/start-worker.ts';
+import { TokenGate } from './shell/token-gate.tsx';
 import { showStoredTheme } from './theme.tsx';
 import './shell/shell.css';
 
@@ -15,6 +16,8 @@ setLayoutWorker(
 );
 const client = createSimulationClient(createServerTransport());
 render(
-  <App client={client} loadQuestions={() => import('./views/ask/index.tsx')} />,
+  <TokenGate client={client}>
+    <App client={client} loadQuestions={() => import('./views/ask/index.tsx')} />
+  </TokenGate>,
   document.getElementById('app')!,
 );

@@ -9,7 +9,7 @@ const server = 'http://localhost:8080';
 
 /** Small modules that several views need, the first one among them. They share a chunk, because each file costs almost 1 kB of headers. */
 const SHARED = [
-  /[\\/]web[\\/](.*[\\/])?(download|format|place|svg|table|titles|token-field)\.tsx?$/,
+  /[\\/]web[\\/](.*[\\/])?(download|format|place|svg|table|titles)\.tsx?$/,
   /[\\/]web[\\/].*[\\/](job-state|live-runs|search-state|searches|simulations)\.tsx?$/,
   /[\\/]src[\\/](analysis|base)[\\/].*[\\/](arrange|errors|units)\.ts$/,
 ];

@@ -1,5 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 import { createNameCheck, type GateRules, hasToken, type NameSettings } from '../../http/index.ts';
+import { isLoopback } from '../../transport/address.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 
 const SERVICE = '/gossip.v1.HostService/';
@@ -27,12 +28,16 @@ export interface HostOwner extends NameSettings {
 
 /** Returns the access rules of a host. Only its owner may control it. Other callers may only check its health. */
 export function hostRules(owner: HostOwner): GateRules {
-  const { token, certified } = owner;
+  const { host, token, certified, allowOrigins = [] } = owner;
   const findNameProblem = createNameCheck(owner);
   return {
     certified,
     judge(request, path) {
-      const message = findNameProblem(request, path);
+      const { origin } = request.headers;
+      // In a network, runners and allowed pages may know a host by any name, such as that of a Kubernetes Service.
+      const mayUseAnyName =
+        !isLoopback(host) && (origin === undefined || allowOrigins.includes(origin));
+      const message = mayUseAnyName ? null : findNameProblem(request, path);
       if (message !== null) return { code: 'permission_denied', message };
       if (token !== '' && hasToken(request, token)) return 'authenticated';
       if (token === '' || !path.startsWith(SERVICE))

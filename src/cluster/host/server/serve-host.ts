@@ -102,6 +102,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
       host: address,
       token,
       allowOrigins,
+      credentials,
       certified: credentials !== undefined,
     });
     // Load the CORS module only if needed, because it imports the Connect RPC library.

@@ -2,6 +2,7 @@ import { Code } from '@connectrpc/connect';
 import { createFetchHandler } from '@connectrpc/connect/protocol';
 import { GATE_LIMITS } from '../gate/limits.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
+import { rejectForeignPage } from '../gate/names.ts';
 import { handleRequestError } from '../handler.ts';
 import { NOT_FOUND, page, removePathPrefix, type Site } from '../pages.ts';
 import { createRpcHandlers } from './calls.ts';
@@ -74,7 +75,12 @@ export function fetchHandler(
     page(path, pages).catch((error) => handleRequestError(path, error));
 
   async function answer(request: Request): Promise<Response> {
-    const pathname = removePathPrefix(new URL(request.url).pathname, pathPrefix);
+    const url = new URL(request.url);
+    const host = request.headers.get('host') ?? url.host;
+    const origin = request.headers.get('origin') ?? undefined;
+    const rejection = rejectForeignPage({ host, origin }, { allowOrigins });
+    if (rejection !== null) return Response.json(rejection, { status: 403 });
+    const pathname = removePathPrefix(url.pathname, pathPrefix);
     const call = calls.get(pathname);
     if (call !== undefined && NATIVE_GRPC.test(request.headers.get('content-type') ?? ''))
       return new Response(null, { headers: NO_GRPC });

@@ -1,33 +1,33 @@
 import { isLoopback } from '../../transport/address.ts';
 import type { HttpRequest } from '../handler.ts';
 import type { Rejection } from './message.ts';
+import { isOwnName, type OwnNames } from './own-names.ts';
 
 /** The host names under which a server may be called, and the origins that may call it. */
-export interface NameSettings {
-  /** The address that the server listens on. */
+export interface NameSettings extends OwnNames {
   readonly host: string;
   /** Returns the port that the server listens on. If absent, any loopback name is accepted, with any port. */
   readonly port?: () => number;
-  /** The public URLs of the server behind a proxy, with http or https. */
+  /** The public URLs of the server behind a proxy, with http or https. Only the web UI has them. */
   readonly publicUrls?: readonly URL[];
+  /** Further names of the server, in lower case. They are accepted with any port. */
+  readonly serverNames?: readonly string[];
   /** Additional origins that may call the server from a browser. */
   readonly allowOrigins?: readonly string[];
 }
 
-/** The paths used by monitoring clients that know only a server's address, such as the kubelet and Prometheus. */
-const MONITORING_PATHS = ['/healthz', '/metrics'];
+/** The paths of health checks. Load balancers send them with any name. */
+export const HEALTH_PATHS: readonly string[] = [
+  '/healthz',
+  '/grpc.health.v1.Health/Check',
+  '/grpc.health.v1.Health/Watch',
+];
 /** The maximum number of characters from a request that an error message quotes. */
 const MAX_QUOTED_LENGTH = 200;
 
-/**
- * Returns whether a server is reachable only from this machine. Assumes that any proxy in front of the server is
- * declared in `publicUrls`.
- */
-export function isLocal({
-  host,
-  publicUrls = [],
-}: Pick<NameSettings, 'host' | 'publicUrls'>): boolean {
-  return isLoopback(host) && publicUrls.every(({ hostname }) => isLoopback(hostname));
+/** Returns whether a server listens on loopback, and has no name under which other machines could reach it. */
+export function isLocal({ host, publicUrls = [], serverNames = [] }: NameSettings): boolean {
+  return [host, ...publicUrls.map(({ hostname }) => hostname), ...serverNames].every(isLoopback);
 }
 
 /**
@@ -39,15 +39,14 @@ export function isLocal({
  * - The website calls the server's address directly. The Origin header reveals this.
  * - The website makes its own domain resolve to the server's address (DNS rebinding). The Host header reveals this.
  *
- * If the server is reachable from other machines, the Host header is checked only if the server's public URLs are
- * known.
+ * A server on loopback or with public URLs accepts only those names. Any other accepts all that `isOwnName` does.
  */
 export function createNameCheck(
   settings: NameSettings,
 ): (request: HttpRequest, path: string) => string | null {
-  const { host, port, publicUrls = [], allowOrigins = [] } = settings;
+  const { host, port, publicUrls = [], serverNames = [], allowOrigins = [] } = settings;
   const local = isLocal(settings);
-  const knowsItsNames = local || publicUrls.length > 0;
+  const knowsItsNames = isLoopback(host) || publicUrls.length > 0;
   const origins = [...publicUrls.map(({ origin }) => origin), ...allowOrigins];
   const publicHosts = publicUrls.flatMap(({ host, hostname, protocol }) => [
     host,
@@ -64,6 +63,8 @@ export function createNameCheck(
   }
 
   function isAllowedHost(name: string): boolean {
+    if (serverNames.includes(withoutPort(name))) return true;
+    if (!knowsItsNames) return isOwnName(withoutPort(name), settings);
     if (port === undefined) return isLoopback(withoutPort(name));
     return listAllowedHosts(port()).includes(name);
   }
@@ -76,21 +77,27 @@ export function createNameCheck(
     return publicUrls.some(({ hostname }) => hostname === name) && !isAllowedHost(name);
   }
 
+  function describeUnknownHost(name: string | undefined): string {
+    const problem = `this server is not ${quoted(name)}`;
+    if (port === undefined && knowsItsNames) return `${problem}: use ${host}`;
+    if (port === undefined)
+      return `${problem}: use its IP address, or add the page's origin with gossip host --allow-origin`;
+    const expected = knowsItsNames ? listAllowedHosts(port())[0] : 'its IP address';
+    return `${problem}: use ${expected}, or give gossip serve that name with --server-name, or the URL of its proxy with --public-url`;
+  }
+
   return ({ headers, socket }, path) => {
-    if (!local && MONITORING_PATHS.includes(path)) return null;
+    if (!local && HEALTH_PATHS.includes(path)) return null;
     const { origin } = headers;
     const requestedHosts = listRequestedHosts(headers);
-    if (knowsItsNames) {
-      const unknownHost = requestedHosts.find((name) => !isAllowedHost(name) && !hasLostPort(name));
-      if (unknownHost !== undefined || requestedHosts.length === 0) {
-        const expectedHost = port === undefined ? host : listAllowedHosts(port())[0];
-        // Only the server of the web UI has the flag --public-url.
-        const hint = settings.publicUrls
-          ? " (gossip serve --public-url adds another name, such as a proxy's)"
-          : '';
-        return `this server is not ${quoted(unknownHost)}: use ${expectedHost}${hint}`;
-      }
-    }
+    // Prometheus knows only the server's address, not its public URL.
+    const isScrape = (name: string) =>
+      !local && path === '/metrics' && isOwnName(withoutPort(name), settings);
+    const unknownHost = requestedHosts.find(
+      (name) => !isAllowedHost(name) && !hasLostPort(name) && !isScrape(name),
+    );
+    if (unknownHost !== undefined || requestedHosts.length === 0)
+      return describeUnknownHost(unknownHost);
     if (origin === undefined || origins.includes(origin)) return null;
     const schemes = 'encrypted' in socket ? ['https'] : local ? ['http'] : ['http', 'https'];
     // Without its port, a name would match the origin of another site: the one on the default port.
@@ -107,20 +114,25 @@ export function createNameCheck(
 }
 
 /**
- * Protects a node service on the loopback address from DNS rebinding; CORS already stops direct calls from other
- * origins. Browsers send Origin with every POST. Other callers may use any name, as they do through tunnels and proxies.
+ * Protects a server from DNS rebinding; CORS already stops direct calls from other origins. Browsers send Origin with
+ * every POST. Other callers may use any name, as they do through tunnels, proxies and Kubernetes Services.
+ *
+ * @param fix what the message advises
  */
 export function rejectForeignPage(
-  { headers }: HttpRequest,
-  allowOrigins: readonly string[],
+  headers: HttpRequest['headers'],
+  server: OwnNames & Pick<NameSettings, 'allowOrigins'>,
+  fix = 'add that origin to ALLOW_ORIGINS',
 ): Rejection | null {
   const { origin } = headers;
-  if (origin === undefined || allowOrigins.includes(origin)) return null;
-  const foreign = listRequestedHosts(headers).find((name) => !isLoopback(withoutPort(name)));
+  if (origin === undefined || server.allowOrigins?.includes(origin)) return null;
+  const isPlainLoopback = isLoopback(server.host ?? '') && server.credentials === undefined;
+  const isKnown = (name: string) => (isPlainLoopback ? isLoopback(name) : isOwnName(name, server));
+  const foreign = listRequestedHosts(headers).find((name) => !isKnown(withoutPort(name)));
   if (foreign === undefined) return null;
   return {
     code: 'permission_denied',
-    message: `a page from ${quoted(origin)} may not call this node as ${quoted(foreign)}: add that origin to ALLOW_ORIGINS`,
+    message: `a page from ${quoted(origin)} may not call this server as ${quoted(foreign)}: ${fix}`,
   };
 }
 

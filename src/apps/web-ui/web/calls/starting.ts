@@ -1,6 +1,5 @@
 import { goTo, placeLink } from '../place.ts';
 import type { SimulationClient } from './client.ts';
-import { tokenHeaders } from './token.ts';
 
 /**
  * Starts simulations and navigates to them. A single simulation in rounds opens in the run view. Others open in the
@@ -12,7 +11,7 @@ export async function startAndNavigate(
   client: SimulationClient,
   request: Parameters<SimulationClient['startSimulations']>[0],
 ): Promise<void> {
-  const { jobs } = await client.startSimulations(request, { headers: tokenHeaders() });
+  const { jobs } = await client.startSimulations(request);
   goTo(
     jobs.length === 1 && !jobs[0].isTimed
       ? placeLink('run', { job: jobs[0].id })

@@ -1,3 +1,4 @@
+import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { linkWith, parsePlace } from '../place.ts';
 
 const KEY = 'gossip-token';
@@ -36,9 +37,24 @@ export function takeTokenFromLink(): void {
   history.replaceState(null, '', linkWith(view, params, { token: null }));
 }
 
-/** Returns the headers for requests that start or cancel simulations, or that step nodes. */
-export function tokenHeaders(): Record<string, string> {
+const refusalListeners = new Set<() => void>();
+
+/** Calls `listener` whenever the server refuses a call for its token. Returns a function that unsubscribes. */
+export function onTokenRefused(listener: () => void): () => void {
+  refusalListeners.add(listener);
+  return () => refusalListeners.delete(listener);
+}
+
+/** Sends the stored token with every call, and reports refusals to the listeners of `onTokenRefused`. */
+export const sendToken: Interceptor = (next) => async (request) => {
   const token = storedToken();
   // Send the token only if it is printable ASCII, because other characters are not valid in a header.
-  return /^[\x21-\x7e]+$/.test(token) ? { 'gossip-token': token } : {};
-}
+  if (/^[\x21-\x7e]+$/.test(token)) request.header.set(KEY, token);
+  try {
+    return await next(request);
+  } catch (error) {
+    if (ConnectError.from(error).code === Code.Unauthenticated)
+      for (const listener of refusalListeners) listener();
+    throw error;
+  }
+};

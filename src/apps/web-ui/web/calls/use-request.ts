@@ -133,7 +133,7 @@ export function errorText(error: unknown): string {
   if (error instanceof ConnectError) {
     if (error.code === Code.Internal || error.code === Code.Unknown)
       return `server error: ${error.rawMessage || 'no details'}`;
-    if (error.code === Code.Unauthenticated) return "enter this server's token first";
+    if (error.code === Code.Unauthenticated) return 'the token is invalid';
     return error.rawMessage;
   }
   return error instanceof Error ? error.message : String(error);

@@ -285,7 +285,7 @@ export const CancelSearchResponseSchema: GenMessage<CancelSearchResponse> = /*@_
  */
 export const BestService: GenService<{
   /**
-   * Queues a search. Needs the same metadata as StartSimulations, and its errors have the same details.
+   * Queues a search. Needs the same right as StartSimulations, and its errors have the same details.
    *
    * @generated from rpc gossip.v1.BestService.StartSearch
    */
@@ -316,7 +316,7 @@ export const BestService: GenService<{
     output: typeof GetSearchAnswerResponseSchema;
   },
   /**
-   * Cancels a waiting or running search. Needs the same metadata as StartSimulations.
+   * Cancels a waiting or running search. Needs the same right as StartSimulations.
    *
    * @generated from rpc gossip.v1.BestService.CancelSearch
    */

@@ -156,8 +156,8 @@ export const RestartNodeResponseSchema: GenMessage<RestartNodeResponse> = /*@__P
   messageDesc(file_gossip_v1_cluster, 7);
 
 /**
- * Acts on the nodes that SimulationService.WatchHosts reports, which also shows the effects. If WatchedNodes.needs_token
- * is set, all methods but GetCluster need the server's token as the metadata "gossip-token".
+ * Acts on the nodes that SimulationService.WatchHosts reports, which also shows the effects. If the server has a token,
+ * calls must send it as the metadata "gossip-token".
  *
  * @generated from service gossip.v1.ClusterService
  */

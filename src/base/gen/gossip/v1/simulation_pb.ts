@@ -52,14 +52,14 @@ export type GetServerResponse = Message<"gossip.v1.GetServerResponse"> & {
   storage: string;
 
   /**
-   * Whether callers may start simulations.
+   * Whether this caller may start simulations.
    *
    * @generated from field: bool may_start = 3;
    */
   mayStart: boolean;
 
   /**
-   * Whether starting simulations needs a token.
+   * Whether the server has a token. Every call then needs it as the metadata "gossip-token".
    *
    * @generated from field: bool needs_token = 4;
    */
@@ -3369,7 +3369,7 @@ export type WatchedNodes = Message<"gossip.v1.WatchedNodes"> & {
   readOnlyReason: string;
 
   /**
-   * Whether StepNodes needs the server's token as the metadata "gossip-token".
+   * The same as GetServerResponse.needs_token.
    *
    * @generated from field: bool needs_token = 7;
    */
@@ -3753,7 +3753,7 @@ export const SimulationService: GenService<{
   },
   /**
    * Returns a graph of these files or examples before a simulation runs on it: its picture and its measures. Needs the
-   * same metadata as StartSimulations.
+   * same right as StartSimulations.
    *
    * @generated from rpc gossip.v1.SimulationService.PreviewGraph
    */
@@ -3764,7 +3764,7 @@ export const SimulationService: GenService<{
   },
   /**
    * Starts the simulations in these files on the graphs that they select. They run one after the other, after
-   * earlier jobs. Needs the metadata "gossip-token" if GetServer says so.
+   * earlier jobs. GetServer says whether the caller may.
    *
    * @generated from rpc gossip.v1.SimulationService.StartSimulations
    */
@@ -3785,7 +3785,7 @@ export const SimulationService: GenService<{
     output: typeof FollowSimulationResponseSchema;
   },
   /**
-   * Cancels a waiting or running simulation. Its finished runs are kept. Needs the same metadata as StartSimulations.
+   * Cancels a waiting or running simulation. Its finished runs are kept. Needs the same right as StartSimulations.
    *
    * @generated from rpc gossip.v1.SimulationService.CancelSimulation
    */

@@ -3,7 +3,6 @@ import { useSearches } from '../../calls/searches.ts';
 import { Name } from '../../name.tsx';
 import { type PageView, placeLink } from '../../place.ts';
 import { useTitle } from '../../title.ts';
-import { TokenForm } from '../../token-field.tsx';
 import { isOver } from '../simulations/job-state.ts';
 import { Equivalent } from '../start/equivalent.tsx';
 import { FORM_FILE } from '../start/form.ts';
@@ -42,7 +41,6 @@ const Best: PageView = ({ params }) => {
           <a href={placeLink('start')}>new search</a> with the same seed gives the same answer.
         </p>
       )}
-      {search && !isOver(search) && <TokenForm />}
       {search && !isFinished && (
         <p class="row search-state">
           <SearchState search={search} />

@@ -1,18 +1,10 @@
-import { TokenInput } from '../../token-field.tsx';
 import type { Calls } from './use-calls.ts';
 
-/** Says that a call is taking long, and asks for the token. `purpose` is that of `TokenInput`. */
-export function CallStatus({ calls, purpose }: { calls: Calls; purpose: string }) {
+/** Says that a call is taking long. */
+export function CallStatus({ calls }: { calls: Calls }) {
   return (
-    <>
-      <span class="quiet" role="status">
-        {calls.isSlow && 'Waiting for the nodes…'}
-      </span>
-      {calls.asksForToken && (
-        <form onSubmit={(event) => event.preventDefault()}>
-          <TokenInput purpose={purpose} onChange={calls.onToken} />
-        </form>
-      )}
-    </>
+    <span class="quiet" role="status">
+      {calls.isSlow && 'Waiting for the nodes…'}
+    </span>
   );
 }

@@ -32,7 +32,7 @@ export function ClusterBar({ cluster, calls, services }: ClusterProps & { servic
           {refusal && `Read-only: ${refusal}.`}
         </span>
       </NewsLine>
-      {refusal === '' && <CallStatus calls={calls} purpose="to act on the nodes" />}
+      {refusal === '' && <CallStatus calls={calls} />}
     </div>
   );
 }
@@ -44,8 +44,8 @@ export function NodeActions(props: ClusterProps & { node: string; isDown: boolea
   function stopOrRestart(): void {
     // Disabling the button instead would take the focus from it.
     if (calls.isPending) return;
-    if (isDown) void calls.send((options) => client.restartNode({ node }, options));
-    else void calls.send((options) => client.stopNode({ node }, options));
+    if (isDown) void calls.send(() => client.restartNode({ node }));
+    else void calls.send(() => client.stopNode({ node }));
   }
   return (
     <p class="row">
@@ -53,13 +53,13 @@ export function NodeActions(props: ClusterProps & { node: string; isDown: boolea
         type="button"
         class="main"
         title="Offer this node a value below the minimum. This cannot be undone."
-        disabled={rights?.newsRefusal !== '' || calls.lacksToken || isDown}
-        onClick={() => calls.send((options) => client.sendNews({ node }, options))}
+        disabled={rights?.newsRefusal !== '' || isDown}
+        onClick={() => calls.send(() => client.sendNews({ node }))}
       >
         Send news
       </button>
       {rights?.mayStop && (
-        <button type="button" disabled={calls.lacksToken} onClick={stopOrRestart}>
+        <button type="button" onClick={stopOrRestart}>
           {isDown ? 'Restart' : 'Stop'}
         </button>
       )}

@@ -30,7 +30,7 @@ export function StepControls({ steps, calls }: { steps: Steps; calls: Calls }) {
       >
         Reset nodes
       </button>
-      <CallStatus calls={calls} purpose="to step the nodes" />
+      <CallStatus calls={calls} />
     </fieldset>
   );
 }

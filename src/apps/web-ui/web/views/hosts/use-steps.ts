@@ -33,7 +33,7 @@ export function useSteps({ readOnlyReason, isDown, nodes }: WatchedNodes, calls:
   const client = useClient();
   const [isPlaying, setPlaying] = useState(false);
   const { isSettled } = useMemo(() => assessAgreement(nodes, isDown), [nodes]);
-  const send = (step: Step) => calls.send((options) => client.stepNodes({ step }, options));
+  const send = (step: Step) => calls.send(() => client.stepNodes({ step }));
 
   useEffect(() => {
     if (!isPlaying) return;
@@ -53,7 +53,7 @@ export function useSteps({ readOnlyReason, isDown, nodes }: WatchedNodes, calls:
   }, [isPlaying]);
 
   return {
-    isAllowed: readOnlyReason === '' && !calls.lacksToken,
+    isAllowed: readOnlyReason === '',
     readOnlyReason,
     isPlaying,
     isSettled,

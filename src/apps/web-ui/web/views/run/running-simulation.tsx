@@ -15,7 +15,6 @@ import { placeLink } from '../../place.ts';
 import { createTitles, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { useTitle } from '../../title.ts';
-import { TokenForm } from '../../token-field.tsx';
 import { useSettled } from '../../use-settled.ts';
 import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
 import { Stage } from './stage/stage.tsx';
@@ -86,42 +85,39 @@ function Progress({ job, runs }: { job: Job; runs: readonly Run[] }) {
   const [first] = runs;
   const over = isOver(job);
   return (
-    <>
-      <div class="row">
-        {!over && (
-          <progress
-            value={job.runs === 0 ? undefined : job.finished}
-            max={Math.max(1, job.runs)}
-            aria-label="Runs"
-          />
-        )}
-        <span class={job.problem ? 'wrong' : ''}>{jobText(job)}</span>
-        {!over && server?.mayStart && (
-          <button type="button" disabled={isEnding} onClick={cancel}>
-            {isEnding ? 'Canceling…' : 'Cancel'}
-          </button>
-        )}
-        {over && first !== undefined && (
-          <a
-            class="button main"
-            href={placeLink('run', {
-              simulation: job.folder,
-              graph: first.graph,
-              execution: first.execution,
-              run: first.run,
-            })}
-          >
-            View runs
-          </a>
-        )}
-        {problem !== '' && (
-          <span class="wrong" role="status">
-            {problem}
-          </span>
-        )}
-      </div>
-      {!over && <TokenForm />}
-    </>
+    <div class="row">
+      {!over && (
+        <progress
+          value={job.runs === 0 ? undefined : job.finished}
+          max={Math.max(1, job.runs)}
+          aria-label="Runs"
+        />
+      )}
+      <span class={job.problem ? 'wrong' : ''}>{jobText(job)}</span>
+      {!over && server?.mayStart && (
+        <button type="button" disabled={isEnding} onClick={cancel}>
+          {isEnding ? 'Canceling…' : 'Cancel'}
+        </button>
+      )}
+      {over && first !== undefined && (
+        <a
+          class="button main"
+          href={placeLink('run', {
+            simulation: job.folder,
+            graph: first.graph,
+            execution: first.execution,
+            run: first.run,
+          })}
+        >
+          View runs
+        </a>
+      )}
+      {problem !== '' && (
+        <span class="wrong" role="status">
+          {problem}
+        </span>
+      )}
+    </div>
   );
 }
 

@@ -1,8 +1,6 @@
-import type { CallOptions } from '@connectrpc/connect';
 import { useEffect, useState } from 'preact/hooks';
 import { type Job, JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
-import { tokenHeaders } from '../../calls/token.ts';
 import { errorText } from '../../calls/use-request.ts';
 import { count } from '../../format.ts';
 
@@ -59,7 +57,7 @@ export function announcement(jobs: readonly Pick<Job, 'name' | 'state'>[]): stri
  */
 export function useCancel(
   id: string,
-  send?: (request: { id: string }, options: CallOptions) => Promise<unknown>,
+  send?: (request: { id: string }) => Promise<unknown>,
 ): {
   /** Whether cancellation was requested and has not been rejected. */
   readonly isEnding: boolean;
@@ -78,7 +76,7 @@ export function useCancel(
     setEnding(true);
     setProblem('');
     try {
-      await (send ?? client.cancelSimulation)({ id }, { headers: tokenHeaders() });
+      await (send ?? client.cancelSimulation)({ id });
     } catch (error) {
       setProblem(errorText(error));
       setEnding(false);

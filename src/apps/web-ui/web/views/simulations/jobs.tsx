@@ -4,7 +4,6 @@ import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { displayName, nameText } from '../../simulation-titles.ts';
-import { TokenForm } from '../../token-field.tsx';
 import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 import { watchLink } from './selection.ts';
 
@@ -22,7 +21,6 @@ export function Jobs() {
       <p role="status" class="unseen">
         {announcement(jobs.map((job) => ({ ...job, name: displayName(job, job.protocol) })))}
       </p>
-      {isBusy && <TokenForm />}
       <ul class="jobs">
         {jobs.map((job) => (
           <JobRow key={job.id} job={job} mayCancel={server?.mayStart ?? false} />

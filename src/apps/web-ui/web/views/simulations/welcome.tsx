@@ -3,13 +3,11 @@ import type { Example, SourceFile } from '../../../../../base/gen/gossip/v1/simu
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { startAndNavigate } from '../../calls/starting.ts';
-import { storedToken, tokenHeaders } from '../../calls/token.ts';
-import { errorText, useRequest } from '../../calls/use-request.ts';
+import { errorText, useCall } from '../../calls/use-request.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { Sketch } from '../../sketch/index.tsx';
-import { TokenForm } from '../../token-field.tsx';
 import { QuestionLinks } from '../ask/links.tsx';
 import { exampleTitle } from './words.ts';
 
@@ -45,41 +43,22 @@ export function Welcome() {
         </span>
       </p>
       <QuestionLinks />
-      <TokenForm />
       <div class="examples">
         {server.examples.map((example) => (
-          <ExampleCard
-            key={example.name}
-            example={example}
-            isLocked={server.needsToken && storedToken() === ''}
-          />
+          <ExampleCard key={example.name} example={example} />
         ))}
       </div>
     </section>
   );
 }
 
-/**
- * Shows an example, with buttons that run it.
- *
- * @param isLocked whether the server requires a token that has not been entered yet
- */
-function ExampleCard({ example, isLocked }: { example: Example; isLocked: boolean }) {
+/** Shows an example, with buttons that run it. */
+function ExampleCard({ example }: { example: Example }) {
   const client = useClient();
   const [problem, setProblem] = useState('');
   const [isStarting, setStarting] = useState(false);
   const { name, title, summary, nodes, edges, simulations } = example;
-  // The graph preview requires the access token. Without it, only the example's description is shown.
-  const { value: preview } = useRequest(
-    (signal) =>
-      isLocked
-        ? Promise.resolve(null)
-        : client.previewGraph(
-            { examples: [name], graph: name },
-            { signal, headers: tokenHeaders() },
-          ),
-    [client, name, isLocked],
-  );
+  const { value: preview } = useCall('previewGraph', { examples: [name], graph: name });
 
   async function startExample(files: SourceFile[]) {
     setStarting(true);

@@ -1,10 +1,8 @@
-import { Code, ConnectError } from '@connectrpc/connect';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
 import { bestClient } from '../../calls/searches.ts';
 import { startAndNavigate } from '../../calls/starting.ts';
-import { tokenHeaders } from '../../calls/token.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { goTo, placeLink } from '../../place.ts';
 import { useSettled } from '../../use-settled.ts';
@@ -38,16 +36,14 @@ export interface CheckResult {
   /** Absent if the request has problems. */
   readonly answer?: Planned;
   readonly problems: readonly ServerProblem[];
-  /** Whether the request lacks a valid token. */
-  readonly needsToken: boolean;
 }
 
 /** The debounce delay in milliseconds, so that a request is not sent on every keystroke. */
 const DEBOUNCE_MS = 400;
-const NOT_CHECKED: CheckResult = { isChecking: false, problems: [], needsToken: false };
+const NOT_CHECKED: CheckResult = { isChecking: false, problems: [] };
 
 /** Asks the server to validate a request whenever it is a different object. Pass null if it is incomplete. */
-function useCheck(request: StartRequest | null, token: string): CheckResult {
+function useCheck(request: StartRequest | null): CheckResult {
   const client = useClient();
   const settled = useSettled(request, DEBOUNCE_MS);
   const { value, cause, isPending } = useRequest(
@@ -55,9 +51,9 @@ function useCheck(request: StartRequest | null, token: string): CheckResult {
       if (settled === null) return undefined;
       const message = { ...toRequestMessage(settled), onlyCheck: true };
       const send = settled.isSearch ? bestClient.startSearch : client.startSimulations;
-      return send(message, { signal, headers: tokenHeaders() });
+      return send(message, { signal });
     },
-    [client, settled, token],
+    [client, settled],
   );
   // The last result stays, so that its problems do not flicker while the user types.
   const last = useRef(NOT_CHECKED);
@@ -68,8 +64,7 @@ function useCheck(request: StartRequest | null, token: string): CheckResult {
 }
 
 function toRejectedResult(error: unknown): CheckResult {
-  const needsToken = error instanceof ConnectError && error.code === Code.Unauthenticated;
-  return { ...NOT_CHECKED, problems: needsToken ? [] : extractServerProblems(error), needsToken };
+  return { ...NOT_CHECKED, problems: extractServerProblems(error) };
 }
 
 /** Builds the request message for `StartSimulations` or `StartSearch`. */
@@ -84,9 +79,7 @@ function toRequestMessage({ files, examples, graphs, settings, tables = [] }: St
 }
 
 async function searchAndNavigate(request: StartRequest): Promise<void> {
-  const { id } = await bestClient.startSearch(toRequestMessage(request), {
-    headers: tokenHeaders(),
-  });
+  const { id } = await bestClient.startSearch(toRequestMessage(request));
   goTo(placeLink('best', { search: id }));
 }
 
@@ -95,8 +88,6 @@ export interface Submission {
   /** The result of the dry run, or why the server rejected the start. */
   readonly checked: CheckResult;
   readonly isStarting: boolean;
-  readonly token: string;
-  readonly setToken: (token: string) => void;
   /** Starts the simulations or the search, and navigates there. */
   readonly start: () => Promise<void>;
 }
@@ -104,11 +95,10 @@ export interface Submission {
 /** Validates a request whenever it is a different object, and starts it. Pass null if it is incomplete. */
 export function useSubmission(request: StartRequest | null): Submission {
   const client = useClient();
-  const [token, setToken] = useState('');
-  const checked = useCheck(request, token);
+  const checked = useCheck(request);
   const [isStarting, setStarting] = useState(false);
   const [rejection, setRejection] = useState<CheckResult | null>(null);
-  useEffect(() => setRejection(null), [request, token]);
+  useEffect(() => setRejection(null), [request]);
   async function start() {
     if (request === null || isStarting) return;
     setStarting(true);
@@ -119,5 +109,5 @@ export function useSubmission(request: StartRequest | null): Submission {
     await started.catch((error) => setRejection(toRejectedResult(error)));
     setStarting(false);
   }
-  return { checked: rejection ?? checked, isStarting, token, setToken, start };
+  return { checked: rejection ?? checked, isStarting, start };
 }

@@ -73,7 +73,7 @@ export function FormView({
   const isFilledIn = made.problems.length === 0 && graph !== null;
   const mayStart = server?.mayStart ?? false;
   const submission = useSubmission(mayStart && isFilledIn ? startRequest : null);
-  const preview = usePreview(graph, reading.files, mayStart, submission.token);
+  const preview = usePreview(graph, reading.files, mayStart);
   const shown = submission.checked;
   const fields = ['graph', ...listControls(applicable)];
   const { beside, others } = partitionProblems(

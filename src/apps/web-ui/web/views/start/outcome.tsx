@@ -1,8 +1,6 @@
 import { formatCount } from '../../../../../base/text/index.ts';
 import { useServer } from '../../calls/server.ts';
-import { storedToken } from '../../calls/token.ts';
 import { displayName } from '../../simulation-titles.ts';
-import { TokenField } from '../../token-field.tsx';
 import type { Planned, Submission } from './check.ts';
 import type { ServerProblem } from './problems.ts';
 
@@ -17,7 +15,7 @@ interface OutcomeProps {
 
 /** The button that submits the surrounding form, and what it would start. */
 export function StartButton(props: OutcomeProps) {
-  const { isStarting, setToken } = props.submission;
+  const { isStarting } = props.submission;
   const { value: server } = useServer();
   if (server === undefined) return null;
   if (!server.mayStart)
@@ -28,7 +26,6 @@ export function StartButton(props: OutcomeProps) {
     );
   return (
     <>
-      <TokenField onChange={setToken} />
       {/* Keep the button above the summary, which changes height during typing and would move the button. */}
       <p>
         <button type="submit" class="main" disabled={!props.canStart || isStarting}>
@@ -42,17 +39,10 @@ export function StartButton(props: OutcomeProps) {
 
 /** Shows the simulations that would start, or the problems that prevent them from starting. */
 function Outcome({ submission, problems, unfinished }: OutcomeProps) {
-  const { answer, isChecking, needsToken } = submission.checked;
+  const { answer, isChecking } = submission.checked;
   return (
     <div aria-live="polite" aria-busy={isChecking} class="outcome">
       {unfinished && <p class="wrong">Correct the marked fields to continue.</p>}
-      {needsToken && !isChecking && (
-        <p class="wrong">
-          {storedToken() === ''
-            ? 'Enter the access token for this server.'
-            : 'The token is invalid.'}
-        </p>
-      )}
       {problems.length > 0 && <ProblemList problems={problems} />}
       {!unfinished && answer !== undefined && <PlannedJobs answer={answer} />}
       {isChecking && answer === undefined && problems.length === 0 && !unfinished && (

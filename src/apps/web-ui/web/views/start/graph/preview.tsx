@@ -1,7 +1,6 @@
 import { stringify } from 'yaml';
 import type { PreviewGraphResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type SimulationClient, useClient } from '../../../calls/client.ts';
-import { tokenHeaders } from '../../../calls/token.ts';
 import { type RequestState, useRetainedRequest } from '../../../calls/use-request.ts';
 import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
@@ -79,13 +78,11 @@ const DEBOUNCE_MS = 120;
  *
  * @param mayRead whether the server can preview examples, uploaded files and generated graphs, in addition to stored
  * graphs
- * @param token the access token. The request is repeated when the token changes
  */
 export function usePreview(
   graph: GraphChoice | null,
   files: readonly RequestFile[],
   mayRead: boolean,
-  token: string,
 ): RequestState<Preview | null> {
   const client = useClient();
   const key = useSettled(graph === null ? '' : graphParam(graph), DEBOUNCE_MS);
@@ -95,7 +92,7 @@ export function usePreview(
       !graph?.name || (graph.kind !== 'stored' && !mayRead)
         ? Promise.resolve(null)
         : fetchPreview(client, graph, files, signal),
-    [client, key, settledFiles, mayRead, token],
+    [client, key, settledFiles, mayRead],
   );
 }
 
@@ -120,5 +117,5 @@ async function fetchPreview(
     const content = new TextEncoder().encode(stringify(generatedResource(graph)));
     request.files.push({ name: 'graph.yaml', content });
   }
-  return client.previewGraph(request, { signal, headers: tokenHeaders() });
+  return client.previewGraph(request, { signal });
 }
