@@ -176,7 +176,7 @@ async function checkConfigured() {
     ...strategies,
     ...'--algorithm low_degree --repetitions 3 --seed 1'.split(' '),
   ];
-  const deployment = '--format kubernetes --keep 10min --tls --nodes-per-host 2'.split(' ');
+  const deployment = '--format kubernetes --keep 10min --nodes-per-host 2'.split(' ');
   assert.equal((await gossip('configure', ...flags, ...deployment, '--output', file)).code, 0);
   async function readRuns(...args) {
     const results = temporaryFolder();

@@ -53,7 +53,8 @@ async function checkAccess() {
   const script = `grpcurl() { :; }
     gossip() { :; }
     ${simulation(NAME).status.kept.commands}
-    curl -fs --retry 30 --retry-delay 1 --retry-connrefused http://127.0.0.1:18200/metrics | grep ^gossip_value
+    curl -fs --retry 30 --retry-delay 1 --retry-connrefused --insecure --cert "$keys"/cert.pem --key "$keys"/key.pem https://127.0.0.1:18200/metrics | grep ^gossip_value
+    rm -r "$keys"
     kill $(jobs -p)`;
   const shell = spawn('bash', ['-c', script], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [printed] = await Promise.all([text(shell.stdout), once(shell, 'exit')]);

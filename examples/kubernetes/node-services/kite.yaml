@@ -35,4 +35,3 @@ spec:
   seed: 1
   deployment: node-services
   keep: 10min # the pods stay up for this long after the last run
-  tls: true # the default, except with keep

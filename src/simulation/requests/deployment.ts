@@ -170,7 +170,7 @@ export const deploymentSpec = z.strictObject({
     .preprocess((value) => (value === 'off' ? false : value === 'on' ? true : value), z.boolean())
     .optional()
     .describe(
-      'encrypt the traffic between the pods, except the exchanges of node services (default: true, or false with keep)',
+      'encrypt the traffic between the pods, except the exchanges of node services (default: true)',
     ),
   suspend: z
     .boolean()

@@ -163,12 +163,12 @@ test('with tls: off, pods have no certificates and run with --insecure', () => {
   assert.equal(podOf(hostsJob(of)).containers[0].startupProbe?.grpc, { port: 50051 });
 });
 
-test('node pods have TLS by default, and kept ones on request', () => {
+test('node pods have TLS by default, even if they are kept', () => {
   for (const [spec, isEncrypted] of [
     [{}, true],
     [{ tls: false }, false],
-    [{ keep: '1min' }, false],
-    [{ keep: '1min', tls: true }, true],
+    [{ keep: '1min' }, true],
+    [{ keep: '1min', tls: false }, false],
   ]) {
     const of = blueprint({ deployment: 'node-services', ...spec });
     const [, , url, ...flags] = podOf(hostsJob(of)).containers[0].args;

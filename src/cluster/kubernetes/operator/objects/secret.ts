@@ -93,12 +93,9 @@ function formatManifestTimestamp(time: string): string {
 
 const PARTS = ['cert', 'key', 'ca'] as const;
 
-/**
- * Whether hosts or node services, and their runner, use TLS. Kept node services do so only on request, because released
- * programs call them without it.
- */
+/** Whether hosts or node services, and their runner, use TLS. */
 export function isEncrypted({ deployment }: Pick<Blueprint, 'deployment'>): boolean {
-  return onHosts(deployment) && (deployment.tls ?? deployment.keep === undefined);
+  return onHosts(deployment) && deployment.tls !== false;
 }
 
 /** Returns the credentials as entries of a Secret, such as `host-key.pem`. */
