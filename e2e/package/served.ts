@@ -6,6 +6,10 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+const TOKEN = 'for-callers';
+// The nodes and `gossip inspect` inherit it.
+process.env.GOSSIP_TOKEN = TOKEN;
+
 async function findFreePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
@@ -16,7 +20,7 @@ async function findFreePorts(count: number): Promise<number[]> {
 
 function start(name: string, port: number, neighbor: string) {
   const variables = { HOSTNAME: name, PORT: `${port}`, NEIGHBORS: neighbor, NODE_VALUE: '7' };
-  const env = { ...process.env, ...variables, GOSSIP_PERIOD: '100ms' };
+  const env = { ...process.env, ...variables, GOSSIP_PERIOD: '100ms', PEER_TOKEN: 'for-peers' };
   const child = spawn(process.execPath, ['examples/library/serve.ts'], { env, stdio: 'inherit' });
   process.on('exit', () => child.kill());
   return once(child, 'exit');
@@ -24,7 +28,14 @@ function start(name: string, port: number, neighbor: string) {
 
 function call(port: number, method: string, body: string): string {
   const retries = ['--retry', '120', '--retry-delay', '1', '--retry-connrefused'];
-  const request = ['-H', 'Content-Type: application/json', '-d', body];
+  const request = [
+    '-H',
+    'Content-Type: application/json',
+    '-H',
+    `gossip-token: ${TOKEN}`,
+    '-d',
+    body,
+  ];
   const url = `http://127.0.0.1:${port}/${method}`;
   return execFileSync('curl', ['-fs', ...retries, ...request, url], { encoding: 'utf8' });
 }

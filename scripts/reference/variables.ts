@@ -9,7 +9,7 @@ export function variablesPage(): string[] {
   return [
     '# Environment variables',
     'These configure a [node service](../guides/node-service.md) and its runner. Commas separate the items of a list. For MinIO and S3, see [Storage](../operate/storage.md).',
-    'A node or runner warns about a name that is close to one of its variables, such as `ALGORITM`, unless that variable is set too. Tokens are [trimmed](../operate/security.md#secrets).',
+    'If a variable is unset but a similar name is set, such as `ALGORITM`, a node or runner reports it. For `ALGORITHM`, its parameters and the tokens, it does not start; `readNodeOptions` in your own program only warns. A boolean must be `True` or `False`, in upper or lower case. Tokens are [trimmed](../operate/security.md#secrets).',
     '## A node',
     'The flags `--port`, `--peer-port`, `--host` and `--allow-origin` of `gossip node` take precedence. `--host` sets the address of both ports. By default, `GRPC_PORT` listens on 127.0.0.1 if all neighbors have a loopback address and a port, and otherwise on all addresses.',
     'On Kubernetes, a Service named `grpc` or `peer` sets `GRPC_PORT` or `PEER_PORT` to `tcp://…` in the pods of its namespace. Use the flags, set the variables yourself, or give the pod `enableServiceLinks: false`.',

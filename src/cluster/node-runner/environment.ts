@@ -11,8 +11,8 @@ import {
   simulationFolder,
 } from '../../simulation/storage/index.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../node-service/names.ts';
+import { describeNearMisses, rejectNearMisses } from '../node-service/near-misses.ts';
 import { listProblems } from '../node-service/settings.ts';
-import { findNearMisses, findUnclearBoolean } from '../node-service/warnings.ts';
 import type { NodeSimulation } from './simulation.ts';
 
 /** One entry of the NODES environment variable. */
@@ -33,6 +33,15 @@ const name = (what: string) =>
     const problem = nameProblem(text);
     if (problem !== null) context.addIssue(`is ${quoted(text)}, which ${problem}`);
   });
+const boolean = () =>
+  z
+    .string()
+    .optional()
+    .transform((text = '', context) =>
+      /^(true|false|)$/i.test(text)
+        ? text.toLowerCase() === 'true'
+        : rejectText(context, text, 'True or False'),
+    );
 const properties = () =>
   z
     .string()
@@ -57,17 +66,9 @@ export const RUNNER_VARIABLES = z.object({
     .describe(
       'Required. Its id, such as a UUID. The results are in the folder `SIMULATION-SIMULATION_ID`.',
     ),
-  SERIES_SIMULATION: z
-    .string()
-    .optional()
-    .transform((text = '', context) =>
-      /^(true|false|)$/i.test(text)
-        ? text.toLowerCase() === 'true'
-        : rejectText(context, text, 'True or False'),
-    )
-    .describe(
-      '`True` if other runners store runs on other graphs in the same folder. Default: `False`.',
-    ),
+  SERIES_SIMULATION: boolean().describe(
+    '`True` if other runners store runs on other graphs in the same folder. Default: `False`.',
+  ),
   GRAPH_NAME: name("the graph's name").describe('Required. The name of the graph.'),
   ALGORITHM: required('an algorithm\'s name, such as "default"')
     .regex(/^[\w.-]{1,100}$/, {
@@ -96,13 +97,7 @@ export const RUNNER_VARIABLES = z.object({
   FACTOR: sweep('The `FACTOR` of the nodes. Each value is run.'),
   PRIOR_PARTNER_FACTOR: sweep('The same for `PRIOR_PARTNER_FACTOR`.'),
   WEIGHTING_PARAM_A: sweep('The same for `WEIGHTING_PARAM_A`.'),
-  VISUALIZE: z
-    .string()
-    .optional()
-    .transform((text) => (text ?? 'false').toLowerCase() !== 'false')
-    .describe(
-      '`True` stores pictures of the runs. So does any other text except `False`, with a warning. Default: `False`.',
-    ),
+  VISUALIZE: boolean().describe('`True` stores pictures of the runs. Default: `False`.'),
   SIMULATION_PROPERTIES: properties().describe(
     'A JSON object that summaries hold as `algorithm_metadata`.',
   ),
@@ -222,13 +217,14 @@ export function readRunnerEnvironment(environment: Readonly<Record<string, strin
   return { simulation, listed: variables.NODES };
 }
 
-/** Yields the warnings about misspelled names and unclear booleans among the runner's variables. */
-export function* findRunnerWarnings(
+/** Returns the warnings about misspelled names among the runner's variables. Throws the errors of `rejectNearMisses`. */
+export function checkRunnerNames(
   environment: Readonly<Record<string, string | undefined>>,
-): Generator<string> {
+): string[] {
   // Without MINIO_ENDPOINT, results silently go to a folder. Missing credentials cause an error that names them.
-  yield* findNearMisses(environment, [...Object.keys(RUNNER_VARIABLES.shape), 'MINIO_ENDPOINT']);
-  yield* findUnclearBoolean('VISUALIZE', environment.VISUALIZE, 'pictures are stored');
+  const known = [...Object.keys(RUNNER_VARIABLES.shape), 'GOSSIP_TOKEN', 'MINIO_ENDPOINT'];
+  rejectNearMisses(environment, known);
+  return describeNearMisses(environment, known);
 }
 
 interface Issue {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { dirname } from 'node:path';
 import pLimit from 'p-limit';
 import { type Message, msg, setting, withErrorPlace } from '../../base/errors/index.ts';
@@ -50,6 +51,7 @@ export function createLocalNodes(
   shared: Variables = {},
 ): LocalNodes {
   const kind = describeChildren(nodesPerHost > 1 && processes <= MAX_BUSY_PROCESSES);
+  const PEER_TOKEN = randomUUID();
   const nodeCounts: number[] = [];
   let started: Children | undefined;
   let latest: MeasuredPlanGraph | undefined;
@@ -107,7 +109,7 @@ export function createLocalNodes(
         .slice(0, nodeCount)
         .map((port, node) => ({ host: HOST, port, peerPort: ports[nodeCount + node] }));
       const planned = createNodeVariables(origin, addresses, dirname(plan.algorithm.file));
-      variables = planned.map((own) => ({ ...own, ...shared }));
+      variables = planned.map((own) => ({ ...own, PEER_TOKEN, ...shared }));
       const isUp = (node: number): boolean => !down.includes(node);
       const indexes = [...variables.keys()];
       const shares = groupByHost(indexes, nodesPerHost).map((share) =>

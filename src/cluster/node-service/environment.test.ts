@@ -208,18 +208,19 @@ test('environment: requires only the variables that the algorithm needs', async 
   assert.is(await complaint({ ...unused, COMMUNITY_NEIGHBORS: '', HUB_SCORES_NEIGHBORS: '' }), '');
 });
 
-test('environment: RANDOM_INITIALIZATION is off only for false, in any case', async () => {
+test('environment: RANDOM_INITIALIZATION is True or False, in any case', async () => {
   for (const [text, random] of [
     ['False', false],
     ['false', false],
     ['FALSE', false],
     ['True', true],
-    ['no', true],
-    ['0', true],
+    ['', false],
   ] as const) {
     const { value } = readNodeOptions({ ...NODE, RANDOM_INITIALIZATION: text });
     assert.is(value === undefined, random, text);
   }
+  for (const text of ["'false'", '0', 'false\r', 'no'])
+    assert.match(await complaint({ RANDOM_INITIALIZATION: text }), 'it must be True or False');
   const random = { ...NODE, RANDOM_INITIALIZATION: 'True', NODE_VALUE: undefined };
   assert.is(readNodeOptions(random).value, undefined);
 });

@@ -2,6 +2,7 @@ import { toRecord } from '../../base/schema/record.ts';
 import { quoted } from '../../base/text/index.ts';
 import { jsonLog } from '../http/log.ts';
 import { parseNamedAddress } from './names.ts';
+import { describeNearMisses, rejectNearMisses } from './near-misses.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { validateOptions } from './settings.ts';
 import {
@@ -11,13 +12,14 @@ import {
   OPTION_VARIABLES,
   parseParameters,
 } from './variables.ts';
-import { findNearMisses, findUnclearBoolean } from './warnings.ts';
+
+const KNOWN = Object.keys(NODE_VARIABLES.shape);
 
 /**
  * Reads the options of a node from environment variables, such as `process.env` or the bindings of a worker. `port` is
  * `GRPC_PORT`, on which the caller may serve the node.
  *
- * @param warn receives the warnings about misspelled names, unclear booleans, and variables that are set but unused
+ * @param warn receives the warnings about misspelled names, and about variables that are set but unused
  * @param ignored the variables to leave unread, because the caller sets their options itself
  * @throws GossipError `input` with a line for each variable that is missing or invalid
  */
@@ -27,8 +29,7 @@ export function readNodeOptions(
   ignored: readonly string[] = [],
 ): NodeServiceOptions & { readonly port: number } {
   const problems: string[] = [];
-  const known = Object.keys(NODE_VARIABLES.shape);
-  const texts = known.map((name) => [
+  const texts = KNOWN.map((name) => [
     name,
     ignored.includes(name) ? undefined : environment[name]?.toString(),
   ]);
@@ -40,35 +41,27 @@ export function readNodeOptions(
     PARAMETERS = [],
     RANDOM_INITIALIZATION,
     GOSSIP_TOKEN,
-    REQUIRE_TOKEN = false,
+    REQUIRE_TOKEN,
   } = variables;
 
   const hasParameters = PARAMETERS.some(namesParameter);
 
   // These come first, because they may explain an error.
   const warnings = [
-    ...findNearMisses(environment, known),
-    ...findUnclearBoolean(
-      'RANDOM_INITIALIZATION',
-      RANDOM_INITIALIZATION || undefined,
-      'NODE_VALUE is ignored',
-    ),
+    ...describeNearMisses(environment, KNOWN),
     ...(PARAMETERS.length > 0 && !hasParameters ? [IGNORED_PARAMETERS] : []),
   ];
   for (const warning of warnings) warn(warning, { node: variables.HOSTNAME });
 
-  const isRandom = RANDOM_INITIALIZATION
-    ? !/^false$/i.test(RANDOM_INITIALIZATION)
-    : NODE_VALUE === undefined;
-  if (!isRandom && NODE_VALUE === undefined)
+  for (const [name, given] of Object.entries({ RANDOM_INITIALIZATION, REQUIRE_TOKEN })) {
+    if (typeof given === 'string')
+      problems.push(`${name} is ${quoted(given)}: it must be True or False`);
+  }
+  if (RANDOM_INITIALIZATION === false && NODE_VALUE === undefined)
     problems.push(
       'NODE_VALUE is missing: it must be an integer, since RANDOM_INITIALIZATION is False',
     );
-
-  const requiresToken = REQUIRE_TOKEN === true;
-  if (typeof REQUIRE_TOKEN === 'string')
-    problems.push(`REQUIRE_TOKEN is ${quoted(REQUIRE_TOKEN)}: it must be True or False`);
-  if (requiresToken && !GOSSIP_TOKEN)
+  if (REQUIRE_TOKEN === true && !GOSSIP_TOKEN)
     problems.push(
       'GOSSIP_TOKEN is missing or empty: it must be the token, since REQUIRE_TOKEN is True',
     );
@@ -94,20 +87,25 @@ export function readNodeOptions(
   const given = toOptions(parameters ?? {}, {
     ...variables,
     GRPC_PORT: variables.GRPC_PORT ?? DEFAULT_PORT,
-    NODE_VALUE: isRandom ? undefined : NODE_VALUE,
-    GOSSIP_TOKEN: (requiresToken && GOSSIP_TOKEN) || undefined,
+    NODE_VALUE: RANDOM_INITIALIZATION === true ? undefined : NODE_VALUE,
+    GOSSIP_TOKEN: GOSSIP_TOKEN || undefined,
     COMMUNITY_NEIGHBORS:
       COMMUNITY_NEIGHBORS && names.map((name) => Number(COMMUNITY_NEIGHBORS.includes(name!))),
   });
-  const options = validateOptions(given, problems);
-  if (GOSSIP_TOKEN && !requiresToken) warn(IGNORED_TOKEN, { node: options.name });
-  return options;
+  return validateOptions(given, problems);
+}
+
+/** Like `readNodeOptions`, for a process that only runs nodes. It also throws the errors of `rejectNearMisses`. */
+export function readProgramOptions(
+  environment: Readonly<Record<string, unknown>>,
+  ignored?: readonly string[],
+): NodeServiceOptions & { readonly port: number } {
+  rejectNearMisses(environment, KNOWN);
+  return readNodeOptions(environment, jsonLog, ignored);
 }
 
 const IGNORED_PARAMETERS =
   'PARAMETERS is ignored, because it has no name=value: if it is meant for Gossip, write it as in power=1,2,mode=fast';
-const IGNORED_TOKEN =
-  'GOSSIP_TOKEN is set, but anyone who can reach this node can control it: to require the token, set REQUIRE_TOKEN=True';
 
 function toOptions(
   parameters: Readonly<Record<string, readonly string[]>>,

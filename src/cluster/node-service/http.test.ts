@@ -9,6 +9,7 @@ import { createNodePlatform } from './node-platform.ts';
 import { withNode } from './served-node.fixture.ts';
 import { createService, WEB_PLATFORM } from './service.ts';
 import { resolveOptions } from './settings.ts';
+import { createMemoryTransport } from './transport.ts';
 
 const REPLY = '{"name":"b","value":1}';
 const respond = (status, body, headers) => (response) =>
@@ -72,13 +73,18 @@ async function statusOf({ fetch }, path, token = '') {
 test('each token authorizes only its own methods', async () => {
   const paths = [EXCHANGE_PATH, '/gossip.Gossip/Reset', '/gossip.v1.NodeService/InspectNode'];
   const both = { token: 'owner', peerToken: 'peer' };
+  const ownerOnly = () => ({
+    token: 'owner',
+    neighbors: ['b'],
+    transport: createMemoryTransport(),
+  });
   for (const [options, token, statuses] of [
     [{}, '', [200, 200, 200]],
     [both, '', [401, 401, 401]],
     [both, 'peer', [200, 401, 401]],
     [both, 'owner', [401, 200, 200]],
-    [{ token: 'owner' }, '', [403, 401, 401]],
-    [{ token: 'owner' }, 'owner', [403, 200, 200]],
+    [ownerOnly(), '', [403, 401, 401]],
+    [ownerOnly(), 'owner', [403, 200, 200]],
     [{ peerToken: 'peer' }, '', [401, 200, 200]],
   ]) {
     const node = await createHandler(options);
@@ -123,6 +129,7 @@ test('refuses variables that would expose a secret, and does not print it', () =
     [{ REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: 'SECRET\n' }, /^PEER_TOKEN equals GOSSIP_TOKEN/],
     [{ REQUIRE_TOKEN: 'True', GOSSIP_TOKEN: '\n' }, /^GOSSIP_TOKEN has only spaces/],
     [{ PEER_TOKEN: 'SECRET\n1' }, /^PEER_TOKEN has a line break/],
+    [{ GOSSIP_TOKEN: 'SECRET', PEER_TOKEN: undefined }, /^PEER_TOKEN is missing/],
     [{ PEER_TOKEN: '' }, /^PEER_TOKEN is not a token/],
     [{ NEIGHBORS: 'b=https://me:SECRET@b.test' }, /^NEIGHBORS has/],
     [{ NEIGHBORS: 'b=https://me:SECRET,1@b.test' }, /^NEIGHBORS has/],

@@ -11,6 +11,7 @@ import {
 } from '../http/index.ts';
 import { removePathPrefix } from '../http/pages.ts';
 import type { Credentials } from '../tls/credentials.ts';
+import { isLoopback } from '../transport/address.ts';
 import { rejectManualPeriod } from './clock/clock.ts';
 import type { NodeController } from './controller/controller.ts';
 import { EXCHANGE_PATH } from './http.ts';
@@ -18,6 +19,7 @@ import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { resolveOptions } from './settings.ts';
+import type { Audience } from './site.ts';
 import type { SocketBudget } from './tcp/budget.ts';
 import { findCallerHost } from './tcp/tcp.ts';
 
@@ -123,7 +125,10 @@ export async function serveNode(
     const { createNodeSite } = await import('./site.ts');
     const { nodeHandler } = await import('../http/connect/index.ts');
     module.flushCompileCache?.();
-    return nodeHandler(createNodeSite(opened, () => stop().then(stopped.resolve, stopped.reject)));
+    const stopApplication = (): void => void stop().then(stopped.resolve, stopped.reject);
+    return nodeHandler(
+      createNodeSite(opened, stopApplication, findAudience(address.host, credentials)),
+    );
   }
 
   try {
@@ -141,4 +146,9 @@ export async function serveNode(
     ...(settings.period && { period: settings.period }),
   });
   return { controller: opened.controller, ...ports, stop, stopped: stopped.promise };
+}
+
+function findAudience(host = '', credentials?: Credentials): Audience {
+  if (credentials?.ca !== undefined) return 'certified';
+  return isLoopback(host) ? 'loopback' : 'anyone';
 }

@@ -132,7 +132,7 @@ export async function withPeer(
 export function startNode(variables: Readonly<Record<string, string>>, ...flags: string[]) {
   const program = fileURLToPath(new URL('../../../bin/gossip.js', import.meta.url));
   const runtime = 'Deno' in globalThis ? ['run', '-A'] : [];
-  const { ALGORITHM, NEIGHBORS, HOSTNAME, ...others } = process.env;
+  const { ALGORITHM, NEIGHBORS, HOSTNAME, GOSSIP_TOKEN, ...others } = process.env;
   const child = spawn(process.execPath, [...runtime, program, 'node', ...flags], {
     env: { ...others, ...variables },
   });

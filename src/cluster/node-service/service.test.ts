@@ -11,7 +11,7 @@ import { createMemoryTransport } from './transport.ts';
 const errorOf = (promise) => promise.then(assert.unreachable, (error) => error);
 
 function start(options) {
-  const defaults = { name: 'a', neighbors: ['b'], value: 7, log() {} };
+  const defaults = { name: 'a', neighbors: ['b'], value: 7, token: 'secret', log() {} };
   return createService(
     { ...defaults, transport: createMemoryTransport(), ...options },
     WEB_PLATFORM,
@@ -19,7 +19,8 @@ function start(options) {
 }
 
 async function post(node, method, body) {
-  const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body };
+  const headers = { 'content-type': 'application/json', 'gossip-token': 'secret' };
+  const init = { method: 'POST', headers, body };
   return (await node.fetch(new Request(`http://a/gossip.${method}`, init))).json();
 }
 
@@ -37,6 +38,13 @@ testInTime('OfferValue needs the token, keeps only a smaller value, and may be r
     assert.equal(controller.node.history(), [50, 0]);
   }),
 );
+
+test('a fetch handler without a token takes offers only from its program', async () => {
+  const node = await start({ token: undefined });
+  assert.is((await offer(node, '{"value":1}')).code, 'permission_denied');
+  assert.equal(await post(node, 'Gossip/CurrentValue', '{}'), { value: 7 });
+  assert.is(await node.offer(2), 2);
+});
 
 test('an offer without an int32 changes nothing', async () => {
   const node = await start();

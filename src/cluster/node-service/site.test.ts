@@ -167,13 +167,6 @@ onBoth('ConfigureNode rejects what no node could be started with', async (call) 
   }
 });
 
-testInTime('a token that is not required is ignored, with a warning', () =>
-  withNode({ GOSSIP_TOKEN: 'secret' }, {}, async (_, url, [{ message }]) => {
-    assert.match(message, /^GOSSIP_TOKEN is set, but anyone .* set REQUIRE_TOKEN=True$/);
-    assert.is((await runnerOf(url).currentValue({})).value, 50);
-  }),
-);
-
 testInTime('fetch handler: tells a gRPC client at once which protocols it has', async () => {
   const options = { name: 'a', neighbors: ['b'], transport: createMemoryTransport() };
   const { fetch } = await createService(options, createNodePlatform());

@@ -25,13 +25,22 @@ import { configureNode } from './steps/configure.ts';
 import { throwAsStatus } from './steps/statuses.ts';
 import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
+/** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
+export type Audience = 'anyone' | 'loopback' | 'certified';
+
+const PROXY_HEADERS = ['forwarded', 'x-forwarded-for', 'x-real-ip'];
+
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
  * gossip.v1.NewsService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
-export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite {
+export function createNodeSite(
+  opened: OpenedNode,
+  stop: () => void,
+  audience: Audience,
+): FetchSite {
   const { controller, platform, settings } = opened;
   const { name, token, pathPrefix, allowOrigins = [] } = settings;
 
@@ -40,6 +49,18 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
     throw new ConnectError(
       `this node requires its token: send it in the header ${TOKEN_HEADER}`,
       Code.Unauthenticated,
+    );
+  }
+
+  /** An offer cannot be undone, so unlike gossip.Gossip, it is never open to a network. */
+  function admitOffer(context: HandlerContext): void {
+    requestGate(context);
+    if (token !== undefined || audience === 'certified') return;
+    const isProxied = PROXY_HEADERS.some((header) => context.requestHeader.has(header));
+    if (audience === 'loopback' && !isProxied) return;
+    throw new ConnectError(
+      `other machines may reach this node, so OfferValue needs a token: start the node with ${settings.nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
+      Code.PermissionDenied,
     );
   }
 
@@ -75,7 +96,10 @@ export function createNodeSite(opened: OpenedNode, stop: () => void): FetchSite 
         (request, { signal }) => configureNode(opened, request, () => signal.aborted),
         options,
       );
-      router.service(NewsService, implementNewsService(controller), options);
+      router.service(NewsService, implementNewsService(controller), {
+        requestGate: admitOffer,
+        ...saving,
+      });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         ...saving,

@@ -125,11 +125,11 @@ test('a server whose two ports are the same names both, and blames no other proc
 test('--variables: names near misses in the file and in the environment', () =>
   inFolder({ 'a.env': 'NODE_VAL=7' }, async (folder) => {
     const { stderr } = await gossipWith(
-      { REQUIRE_TOKN: 'True' },
+      { ALLOW_ORIGIN: 'True' },
       'node',
       `--variables=${folder}/a.env`,
     );
-    assert.match(stderr, /REQUIRE_TOKN is ignored.*NODE_VAL is ignored/s);
+    assert.match(stderr, /ALLOW_ORIGIN is ignored.*NODE_VAL is ignored/s);
   }));
 
 for (const words of [
@@ -158,5 +158,12 @@ needs(test, 'Node')('the program saves memory for a node service, but not for a 
   assert.not(savesMemory('node', '--large-heap'));
   assert.not(savesMemory('host'));
 });
+
+test('--variables: refuses a near miss of a token in the environment', () =>
+  inFolder({ 'a.env': 'HOSTNAME=a' }, async (folder) => {
+    const args = ['node', `--variables=${folder}/a.env`];
+    const { stderr } = await gossipWith({ GOSSIP_TOKN: 'secret' }, ...args);
+    assert.match(stderr, 'GOSSIP_TOKN looks like GOSSIP_TOKEN');
+  }));
 
 test.run();

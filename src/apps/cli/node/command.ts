@@ -170,7 +170,7 @@ async function serve(
 }
 
 async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
-  const { readNodeOptions, serveNodes } = await import('../../../cluster/node-service/index.ts');
+  const { readProgramOptions, serveNodes } = await import('../../../cluster/node-service/index.ts');
   const { readServerCredentials } = await import('../../../cluster/tls/read-credentials.ts');
   const credentials = await keepRenewed(await readServerCredentials(flags), flags);
   const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
@@ -179,7 +179,7 @@ async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Serve
 
   function toOptions(variables: NodeJS.ProcessEnv): ServeOptions {
     const all = flags.insecure ? { ...variables, PEER_INSECURE: 'True' } : variables;
-    const options = readNodeOptions(all, jsonLog, ignored);
+    const options = readProgramOptions(all, ignored);
     const nameOption = (name: string): string => {
       const row = NODE_FLAGS.find(({ option }) => option === name);
       return row ? `${row.variable} or ${row.flag}` : options.nameOption!(name);

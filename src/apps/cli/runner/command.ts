@@ -5,6 +5,7 @@ import { readSecret } from '../../../base/schema/secret.ts';
 import { redactUrl } from '../../../base/text/index.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../../cluster/index.ts';
+import { rejectNearMisses } from '../../../cluster/node-service/near-misses.ts';
 import { onProcesses } from '../../../cluster/processes/on-processes.ts';
 import { parseEndpoint } from '../../../cluster/transport/endpoint.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
@@ -136,6 +137,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
     throw inputError(
       '--port cannot be combined with --hosts: give the port in each address instead, as host:port',
     );
+  rejectNearMisses(process.env, ['GOSSIP_TOKEN']);
   const token = readSecret('GOSSIP_TOKEN', process.env.GOSSIP_TOKEN);
   const identity: Identity = { token, credentials: await loadClientCredentials(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseEndpoint) }, flags, notice);

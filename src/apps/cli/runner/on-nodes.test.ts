@@ -399,14 +399,24 @@ timedTest('inspect --watch prints each new state of a node, until it stops', () 
   }),
 );
 
-test('warns about misspelled variables and an unclear VISUALIZE, and refuses other unclear booleans', async () => {
-  const misspelled = { ALGORITM: 'default', MINIO_ENDPONT: 'minio' };
+test('refuses a near miss of the algorithm or the token', async () => {
+  for (const [name, ...flags] of [
+    ['ALGORITM'],
+    ['GOSSIP_TOKN'],
+    ['GOSSIP_TOKN', '--hosts=127.0.0.1:1'],
+  ]) {
+    const { code, stderr } = await gossipWith({ [name]: 'default' }, 'runner', ...flags);
+    assert.match(stderr, `${name} looks like`);
+    assert.is(code, 2);
+  }
+});
+
+test('warns about other misspelled variables, and refuses unclear booleans', async () => {
   for (const text of ["'false'", '0', 'False\r']) {
-    const booleans = { VISUALIZE: text, SERIES_SIMULATION: text };
-    const { stderr } = await gossipWith({ SIMULATION: 'a', ...misspelled, ...booleans }, 'runner');
-    assert.match(stderr, /ALGORITM is ignored: .* ALGORITHM/);
+    const variables = { MINIO_ENDPONT: 'minio', VISUALIZE: text, SERIES_SIMULATION: text };
+    const { stderr } = await gossipWith({ SIMULATION: 'a', ...variables }, 'runner');
     assert.match(stderr, /MINIO_ENDPONT is ignored: .* MINIO_ENDPOINT/);
-    assert.match(stderr, /VISUALIZE is .* counts as True/);
+    assert.match(stderr, /VISUALIZE is .* must be True or False/);
     assert.match(stderr, /SERIES_SIMULATION is .* must be True or False/);
   }
 });

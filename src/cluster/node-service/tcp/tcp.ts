@@ -6,6 +6,7 @@ import type { NodeSettings } from '../settings.ts';
 import { EXCHANGE_DEADLINE, type PeerTransport } from '../transport.ts';
 import type { SocketBudget } from './budget.ts';
 import { createTcpClient } from './client.ts';
+import { addProof, removeProof } from './proof.ts';
 import { createTcpServer } from './server.ts';
 
 /** The peer port of the original Python implementation, which needs a privilege on most systems. */
@@ -26,6 +27,9 @@ export function findCallerHost(settings: NodeSettings): string | undefined {
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
 export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget): PeerTransport {
   const { neighbors, nameOption, peerFraming = true } = settings;
+  // A node without a period speaks the wire of the original, which has no token. `Reset` undoes its exchanges.
+  const token = settings.period === undefined ? undefined : settings.peerToken;
+  const shareToken = `give both nodes a ${nameOption('period')} and the same ${nameOption('peerToken')}`;
   const logThrottled = throttleLog(settings.log);
   const addresses = new Map(neighbors.map(({ name, address }) => [name, address]));
   const client = createTcpClient(EXCHANGE_DEADLINE, budget);
@@ -33,13 +37,24 @@ export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget
   const unproven = new Set(peerFraming ? addresses.keys() : []);
   let port = settings.peerPort ?? (isLocalNode(settings) ? LOCAL_PORT : ORIGINAL_PORT);
 
+  /** Returns what may help if a neighbor rejects a request. */
+  function advise(name: string): string | undefined {
+    if (token !== undefined) return shareToken;
+    if (!unproven.has(name)) return undefined;
+    return `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`;
+  }
+
   return {
     async listen(_, answer) {
-      const { server, close } = createTcpServer((message, from, framing) => {
-        if (message === null)
+      const { server, close } = createTcpServer((received, from, framing) => {
+        const message = received && removeProof(received, token);
+        if (received === null)
           logThrottled('refused a message that does not have the form name:value', { from });
+        else if (message === null)
+          logThrottled(`refused a message without the token: ${shareToken}`, { from });
         else if (framing !== 'none') unproven.delete(message.name);
-        return answer(message);
+        const reply = answer(message);
+        return reply && addProof(reply, token);
       }, budget);
       const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
       port = await listenOn(server, address, nameOption('peerPort'), nameOption('peerHost'));
@@ -54,13 +69,15 @@ export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget
     },
     async exchange(name, message, signal) {
       const address = addresses.get(name) ?? { host: name, port };
-      const advice = unproven.has(name)
-        ? `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`
-        : undefined;
       const framing = peerFraming ? 'keep-alive' : 'none';
-      const reply = await client.exchange(address, message, framing, advice, signal);
-      if (reply.kind === 'reply') unproven.delete(name);
-      return reply;
+      const request = addProof(message, token);
+      const reply = await client.exchange(address, request, framing, advise(name), signal);
+      if (reply.kind !== 'reply') return reply;
+      unproven.delete(name);
+      const answer = removeProof(reply.message, token);
+      if (answer === null)
+        return { kind: 'lost', reason: `it answered without the token (${shareToken})` };
+      return { kind: 'reply', message: answer };
     },
   };
 }

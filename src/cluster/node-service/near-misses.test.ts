@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { RUNNER_VARIABLES } from '../node-runner/environment.ts';
-import { readNodeOptions } from './environment.ts';
+import { readNodeOptions, readProgramOptions } from './environment.ts';
+import { describeNearMisses } from './near-misses.ts';
 import { NODE_VARIABLES } from './variables.ts';
-import { findNearMisses } from './warnings.ts';
 
 const NODE = { HOSTNAME: 'a', NEIGHBORS: 'b' };
 
@@ -42,7 +42,7 @@ test('ordinary variables are no near misses, for a node or a runner', () => {
   const lists = [NODE_VARIABLES, RUNNER_VARIABLES].map(({ shape }) => Object.keys(shape));
   for (const known of lists)
     for (const name of [...ordinary, ...lists.flat()])
-      assert.equal([...findNearMisses({ [name]: '1' }, known)], []);
+      assert.equal(describeNearMisses({ [name]: '1' }, known), []);
   assert.equal(collectWarnings({ PEERS_PORT: 'tcp://127.0.0.1:90' }), []);
 });
 
@@ -50,14 +50,11 @@ test('reads an environment that cannot be listed', () => {
   assert.is(readNodeOptions(new Proxy(NODE, { ownKeys: assert.unreachable })).name, 'a');
 });
 
-test('warns if an unclear RANDOM_INITIALIZATION discards NODE_VALUE', () => {
-  const warn = (text) => collectWarnings({ NODE_VALUE: '700', RANDOM_INITIALIZATION: text }).join();
-  for (const text of ["'false'", '0', 'false\r', 'False ', 'no'])
-    assert.match(
-      warn(text),
-      /^RANDOM_INITIALIZATION is .* counts as True, so NODE_VALUE is ignored/,
-    );
-  for (const text of ['True', 'false', '', undefined]) assert.is(warn(text), '');
+test('a program refuses a near miss of the algorithm, a parameter or a token', () => {
+  for (const name of ['ALGORITM', 'FATCOR', 'PARAMETER', 'GOSSIP_TOKN', 'PEERTOKEN'])
+    assert.throws(() => readProgramOptions({ ...NODE, [name]: '7' }), /looks like .* rename it/);
+  const both = { ...NODE, ALGORITM: 'untold', ALGORITHM: 'default' };
+  assert.is(readProgramOptions(both).algorithm, 'default');
 });
 
 test.run();
