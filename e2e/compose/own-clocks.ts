@@ -7,7 +7,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gossip } from '../../src/apps/cli/command.fixture.ts';
+import { parseEnv } from 'node:util';
+import { gossip, gossipWith } from '../../src/apps/cli/command.fixture.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
@@ -27,20 +28,22 @@ writeFileSync(join(cwd, 'ring.txt'), 'a b\nb c\nc d\nd e\ne a\n');
 const flags = ['--period', '200ms', '--seed', '1', '--output', join(cwd, 'compose.yaml')];
 assert.equal((await gossip('configure', join(cwd, 'ring.txt'), ...flags)).code, 0);
 const file = readFileSync(join(cwd, 'compose.yaml'), 'utf8');
+const tokens = parseEnv(readFileSync(join(cwd, 'compose.tokens.env'), 'utf8'));
 const news = Number(/"value":(-?\d+)/.exec(file)[1]);
 
-/** Runs the command in the file's first lines that contains a text. Returns its output. */
+/** Runs the command in the file's first lines that contains a text, after the one that sets the tokens. Returns its output. */
 function follow(text) {
   const commands = [...file.matchAll(/^# {3}(.+?)(?: {2}.*)?$/gm)].map((match) => match[1]);
   const command = commands.find((line) => line.includes(text));
-  const script = command.replace('docker compose', process.argv.slice(2).join(' '));
+  const setTokens = commands.find((line) => line.includes('tokens.env'));
+  const script = `${setTokens}; ${command.replace('docker compose', process.argv.slice(2).join(' '))}`;
   const options = { cwd, env, encoding: 'utf8', stdio: 'pipe', timeout: DEADLINE };
   return execFileSync('sh', ['-c', script], options);
 }
 
 async function waitForFirstNode(isReady) {
   for (const end = Date.now() + DEADLINE; ; await sleep(200)) {
-    const { stdout } = await gossip('inspect', '127.0.0.1:50051');
+    const { stdout } = await gossipWith(tokens, 'inspect', '127.0.0.1:50051');
     if (isReady(stdout)) return;
     assert(Date.now() < end, stdout);
   }

@@ -401,7 +401,10 @@ test('with --period, Compose and JSON have nothing of a runner or of results', (
     assert.equal(others, { seed: 1 });
     const text = await succeed(...flags, '--first-port', '7000');
     assert.not.match(text, /runner|simulation|results|allow-step|depends_on|REPETITIONS/);
-    assert.match(text, /^# +curl .* http:\/\/127.0.0.1:7001\/gossip.v1.NewsService\/OfferValue$/m);
+    assert.match(
+      text,
+      /^# .* curl .* http:\/\/127.0.0.1:7001\/gossip.v1.NewsService\/OfferValue$/m,
+    );
     const { services, configs } = parse(text);
     assert.equal(Object.keys(configs), ['strategy-0']);
     for (const [index, { variables }] of nodes.entries()) {

@@ -39,8 +39,9 @@ import {
   MAX_PORT,
   PEER_PORT_OFFSET,
 } from './nodes.ts';
-import { checkForOwnClocks, rejectRunnerFlags } from './own-clocks.ts';
+import { checkForOwnClocks, needsTokens, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
+import { formatSetTokens, locateTokens, writeWithTokens } from './tokens.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
 type Format = (typeof FORMATS)[number];
@@ -166,7 +167,7 @@ function formatOptions(command: Command): Command {
       'with --format kubernetes, the number of nodes per pod (default: 1)',
       integerFlag(1, 2 ** 32),
     )
-    .option('--tls', 'with --format kubernetes, use TLS even with --keep, which turns it off');
+    .option('--tls', 'with --format kubernetes, use TLS even if the Simulation sets tls: false');
 }
 
 async function configure(paths: readonly string[], flags: ConfigureFlags): Promise<void> {
@@ -187,10 +188,12 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   const origin = await measureGraph(plan, graph);
   const { nodeCount } = graph.source.graph;
   if (format === 'compose') {
-    const text = period
-      ? await formatComposeWithPeriod(origin, period, flags)
-      : await formatCompose(origin, formatResources(planned), flags);
-    await writeTexts(output, [text]);
+    if (period) {
+      const text = await formatComposeWithPeriod(origin, period, flags, locateTokens(output));
+      await writeWithTokens(output, text);
+    } else {
+      await writeTexts(output, [await formatCompose(origin, formatResources(planned), flags)]);
+    }
     warnOfSize(nodeCount);
     return warnOfSharedProject(output, flags.projectName);
   }
@@ -210,7 +213,10 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   const data = period
     ? { seed, nodes }
     : { simulation: name, id, seed, nodes, resources: formatResources(planned) };
-  return writeTexts(output, [`${JSON.stringify(data, null, 2)}\n`]);
+  const text = `${JSON.stringify(data, null, 2)}\n`;
+  if (!needsTokens(nodes[0].variables)) return writeTexts(output, [text]);
+  await writeWithTokens(output, text);
+  notice(`all nodes need the same tokens; to set them: ${formatSetTokens(locateTokens(output))}`);
 }
 
 function validateFlags(flags: ConfigureFlags): void {

@@ -1,6 +1,7 @@
 /** The Compose file of `gossip configure`. It holds the graph and any custom code, so it needs only Gossip's image. */
 import { basename, dirname, posix, resolve } from 'node:path';
 import { readSources } from '../../../base/plugins/sources.ts';
+import { visibleLine } from '../../../base/text/index.ts';
 import { formatYaml } from '../../../base/text/yaml.ts';
 import { HOST_PORT } from '../../../cluster/kubernetes/operator/names.ts';
 import { createNodeVariables } from '../../../cluster/node-runner/node-variables.ts';
@@ -14,6 +15,7 @@ import { PORTABLE_VARIABLES } from '../../../simulation/storage/minio-settings.t
 import { notice } from '../terminal/print.ts';
 import { INDEX, listNamedAddresses } from './nodes.ts';
 import { formatOffer, withPeriod } from './own-clocks.ts';
+import { formatSetTokens, NODE_TOKENS } from './tokens.ts';
 
 /** The port of the web UI in its container, and by default on the machine. */
 export const WEB_PORT = 8080;
@@ -73,11 +75,16 @@ export async function formatCompose(
   return formatHeader(url, results !== undefined) + formatYaml(file);
 }
 
-/** Returns the text of a Compose file whose nodes take their own turns. No service depends on another, or restarts. */
+/**
+ * Returns the text of a Compose file whose nodes take their own turns. No service depends on another, or restarts.
+ *
+ * @param tokens the path of the file beside it that has the tokens. Default: they come from the shell
+ */
 export async function formatComposeWithPeriod(
   origin: MeasuredPlanGraph,
   period: string,
   { projectName, firstPort }: ComposeOptions,
+  tokens?: string,
 ): Promise<string> {
   const { nodes, configs, flags, createWeb, url, nodeAddress } = await createParts(
     origin,
@@ -85,20 +92,45 @@ export async function formatComposeWithPeriod(
     period,
   );
   const variables = Object.values(nodes).map(({ environment }) => environment);
-  const file = { name: projectName, services: { web: createWeb(flags), ...nodes }, configs };
+  const name = tokens && basename(tokens);
+  const { forNode, forWeb } = passTokens(name);
+  const services = Object.entries(nodes).map(([host, node]) => [
+    host,
+    { ...node, ...forNode, environment: { ...node.environment, ...forNode.environment } },
+  ]);
+  const web = createWeb([...flags, '--insecure'], forWeb);
+  const file = { name: projectName, services: { web, ...Object.fromEntries(services) }, configs };
   return `# A node service for each node of a graph, with a period of ${period}, and the web UI. Written by gossip configure.
 #
 ${HOW_TO_BUILD}
+#   ${visibleLine(formatSetTokens(name))}
 #   docker compose up --detach --wait             starts the nodes; watch them at ${url}/#/hosts
 #   docker compose kill node-1                    crashes a node, and the others go on
 #   docker compose start node-1                   brings it back with its start value
 #   docker compose down                           removes the containers
 # To give node-0 news, which is a value below the minimum of all nodes, and to look at another node:
 #   ${formatOffer(nodeAddress, variables)}
-#   docker compose run --rm web inspect node-1:${HOST_PORT}
+#   docker compose run --rm --env GOSSIP_TOKEN web inspect node-1:${HOST_PORT} --insecure
 #
-# The nodes require no token, and an offer lowers their value permanently. Keep the ports on 127.0.0.1.
+# The first command sets the nodes' tokens${name ? ', from the file beside this one' : ''}.
 ${formatYaml(file)}`;
+}
+
+/** Returns the fields with which services get the tokens of a file or of the shell. The web UI asks visitors for none. */
+function passTokens(
+  file?: string,
+): Record<'forNode' | 'forWeb', { env_file?: string; environment?: object }> {
+  if (file !== undefined) {
+    const forNode = { env_file: escapeDollars(`./${file}`) };
+    return { forNode, forWeb: { ...forNode, environment: { GOSSIP_TOKEN: '', PEER_TOKEN: '' } } };
+  }
+  const fromShell = (name: string): string => `\${${name}:?see the first lines of this file}`;
+  return {
+    forNode: {
+      environment: Object.fromEntries(NODE_TOKENS.map((name) => [name, fromShell(name)])),
+    },
+    forWeb: { environment: { GOSSIP_HOSTS_TOKEN: fromShell('GOSSIP_TOKEN') } },
+  };
 }
 
 /** Creates what both kinds of files have. `flags` tell a runner or the web UI about the nodes. */
@@ -138,10 +170,10 @@ async function createParts(origin: MeasuredPlanGraph, firstPort?: number, period
       `--hosts=${addresses.map(formatAddress)}`,
       ...(hasCode ? [`--strategies=${STRATEGIES}`] : []),
     ],
-    createWeb: (flags: readonly string[], storage?: object) => ({
+    createWeb: (flags: readonly string[], fields: object) => ({
       ...gossip,
       command: ['serve', '--host=0.0.0.0', '--server-name=web', `--public-url=${url}`, ...flags],
-      ...storage,
+      ...fields,
       ports: [`127.0.0.1:${webPort}:${WEB_PORT}`],
     }),
   };

@@ -3,10 +3,11 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { formatCount, shellPath, shellWord, visibleLine } from '../../../base/text/index.ts';
 import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
-import { writeOutputs } from '../output/write-outputs.ts';
+import { type OutputFile, writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
 import type { DescribedNode } from './nodes.ts';
-import { formatOffer } from './own-clocks.ts';
+import { formatOffer, needsTokens } from './own-clocks.ts';
+import { createTokenFiles, formatSetTokens } from './tokens.ts';
 
 interface TextFile {
   readonly path: string;
@@ -27,8 +28,8 @@ export async function writeFolder(
   resources: string,
   results?: string,
 ): Promise<void> {
-  const simulation = { path: join(folder, 'simulation.yaml'), text: resources };
-  await writeFiles(folder, nodes, [simulation]);
+  const simulation = join(folder, 'simulation.yaml');
+  await writeFiles(folder, nodes, [{ path: simulation, content: resources }]);
   const { STRATEGY_DIR } = nodes[0].variables;
   const flags = [
     '--deployment node-services',
@@ -38,7 +39,7 @@ export async function writeFolder(
   ];
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')}. Start each node, and then the runner:
   gossip node --variables ${shellPath(locateVariables(folder, 0))}
-  gossip runner ${shellPath(simulation.path)} ${flags.join(' ')}`);
+  gossip runner ${shellPath(simulation)} ${flags.join(' ')}`);
 }
 
 /** Writes a file for each node that takes its own turns, and prints how to use them. */
@@ -47,16 +48,24 @@ export async function writeFolderWithPeriod(
   nodes: readonly DescribedNode[],
   period: string,
 ): Promise<void> {
-  await writeFiles(folder, nodes);
   const addresses = nodes.map(({ address }) => address);
   const variables = nodes.map((node) => node.variables);
-  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node. Start each node:
+  const tokens = needsTokens(variables[0]) ? join(folder, 'tokens.env') : undefined;
+  await writeFiles(folder, nodes, tokens ? createTokenFiles(tokens) : []);
+  const setTokens = tokens
+    ? `Set the tokens in each shell that you use below:\n  ${formatSetTokens(tokens)}\n`
+    : '';
+  const insecure = tokens ? ' --insecure' : '';
+  // The web UI sends GOSSIP_HOSTS_TOKEN to the nodes, and would ask its visitors for GOSSIP_TOKEN.
+  const serve = tokens ? 'GOSSIP_TOKEN= gossip serve' : 'gossip serve';
+  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node.
+${setTokens}Start each node:
   gossip node --variables ${shellPath(locateVariables(folder, 0))}
 Give one of them news, which is a value below their minimum:
   ${formatOffer(addresses[0], variables)}
 Look at another one, or at all of them under Nodes in the web UI:
-  gossip inspect ${shellWord(addresses.at(-1)!)}
-  gossip serve --hosts ${shellWord(addresses.join())}`);
+  gossip inspect ${shellWord(addresses.at(-1)!)}${insecure}
+  ${serve} --hosts ${shellWord(addresses.join())}${insecure}`);
 }
 
 function locateVariables(folder: string, node: number): string {
@@ -66,13 +75,13 @@ function locateVariables(folder: string, node: number): string {
 async function writeFiles(
   folder: string,
   nodes: readonly DescribedNode[],
-  others: readonly TextFile[] = [],
+  others: readonly OutputFile[],
 ): Promise<void> {
   const files = nodes.map(({ label, variables }, node) => ({
     path: locateVariables(folder, node),
     text: `# ${visibleLine(JSON.stringify(label))}\n${formatVariables(variables)}`,
   }));
-  const written = [...files, ...others].map(({ path, text }) => ({ path, content: text }));
+  const written = [...files.map(({ path, text }) => ({ path, content: text })), ...others];
   const paths = new Set(written.map(({ path }) => path));
   // The files of an earlier graph would start nodes that do not belong to this one.
   const obsolete = (await readdir(folder).catch(() => []))

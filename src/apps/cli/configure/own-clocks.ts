@@ -4,6 +4,8 @@ import { formatCount } from '../../../base/text/index.ts';
 import { warnOfTimetable } from '../../../cluster/node-service/clock/period.ts';
 import { MIN_VALUE } from '../../../cluster/node-service/transport.ts';
 import type { Variables } from '../../../cluster/node-service/variables.ts';
+import { isLoopback } from '../../../cluster/transport/address.ts';
+import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { notice } from '../terminal/print.ts';
@@ -41,14 +43,23 @@ export function checkForOwnClocks({ simulation, plan }: PlannedSimulation): void
   for (const warning of warnOfTimetable(algorithm.name, algorithm.strategy)) notice(warning);
 }
 
-/** Turns the variables of a node that a runner drives into those of a node with this period. */
+/** Turns the variables of a node that a runner drives into those of a node with this period. On a network, it needs tokens. */
 export function withPeriod({ REPETITIONS, ...variables }: Variables, period: string): Variables {
-  return { ...variables, GOSSIP_PERIOD: period };
+  const isOnNetwork = !isLoopback(variables.PEER_HOST);
+  return { ...variables, GOSSIP_PERIOD: period, ...(isOnNetwork && { REQUIRE_TOKEN: 'True' }) };
+}
+
+/** Checks whether a node does not start without tokens. */
+export function needsTokens({ REQUIRE_TOKEN }: Variables): boolean {
+  return REQUIRE_TOKEN !== undefined;
 }
 
 /** Returns a curl command that offers a value below the start values of all nodes, if an int32 can be. */
 export function formatOffer(address: string, nodes: readonly Variables[]): string {
   const minimum = Math.min(...nodes.map(({ NODE_VALUE }) => Number(NODE_VALUE)));
   const body = JSON.stringify({ value: Math.max(minimum - 1, MIN_VALUE) });
-  return `curl -H 'Content-Type: application/json' -d '${body}' -w '\\n' http://${address}/gossip.v1.NewsService/OfferValue`;
+  const flags = `-H 'Content-Type: application/json' -d '${body}' -w '\\n' http://${address}/gossip.v1.NewsService/OfferValue`;
+  if (!needsTokens(nodes[0])) return `curl ${flags}`;
+  // As an argument, the token would appear in the list of processes.
+  return `echo "${TOKEN_HEADER}: $GOSSIP_TOKEN" | curl -H @- ${flags}`;
 }

@@ -70,14 +70,20 @@ export function checkOutput(output: Output): Promise<void> {
   });
 }
 
+/** Checks whether an output is a device or a pipe. */
+export function isStream(path: string): boolean {
+  // /dev/stdout is a link to a regular file if the shell redirects it.
+  if (/^\/dev\/(std(out|err)$|fd\/)/.test(path)) return true;
+  return fs.statSync(path, { throwIfNoEntry: false })?.isFile() === false;
+}
+
 /** Returns the real path of an output and claims it, or returns null for a device or a pipe. */
 function locate(output: Output): string | null {
   const { path } = output;
   const found = fs.statSync(path, { throwIfNoEntry: false });
   if (found?.isDirectory() || /[/\\]$/.test(path))
     throw inputError(`${nameOutput(output)}: this is a folder; give the name of a file`);
-  // /dev/stdout is a link to a regular file if the shell redirects it.
-  if (found?.isFile() === false || /^\/dev\/(std(out|err)$|fd\/)/.test(path)) return null;
+  if (isStream(path)) return null;
   if (!fs.existsSync(dirname(path)))
     throw inputError(`cannot write ${path}: there is no folder ${dirname(path)}; create it first`);
   const target = followLinks(path);

@@ -1,0 +1,51 @@
+/** The tokens of nodes that take their own turns on a network, where anyone could lower their value permanently. */
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { parse, sep } from 'node:path';
+import { parseEnv } from 'node:util';
+import { inputError } from '../../../base/errors/index.ts';
+import { shellPath } from '../../../base/text/index.ts';
+import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
+import { isStream, type OutputFile, writeOutputs } from '../output/write-outputs.ts';
+import { toTextFile, writeTexts } from '../output/write-texts.ts';
+
+/** The variables that each node needs. */
+export const NODE_TOKENS = ['GOSSIP_TOKEN', 'PEER_TOKEN'];
+
+/** Returns the path of the tokens beside the file of --output, or undefined if the output is no file. */
+export function locateTokens(output?: string): string | undefined {
+  if (output === undefined || isStream(output)) return undefined;
+  return `${output.slice(0, output.length - parse(output).ext.length)}.tokens.env`;
+}
+
+/**
+ * Returns a file of new tokens to write, or none if it exists, because running nodes have its tokens.
+ *
+ * @throws GossipError `input` if the existing file lacks a token
+ */
+export function createTokenFiles(path: string): OutputFile[] {
+  if (existsSync(path)) {
+    const kept = parseEnv(readFileSync(path, 'utf8'));
+    const missing = NODE_TOKENS.find((name) => !kept[name]);
+    if (missing === undefined) return [];
+    throw inputError(`${path} has no ${missing}: add it, or move the file away to get new tokens`);
+  }
+  const [GOSSIP_TOKEN, PEER_TOKEN] = NODE_TOKENS.map(() => randomBytes(16).toString('hex'));
+  const content = formatVariables({ GOSSIP_TOKEN, PEER_TOKEN, GOSSIP_HOSTS_TOKEN: GOSSIP_TOKEN });
+  return [{ flag: '--output', path, content, mode: 0o600 }];
+}
+
+/** Writes the file of --output together with its tokens, or prints the text. */
+export function writeWithTokens(output: string | undefined, text: string): Promise<void> {
+  const tokens = locateTokens(output);
+  if (tokens === undefined) return writeTexts(output, [text]);
+  return writeOutputs([toTextFile(output!, [text]), ...createTokenFiles(tokens)]);
+}
+
+/** Returns the command of a POSIX shell that exports the tokens of a file, or new ones. */
+export function formatSetTokens(path?: string): string {
+  if (path === undefined)
+    return `export ${NODE_TOKENS.map((name) => `${name}=$(openssl rand -hex 16)`).join(' ')}`;
+  // A shell looks for a name without a folder in PATH.
+  return `set -a; . ${shellPath(path.includes(sep) ? path : `./${path}`)}; set +a`;
+}
