@@ -166,7 +166,7 @@ for (const name of ['a', 'b']) {
 
 test('the web UI shows all four nodes', async () => {
   const command = [...GOSSIP, 'serve', '--port', ui, '--results', at('nodes'), ...HOSTS];
-  await start('ui', command, { GOSSIP_HOSTS_TOKEN: 'owner' });
+  await start('ui', command, { GOSSIP_HOSTS_TOKEN: 'owner', GOSSIP_TOKEN: '' });
   const browser = await launchChromium();
   try {
     const tab = await openTab(browser, `http://127.0.0.1:${ui}/#/hosts`);

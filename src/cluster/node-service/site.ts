@@ -16,6 +16,7 @@ import {
 import { isName } from '../../base/schema/index.ts';
 import type { FetchSite } from '../http/connect/fetch.ts';
 import { standardServices } from '../http/connect/standard-services.ts';
+import { isProxied } from '../http/gate/proxies.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../transport/token.ts';
 import type { NodeController } from './controller/controller.ts';
 import { nodeMetrics } from './controller/metrics.ts';
@@ -27,8 +28,6 @@ import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
 
 /** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
 export type Audience = 'anyone' | 'loopback' | 'certified';
-
-const PROXY_HEADERS = ['forwarded', 'x-forwarded-for', 'x-real-ip'];
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
@@ -56,8 +55,8 @@ export function createNodeSite(
   function admitOffer(context: HandlerContext): void {
     requestGate(context);
     if (token !== undefined || audience === 'certified') return;
-    const isProxied = PROXY_HEADERS.some((header) => context.requestHeader.has(header));
-    if (audience === 'loopback' && !isProxied) return;
+    if (audience === 'loopback' && !isProxied((header) => context.requestHeader.has(header)))
+      return;
     throw new ConnectError(
       `other machines may reach this node, so OfferValue needs a token: start the node with ${settings.nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
       Code.PermissionDenied,

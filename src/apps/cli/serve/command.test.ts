@@ -101,6 +101,7 @@ test('rejects invalid flags before it serves anything', async () => {
     [['--simulations-at-once', '0'], 'It must be an integer from 1'],
     [['--allow-step'], '--allow-step requires --hosts'],
     [['--allow-news'], '--allow-news requires --hosts'],
+    [['--allow-news', '--host', '0.0.0.0'], '--allow-news requires GOSSIP_TOKEN'],
   ] as const) {
     const { code, stderr } = await gossip('serve', ...flags);
     assert.is(code, 2, flags.join(' '));

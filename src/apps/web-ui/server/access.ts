@@ -4,6 +4,7 @@ import {
   HEALTH_PATHS,
   hasToken,
   isLocal,
+  isProxied,
   type NameSettings,
 } from '../../../cluster/http/index.ts';
 import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
@@ -38,15 +39,7 @@ const PRIVILEGED_METHODS = [
 /** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
 
-/** A request with one of these headers came through a proxy, so its caller can be anywhere. */
-const PROXY_HEADERS = [
-  'forwarded',
-  'via',
-  'x-forwarded-for',
-  'x-forwarded-host',
-  'x-forwarded-proto',
-  'x-real-ip',
-];
+/** The paths that need no token. */
 const OPEN_PATHS = [...HEALTH_PATHS, '/metrics'];
 
 /**
@@ -63,7 +56,7 @@ export function createAccess(
   const local = isLocal(settings);
   const checkName = createNameCheck(settings);
   const mayStart: Access['mayStart'] = (hasHeader) =>
-    (allowStart && token !== null) || (local && !PROXY_HEADERS.some(hasHeader));
+    (allowStart && token !== null) || (local && !isProxied(hasHeader));
   return {
     mayStart,
     needsToken: token !== null,
