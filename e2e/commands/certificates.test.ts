@@ -99,7 +99,7 @@ timedTest('hosts with certificates give the same results as in memory, and encry
   }),
 );
 
-test('certificate files are only readable by their owner, and are never overwritten', () =>
+test('certificate files are only readable by their owner, and are not overwritten', () =>
   inFolder({ 'old/host.pem': 'of somebody' }, async (folder) => {
     const made = join(folder, 'made');
     assert.is((await gossip('certificates', made, '--days', '3')).code, 0);
@@ -111,7 +111,7 @@ test('certificate files are only readable by their owner, and are never overwrit
       const before = filesBelow(used);
       const { code, stderr } = await gossip('certificates', used);
       assert.is(code, 2);
-      assert.match(stderr, /\.pem already exists: choose another folder/);
+      assert.match(stderr, /\.pem: this file exists and would be lost/);
       assert.equal(filesBelow(used), before);
     }
   }));

@@ -86,7 +86,7 @@ async function fullDisk(): Promise<void> {
     const place = 's3://full';
     const args = [...CLUB, '5000', '--results', place];
     const { code, stderr } = await gossip(args, small.environment).ended;
-    const wrong = code === 2 && /the bucket has reached its quota/.test(stderr) ? [] : [stderr];
+    const wrong = code === 1 && /the bucket has reached its quota/.test(stderr) ? [] : [stderr];
     const objects = await objectsOf(await openStorage(place, small.environment));
     const rows = [...objects].filter(([key]) => key.endsWith('_run.json'));
     for (const [, row] of rows) JSON.parse(row);

@@ -19,6 +19,27 @@ const REPEATED_GROUP = 'Parameters';
 /** The flags of a smaller group are named one by one. */
 const MIN_GROUP_FLAGS = 5;
 
+const OUTPUT_FILES = [
+  '## Output files',
+  'A file or folder appears whole or not at all. Other files in a folder stay, and a replaced file keeps its permissions. Devices and\npipes, such as `/dev/stdout`, are written directly.',
+  table(
+    ['if the file exists, and', 'it is'],
+    [
+      ['has the same bytes', 'left as it is'],
+      ['is an input of the command, under any name', 'never replaced'],
+      [
+        'is empty, or is an earlier output of the same kind: a report, page, figure, table, archive, trace, log or overlay',
+        'replaced',
+      ],
+      [
+        'is anything else, such as a graph, a study, a certificate or a file of `gossip configure`',
+        'replaced only with `--force`',
+      ],
+    ],
+  ),
+  'Gossip recognizes an earlier output by a mark in the file, which for CSV is its leading columns.',
+];
+
 /** Returns the blocks of the page. */
 export async function cliPage(): Promise<string[]> {
   const { commands } = await createProgram(COMMANDS, '', {}, () => {});
@@ -34,6 +55,7 @@ export async function cliPage(): Promise<string[]> {
         text(command.description().split('\n')[0]),
       ]),
     ),
+    ...OUTPUT_FILES,
     ...commands.flatMap((command) => commandBlocks(command, 'gossip', listed)),
   ];
 }

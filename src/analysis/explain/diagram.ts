@@ -10,7 +10,7 @@ import type { Explanation } from './explanation.ts';
 import { formatSeconds, listSteps, type Step } from './steps.ts';
 
 /** Every diagram begins like this, which tells it from a user's own SVG files. */
-export const DIAGRAM_BEGINNING = '<svg class="gossip-sequence"';
+const DIAGRAM_BEGINNING = '<svg class="gossip-sequence"';
 
 // Lengths are in pixels.
 const ROW = 22;

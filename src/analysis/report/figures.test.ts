@@ -1,6 +1,3 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -12,7 +9,7 @@ import { sampleOf } from '../compare/data/sample.fixture.ts';
 import { compare } from '../compare/index.ts';
 import { PAPER } from './charts/palette.ts';
 import { NOTHING, read } from './figures.fixture.ts';
-import { pageFigures, reportText, writeFigures } from './index.ts';
+import { pageFigures, renderFigures, reportText } from './index.ts';
 
 /** Returns six rounds with this mean. */
 const around = (mean) =>
@@ -202,24 +199,18 @@ test('a choice shows the requirement, the frontier and the chosen combination', 
 });
 
 test('writes at most 12 files, with captions', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'gossip-figures-'));
-  try {
-    const many = compare([...'abcdefgh'].map((graph) => sample({}, 5, { graph })));
-    assert.is((await writeFigures(many, NOTHING, spellFlag, folder)).length, 12);
-    assert.equal(await writeFigures(compare(LOSS), NOTHING, spellFlag, folder), [
-      'rounds-by-loss-2-columns.svg',
-      'rounds-by-loss-2-columns.pdf',
-      'captions.tex',
-      'captions.md',
-    ]);
-    const captions = await readFile(join(folder, 'captions.tex'), 'utf8');
-    assert.match(
-      captions,
-      /\{rounds-by-loss-2-columns\.pdf\}\s+\\caption.*Bands are 95~\\% confidence/,
-    );
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  const many = compare([...'abcdefgh'].map((graph) => sample({}, 5, { graph })));
+  assert.is((await renderFigures(many, NOTHING, spellFlag)).size, 12);
+  const contents = await renderFigures(compare(LOSS), NOTHING, spellFlag);
+  assert.equal(
+    [...contents.keys()],
+    ['rounds-by-loss-2-columns.svg', 'rounds-by-loss-2-columns.pdf', 'captions.tex', 'captions.md'],
+  );
+  const captions = contents.get('captions.tex');
+  assert.match(
+    captions,
+    /\{rounds-by-loss-2-columns\.pdf\}\s+\\caption.*Bands are 95~\\% confidence/,
+  );
 });
 
 test('the LaTeX table of a trend has its settings and methods in notes', () => {

@@ -1,6 +1,3 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -8,24 +5,14 @@ import { slow } from '../../base/slow.fixture.ts';
 import { spellFlag } from '../../simulation/requests/to-flags.ts';
 import { sampleOf } from '../compare/data/sample.fixture.ts';
 import { type Comparison, compare } from '../compare/index.ts';
-import { writeFigures, writeReport } from './index.ts';
+import { type ReportData, renderFigures, reportText } from './index.ts';
 
 const NOTHING = { spreads: [], measures: [], command: 'gossip compare', spell: spellFlag };
 const SLOW = [9, 8, 9, 10, 9, 8];
 const FAST = [5, 4, 5, 6, 4, 5];
 
-async function inFolder(act: (folder: string) => Promise<void>): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'gossip-report-'));
-  await act(folder).finally(() => rm(folder, { recursive: true }));
-}
-
-async function reportOf(comparison: Comparison, reported: Parameters<typeof writeReport>[1]) {
-  let text = '';
-  await inFolder(async (folder) => {
-    const file = join(folder, 'report.html');
-    await writeReport(comparison, reported, file);
-    text = await readFile(file, 'utf8');
-  });
+async function reportOf(comparison: Comparison, reported: ReportData) {
+  const text = await reportText(comparison, reported);
   return { text, document: parseHTML(text).document };
 }
 
@@ -105,19 +92,18 @@ test('the methods mention only the tests that were used', async () => {
   assert.not.match(few, /test|intervals|Ranks/);
 });
 
-test('writes all figures as SVG and PDF in two widths with their font', () =>
-  inFolder(async (folder) => {
-    const comparison = compare([sampleOf('default', SLOW), sampleOf('quick', FAST)]);
-    const files = await writeFigures(comparison, NOTHING, spellFlag, join(folder, 'new'), true);
-    assert.equal((await readdir(join(folder, 'new'))).sort(), files.toSorted());
-    assert.equal(files.splice(-2), ['captions.tex', 'captions.md']);
-    assert.is(files.length, 12);
-    for (const file of files) {
-      const text = await readFile(join(folder, 'new', file), 'latin1');
-      assert.match(text, file.endsWith('.pdf') ? /^%PDF.*\/FontFile2/s : /^<svg .*@font-face/s);
-      if (file.endsWith('.svg')) assert.match(text, /width="(249\.3|510)pt"/);
-    }
-  }));
+test('renders all figures as SVG and PDF in two widths with their font', async () => {
+  const comparison = compare([sampleOf('default', SLOW), sampleOf('quick', FAST)]);
+  const contents = await renderFigures(comparison, NOTHING, spellFlag, true);
+  const files = [...contents.keys()];
+  assert.equal(files.splice(-2), ['captions.tex', 'captions.md']);
+  assert.is(files.length, 12);
+  for (const file of files) {
+    const text = contents.get(file)!.toString('latin1');
+    assert.match(text, file.endsWith('.pdf') ? /^%PDF.*\/FontFile2/s : /^<svg .*@font-face/s);
+    if (file.endsWith('.svg')) assert.match(text, /width="(249\.3|510)pt"/);
+  }
+});
 
 slow(test)('draws 150,000 runs', async () => {
   const rounds = Array.from({ length: 150_000 }, (_, run) => 4 + (run % 5));

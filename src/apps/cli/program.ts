@@ -53,7 +53,8 @@ export async function runProgram(
       const errors = [error, ...error.others];
       for (const problem of errors.slice(0, MAX_ERRORS)) notice(withPlace(problem));
       if (errors.length > MAX_ERRORS) notice(`only the first ${MAX_ERRORS} problems are shown`);
-      return error.code === 'input' ? BAD_INPUT : FAILED;
+      // A full disk has the code `input` only so that nothing retries the write.
+      return error.code === 'input' && error.reason !== 'StorageFull' ? BAD_INPUT : FAILED;
     }
     console.error(error);
     return FAILED;

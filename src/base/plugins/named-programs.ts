@@ -1,4 +1,5 @@
 /** Validates the files of programs that the user has named by path. Nothing here executes a file. */
+
 import { Buffer } from 'node:buffer';
 import {
   accessSync,
@@ -11,6 +12,7 @@ import {
 } from 'node:fs';
 import { parse, resolve } from 'node:path';
 import { inputError, msg, setting } from '../errors/index.ts';
+import { recordInput } from '../runtime/input-files.ts';
 import { quoted, shellWord } from '../text/index.ts';
 import type { PluginKind } from './registry.ts';
 import { isModuleFile } from './registry.ts';
@@ -68,6 +70,7 @@ function checkFile(path: string): void {
     throw inputError(`${path}: ${problem}`, { cause });
   }
   if (!isFile) throw inputError(`${path} is not a file: name a .wasm module or an executable`);
+  recordInput(path);
 }
 
 function checkExecutable(path: string, noun: string): void {

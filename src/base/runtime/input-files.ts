@@ -1,5 +1,5 @@
 /** Remembers which files a command has read, so that none of its outputs replaces them. */
-import { realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 
 /** Null unless a command with outputs is running: a server would collect files forever. */
 let inputs: Set<string> | null = null;
@@ -9,9 +9,9 @@ export function resetInputs(isRecording: boolean): void {
   inputs = isRecording ? new Set() : null;
 }
 
-/** Records an existing file as an input. Every reader of a user's files calls this. */
+/** Records a file as an input, if it exists. Every reader of a user's files calls this. */
 export function recordInput(file: string): void {
-  inputs?.add(identify(file));
+  if (inputs !== null && existsSync(file)) inputs.add(identify(file));
 }
 
 /** Checks whether an existing file was recorded, under any of its names. */

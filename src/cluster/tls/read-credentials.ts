@@ -7,6 +7,7 @@ import {
   msg,
   setting,
 } from '../../base/errors/index.ts';
+import { recordInput } from '../../base/runtime/input-files.ts';
 import type { Credentials } from './credentials.ts';
 import { isCurrent, parseCertificates } from './pem.ts';
 
@@ -82,6 +83,7 @@ async function readCredentialFile(flag: Message, file: string): Promise<string> 
   if (file.includes('-----BEGIN'))
     throw inputError(msg`${flag} is PEM text: save it in a file, and give the path of that file`);
   try {
+    recordInput(file);
     return await readFile(file, 'utf8');
   } catch (cause) {
     throw inputError(msg`${flag}: ${(cause as Error).message}`, { cause });

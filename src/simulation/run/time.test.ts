@@ -255,11 +255,8 @@ test('--trace writes the messages of the first run, also of a stored one, and re
         /trace\.jsonl contains the 2 messages of run 1 of path-\S+ on path\n/,
       );
     }
-    assert.match(
-      (await traced('path.txt')).stderr,
-      /path\.txt: this file exists and is not a trace/,
-    );
-    assert.match((await traced('no/folder')).stderr, /--trace .*folder: cannot write this file/);
+    assert.match((await traced('path.txt')).stderr, /path\.txt: this file is an input/);
+    assert.match((await traced('no/folder')).stderr, /--trace .*folder: there is no folder/);
     const { 'trace.jsonl': trace, ...others } = filesBelow(folder);
     assert.equal(others, before);
     const lines = trace

@@ -3,6 +3,7 @@ import { link, lstat, open, readdir, readFile, rename, unlink } from 'node:fs/pr
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { inputError } from '../../base/errors/index.ts';
+import { recordInput } from '../../base/runtime/input-files.ts';
 import {
   directoryError,
   isTemporary,
@@ -65,6 +66,7 @@ export function createDirectoryStorage(path: string): Storage {
     async get(key: string): Promise<Uint8Array | null> {
       const file = resolveKey(key);
       try {
+        recordInput(file);
         return await readFile(file);
       } catch (error) {
         if (['ENOENT', 'ENOTDIR', 'EISDIR', 'ENAMETOOLONG'].includes(codeOf(error))) return null;

@@ -1,11 +1,10 @@
 /**
- * File system helpers: creating folders, writing files atomically, and removing the temporary files of killed
- * processes.
+ * File system helpers: creating folders, explaining errors, and removing the temporary files of killed processes.
  */
 
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, statSync } from 'node:fs';
-import { lstat, mkdir, readdir, rename, stat, unlink, writeFile } from 'node:fs/promises';
+import { statSync } from 'node:fs';
+import { lstat, mkdir, readdir, stat, unlink, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { GossipError, inputError } from '../../base/errors/index.ts';
@@ -27,9 +26,7 @@ export async function makeFolder(path: string): Promise<void> {
   } catch (error) {
     // Another process may have created it at the same time.
     if (codeOf(error) === 'EEXIST' && isFolder(path)) return;
-    throw inputError(`cannot create the folder ${path}: ${await explainCreateError(error, path)}`, {
-      cause: error,
-    });
+    throw await createError(`cannot create the folder ${path}`, error, path);
   }
 }
 
@@ -41,13 +38,13 @@ export async function prepareFolder(path: string): Promise<void> {
     await writeFile(temporary, '');
     await unlink(temporary);
   } catch (error) {
-    throw inputError(
-      `cannot write to the folder ${path}: ${await explainCreateError(error, temporary)}`,
-      {
-        cause: error,
-      },
-    );
+    throw await createError(`cannot write to the folder ${path}`, error, temporary);
   }
+}
+
+async function createError(cannot: string, cause: unknown, path: string): Promise<GossipError> {
+  const reason = ['ENOSPC', 'EDQUOT'].includes(codeOf(cause)) ? 'StorageFull' : undefined;
+  return inputError(`${cannot}: ${await explainCreateError(cause, path)}`, { cause, reason });
 }
 
 /**
@@ -194,36 +191,6 @@ export function directoryError(
   }
 }
 
-/** Throws GossipError `input` if the folder of a file does not exist. */
-export function checkParentFolder(path: string, cause?: unknown): void {
-  const folder = dirname(path);
-  if (existsSync(folder)) return;
-  throw inputError(`cannot write ${path}: there is no folder ${folder}; create it first`, {
-    cause,
-  });
-}
-
-/**
- * Writes a file atomically. `write` receives the path of a temporary file, which is renamed to `path` afterwards. File
- * system errors are converted to GossipError. Any other error from `write` is rethrown unchanged.
- */
-export async function writeAtomically(
-  path: string,
-  write: (temporary: string) => Promise<void>,
-): Promise<void> {
-  const folder = dirname(path);
-  const temporary = join(folder, temporaryName());
-  try {
-    await removeLeftovers(folder);
-    await write(temporary);
-    await whenUnlocked(() => rename(temporary, path));
-  } catch (error) {
-    await unlink(temporary).catch(() => {});
-    if (codeOf(error) === 'ENOENT') checkParentFolder(path, error);
-    throw isSystemError(error) ? directoryError(error, 'write', path) : error;
-  }
-}
-
 /** The error codes of a file that a virus scanner, an indexer or a reader has open. Only Windows locks such files. */
 const LOCKED = ['EPERM', 'EBUSY', 'EACCES'];
 
@@ -236,8 +203,4 @@ export function whenUnlocked(change: () => Promise<void>): Promise<void> {
     maxBackoffMs: 500,
     onRetry() {},
   });
-}
-
-function isSystemError(error: unknown): boolean {
-  return typeof (error as NodeJS.ErrnoException | null)?.syscall === 'string';
 }

@@ -1,11 +1,6 @@
 export { csvField, guardedField } from './csv-field.ts';
 export { csvRecords, firstLines } from './csv-records.ts';
 export { createDirectoryStorage } from './directory.ts';
-export {
-  checkParentFolder,
-  directoryError,
-  writeAtomically,
-} from './file-system.ts';
 export { historyWriter } from './history.ts';
 export {
   averageKey,

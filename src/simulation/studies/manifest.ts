@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
+import { recordInput } from '../../base/runtime/input-files.ts';
 import { decodeText } from '../../base/text/index.ts';
 import type { PlannedSimulation } from '../plan/index.ts';
 import type { Storage } from '../storage/index.ts';
@@ -80,6 +81,7 @@ export async function readStudyManifestFile(file: string): Promise<StudyManifest
   const bytes = await readFile(file).catch((cause: Error) => {
     throw inputError(cause.message, { place: file, cause });
   });
+  recordInput(file);
   return parse(bytes, file);
 }
 

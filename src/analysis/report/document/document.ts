@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
 import type { Spelling } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
-import { writeAtomically } from '../../../simulation/storage/index.ts';
 import { type Comparison, splitByKind } from '../../compare/index.ts';
 import { LIGHT_DARK } from '../charts/palette.ts';
 import { type FigureData, partsWithFigures } from '../figures.ts';
@@ -26,20 +25,6 @@ export async function reportText(
   const parts = partsWithFigures(comparison, reported, reported.spell);
   const content = renderContent(parts, reported, document);
   return renderDocument(formatReportTitle(...splitByKind(comparison)), content);
-}
-
-/**
- * Writes a comparison as one self-contained HTML file, atomically.
- *
- * @throws GossipError if the file cannot be written
- */
-export async function writeReport(
-  comparison: Comparison | null,
-  reported: ReportData,
-  file: string,
-): Promise<void> {
-  const text = await reportText(comparison, reported);
-  await writeAtomically(file, (path) => writeFile(path, text));
 }
 
 const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as const;
@@ -67,6 +52,7 @@ async function renderDocument(title: string, content: Html): Promise<string> {
 <html lang="en">
 <head>
 <meta charset="utf-8">
+<meta name="generator" content="Gossip">
 <meta http-equiv="Content-Security-Policy" content="${{ html: policy }}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title>

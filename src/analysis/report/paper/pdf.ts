@@ -13,6 +13,8 @@ export async function svgToPdfBuffer(
   // Pass an empty font name, so that the default font (Helvetica) is not loaded. Its file is not in the bundle.
   const pdf = new Pdf({ size, margin: 0, font: '', info: { Title: title } });
   const bytes = buffer(pdf);
+  // A later command recognizes the file by this first object. The document's information would be far from both ends.
+  pdf.ref({ Generator: 'Gossip' }).end(undefined);
   pdf.registerFont('Inter', font).scale(POINTS);
   svgToPdf(pdf, svg, 0, 0, { width, height, assumePt: true, fontCallback: () => 'Inter' });
   pdf.end();

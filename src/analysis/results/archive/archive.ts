@@ -39,9 +39,10 @@ export async function writeArchive(
       if (bytes.length > MAX_OBJECT_BYTES) throw tooLarge(key, bytes.length);
       await new Promise<void>((resolve, reject) => {
         const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-        tar.entry({ ...FILE, name: key, size: bytes.length }, content, (error) =>
-          error ? reject(error) : resolve(),
-        );
+        const header = { ...FILE, name: key, size: bytes.length };
+        const entry = tar.entry(header, content, (error) => (error ? reject(error) : resolve()));
+        // If `to` fails, the entry emits its error too, which would end the process.
+        entry.on('error', reject);
       });
     }
     tar.finalize();

@@ -1,4 +1,3 @@
-import { createWriteStream } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { pMapIterable } from 'p-map';
 import type { Message } from '../../../base/errors/index.ts';
@@ -9,7 +8,6 @@ import {
   parseLeaseKey,
   runsCsvKey,
   type Storage,
-  writeAtomically,
 } from '../../../simulation/storage/index.ts';
 import { writeArchive } from './archive.ts';
 import { type ArchivedSimulation, createObjectClassifier } from './object-kind.ts';
@@ -32,24 +30,7 @@ export interface PackOptions {
   readonly notice: (text: Message) => void;
 }
 
-/**
- * Packs the objects of a simulation into one file (.tar.gz), atomically. Keeps a few objects in memory at a time.
- * Returns the number of objects.
- */
-export async function packSimulation(
-  storage: Storage,
-  simulation: ArchivedSimulation,
-  file: string,
-  options: PackOptions,
-): Promise<number> {
-  let count = 0;
-  await writeAtomically(file, async (temporary) => {
-    count = await packInto(storage, simulation, createWriteStream(temporary), options);
-  });
-  return count;
-}
-
-/** Packs the objects of a simulation into a stream. Returns the number of objects. */
+/** Packs a simulation into a stream (.tar.gz), with a few objects in memory at a time. Returns the number of objects. */
 export async function packInto(
   storage: Storage,
   simulation: ArchivedSimulation,

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { createWriteStream, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { findSimulations } from '../simulations.ts';
 import { all, memoryStorage, ownObjects, publishedObjects } from '../storage.fixture.ts';
 import { archiveOf, type Entry } from './archive.fixture.ts';
 import { readArchive } from './archive.ts';
-import { packSimulation } from './pack.ts';
+import { packInto } from './pack.ts';
 import { unpackSimulation } from './unpack.ts';
 
 const MAX = 1e8;
@@ -43,7 +43,7 @@ async function pack(
 ) {
   const wanted = { folder: top, simulations: null, algorithms: null };
   const [simulation] = await all(findSimulations(storage, wanted, assert.unreachable));
-  return packSimulation(storage, simulation, file, { signal: never, notice });
+  return packInto(storage, simulation, createWriteStream(file), { signal: never, notice });
 }
 
 async function packed(objects: Record<string, string>, top: string): Promise<string> {

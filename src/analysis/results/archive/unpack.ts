@@ -38,7 +38,7 @@ export class ArchiveConflictError extends GossipError {
 }
 
 /**
- * Restores a simulation from a file written by `packSimulation`. The file is untrusted, so nothing is written until all
+ * Restores a simulation from a file written by `packInto`. The file is untrusted, so nothing is written until all
  * objects have been validated and compared with existing objects. Objects are written in the order of `RANKS`, so after
  * an interruption the import can be repeated, or the missing runs can be executed.
  *

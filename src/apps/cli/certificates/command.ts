@@ -1,12 +1,11 @@
-import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import { inputError } from '../../../base/errors/index.ts';
 import { shellWord } from '../../../base/text/index.ts';
 import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
 import { integerFlag } from '../flags/flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 
 interface CertificatesFlags {
   readonly days: number;
@@ -19,7 +18,7 @@ const DAY = 86_400_000;
 export function certificatesCommand(): Command {
   return new DocumentedCommand('certificates')
     .description('create TLS certificates for a runner and its hosts')
-    .argument('<folder>', 'folder for the files; existing files are not overwritten')
+    .argument('<folder>', 'folder for the files, which only you can read')
     .option('--days <n>', 'number of days until the certificates expire', integerFlag(1, 3650), 90)
     .option(
       '--name <name,…>',
@@ -27,16 +26,23 @@ export function certificatesCommand(): Command {
       namesFlag,
       ['localhost'],
     )
+    .option(...FORCE_FLAG)
     .examples('gossip certificates certificates --name lab.example.org')
     .action(async (folder: string, { days, name }: CertificatesFlags) => {
       const { runner, host } = await makeCertificates(new Date(Date.now() + days * DAY), name);
-      await writeNew(folder, {
+      const texts = {
         'ca.pem': runner.ca,
         'runner.pem': runner.cert,
         'runner-key.pem': runner.key,
         'host.pem': host.cert,
         'host-key.pem': host.key,
-      });
+      };
+      const files = Object.entries(texts).map(([file, content]) => ({
+        path: join(folder, file),
+        content,
+        mode: 0o600,
+      }));
+      await writeOutputs(files, folder);
       console.log(`Created certificates in ${folder}, valid for ${days} days.
 
 Start each host with ca.pem, host.pem and host-key.pem:
@@ -45,21 +51,6 @@ Start each host with ca.pem, host.pem and host-key.pem:
 Start the runner with ca.pem, runner.pem and runner-key.pem:
   gossip runner PATH --hosts HOST:50051,… ${flagsFor(folder, 'runner')}`);
     });
-}
-
-/**
- * Writes files that only their owner can read. If any of the files already exists, throws GossipError `input` before
- * writing anything.
- */
-async function writeNew(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
-  const old = Object.keys(files).find((name) => existsSync(join(folder, name)));
-  if (old !== undefined) {
-    throw inputError(`${join(folder, old)} already exists: choose another folder`);
-  }
-  await mkdir(folder, { recursive: true });
-  for (const [name, text] of Object.entries(files)) {
-    await writeFile(join(folder, name), text, { mode: 0o600, flag: 'wx' });
-  }
 }
 
 function flagsFor(folder: string, role: string): string {

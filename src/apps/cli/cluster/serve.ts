@@ -56,8 +56,8 @@ export async function serveCluster(
   try {
     const nodes = await provider.connect({ plan, graph, measures }, signal).finally(progress.stop);
     const supervisor = provider.supervise((text) => {
-      // Ctrl-C also reaches the nodes.
-      if (!signal.aborted) say(text);
+      // Ctrl-C also reaches the nodes, and an error ends them.
+      if (!signal.aborted && !ended.signal.aborted) say(text);
     });
     ui?.showCluster(provider, supervisor);
     return await withPrivateFiles(COMMAND, async (save) => {

@@ -58,6 +58,7 @@ const STORED_RESULTS_FLAGS = [
   'protocols',
   'programs',
   'saveLatency',
+  'force',
   'explain',
   'deadline',
   'exitCode',
@@ -95,7 +96,6 @@ export function compareCommand(done: (code: number) => void): Command {
   return runOptions(addOutputFileOptions(questionOptions(command)), COMPARISON_FORMATS).action(
     (where: string[], flags: CompareFlags) =>
       runStoppable(done, async (signal) => {
-        checkOutputFiles(flags);
         checkExitCode(flags);
         const given = command.options
           .map((option) => option.attributeName())
@@ -121,6 +121,7 @@ export function compareCommand(done: (code: number) => void): Command {
         const deadline = parseStoredDeadline(flags);
         const { samples: stored, liveSamples, failed } = await readSamples(results, flags, signal);
         const samples = deadline === null ? stored : withDeadline(stored, deadline);
+        checkOutputFiles(flags);
         checkSaveLatency(flags.saveLatency, liveSamples.length > 0);
         const live = liveSamples.length > 0 ? liveSummary(liveSamples, true) : undefined;
         const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
@@ -184,7 +185,10 @@ function runAndCompare(
       );
       return toExitCode(comparison, flags);
     },
-    (plans) => checkAnswerable(plans, flags),
+    (plans) => {
+      checkOutputFiles(flags);
+      checkAnswerable(plans, flags);
+    },
   );
 }
 

@@ -282,8 +282,8 @@ test('--save-latency is refused before any run without --live or a file to write
     for (const [file, more, problem] of [
       [`${folder}/l.csv`, [], 'requires live runs'],
       [`${folder}/none/l.csv`, live, 'there is no folder'],
-      [`${folder}/file/l.csv`, live, 'cannot write in'],
-      [folder, live, 'is not a file'],
+      [`${folder}/file/l.csv`, live, 'there is no folder'],
+      [folder, live, 'this is a folder'],
     ] as const) {
       const flags = [...FLOOD.split(' '), ...more, '--results', `${folder}/r`];
       const said = await gossip('run', ...flags, '--save-latency', file);

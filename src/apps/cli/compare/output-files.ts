@@ -1,19 +1,18 @@
-import { writeFile } from 'node:fs/promises';
-import { extname } from 'node:path';
+import { existsSync } from 'node:fs';
+import { extname, join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
+import { MARK_LINES } from '../../../analysis/answer/mark.ts';
 import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts';
 import type { LiveSummary } from '../../../analysis/live/index.ts';
 import { inputError, msg, type Spelling, setting } from '../../../base/errors/index.ts';
 import { shellWord } from '../../../base/text/index.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
-import {
-  checkParentFolder,
-  type Storage,
-  writeAtomically,
-} from '../../../simulation/storage/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import { OUTPUT_TABLE } from '../../../simulation/studies/spec.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
+import { checkOutputs, toOutput } from '../output/kinds.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
 import { formatComparison } from './print.ts';
 
@@ -52,16 +51,20 @@ export interface OutputFileFlags {
 }
 
 /**
- * Checks, before any run starts, that the output files can be written. Throws GossipError `input` if a folder does not
- * exist.
+ * Checks, before any run starts, that the output files can be written. Call it after the inputs are read.
+ *
+ * @throws GossipError `input`
  */
 export function checkOutputFiles({ report, figures, allFigures, table }: OutputFileFlags): void {
   if (allFigures && figures === undefined)
     throw inputError(
       msg`${setting('allFigures')} needs a folder: add ${setting({ figures: 'figures' })}`,
     );
-  if (report !== undefined) checkParentFolder(report);
-  if (table !== undefined) checkParentFolder(table);
+  checkOutputs({ report, table });
+  if (figures === undefined || !existsSync(figures)) return;
+  // The names of the figures depend on the results.
+  for (const name of ['captions.tex', 'captions.md'])
+    checkOutputs({ figures: join(figures, name) });
 }
 
 /**
@@ -85,13 +88,13 @@ export async function writeOutputFiles(
     const format = ({ '.tex': 'latex', '.md': 'markdown', '.csv': 'csv' } as const)[
       extname(table)
     ]!;
-    await writeAtomically(table, (path) =>
-      writeFile(path, formatComparison(comparison, format, spell, live)),
-    );
+    const mark = format === 'csv' ? '' : MARK_LINES[format];
+    const content = mark + formatComparison(comparison, format, spell, live);
+    await writeOutputs([{ ...toOutput('table', table), content }]);
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
-  const { hasOverviews, readFigureData, writeFigures, writeReport } = await import(
+  const { hasOverviews, readFigureData, renderFigures, reportText } = await import(
     '../../../analysis/report/index.ts'
   );
   // Only the figures of rankings and of timed runs need the progress curves and graph measures.
@@ -104,11 +107,17 @@ export async function writeOutputFiles(
   const figureData = { ...read, live };
   if (report !== undefined) {
     const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
-    await writeReport(comparison, { ...figureData, command, spell }, report);
+    const content = await reportText(comparison, { ...figureData, command, spell });
+    await writeOutputs([{ ...toOutput('report', report), content }]);
     console.error(`Report: ${report}`);
   }
   if (figures !== undefined) {
-    const files = await writeFigures(comparison, figureData, spell, figures, allFigures);
+    const contents = await renderFigures(comparison, figureData, spell, allFigures);
+    const files = [...contents].map(([name, content]) => ({
+      ...toOutput('figures', join(figures, name)),
+      content,
+    }));
+    await writeOutputs(files, figures);
     const hint = ` (${spell({ allFigures: true })} writes all figures, in two widths)`;
     console.error(`Figures: ${files.length} files in ${figures}${allFigures ? '' : hint}`);
   }

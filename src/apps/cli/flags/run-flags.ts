@@ -3,6 +3,7 @@ import type { Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind } from '../../../simulation/manifests/index.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { TOPICS } from '../help/topics.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
 import type { CheckFlags } from './check-flags.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
@@ -84,7 +85,8 @@ export function runOptions(
     .option(
       '--save-latency <file>',
       'write a CSV file with the latencies that live runs measured between hosts; you can pass this file to --latency',
-    );
+    )
+    .option(...FORCE_FLAG);
 }
 
 /** Adds the options that define a simulation. */

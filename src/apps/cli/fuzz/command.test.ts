@@ -167,7 +167,7 @@ test("a diagram never replaces another kind of file, and users' names stay text 
   inFolder({ 'g.txt': '<b> a&b\na&b c\n', 'v.svg': '<svg/>' }, async (folder) => {
     const flags = `--protocol flood --items 1 --source c --partition name=c@0s-50s ${ONCE} --check delivery`;
     const refused = await inside(folder, 'run', flags, join(folder, 'g.txt'));
-    assert.equal([refused.code, readFileSync(join(folder, 'v.svg'), 'utf8')], [1, '<svg/>']);
+    assert.equal([refused.code, readFileSync(join(folder, 'v.svg'), 'utf8')], [2, '<svg/>']);
     assert.match(refused.stderr, '--diagram');
     writeFileSync(join(folder, 'v.svg'), '');
     await inside(folder, 'run', flags, join(folder, 'g.txt'));

@@ -1,11 +1,10 @@
 /** Prints violations, and writes their diagram. `gossip fuzz` and `gossip run --check` share this. */
-import { closeSync, writeFileSync } from 'node:fs';
-import { DIAGRAM_BEGINNING } from '../../../analysis/explain/diagram.ts';
 import { GossipError, withPlace } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { MAX_VIOLATIONS } from '../../../simulation/checks/check-run.ts';
 import type { Violation } from '../../../simulation/checks/properties.ts';
-import { openOutput } from '../run/trace.ts';
+import { toOutput } from '../output/kinds.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
 
 const MAX_LISTED = 5;
@@ -32,14 +31,9 @@ export function formatViolations(
 }
 
 /** Writes a diagram. A file that cannot be written gets a notice, because the violation matters more than its picture. */
-export function writeDiagram(svg: string, file = 'violation.svg'): void {
+export async function writeDiagram(svg: string, file = 'violation.svg'): Promise<void> {
   try {
-    const descriptor = openOutput(
-      { flag: '--diagram', noun: 'a diagram', beginnings: [DIAGRAM_BEGINNING] },
-      file,
-    );
-    writeFileSync(descriptor, svg);
-    closeSync(descriptor);
+    await writeOutputs([{ ...toOutput('diagram', file), content: svg }]);
     console.error(`Diagram: ${file}`);
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;

@@ -1,6 +1,4 @@
-import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import type { Command } from 'commander';
 import { GossipError, inputError, spellError } from '../../../base/errors/index.ts';
 import { drawSeed } from '../../../base/random/seeds.ts';
@@ -30,7 +28,9 @@ import { isYaml, readResources } from '../../../simulation/requests/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { createChoiceOption, integerFlag, MEASURES_FLAG } from '../flags/flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
-import { writeTexts } from '../output/write-texts.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
+import { toTextFile, writeTexts } from '../output/write-texts.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { parameterFlags, promptForMissing, terminalStreams } from './parameters.ts';
 
@@ -114,6 +114,7 @@ function familyCommand(name: string, family: Family): Command {
       '--output <path>',
       'folder, or file such as graph.gexf or graph.edgelist.gz (default: standard output)',
     )
+    .option(...FORCE_FLAG)
     .addOption(
       createChoiceOption(
         '--format <format>',
@@ -214,14 +215,13 @@ async function writeGraphs(
     const texts = function* () {
       for (const graph of graphs) yield* write(graph);
     };
-    return writeTexts(output, Readable.from(texts()));
+    return writeTexts(output, texts());
   }
-  await mkdir(output, { recursive: true });
-  for (const graph of graphs)
-    await writeTexts(
-      join(output, `${graph.name}.${chosen}`),
-      Readable.from(WRITERS[chosen](graph)),
-    );
+  const files = function* () {
+    for (const graph of graphs)
+      yield toTextFile(join(output, `${graph.name}.${chosen}`), WRITERS[chosen](graph));
+  };
+  await writeOutputs(files(), output);
 }
 
 /**

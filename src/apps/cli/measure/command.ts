@@ -24,11 +24,14 @@ import { announceBetweenness } from '../../../simulation/index.ts';
 import { connectionText, prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { plainSimulation, readResources } from '../../../simulation/requests/index.ts';
-import { guardedField, pythonFloat, writeAtomically } from '../../../simulation/storage/index.ts';
+import { guardedField, pythonFloat } from '../../../simulation/storage/index.ts';
 import { createChoiceOption, integerFlag, listFlag, MEASURES_FLAG } from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
+import { MARKS } from '../output/kinds.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { OUTPUT_FLAG, writeTexts } from '../output/write-texts.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
@@ -88,6 +91,7 @@ export function measureCommand(): Command {
       ),
     )
     .option(...OUTPUT_FLAG)
+    .option(...FORCE_FLAG)
     .option(
       '--seed <n>',
       'random seed for community detection and for sampling nodes',
@@ -160,7 +164,7 @@ async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags
     for (const { name, graph } of graphs)
       yield { name, measures: await measureBy(graph, flags, measures) };
   }
-  await writeTexts(output, texts(measured(), measures));
+  await writeTexts(output, texts(measured(), measures), MARKS.measures);
 }
 
 interface MeasuredGraph {
@@ -290,8 +294,9 @@ async function writeNodes(graphs: readonly GraphSource[], flags: MeasureFlags): 
   ];
   const rows = computeNodeRows(graphs, flags, only);
   if (output?.endsWith('.parquet')) {
-    await writeAtomically(output, (temporary) => writeParquetRows(temporary, columns, rows));
-  } else await writeTexts(output, nodesCsv(columns, rows));
+    const content = (path: string) => writeParquetRows(path, columns, rows);
+    await writeOutputs([{ flag: '--output', path: output, mark: MARKS.measures, content }]);
+  } else await writeTexts(output, nodesCsv(columns, rows), MARKS.measures);
 }
 
 async function* computeNodeRows(

@@ -63,11 +63,13 @@ export async function writeOutputs(
  * Throws what `writeOutputs` would throw for a file with a mark, so that a command can refuse before its long work.
  * Call it after the inputs are read.
  */
-export function checkOutput(output: Output): Promise<void> {
-  return explained(output.path, async () => {
+export function checkOutput(output: Output): void {
+  try {
     const target = locate(output);
     if (target !== null && fs.existsSync(target)) checkReplaceable(output, target);
-  });
+  } catch (error) {
+    throw explainWriteError(error, output.path);
+  }
 }
 
 /** Checks whether an output is a device or a pipe. */
@@ -84,8 +86,8 @@ function locate(output: Output): string | null {
   if (found?.isDirectory() || /[/\\]$/.test(path))
     throw inputError(`${nameOutput(output)}: this is a folder; give the name of a file`);
   if (isStream(path)) return null;
-  if (!fs.existsSync(dirname(path)))
-    throw inputError(`cannot write ${path}: there is no folder ${dirname(path)}; create it first`);
+  if (!fs.statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory())
+    throw inputError(`${nameOutput(output)}: there is no folder ${dirname(path)}; create it first`);
   const target = followLinks(path);
   fs.accessSync(dirname(target), fs.constants.W_OK);
   claim(output, target);
@@ -112,6 +114,8 @@ async function createFolder(path: string, created: string[]): Promise<void> {
 async function stage(file: OutputFile, staged: StagedFile[]): Promise<void> {
   const target = locate(file);
   if (target === null) return append(file.path, file);
+  // Computing the content may take long, and it cannot equal a file that lacks its mark.
+  if (file.mark !== undefined && fs.existsSync(target)) checkReplaceable(file, target);
   if (staged.length === 0) await removeLeftovers(dirname(target));
   const temporary = join(dirname(target), temporaryName());
   staged.push({ file, target, temporary });
@@ -150,21 +154,22 @@ async function commit({ file, target, temporary }: StagedFile): Promise<void> {
   else await whenUnlocked(() => rename(temporary, target));
 }
 
-/** Converts the errors of the file system to GossipError. */
 async function explained<Result>(path: string, action: () => Promise<Result>): Promise<Result> {
-  try {
-    return await action();
-  } catch (cause) {
-    const { code, syscall } = (cause ?? {}) as NodeJS.ErrnoException;
-    if (code === 'ENOSPC' || code === 'EDQUOT') {
-      throw new GossipError(
-        'failed',
-        `cannot write ${path}: the disk or its quota is full (${code}); free some space or choose another folder`,
-        { cause },
-      );
-    }
-    throw syscall === undefined ? cause : directoryError(cause, 'write', path);
-  }
+  return action().catch((error) => {
+    throw explainWriteError(error, path);
+  });
+}
+
+/** Converts an error of the file system to a GossipError. */
+export function explainWriteError(cause: unknown, path: string): unknown {
+  const { code, syscall } = (cause ?? {}) as NodeJS.ErrnoException;
+  if (code !== 'ENOSPC' && code !== 'EDQUOT')
+    return syscall === undefined ? cause : directoryError(cause, 'write', path);
+  return new GossipError(
+    'failed',
+    `cannot write ${path}: the disk or its quota is full (${code}); free some space or choose another folder`,
+    { cause },
+  );
 }
 
 /** Fails for a file that got its name, and for a folder that is not empty. Both must stay. */

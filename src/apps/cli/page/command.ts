@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
 import type { Command } from 'commander';
@@ -7,12 +7,14 @@ import { inputError } from '../../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { writeAtomically } from '../../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../../web-ui/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
+import { MARKS } from '../output/kinds.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import {
   LOCATION_ARGUMENT,
   openLocation,
@@ -41,6 +43,7 @@ export function pageCommand(done: (code: number) => void): Command {
     .argument('[where]', LOCATION_ARGUMENT, DEFAULT_RESULTS)
     .argument('[simulation...]', 'names or folders of simulations (default: all)')
     .requiredOption('--output <file>', 'HTML file to write, such as lecture.html')
+    .option(...FORCE_FLAG)
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .examples('gossip page export results --output lecture.html')
@@ -57,17 +60,22 @@ export function pageCommand(done: (code: number) => void): Command {
       'write an HTML file that teaches gossip protocols and runs small simulations in the browser',
     )
     .requiredOption('--output <file>', 'HTML file to write, such as playground.html')
+    .option(...FORCE_FLAG)
     .examples('gossip page playground --output playground.html')
     .action(({ output }: Pick<ExportFlags, 'output'>) =>
       runStoppable(done, async () => {
         const parts = await readParts(await playgroundFolder(notice), 'playground');
         const document = playgroundDocument(parts);
-        await writeAtomically(output, (temporary) => writeFile(temporary, document));
+        await writePage(output, document);
         console.log(`${output}: ${megabytes(Buffer.byteLength(document))}`);
         return 0;
       }),
     );
   return command;
+}
+
+function writePage(path: string, content: string): Promise<void> {
+  return writeOutputs([{ flag: '--output', path, mark: MARKS.page, content }]);
 }
 
 /** Reads the script, the stylesheet and the licenses of a page from the build output folder. */
@@ -104,7 +112,7 @@ async function exportPage(
       `the page would be ${megabytes(bytes)}, but the limit is ${megabytes(MAX_PAGE_BYTES)}: select fewer simulations`,
     );
   }
-  await writeAtomically(output, (temporary) => writeFile(temporary, document));
+  await writePage(output, document);
   const runs = exported.simulations.reduce((sum, simulation) => sum + simulation.runs.length, 0);
   const count = formatCount(folders.length, 'simulation');
   console.log(`${output}: ${count}, ${formatCount(runs, 'run')}, ${megabytes(bytes)}`);

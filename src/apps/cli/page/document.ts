@@ -52,6 +52,7 @@ function renderDocument(parts: PageParts, data: string): string {
 <html lang="en">
   <head>
     <meta charset="utf-8" />
+    <meta name="generator" content="Gossip" />
     <meta http-equiv="Content-Security-Policy" content="${policy}" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
     <meta name="color-scheme" content="light dark" />

@@ -28,7 +28,9 @@ import { nameTables } from '../../../model/table-names.ts';
 import { connectionNote } from '../../../simulation/networks/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
-import { type DescribedRow, writeAtomically } from '../../../simulation/storage/index.ts';
+import type { DescribedRow } from '../../../simulation/storage/index.ts';
+import { MARKS } from '../output/kinds.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { writeTexts } from '../output/write-texts.ts';
 import { notice } from '../terminal/print.ts';
 import { displayWidth, plainTable } from '../terminal/table.ts';
@@ -93,11 +95,12 @@ export async function writeRuns(
   const table = { ...read, columns, rows: until(signal, read.rows) };
   if (format === 'parquet') {
     if (output === undefined) throw inputError('--format parquet requires --output <file>');
-    await writeAtomically(output, (temporary) => writeParquet(temporary, table));
+    const content = (path: string) => writeParquet(path, table);
+    await writeOutputs([{ flag: '--output', path: output, mark: MARKS.runs, content }]);
   } else {
     const texts =
       format === 'csv' ? csvLines(table) : format === 'json' ? jsonLines(table) : runTables(table);
-    await writeTexts(output, texts);
+    await writeTexts(output, texts, MARKS.runs);
   }
   return failed.count === 0 ? 0 : 1;
 }

@@ -62,7 +62,7 @@ export async function checkRuns(
   selection: Iterable<SelectedRun>,
   { check, format, diagram }: RunFlags,
   options: Options,
-): Promise<{ result: CheckResult; print(): void }> {
+): Promise<{ result: CheckResult; print(): Promise<void> }> {
   const property = check!;
   // Other formats keep standard output for their data.
   const print = format === 'table' ? console.log : console.error;
@@ -96,11 +96,11 @@ export async function checkRuns(
         explanation: steps,
         objection: null,
       },
-      print() {
+      async print() {
         const { protocol, seed } = selected.plan;
         const head = `${protocol.name} breaks "${property}" in ${failed}, with seed ${seed}:`;
         print([head, ...formatViolations(violations, steps)].join('\n'));
-        writeDiagram(drawDiagram(explanation), diagram);
+        await writeDiagram(drawDiagram(explanation), diagram);
       },
     };
   }
@@ -112,7 +112,7 @@ export async function checkRuns(
     explanation: null,
     objection,
   };
-  return { result, print: () => print(describeUnbroken(result)) };
+  return { result, print: async () => print(describeUnbroken(result)) };
 }
 
 /** Checks the runs of one execution, and returns all checks with the last run. Only that one can have violations. */

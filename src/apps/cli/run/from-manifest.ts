@@ -2,6 +2,7 @@ import { readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join, posix, resolve } from 'node:path';
 import { loadManifestGraphs } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
+import { recordInput } from '../../../base/runtime/input-files.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import {
   type Manifest,
@@ -106,6 +107,7 @@ async function readManifestObject(url: string, results: Storage): Promise<Uint8A
 
 async function readManifestFile(file: string): Promise<Uint8Array> {
   try {
+    recordInput(file);
     return await readFile(file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EISDIR') {

@@ -1,6 +1,5 @@
 /** The output of `gossip run` and `gossip compare` for live runs. */
 
-import { writeFile } from 'node:fs/promises';
 import { buildCompletedSamples } from '../../../analysis/compare/index.ts';
 import {
   type LiveSample,
@@ -13,8 +12,10 @@ import {
 } from '../../../analysis/live/index.ts';
 import type { CompletedSimulation } from '../../../simulation/index.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { type Storage, writeAtomically } from '../../../simulation/storage/index.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { toOutput } from '../output/kinds.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
 
 /**
@@ -64,7 +65,7 @@ export async function writeLatency(
   samples: readonly LiveSample[],
 ): Promise<void> {
   if (file === undefined || samples.length === 0) return;
-  const text = latencyTable(samples, notice);
-  await writeAtomically(file, (path) => writeFile(path, text));
+  const content = latencyTable(samples, notice);
+  await writeOutputs([{ ...toOutput('saveLatency', file), content }]);
   console.error(`Latencies: ${file}`);
 }

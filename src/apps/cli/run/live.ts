@@ -1,6 +1,5 @@
 /** Command-line support for live simulations: flag validation, and a countdown of the remaining wall-clock time. */
-import { accessSync, constants, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+
 import { inputError } from '../../../base/errors/index.ts';
 import {
   computeLiveSizes,
@@ -10,12 +9,9 @@ import {
   sumLiveRuns,
 } from '../../../simulation/estimate/live.ts';
 import { partOfAllRuns, type SimulationPlan, sizeOfPart } from '../../../simulation/plan/index.ts';
-import {
-  checkParentFolder,
-  parseBlockKey,
-  type Storage,
-} from '../../../simulation/storage/index.ts';
+import { parseBlockKey, type Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { checkOutputs } from '../output/kinds.ts';
 
 /**
  * Throws GossipError `input` if there are live plans that cannot run with these flags. These checks apply both to host
@@ -55,17 +51,7 @@ export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean)
     throw inputError(
       '--save-latency requires live runs, which measure the latencies: use gossip run --live --on processes, or remove the flag',
     );
-  checkParentFolder(file);
-  try {
-    if (!statSync(dirname(file)).isDirectory()) throw new Error('it is not a folder');
-    accessSync(dirname(file), constants.W_OK);
-    if (!/(^|\/)$/.test(file) && !statSync(file, { throwIfNoEntry: false })?.isDirectory()) return;
-  } catch (cause) {
-    throw inputError(`--save-latency: cannot write in ${dirname(file)}: choose another folder`, {
-      cause,
-    });
-  }
-  throw inputError(`--save-latency: "${file}" is not a file name: use a name such as latency.csv`);
+  checkOutputs({ saveLatency: file });
 }
 
 /** Counts down the wall-clock time that the remaining live runs will take. */

@@ -76,9 +76,9 @@ test('--overlay says what becomes of nodes that are down or alone, and of one-si
 test('--overlay refuses what it cannot write, before anything is stored', () =>
   inFolder(FILES, async (folder) => {
     for (const [graph, file, flags, problem] of [
-      ['names.txt', 'names.txt', [], /this file exists and is not an overlay/],
+      ['names.txt', 'names.txt', [], /this file is an input/],
       ['names.txt', 'out.gexf', [], /it must end in one of \.yaml, /],
-      ['names.txt', 'no/out.txt', [], /cannot write this file/],
+      ['names.txt', 'no/out.txt', [], /there is no folder/],
       [
         'blanks.csv',
         'out.txt',

@@ -2,7 +2,6 @@
  * Writes the final overlay of a run to a graph file. The overlay is the graph formed by the nodes' views. This applies
  * to membership protocols with partial views.
  */
-import { closeSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import { formatCount, quoted } from '../../../base/text/index.ts';
@@ -15,14 +14,9 @@ import { executeTimedRun } from '../../../simulation/run/executors/execute-run.t
 import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
+import { toOutput } from '../output/kinds.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 import { describeRun, firstRun } from './select-run.ts';
-import { fileError, type Output, openOutput } from './trace.ts';
-
-const OVERLAY: Output = {
-  flag: '--overlay',
-  noun: 'an overlay',
-  beginnings: ['# The overlay at the end of '],
-};
 
 /**
  * The output formats by file extension. All of them support comments, so the first line can identify the file as an
@@ -46,9 +40,8 @@ const PLAIN_LABEL = /^[\p{L}\p{N}_.@/-]+$/u;
  * Finds the first simulation whose protocol has partial views, simulates its first run, and writes the final overlay to
  * `file`. Prints which run was used, and which nodes the file omits. The run is not stored in the results.
  *
- * @throws GossipError `input` if no simulation has partial views, or if `file` is unusable. A file is unusable if its
- * extension is unknown, its format cannot represent the node labels, it cannot be written, or it already exists and is
- * not an overlay. Errors from the run itself are also thrown.
+ * @throws GossipError `input` if no simulation has partial views, if the extension of `file` is unknown, or if
+ * its format cannot represent the node labels. Errors from the run and from `writeOutputs` are also thrown.
  */
 export async function writeOverlay(
   file: string,
@@ -64,48 +57,32 @@ export async function writeOverlay(
   const { graph } = plan.graphs[0].source;
   const format = inferOverlayFormat(file, graph);
   const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
-  const descriptor = openOutput(OVERLAY, file);
-  try {
-    let viewOf: TimedRun['viewOf'] = () => null;
-    await runKillably(plan, () =>
-      executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) }),
-    );
-    const { overlay, oneSided } = buildOverlay(graph, viewOf);
-    const run = describeRun(firstRun(plan));
-    try {
-      writeFileSync(
-        descriptor,
-        `${OVERLAY.beginnings[0]}${run}\n${serializeOverlay(overlay, format)}`,
-      );
-    } catch (error) {
-      throw fileError(OVERLAY, file, error);
-    }
-    const isolated = listNodes(overlay).filter((node) => degreeOf(overlay, node) === 0).length;
-    const omitted = format === 'edgelist' ? isolated : 0;
-    const remarks = [
-      [
-        oneSided,
-        `Edges for which only one of the two nodes has the other in its view: ${oneSided}`,
-      ],
-      [
-        graph.nodeCount - overlay.nodeCount,
-        `Omitted for being down: ${formatCount(graph.nodeCount - overlay.nodeCount, 'node')}`,
-      ],
-      [isolated - omitted, `Without a neighbor: ${formatCount(isolated, 'node')}`],
-      [
-        omitted,
-        `Omitted for having no neighbor: ${formatCount(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
-      ],
-    ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
-    const size = `${formatCount(overlay.nodeCount - omitted, 'node')} and ${formatCount(overlay.edgeCount, 'edge')}`;
-    options.notice(
-      [`${file} contains the overlay as it was at the end of ${run}: ${size}`, ...remarks].join(
-        '. ',
-      ),
-    );
-  } finally {
-    closeSync(descriptor);
-  }
+  let viewOf: TimedRun['viewOf'] = () => null;
+  await runKillably(plan, () =>
+    executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) }),
+  );
+  const { overlay, oneSided } = buildOverlay(graph, viewOf);
+  const run = describeRun(firstRun(plan));
+  const content = `# The overlay at the end of ${run}\n${serializeOverlay(overlay, format)}`;
+  await writeOutputs([{ ...toOutput('overlay', file), content }]);
+  const isolated = listNodes(overlay).filter((node) => degreeOf(overlay, node) === 0).length;
+  const omitted = format === 'edgelist' ? isolated : 0;
+  const remarks = [
+    [oneSided, `Edges for which only one of the two nodes has the other in its view: ${oneSided}`],
+    [
+      graph.nodeCount - overlay.nodeCount,
+      `Omitted for being down: ${formatCount(graph.nodeCount - overlay.nodeCount, 'node')}`,
+    ],
+    [isolated - omitted, `Without a neighbor: ${formatCount(isolated, 'node')}`],
+    [
+      omitted,
+      `Omitted for having no neighbor: ${formatCount(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
+    ],
+  ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
+  const size = `${formatCount(overlay.nodeCount - omitted, 'node')} and ${formatCount(overlay.edgeCount, 'edge')}`;
+  options.notice(
+    [`${file} contains the overlay as it was at the end of ${run}: ${size}`, ...remarks].join('. '),
+  );
 }
 
 function inferOverlayFormat(file: string, { labels }: Graph): string {

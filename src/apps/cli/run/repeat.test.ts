@@ -110,7 +110,7 @@ test('a wrong use of --log or --only says what works', () =>
       [[...STEADY, '--only', '1', '--resume'], 'replace --resume with --seed'],
       [[...STEADY, '--only', '1', '--overlay', 'a.txt'], 'remove --only or --overlay'],
       [[...STEADY, '--log', 'a', '--trace', './a'], 'choose two files'],
-      [[...STEADY, '--log', 'no/a'], '--log no/a: cannot write this file'],
+      [[...STEADY, '--log', 'no/a'], '--log no/a: there is no folder'],
       [[...STEADY, '--log', 'a', '--live', '--on', 'processes'], '--log cannot be combined'],
       [['run', 'pair.txt', '--log', 'a'], '--log only works for timed simulations'],
     ] as const;

@@ -3,9 +3,8 @@
  * which the messages leave their nodes, and on request for each other event. The log has the nodes' lines of text,
  * in the order in which they were written.
  */
-import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { GossipError } from '../../../base/errors/index.ts';
 import { formatCount, visible } from '../../../base/text/index.ts';
 import type { LogEntry } from '../../../engine/events/measurements.ts';
 import type { TraceEvent } from '../../../engine/events/tracing/trace.ts';
@@ -16,22 +15,11 @@ import { createInterruptibleSetup } from '../../../simulation/run/interruptible-
 import { runKillably } from '../../../simulation/run/may-block.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { toOutput } from '../output/kinds.ts';
+import { explainWriteError, writeOutputs } from '../output/write-outputs.ts';
 import { describeRun, type SelectedRun } from './select-run.ts';
 
-/**
- * Describes a kind of output file for a single run, such as the file of --trace. `noun` names this kind of file in
- * messages. Every such file starts with one of the `beginnings`, which are used to recognize these files.
- */
-export interface Output extends Readonly<Record<'flag' | 'noun', string>> {
-  readonly beginnings: readonly string[];
-}
-
-const TRACE: Output = {
-  flag: '--trace',
-  noun: 'a trace',
-  beginnings: ['{"sent_ms":', '{"event":'],
-};
-const LOG: Output = { flag: '--log', noun: 'a log', beginnings: ['time_ms\tnode\ttext\n'] };
+const HEADERS = { trace: '', log: 'time_ms\tnode\ttext\n' } as const;
 /** Buffered lines are flushed once they reach this many characters. */
 const FLUSH_THRESHOLD = 2 ** 16;
 
@@ -40,15 +28,13 @@ const FLUSH_THRESHOLD = 2 ** 16;
  * results. If the run fails, the files contain everything up to that point.
  *
  * @returns the error of the run, or null if it did not fail
- * @throws GossipError `input` if a file cannot be written, or if it exists and is another kind of file
+ * @throws the errors of `writeOutputs`
  */
 export async function observeRun(
   selected: SelectedRun,
   files: Pick<RunFlags, 'trace' | 'traceAll' | 'log' | 'check'>,
   options: Pick<RunOptions, 'measurer' | 'notice' | 'signal'>,
 ): Promise<GossipError | null> {
-  if (files.trace && files.log && resolve(files.trace) === resolve(files.log))
-    throw inputError(`--trace and --log both name ${files.log}: choose two files`);
   const { plan, graph, execution, run } = selected;
   const history = 'none';
   const { host } = await createInterruptibleSetup(
@@ -71,9 +57,7 @@ export async function observeRun(
     else if (event.event === 'message' && event.left !== null) trace!.add(formatLine(fields));
   }
 
-  try {
-    if (files.trace !== undefined) trace = openLineWriter(TRACE, files.trace, '', failed);
-    if (files.log !== undefined) log = openLineWriter(LOG, files.log, LOG.beginnings[0], failed);
+  async function simulate(): Promise<void> {
     await runKillably(plan, () =>
       executeTimedRun(host, run, {
         signal: AbortSignal.any([options.signal, failed.signal]),
@@ -85,12 +69,16 @@ export async function observeRun(
       if (!(error instanceof GossipError)) throw error;
       failure = error;
     });
-  } finally {
-    trace?.close();
-    log?.close();
+    options.signal.throwIfAborted();
   }
-  options.signal.throwIfAborted();
-  failed.signal.throwIfAborted();
+
+  await writeLines('trace', files.trace, failed, (traceWriter) =>
+    writeLines('log', files.log, failed, (logWriter) => {
+      trace = traceWriter;
+      log = logWriter;
+      return simulate();
+    }),
+  );
   const source = `${describeRun(selected)}${failure === null ? '' : ', up to its failure'}`;
   if (trace)
     options.notice(
@@ -115,17 +103,33 @@ interface LineWriter {
   close(): void;
 }
 
+/** Writes the lines that `action` adds to a file. Without a file, `action` gets no writer. */
+function writeLines(
+  kind: keyof typeof HEADERS,
+  file: string | undefined,
+  failed: AbortController,
+  action: (writer?: LineWriter) => Promise<void>,
+): Promise<void> {
+  if (file === undefined) return action();
+  async function content(path: string): Promise<void> {
+    const writer = openLineWriter(path, file!, HEADERS[kind], failed);
+    await action(writer).finally(writer.close);
+    failed.signal.throwIfAborted();
+  }
+  return writeOutputs([{ ...toOutput(kind, file!), content }]);
+}
+
 /**
- * Opens a file like `openOutput`. If a write fails, `failed` is aborted with the error. Throwing it directly would make
- * it look like a bug in the protocol handler that caused the write.
+ * If a write fails, `failed` is aborted with the error. Throwing it directly would make it look like a bug in the
+ * protocol handler that caused the write.
  */
 function openLineWriter(
-  output: Output,
+  path: string,
   file: string,
   header: string,
   failed: AbortController,
 ): LineWriter {
-  const descriptor = openOutput(output, file);
+  const descriptor = openSync(path, 'a');
   let text = header;
   let count = 0;
 
@@ -133,7 +137,7 @@ function openLineWriter(
     try {
       if (!failed.signal.aborted) writeFileSync(descriptor, text);
     } catch (error) {
-      failed.abort(fileError(output, file, error));
+      failed.abort(explainWriteError(error, file));
     }
     text = '';
   }
@@ -226,39 +230,4 @@ function formatLine(fields: object): string {
 /** Converts typed arrays to plain arrays, because JSON.stringify would serialize them as objects. */
 function replaceTypedArrays(_key: string, value: unknown): unknown {
   return ArrayBuffer.isView(value) ? Array.from(value as Uint8Array) : value;
-}
-
-/**
- * Opens a file for writing, and returns its descriptor. An existing file is overwritten only if it is empty or holds
- * the same kind of output. This protects input files from being overwritten by mistake.
- */
-export function openOutput(output: Output, file: string): number {
-  const { flag, noun, beginnings } = output;
-  try {
-    const found = statSync(file, { throwIfNoEntry: false });
-    if (
-      !found?.isFile() ||
-      found.size === 0 ||
-      beginnings.some((text) => fileStartsWith(file, text))
-    )
-      return openSync(file, 'w');
-  } catch (error) {
-    throw fileError(output, file, error);
-  }
-  throw inputError(`${flag} ${file}: this file exists and is not ${noun}; choose another file`);
-}
-
-function fileStartsWith(file: string, beginning: string): boolean {
-  const first = Buffer.alloc(beginning.length);
-  const descriptor = openSync(file, 'r');
-  readSync(descriptor, first);
-  closeSync(descriptor);
-  return first.toString() === beginning;
-}
-
-/** Returns the error for a file that cannot be written. */
-export function fileError({ flag }: Output, file: string, cause: unknown): Error {
-  return inputError(`${flag} ${file}: cannot write this file: ${(cause as Error).message}`, {
-    cause,
-  });
 }

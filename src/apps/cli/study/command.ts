@@ -13,6 +13,7 @@ import { terminalStreams } from '../generate/parameters.ts';
 import { COMPARISON_FLAGS } from '../help/common-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { TOPICS } from '../help/topics.ts';
+import { FORCE_FLAG } from '../output/protection.ts';
 import { whereOptions } from '../run/command.ts';
 import { notice } from '../terminal/print.ts';
 import { estimateStudy } from './estimate.ts';
@@ -39,6 +40,7 @@ export function studyCommand(done: (code: number) => void): Command {
   addOutputFileOptions(questionOptions(preparingOptions(command)))
     .optionsGroup(TOPICS.output)
     .option(...RESULTS_FLAG)
+    .option(...FORCE_FLAG)
     .option('--dry-run', 'estimate runs, time and storage without running anything')
     .addOption(
       createChoiceOption('--format <format>', 'output format', COMPARISON_FORMATS).default('table'),
@@ -62,6 +64,7 @@ export function studyCommand(done: (code: number) => void): Command {
     new DocumentedCommand('init')
       .description('create a study file, interactively or with default values')
       .argument('[file]', 'file to create', 'study.yaml')
+      .option(...FORCE_FLAG)
       .action(async (file: string) => {
         await initStudy(file, terminalStreams());
         notice(

@@ -1,9 +1,8 @@
-import { writeFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { inputError } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import type { PromptStreams } from '../generate/parameters.ts';
+import { writeOutputs } from '../output/write-outputs.ts';
 
 /** The interactive prompts. An empty answer selects the default. */
 const QUESTIONS = {
@@ -18,17 +17,11 @@ const DEFAULT_ALGORITHMS = 'default, default_complex_memory, betweenness_weighte
  * Writes a new study file.
  *
  * @param streams the streams for prompting the user, or null to use all defaults
- * @throws GossipError `input` if the file already exists
+ * @throws GossipError `input` if another file has that name
  */
 export async function initStudy(file: string, streams: PromptStreams | null): Promise<void> {
-  const text = studyText(file, streams === null ? null : await ask(streams));
-  try {
-    await writeFile(file, text, { flag: 'wx' });
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    const why = code === 'EEXIST' ? 'the file already exists: choose another name' : message;
-    throw inputError(why, { place: file, cause: error });
-  }
+  const content = studyText(file, streams === null ? null : await ask(streams));
+  await writeOutputs([{ path: file, content }]);
 }
 
 /** Returns the command line that runs a study. */

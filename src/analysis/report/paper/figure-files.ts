@@ -1,12 +1,11 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { parseHTML } from 'linkedom';
 import type { Spelling } from '../../../base/errors/index.ts';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
-import { directoryError, writeAtomically } from '../../../simulation/storage/index.ts';
 import { captionText } from '../../answer/caption.ts';
 import { latexCaption, latexNotes } from '../../answer/latex.ts';
+import { MARK_LINES } from '../../answer/mark.ts';
 import { markdownText } from '../../answer/markdown.ts';
 import type { Comparison } from '../../compare/index.ts';
 import { POINTS, svgText } from '../charts/canvas.ts';
@@ -20,24 +19,18 @@ const NARROW = '1-column';
 const WIDE = '2-columns';
 
 /**
- * Writes figures for a paper as SVG and PDF, and their captions as LaTeX and Markdown. Creates the folder if it is
- * missing.
+ * Renders figures for a paper as SVG and PDF, and their captions as LaTeX and Markdown.
  *
  * @param comparison null if all runs were late (a host fell behind its clock)
- * @param isAll whether to write every figure in both widths, instead of only the main figures at two-column width
- * @returns the names of the files
- * @throws GossipError if the files cannot be written
+ * @param isAll whether to render every figure in both widths, instead of only the main figures at two-column width
+ * @returns the content of each file, by its name
  */
-export async function writeFigures(
+export async function renderFigures(
   comparison: Comparison | null,
   figureData: FigureData,
   spell: Spelling,
-  directory: string,
   isAll = false,
-): Promise<string[]> {
-  await mkdir(directory, { recursive: true }).catch((error) => {
-    throw directoryError(error, 'write', directory);
-  });
+): Promise<Map<string, string | Buffer>> {
   const figures = partsWithFigures(comparison, figureData, spell).flatMap(
     ({ figures: { answers, overviews, rankings, main } }) =>
       isAll ? [...answers, ...overviews, ...rankings.flat()] : main,
@@ -46,22 +39,19 @@ export async function writeFigures(
   const font = await readFile(
     resolveProgramFile('src/simulation/pictures/font/inter-latin-400.woff'),
   );
-  const names: string[] = [];
-  async function write(name: string, content: string | Buffer): Promise<void> {
-    await writeAtomically(join(directory, name), (path) => writeFile(path, content));
-    names.push(name);
-  }
+  const contents = new Map<string, string | Buffer>();
   for (const figure of figures) {
     for (const isNarrow of isAll ? [true, false] : [false]) {
       const files = await renderFigureFiles(figure, isNarrow, font);
       for (const [kind, content] of Object.entries(files))
-        await write(`${figure.name}-${isNarrow ? NARROW : WIDE}.${kind}`, content);
+        contents.set(`${figure.name}-${isNarrow ? NARROW : WIDE}.${kind}`, content);
     }
   }
   const noted = figures.map((figure) => withSetting(figure, figures));
-  await write('captions.tex', [LATEX_REQUIREMENTS, ...noted.map(latexFigure)].join('\n'));
-  await write('captions.md', noted.map(markdownFigure).join('\n'));
-  return names;
+  const latex = [LATEX_REQUIREMENTS, ...noted.map(latexFigure)].join('\n');
+  contents.set('captions.tex', MARK_LINES.latex + latex);
+  contents.set('captions.md', MARK_LINES.markdown + noted.map(markdownFigure).join('\n'));
+  return contents;
 }
 
 const LATEX_REQUIREMENTS = '% Needs \\usepackage{graphicx}, and this folder in \\graphicspath.\n';
@@ -101,6 +91,7 @@ async function renderFigureFiles({ title, draw }: Figure, isNarrow: boolean, fon
   const drawn = draw({ document, palette: PAPER, isNarrow });
   const [width, height] = ['width', 'height'].map((name) => Number(drawn.getAttribute(name)));
   const text = svgText(drawn);
+  drawn.setAttribute('data-generator', 'Gossip');
   drawn.setAttribute('width', `${width * POINTS}pt`);
   drawn.setAttribute('height', `${height * POINTS}pt`);
   const style = document.createElement('style');
