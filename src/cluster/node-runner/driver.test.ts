@@ -154,7 +154,7 @@ onPath('ConfigureNode limits the id and the skipped runs', async ({ nodes: [{ cl
 });
 
 /** Runs the path as the runner without a plan does. Returns the error, and the number of stored runs. */
-function runByHand(nodes, FACTOR) {
+function runByHand(nodes, FACTOR, variables = {}) {
   const { simulation } = readRunnerEnvironment({
     ...SWEEP,
     FACTOR,
@@ -164,6 +164,7 @@ function runByHand(nodes, FACTOR) {
     REPETITIONS: '2',
     ADJ_LIST: '0 1,1 2,2,',
     NODES: 's-n0,s-n1,s-n2',
+    ...variables,
   });
   return inFolder({}, async (folder) => {
     const options = {
@@ -192,6 +193,35 @@ onPath('runs are not stored under parameters that the nodes do not use', async (
   assert.match(error, 'would use factor=1000 in runs that are stored as factor=5');
   assert.is(stored, 0);
 });
+
+onPath('a runner refuses nodes with other settings, and stores nothing', async ({ nodes }) => {
+  for (const [variables, expected] of [
+    [
+      { ALGORITHM: 'default_complex_memory' },
+      'would use weighted_factor in runs that are stored as default_complex_memory',
+    ],
+    [{ FACTOR: undefined }, /factor=0\.001 in runs that are stored as no factor: .* same FACTOR/],
+    [{ WEIGHTING_PARAM_A: '0.5' }, /would use no weightingParamA .*: unset WEIGHTING_PARAM_A/],
+  ]) {
+    const [error, stored] = await runByHand(nodes, SWEEP.FACTOR, variables);
+    assert.match(error, expected);
+    assert.is(stored, 0);
+  }
+});
+
+for (const [what, last, expected] of [
+  ['accepts nodes with the default of a parameter that it lacks', {}, 2],
+  ['refuses nodes that differ in a parameter that it has no variable for', { FAVOR: 'outside' }, 0],
+]) {
+  onPath(`a runner ${what}`, async ({ served, restart }) => {
+    for (const name of ['a', 'b']) await restart(name, { FACTOR: undefined });
+    await restart('c', { FACTOR: undefined, ...last });
+    const addresses = Object.values(served).map(({ port }) => `127.0.0.1:${port}`);
+    const nodes = await findNodeServices(addresses, { token: '' });
+    const [error, stored] = await runByHand(nodes, undefined).finally(() => closeAll(nodes));
+    assert.is(stored, expected, String(error));
+  });
+}
 
 onPath('with a node of the original, a failed run is not repeated', async ({ nodes, served }) => {
   const { reset } = nodes[1].client;

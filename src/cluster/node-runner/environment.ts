@@ -75,7 +75,7 @@ export const RUNNER_VARIABLES = z.object({
       error: ({ input }) =>
         `is ${quoted(String(input))}: it must be an algorithm's name, such as "default"`,
     })
-    .describe('Required. The `ALGORITHM` of the nodes. It only labels the results.'),
+    .describe('Required. The `ALGORITHM` of the nodes.'),
   REPETITIONS: required('the number of runs for each combination of parameters')
     .transform(integerText(1, 1_000_000))
     .describe('Required. The number of runs for each combination of parameters.'),
