@@ -5,7 +5,6 @@ import { addFlagValidation } from './flags/validate-flags.ts';
 import { DocumentedCommand } from './help/documented-command.ts';
 import { TOPICS_SECTION } from './help/topics.ts';
 import { describeUsageError, UsageError } from './help/usage-error.ts';
-import { protectFiles } from './output/protection.ts';
 import { notice } from './terminal/print.ts';
 import { makeOutputVisible } from './terminal/visible-output.ts';
 
@@ -81,7 +80,7 @@ export async function createProgram(
     // List commands without their arguments, so that each fits on one line.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
-    .hook('preAction', (_, command) => protectFiles(command))
+    .hook('preAction', (_, command) => prepareOutputs(command))
     // A command and its subcommands may have options with the same name.
     .enablePositionalOptions()
     .showSuggestionAfterError(false);
@@ -94,6 +93,13 @@ export async function createProgram(
   for (const command of program.commands) applySharedSettings(command, program);
   throwUsageErrors(program);
   return program;
+}
+
+/** Only commands that write files have --force. The others, such as nodes, start faster without this code. */
+async function prepareOutputs(command: Command): Promise<void> {
+  if (!command.options.some(({ long }) => long === '--force')) return;
+  const { protectFiles } = await import('./output/protection.ts');
+  protectFiles(command.opts().force === true);
 }
 
 /** Adds the settings that all commands share to a command and its subcommands. */

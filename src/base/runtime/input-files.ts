@@ -1,12 +1,12 @@
 /** Remembers which files a command has read, so that none of its outputs replaces them. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 
-/** Null unless a command with outputs is running: a server would collect files forever. */
+/** Null until a command with outputs starts: a server would collect files forever. */
 let inputs: Set<string> | null = null;
 
-/** Forgets all inputs, and sets whether to record further ones. */
-export function resetInputs(isRecording: boolean): void {
-  inputs = isRecording ? new Set() : null;
+/** Forgets earlier inputs, and records those that follow. */
+export function startRecordingInputs(): void {
+  inputs = new Set();
 }
 
 /** Records a file as an input, if it exists. Every reader of a user's files calls this. */

@@ -1,9 +1,8 @@
 /** Decides which existing files the running command may replace. */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
-import { isInput, resetInputs } from '../../../base/runtime/input-files.ts';
+import { isInput, startRecordingInputs } from '../../../base/runtime/input-files.ts';
 import { hasMark, type Mark } from './marks.ts';
 
 /** The flag of all commands that write files. */
@@ -26,10 +25,10 @@ let isForced = false;
 const claims = new Map<string, string | undefined>();
 
 /** Starts the protection of files for a command that is about to run. */
-export function protectFiles(command: Command): void {
-  isForced = command.opts().force === true;
+export function protectFiles(force: boolean): void {
+  isForced = force;
   claims.clear();
-  resetInputs(command.options.some(({ long }) => long === FORCE_FLAG[0]));
+  startRecordingInputs();
 }
 
 /** Returns how a message names an output. */

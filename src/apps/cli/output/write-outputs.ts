@@ -82,12 +82,12 @@ export function isStream(path: string): boolean {
 /** Returns the real path of an output and claims it, or returns null for a device or a pipe. */
 function locate(output: Output): string | null {
   const { path } = output;
+  if (!fs.statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory())
+    throw inputError(`${nameOutput(output)}: there is no folder ${dirname(path)}; create it first`);
   const found = fs.statSync(path, { throwIfNoEntry: false });
   if (found?.isDirectory() || /[/\\]$/.test(path))
     throw inputError(`${nameOutput(output)}: this is a folder; give the name of a file`);
   if (isStream(path)) return null;
-  if (!fs.statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory())
-    throw inputError(`${nameOutput(output)}: there is no folder ${dirname(path)}; create it first`);
   const target = followLinks(path);
   fs.accessSync(dirname(target), fs.constants.W_OK);
   claim(output, target);
