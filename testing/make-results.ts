@@ -4,7 +4,7 @@
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
-// learning or running.
+// learning, running or file-names.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -29,7 +29,7 @@ import {
 import { moduleFromText } from '../src/simulation/programs/programs.fixture.ts';
 
 /**
- * Manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
+ * Older manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
  * otherwise.
  */
 const STUDY = '/tmp/gossip-study';
@@ -52,6 +52,7 @@ try {
   else if (process.argv[4] === 'epidemics') makeEpidemics();
   else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'running') makeRunning();
+  else if (process.argv[4] === 'file-names') makeWithFileNames();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
   else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
@@ -287,6 +288,20 @@ function makeWithImports(): void {
   const protocol = ['--protocols', 'protocols', '--protocol', 'few', '--items', '3'];
   simulate('unrecorded-imports', ...common, ...strategy);
   simulate('time-unrecorded-imports', ...common, ...protocol);
+}
+
+/** Its manifest has no paths, and the module that the strategy imports from another folder is not copied. */
+function makeWithFileNames(): void {
+  const strategy = ['--strategies', 'strategies', '--algorithm', 'first_heavy'];
+  simulate(
+    'file-names',
+    join(STUDY, 'friends.txt'),
+    ...strategy,
+    '--repetitions',
+    '2',
+    '--history',
+    'none',
+  );
 }
 
 function makeCorrected(group: string, commands: typeof CORRECTED): void {

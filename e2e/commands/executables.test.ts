@@ -48,7 +48,7 @@ onUnix('an executable runs live without a prediction, and only if the command li
     assert.not.match(compared.stdout + compared.stderr, 'predict');
     const repeat = ['run', '--from', manifest, '--on', 'processes', '--protocols', folder];
     const refused = await gossip(...repeat);
-    assert.match(refused.stderr, `then pass --programs ${script} to gossip run or gossip verify`);
+    assert.match(refused.stderr, /review mine\.sh .* then pass its path in --programs to gossip/);
     assert.is(readPids(script).length, started);
     assert.is((await gossip(...repeat, '--programs', script)).code, 0);
     assert.is((await gossip('verify', results, '--programs', script)).code, 0);

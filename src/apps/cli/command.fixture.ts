@@ -1,5 +1,5 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
@@ -193,6 +193,17 @@ export function edgeList({ nodeCount, offsets, neighbors }: Graph): string {
     }
   }
   return text;
+}
+
+/** For tests: leaves a simulation as if its graphs, whose files are in `inputs`, were too large to be stored. */
+export function unstoreGraphs(simulation: string, inputs: string): void {
+  const file = join(simulation, 'manifest.json');
+  const manifest = JSON.parse(readFileSync(file, 'utf8'));
+  for (const graph of manifest.graphs) {
+    rmSync(join(simulation, '_gossip', graph.name, 'graph.json'));
+    graph.file = join(inputs, graph.file);
+  }
+  writeFileSync(file, JSON.stringify(manifest, null, 2));
 }
 
 /** For tests: returns a Graph resource. */

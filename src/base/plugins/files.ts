@@ -7,7 +7,7 @@ import { inputError } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
 import { toRecord } from '../schema/record.ts';
 import { nearest } from '../text/index.ts';
-import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
+import { type ExpectedCode, findMismatch, fingerprint, hideAbsolutePaths } from './hashes.ts';
 import { checkSameFile, findProgramFiles } from './named-programs.ts';
 import {
   type BuiltinCode,
@@ -155,12 +155,13 @@ export async function loadPluginFile<Code>(
 ): Promise<Plugin<Code> & { readonly sha256: string }> {
   const sources = await readSources(file);
   const imports = [...sources.imports].map(([path, { sha256 }]) => [path, sha256] as const);
-  const hashes = {
+  const actual = {
     sha256: sources.entry.sha256,
     ...(imports.length > 0 && { imports: Object.fromEntries(imports) }),
   };
-  const mismatch = expected === undefined ? null : findMismatch(hashes, expected, noun);
+  const mismatch = expected === undefined ? null : findMismatch(actual, expected, noun);
   if (mismatch !== null) throw inputError(`${file} was not run: ${mismatch}`);
+  const hashes = { ...hideAbsolutePaths(actual), sha256: actual.sha256 };
   const isModule = fromWasm !== undefined && isModuleFile(file);
   async function run(): Promise<Readonly<Record<string, unknown>>> {
     if (isExecutable) return { default: await fromExecutable!(file) };

@@ -10,8 +10,8 @@ export interface CodeHashes {
   readonly sha256: string | null;
   /**
    * The SHA-256 of each local file that the entry file imports, directly or transitively. The keys are POSIX paths
-   * relative to the entry file's folder, such as `../lib/k.ts`, or absolute paths for files that are imported by
-   * absolute path. Absent if there are no local imports.
+   * relative to the entry file's folder, such as `../lib/k.ts`. For files that are imported by absolute path, see
+   * `hideAbsolutePaths`. Absent if there are no local imports.
    */
   readonly imports?: Readonly<Record<string, string>>;
 }
@@ -37,25 +37,45 @@ export function fingerprint({ sha256, imports }: CodeHashes): string | null {
 }
 
 /**
+ * Replaces the folders of each absolute import with a number, as in `/…/1/k.ts`, because results are shared with others.
+ * Applying it twice changes nothing.
+ */
+export function hideAbsolutePaths({ sha256, imports }: CodeHashes): CodeHashes {
+  if (imports === undefined) return { sha256 };
+  let count = 0;
+  const entries = Object.entries(imports).map(([path, hash]) => [
+    path.startsWith('/') ? `/…/${++count}/${path.split('/').at(-1)}` : path,
+    hash,
+  ]);
+  return { sha256, imports: Object.fromEntries(entries) };
+}
+
+/**
  * Describes how custom code differs from the expected version, or returns null if it matches. `noun` is the
  * `PluginKind.noun` of the code.
+ *
+ * @param actual with absolute paths, which the fingerprints of older manifests include
  */
 export function findMismatch(
   actual: CodeHashes,
   expected: ExpectedCode,
   noun: string,
 ): string | null {
-  if (expected === fingerprint(actual)) return null;
+  const hidden = hideAbsolutePaths(actual);
+  if (expected === fingerprint(hidden) || expected === fingerprint(actual)) return null;
+  const found = hidden.imports ?? {};
   const { sha256, imports }: CodeHashes =
-    typeof expected === 'string' || expected === null ? { sha256: expected } : expected;
+    typeof expected === 'string' || expected === null
+      ? { sha256: expected }
+      : hideAbsolutePaths(expected);
   if (sha256 !== actual.sha256) {
     return typeof expected === 'string' && actual.imports !== undefined
-      ? `the file or one of its imports (${Object.keys(actual.imports).join(', ')}) is not the expected version: use the files that the simulation started with`
+      ? `the file or one of its imports (${Object.keys(found).join(', ')}) is not the expected version: use the files that the simulation started with`
       : `its SHA-256 is ${actual.sha256}, but ${sha256 ?? `a built-in ${noun}`} was expected`;
   }
   if (imports === undefined) return null;
-  const found = actual.imports ?? {};
   const path = Object.keys({ ...imports, ...found }).find((key) => found[key] !== imports[key]);
   if (path === undefined) return null;
-  return `its import ${path} ${path in found ? 'has changed' : 'is missing'}: restore the imported file, or use the copy of the ${noun} in the simulation's _gossip folder`;
+  const version = path in imports ? `, whose SHA-256 is ${imports[path]}` : '';
+  return `its import ${path} ${path in found ? 'has changed' : 'is missing'}: restore the version that the simulation started with${version}`;
 }

@@ -2,4 +2,4 @@ export { answerCheck, CHECK_TIMEOUT_SECONDS, checkPluginFile } from './check.ts'
 export { describeThrown, findPluginFiles, loadPluginFile, openRegistry } from './files.ts';
 export type { PluginKind } from './registry.ts';
 export { isModuleFile } from './registry.ts';
-export { readSources } from './sources.ts';
+export { readShareableSources } from './sources.ts';

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
-import { posix } from 'node:path';
+import { dirname, posix, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { inputError } from '../errors/index.ts';
 import { recordInput } from '../runtime/input-files.ts';
@@ -17,7 +17,7 @@ export interface Source {
   readonly sha256: string;
 }
 
-/** An entry file and its transitive local imports, keyed by the same paths as `CodeHashes.imports`. */
+/** An entry file and its transitive local imports, keyed by their paths from its folder, or by their absolute paths. */
 export interface Sources {
   readonly entry: Source;
   readonly imports: ReadonlyMap<string, Source>;
@@ -81,6 +81,20 @@ export async function readSources(file: string): Promise<Sources> {
   }
   sources.delete(entryPath);
   return { entry, imports: sources, needsProvided, esModules };
+}
+
+/**
+ * Reads the files of custom code that may be shared: the entry file and the modules that it imports, if they are inside
+ * the entry file's folder after symbolic links are resolved. Data files and other folders may hold secrets. The user
+ * names an executable without its folder, so its imports are never shared.
+ *
+ * @throws like `readSources`
+ */
+export async function readShareableSources(file: string, isExecutable = false): Promise<Source[]> {
+  const { entry, imports } = await readSources(file);
+  const folder = pathToFileURL((await realpath(dirname(file))) + sep).href;
+  const modules = isExecutable ? [] : [...imports.values()].filter(({ url }) => SCRIPT.test(url));
+  return [entry, ...modules].filter(({ url }) => url.startsWith(folder));
 }
 
 async function readSource(file: string | URL): Promise<Source> {

@@ -7,12 +7,15 @@ import { storedValues } from '../networks/start.ts';
 import { countEarlierRounds, isIdleBeforeNews } from '../plan/model/running-cluster.ts';
 import { type Part, partOfGraph } from '../plan/part.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
+import { shortenPath } from './file-names.ts';
 import { type Manifest, PICTURE_STYLE } from './manifest.ts';
 
 /** The properties of a graph that the runner computes and the manifest records. */
 export interface MeasuredGraph {
   readonly communities: Uint32Array | null;
   readonly betweennessSample: number | null;
+  /** The path of its file, if the graph is not stored with the results and so must be read from there again. */
+  readonly path?: string;
 }
 
 const hashAttributes = oncePerSource(attributeHashes);
@@ -55,7 +58,10 @@ export function createManifest(
       ({ source, connection, sha256, unweightedSha256, decimals, start }, index) => ({
         name: source.name,
         // Released manifests have this text for a generated graph.
-        file: plan.spec.nodes === undefined ? source.file : `--nodes ${plan.spec.nodes}`,
+        file:
+          plan.spec.nodes === undefined
+            ? (measured[index].path ?? shortenPath(source.file))
+            : `--nodes ${plan.spec.nodes}`,
         sha256,
         nodes: source.graph.nodeCount,
         edges: edgeCountOf(source),
@@ -83,7 +89,7 @@ function describeCode({
   sha256,
   imports,
 }: SimulationPlan['algorithm' | 'protocol']): Manifest['strategy'] {
-  return sha256 === null ? null : { file, sha256, ...(imports && { imports }) };
+  return sha256 === null ? null : { file: shortenPath(file), sha256, ...(imports && { imports }) };
 }
 
 /**

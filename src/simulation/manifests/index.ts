@@ -14,6 +14,7 @@ export {
   resolveHistory,
   timestamp,
 } from './create-manifest.ts';
+export { withoutPaths } from './file-names.ts';
 export {
   connectionOf,
   describeOutdated,
@@ -21,6 +22,7 @@ export {
   hasOtherPictureStyle,
   MAX_MANIFEST_BYTES,
   type Manifest,
+  manifestText,
   parseManifest,
   rulesOf,
   runsPerBlockOf,

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { isModuleFile, readSources } from '../../base/plugins/index.ts';
+import { isModuleFile, readShareableSources } from '../../base/plugins/index.ts';
 import { toGraphResource } from '../../graph/formats/index.ts';
 import { type GraphSource, numberOf } from '../../graph/index.ts';
 import { type CustomCode, listCustomCode, type Manifest } from '../manifests/index.ts';
+import { oncePerSource } from '../networks/per-source.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
 
@@ -11,6 +12,14 @@ import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../stor
 const MAX_STORED_GRAPH_BYTES = 2 ** 20;
 /** A lower bound on the size of an edge in a serialized graph: each edge takes at least a space and a digit. */
 const MIN_BYTES_PER_EDGE = 2;
+
+/** Whether a graph is stored with its results. Otherwise, it must be generated or read from its file again. */
+export const isStoredGraph = oncePerSource(
+  (source) =>
+    !source.isComplete &&
+    source.graph.edgeCount * MIN_BYTES_PER_EDGE <= MAX_STORED_GRAPH_BYTES &&
+    graphText(source).length <= MAX_STORED_GRAPH_BYTES,
+);
 
 /**
  * Stores the node names of the graph with this index in the plan. Also stores the graph itself, unless it is too large
@@ -25,17 +34,14 @@ export async function recordGraph(
   const { folder } = plan;
   const { source } = plan.graphs[graphIndex];
   await recordNodes(storage, folder, source);
-  if (manifest.format === 1 || source.isComplete) return;
-  if (source.graph.edgeCount * MIN_BYTES_PER_EDGE > MAX_STORED_GRAPH_BYTES) return;
-  const text = graphText(source);
-  if (text.length > MAX_STORED_GRAPH_BYTES) return;
+  if (manifest.format === 1 || !isStoredGraph(source)) return;
   const key = graphKey({ folder, graph: source.name });
-  await storage.put(key, text, { contentType: 'application/json' });
+  await storage.put(key, graphText(source), { contentType: 'application/json' });
 }
 
 /**
- * Stores the simulation's custom code and its imports, skipping files that have changed since they were loaded. Does
- * nothing if the manifest has format 1.
+ * Stores the files of the simulation's custom code that may be shared, skipping those that have changed since they were
+ * loaded. Does nothing if the manifest has format 1.
  *
  * A WebAssembly module is stored too, although it may take several MB: a later build rarely has the same hash, so the
  * runs could not be repeated without the copy.
@@ -46,11 +52,12 @@ export async function recordCode(
   manifest: Manifest,
 ): Promise<void> {
   if (manifest.format === 1) return;
-  const files = { strategy: algorithm.file, protocol: protocol.file };
   for (const code of listCustomCode(manifest)) {
-    const sources = await readSources(files[code.kind]).catch(() => null);
-    if (sources === null) continue;
-    const current = [sources.entry, ...sources.imports.values()];
+    const reading =
+      code.kind === 'strategy'
+        ? readShareableSources(algorithm.file)
+        : readShareableSources(protocol.file, protocol.isExecutable);
+    const current = await reading.catch(() => []);
     for (const [key, sha256] of codeObjects(folder, code)) {
       const bytes = current.find((source) => source.sha256 === sha256)?.bytes;
       if (bytes !== undefined)

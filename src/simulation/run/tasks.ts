@@ -84,6 +84,7 @@ export async function* generateTasks(
     }
     const size = runsPerBlockOf(manifest);
     const part = partsOf === undefined ? alignPart(plan, partOf(plan), size) : partOfAllRuns(plan);
+    if (partsOf === undefined) await recordGraphs(options.storage, plan, manifest, part);
     const active = {
       plan,
       manifest,
@@ -95,6 +96,19 @@ export async function* generateTasks(
     for await (const nextPart of partsOf?.(plan, size) ?? [part]) {
       yield* tasksOfPart(active, nextPart, options, threads);
     }
+  }
+}
+
+/** Stores the graphs of a range of runs before any of them begins, because the manifest does not say where their files are. */
+async function recordGraphs(
+  storage: Storage,
+  plan: SimulationPlan,
+  manifest: Manifest,
+  part: Part,
+): Promise<void> {
+  for (const graph of plan.graphs.keys()) {
+    if (sizeOfPart(intersectParts(part, partOfGraph(plan, graph))) > 0)
+      await recordGraph(storage, plan, manifest, graph);
   }
 }
 
@@ -193,14 +207,15 @@ async function* tasksOfPart(
   }
 }
 
-/** Writes the objects that all runs on a graph share, and returns a factory for the runs' recorders. */
+/** Returns a factory for the recorders of the runs on a graph. */
 async function openGraph(
   { plan, manifest }: ActiveSimulation,
   graphIndex: number,
   options: RunOptions,
 ): Promise<RecorderFactory> {
   const { storage } = options;
-  await recordGraph(storage, plan, manifest, graphIndex);
+  // Workers that share a simulation do not know in advance which graphs they will get.
+  if (options.partsOf !== undefined) await recordGraph(storage, plan, manifest, graphIndex);
   const size = runsPerBlockOf(manifest);
   if (size !== null) {
     const blocks = createBlocks(size);
@@ -234,7 +249,7 @@ export async function openDrawer(
 }
 
 /** Yields each repetition with its stored row, or with null if it is not finished yet. */
-async function* lookUpRuns(
+export async function* lookUpRuns(
   recorder: Recorder,
   repetitions: Part,
   isBegun: boolean,

@@ -16,6 +16,7 @@ export {
   isCodeKey,
   leaseKey,
   leasesPrefix,
+  listUnstoredFiles,
   logsFolder,
   manifestKey,
   nodesKey,

@@ -126,7 +126,7 @@ export type CodeKind = 'strategy' | 'protocol';
 
 const CODE_FOLDERS = { strategy: '_strategies', protocol: '_protocols' } as const;
 
-/** Custom code as a manifest records it. `file` is its original path, which may be a POSIX or a Windows path. */
+/** Custom code as a manifest records it. `file` is its name or, in older manifests, its POSIX or Windows path. */
 interface StoredCode {
   readonly kind: CodeKind;
   readonly file: string;
@@ -136,16 +136,20 @@ interface StoredCode {
 
 /**
  * Returns the key of the entry file of a simulation's custom code. If the code's imports go up n levels with `..`, the
- * key includes the entry file's n nearest parent folders. The relative imports of the stored copy then still resolve,
- * and all imported files stay inside `_strategies` or `_protocols`.
+ * key includes n parent folders, which are named `_` unless `file` has their names. The relative imports of the stored
+ * copy then have a place inside `_strategies` or `_protocols`.
  */
-export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode): string {
-  const depth = Math.max(0, ...Object.keys(imports).map((path) => splitImport(path)?.up ?? 0));
+export function codeKey(folder: string, { kind, file, imports }: StoredCode): string {
   const [name, ...parents] = file.split(/[/\\]/).reverse();
-  const kept = Array.from({ length: depth }, (_, level) =>
+  const kept = Array.from({ length: countParentFolders(imports) }, (_, level) =>
     isKey(parents[level] ?? '') ? parents[level] : '_',
   );
   return [folder, '_gossip', CODE_FOLDERS[kind], ...kept.reverse(), name].join('/');
+}
+
+/** Returns how many levels the imports of custom code go up with `..`. */
+export function countParentFolders(imports: StoredCode['imports'] = {}): number {
+  return Math.max(0, ...Object.keys(imports).map((path) => splitImport(path)?.up ?? 0));
 }
 
 /** Checks whether a key is in one of the folders that hold a simulation's custom code. */
@@ -155,7 +159,7 @@ export function isCodeKey(key: string): boolean {
 }
 
 /**
- * Returns the SHA-256 of each stored file of custom code, by key. Imports whose paths do not form a valid key are not
+ * Returns the SHA-256 of each file of custom code that may be stored, by key. Imports whose paths do not form a valid key are not
  * stored.
  */
 export function codeObjects(folder: string, code: StoredCode): Map<string, string> {
@@ -168,6 +172,18 @@ export function codeObjects(folder: string, code: StoredCode): Map<string, strin
     if (isKey(key)) objects.set(key, sha256);
   }
   return objects.set(entryKey, code.sha256);
+}
+
+/** Returns the files of custom code that results record only by their hashes, with their paths from its folder. */
+export function listUnstoredFiles(
+  folder: string,
+  code: StoredCode,
+  isStored: (key: string) => boolean,
+): string[] {
+  const stored = new Set<string>();
+  for (const [key, sha256] of codeObjects(folder, code)) if (isStored(key)) stored.add(sha256);
+  const files = { [code.file.split(/[/\\]/).at(-1)!]: code.sha256, ...code.imports };
+  return Object.keys(files).filter((path) => !stored.has(files[path]));
 }
 
 /**

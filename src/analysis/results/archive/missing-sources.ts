@@ -1,7 +1,13 @@
+import { isAbsolute } from 'node:path';
 import type { Message } from '../../../base/errors/index.ts';
 import { graphText, readCode } from '../../../simulation/index.ts';
-import { type CustomCode, listCustomCode } from '../../../simulation/manifests/index.ts';
-import { codeKey, codeObjects, graphKey, type Storage } from '../../../simulation/storage/index.ts';
+import { listCustomCode } from '../../../simulation/manifests/index.ts';
+import {
+  codeKey,
+  graphKey,
+  listUnstoredFiles,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
 import { fromFile } from '../graphs.ts';
 import { rebuildGraph } from '../rebuilt-graph.ts';
 import type { StoredSimulation } from '../simulations.ts';
@@ -46,34 +52,22 @@ export async function* missingSources(
   for (const code of listCustomCode(manifest)) {
     const key = codeKey(folder, code);
     const stored = await storage.get(key);
-    const bytes = stored ?? (await readCode(code));
+    // Only older manifests have a path.
+    const bytes = stored ?? (isAbsolute(code.file) ? await readCode(code) : null);
     if (bytes === null) {
       notice(
-        `the archive does not contain the code of ${code.name}: to repeat the runs, you also need the source file`,
+        `the archive does not contain the code of ${code.name}: to repeat the runs, you also need its file (${code.file})`,
       );
       continue;
     }
     if (stored === null) yield { key, bytes };
-    const isComplete =
-      code.imports === undefined
-        ? !IMPORT.test(new TextDecoder().decode(bytes))
-        : await hasImports(storage, folder, code);
-    if (!isComplete) {
-      notice(
-        `the archive does not contain the files that ${code.name} imports: to repeat the runs, you also need these files`,
-      );
-    }
+    if (code.imports === undefined && !IMPORT.test(new TextDecoder().decode(bytes))) continue;
+    // Imports are never read from their original paths, because those paths come from an untrusted manifest.
+    const keys = new Set([key, ...(await Array.fromAsync(storage.list(`${folder}/_gossip/_`)))]);
+    const unstored = listUnstoredFiles(folder, code, (other) => keys.has(other));
+    if (code.imports !== undefined && unstored.length === 0) continue;
+    notice(
+      `the archive does not contain the files that ${code.name} imports: to repeat the runs, you also need ${unstored.join(', ') || 'these files'}`,
+    );
   }
-}
-
-/**
- * Checks whether all files that the code imports are stored. Imports are never read from their original paths, because
- * those paths come from an untrusted manifest.
- */
-async function hasImports(storage: Storage, folder: string, code: CustomCode): Promise<boolean> {
-  const missing = new Set(Object.values(code.imports ?? {}));
-  for (const [key, sha256] of codeObjects(folder, code)) {
-    if ((await storage.get(key)) !== null) missing.delete(sha256);
-  }
-  return missing.size === 0;
 }

@@ -1,6 +1,7 @@
 import type { Writable } from 'node:stream';
 import { pMapIterable } from 'p-map';
 import type { Message } from '../../../base/errors/index.ts';
+import { manifestText, parseManifest, withoutPaths } from '../../../simulation/manifests/index.ts';
 import {
   logsFolder,
   manifestKey,
@@ -52,7 +53,7 @@ export async function packInto(
     })) {
       if (bytes === null) continue;
       count++;
-      yield { key, bytes };
+      yield { key, bytes: toArchived(simulation.folder, key, bytes) };
     }
     for await (const object of more) {
       count++;
@@ -61,6 +62,14 @@ export async function packInto(
   }
   await writeArchive(to, objects(), signal);
   return count;
+}
+
+/** Returns an object of a simulation as an archive has it: unchanged, except that the manifest has no paths. */
+export function toArchived(folder: string, key: string, bytes: Uint8Array): Uint8Array {
+  if (key !== manifestKey(folder)) return bytes;
+  const manifest = parseManifest(bytes, key);
+  const text = manifestText(withoutPaths(manifest));
+  return text === manifestText(manifest) ? bytes : Buffer.from(text);
 }
 
 /**

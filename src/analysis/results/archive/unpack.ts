@@ -3,7 +3,7 @@ import type { Manifest } from '../../../simulation/manifests/index.ts';
 import { type Storage, timingsCsvKey } from '../../../simulation/storage/index.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
 import { checkObjects, simulationInArchive } from './check.ts';
-import { RANKS, rankOf } from './pack.ts';
+import { RANKS, rankOf, toArchived } from './pack.ts';
 
 /**
  * Limits on one batch of concurrent writes: the number of objects, and their approximate total size in bytes. Writing
@@ -135,7 +135,15 @@ async function isStored(
   folder: string,
 ): Promise<boolean> {
   // Timings are measured, so they differ each time a simulation is run.
-  return key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces);
+  if (key === timingsCsvKey(folder)) return true;
+  const stored = await storage.get(key);
+  if (isEqual(stored, pieces)) return true;
+  try {
+    return isEqual(stored && toArchived(folder, key, stored), pieces);
+  } catch {
+    // An invalid manifest differs from the archive's, which has been validated.
+    return false;
+  }
 }
 
 function describeConflict(storage: Storage, key: string): Message {

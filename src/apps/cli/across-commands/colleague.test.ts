@@ -1,5 +1,5 @@
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join, normalize } from 'node:path';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, normalize } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -106,7 +106,10 @@ test('archives large graphs unless they are left out, and --from finds them by t
     assert.match(missing.stderr, /the graph ring .*pass a file or folder that contains the graph/);
     const { code, stderr } = await gossip(...again, join(folder, 'renamed.edges'));
     assert.is(code, 0, stderr);
-    assert.equal(filesBelow(join(folder, 'again')), filesBelow(results));
+    assert.equal(filesBelow(join(folder, 'again')), filesBelow(join(folder, 'without')));
+    assert.match(readFileSync(manifest, 'utf8'), '"file": "ring.txt"');
+    const table = join(basename(dirname(manifest)), 'runs.csv');
+    assert.equal(readFileSync(join(folder, 'again', table)), readFileSync(join(results, table)));
   }));
 
 test.run();

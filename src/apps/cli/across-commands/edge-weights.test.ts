@@ -1,9 +1,9 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
-import { filesBelow, gossip, inFolder, KARATE } from '../command.fixture.ts';
+import { filesBelow, gossip, inFolder, KARATE, unstoreGraphs } from '../command.fixture.ts';
 
 const table = (...lines: string[]) => `source,target,weight\n${lines.join('\n')}\n`;
 const CALLS = table('a,b,1', 'b,c,5', 'c,d,0.5', 'd,e,2', 'e,a,9', 'b,d,3', 'x,y,');
@@ -59,8 +59,7 @@ test('a graph that is not stored verifies with its file, but not with other weig
     const file = join(folder, 'calls.csv');
     const results = join(folder, 'results');
     await succeed('run', file, ...WEIGHTED, '--results', results);
-    const stored = Object.keys(filesBelow(results)).find((path) => path.endsWith('graph.json'));
-    rmSync(join(results, stored!));
+    unstoreGraphs(join(results, readdirSync(results)[0]), folder);
     await succeed('verify', results);
     writeFileSync(file, CALLS.replace('b,c,5', 'b,c,6'));
     assert.match((await gossip('verify', results)).stderr, 'is missing or has changed');

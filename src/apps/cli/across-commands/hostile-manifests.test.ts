@@ -10,13 +10,17 @@ const { folder, mark, objects, top } = await runMarked();
 test.after(() => rmSync(folder, { recursive: true }));
 
 const honest = objects[`${top}/manifest.json`];
-const mine = ['--strategies', folder];
+const strategies = ['--strategies', folder];
+const mine = [join(folder, 'ring.txt'), ...strategies];
 const replaced = (from: string | RegExp, to: string) => () => honest.replace(from, to);
 const million = (item: string) => Array(1e6).fill(item).join(',');
 
 /** Untrusted manifests, the expected message when a user runs them, and the flags of that command. */
 const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?: string[]]>> = {
-  'a strategy in its original folder': [() => honest, `then add --strategies ${shellPath(folder)}`],
+  'a strategy in its original folder': [
+    replaced('"first.js"', JSON.stringify(join(folder, 'first.js'))),
+    `then add --strategies ${shellPath(folder)}`,
+  ],
   'a strategy in another folder': [
     replaced('first.js', 'none/first.js'),
     'name its folder in --strategies',
@@ -43,7 +47,7 @@ const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?
   'an endless graph file': [
     replaced(/"file": "[^"]*ring.txt"/, '"file": "/dev/zero"'),
     '/dev/zero is missing or has changed',
-    mine,
+    strategies,
   ],
   'a seed that does not match the id computed from its id': [
     replaced(/"seed": 1/g, '"seed": 2'),

@@ -95,8 +95,13 @@ test('verify and --from name a changed import', () =>
     }
   }));
 
+const IN_ONE_FOLDER = {
+  'code/protocols/few.ts': FILES['code/protocols/few.ts'].replace('../lib', './lib'),
+  'code/protocols/lib/k.ts': 'export const K = 1;',
+};
+
 test('an archive alone repeats the simulation, and one with a changed import is refused', () =>
-  inFolder(FILES, async (folder) => {
+  inFolder(IN_ONE_FOLDER, async (folder) => {
     await runFew(folder);
     rmSync(join(folder, 'code'), { recursive: true });
     const [results, archive, again] = ['results', 'a.tar.gz', 'again'].map((name) =>

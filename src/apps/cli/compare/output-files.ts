@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { basename, extname, isAbsolute, join, relative } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { MARK_LINES } from '../../../analysis/answer/mark.ts';
 import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts';
@@ -106,7 +106,8 @@ export async function writeOutputFiles(
       : { spreads: [], measures: [] };
   const figureData = { ...read, live };
   if (report !== undefined) {
-    const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
+    const words = ['gossip', ...process.argv.slice(2), ...more].map(hideFolders);
+    const command = words.map(shellWord).join(' ');
     const content = await reportText(comparison, { ...figureData, command, spell });
     await writeOutputs([{ ...toOutput('report', report), content }]);
     console.error(`Report: ${report}`);
@@ -121,6 +122,15 @@ export async function writeOutputFiles(
     const hint = ` (${spell({ allFigures: true })} writes all figures, in two widths)`;
     console.error(`Figures: ${files.length} files in ${figures}${allFigures ? '' : hint}`);
   }
+}
+
+/** Reports are shared, so an absolute path in an argument becomes relative if it is in the current folder, or else a name. */
+function hideFolders(argument: string): string {
+  return argument.replace(/[^=,]+/g, (path) => {
+    if (!isAbsolute(path)) return path;
+    const inside = relative('', path) || '.';
+    return inside.startsWith('..') || isAbsolute(inside) ? basename(path) : inside;
+  });
 }
 
 /**

@@ -1,9 +1,16 @@
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, graphYaml, inFolder, KARATE } from '../command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  graphYaml,
+  inFolder,
+  KARATE,
+  unstoreGraphs,
+} from '../command.fixture.ts';
 
 const DATA = fileURLToPath(new URL('../../../../testing/data', import.meta.url));
 /** Columns 1 and 2 are a path of 4 nodes. Columns 2 and 3 are a triangle, and apart from it an edge. */
@@ -109,7 +116,7 @@ test('finds a graph that is not stored with the reading in its manifest', () =>
     const [simulation] = readdirSync(results);
     const manifest = join(results, simulation, 'manifest.json');
     assert.equal(JSON.parse(readFileSync(manifest, 'utf8')).graphs[0].reading, { columns: [2, 3] });
-    rmSync(join(results, simulation, '_gossip/g/graph.json'));
+    unstoreGraphs(join(results, simulation), folder);
     const verify = (...args: string[]) => gossip('verify', results, ...args);
     assert.is((await verify()).stdout, '2 of 2 equal\n');
     renameSync(join(folder, 'g.dat'), join(folder, 'moved.dat'));
@@ -153,7 +160,7 @@ test('verifies results whose graph is only in a file that is not UTF-8', async (
     await inFolder({ [name]: text }, async (folder) => {
       await run(folder, name);
       const results = join(folder, '.results');
-      rmSync(join(results, readdirSync(results)[0], '_gossip/g/graph.json'));
+      unstoreGraphs(join(results, readdirSync(results)[0]), folder);
       writeFileSync(join(folder, name), bytes);
       for (const paths of [[], [join(folder, name)]]) {
         const { stdout, stderr } = await gossip('verify', results, ...paths);

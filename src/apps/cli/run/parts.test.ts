@@ -11,6 +11,7 @@ import {
   inFolder,
   simulationYaml,
   timeless,
+  unstoreGraphs,
 } from '../command.fixture.ts';
 
 /** Parts of 3, 5 and 2 nodes. */
@@ -161,26 +162,30 @@ for (const line of [
   './islands.txt --start source --source yan --order-nodes name',
   `./islands.txt ${TABLES}`,
 ]) {
-  withFiles(`verifies, resumes and repeats ${line}, also from its file`, async ({ run, said }) => {
-    const command = `${line} --history none --results ./results`;
-    const { path, files } = await run(command);
-    const stored = Object.keys(files).find((name) => name.endsWith('/graph.json'));
-    for (const again of ['stored', 'file']) {
-      assert.is((await said('verify ./results')).stdout, '2 of 2 equal\n', again);
-      const repeated = await said(
-        `run --from ./results/${basename(path)}/manifest.json --results ./${again}`,
-      );
-      assert.is(repeated.code, 0, repeated.stderr);
-      const { 'timings.csv': _, ...same } = timeless(
-        filesBelow(/^Results: (.+)/m.exec(repeated.stderr)[1]),
-      );
-      assert.equal(same, files, again);
-      // Large graphs are not stored.
-      rmSync(join(path, stored), { force: true });
-    }
-    rmSync(join(path, 'runs.csv'));
-    assert.is((await run(`${command} --resume`)).files['runs.csv'], files['runs.csv']);
-  });
+  withFiles(
+    `verifies, resumes and repeats ${line}, also from its file`,
+    async ({ run, said, folder }) => {
+      const command = `${line} --history none --results ./results`;
+      const { path, files } = await run(command);
+      for (const again of ['stored', 'file']) {
+        if (again === 'file') {
+          unstoreGraphs(path, folder);
+          files['manifest.json'] = timeless(filesBelow(path))['manifest.json'];
+        }
+        assert.is((await said('verify ./results')).stdout, '2 of 2 equal\n', again);
+        const repeated = await said(
+          `run --from ./results/${basename(path)}/manifest.json --results ./${again}`,
+        );
+        assert.is(repeated.code, 0, repeated.stderr);
+        const { 'timings.csv': _, ...same } = timeless(
+          filesBelow(/^Results: (.+)/m.exec(repeated.stderr)[1]),
+        );
+        assert.equal(same, files, again);
+      }
+      rmSync(join(path, 'runs.csv'));
+      assert.is((await run(`${command} --resume`)).files['runs.csv'], files['runs.csv']);
+    },
+  );
 }
 
 withFiles('processes give the same results', async ({ run }) => {

@@ -3,6 +3,7 @@ import { GossipError, type Message } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
 import type { SimulationRequest } from '../../../simulation/plan/index.ts';
+import { repeatsStoredRuns } from '../../../simulation/run/stored-runs.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
 const SERVERS = [
@@ -55,7 +56,8 @@ export function describeSkipped(
   const total = countRuns(simulations.map(({ plan }) => plan));
   const text = `skipped ${skipped} of ${total} runs, which were already finished`;
   const plans = simulations.filter(({ repeated }) => repeated).map(({ plan }) => plan);
-  if (plans.length === 0) return skipped === total && idleText ? `${text}, so ${idleText}` : text;
+  const isIdle = skipped === total && !simulations.some(({ plan }) => repeatsStoredRuns(plan));
+  if (plans.length === 0) return isIdle && idleText ? `${text}, so ${idleText}` : text;
   const which = plans.length === 1 ? plans[0].name : `each of ${plans.length} simulations`;
   const where = plans.some(({ graphs }) => graphs.length > 1) ? ', on its last graph only,' : '';
   return `${text}; the node services repeated the last run of ${which}${where} and got the stored result`;

@@ -1,4 +1,4 @@
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -10,6 +10,7 @@ import {
   graphYaml,
   inFolder,
   simulationYaml,
+  unstoreGraphs,
   wordsOf,
 } from '../command.fixture.ts';
 
@@ -151,9 +152,7 @@ test('rebuilds graphs from the results, even if the original file has changed', 
 test("reads graphs that the results lack from the manifest's paths or from the arguments", () =>
   inFolder(FILES, async (folder) => {
     const results = await simulateFiles(folder, '--history', 'none');
-    for (const path of Object.keys(filesBelow(results))) {
-      if (path.endsWith('/graph.json')) rmSync(join(results, path));
-    }
+    unstoreGraphs(join(results, readdirSync(results)[0]), folder);
     assert.equal(await verified(0, results), ['16 of 16 equal']);
     renameSync(join(folder, 'values.yaml'), join(folder, 'moved.yaml'));
     const { code, stderr } = await gossip('verify', results);

@@ -20,6 +20,7 @@ import {
 import { withCanonicalAlgorithm } from '../../../simulation/requests/algorithm-lists.ts';
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
+import { repeatsStoredRuns } from '../../../simulation/run/stored-runs.ts';
 import {
   csvRecords,
   type RunRow,
@@ -117,7 +118,8 @@ export async function executeAssignment(
     const cutOff = plan.endsCutOff ? await countRunsWith('cut_off', storage, folder) : 0;
     const late = plan.spec.live ? await countRunsWith('is_late', storage, folder) : undefined;
     const runs = finished.now().ofShare;
-    const idle = hosts !== null && !hasExecuted && repeated === undefined;
+    const idle =
+      hosts !== null && !hasExecuted && repeated === undefined && !repeatsStoredRuns(plan);
     if (idle) notice(`all runs were already finished, so ${hosts.executors.idleText}`);
     return {
       folder,

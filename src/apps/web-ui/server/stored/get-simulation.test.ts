@@ -158,4 +158,15 @@ test('runs of the published system have the known columns', async () => {
   assert.match(factor, /^\d/);
 });
 
+test('the manifest of older results has the names of files, but not their paths', async () => {
+  const results = new URL(
+    '../../../../../testing/data/results/format-2/own-strategy',
+    import.meta.url,
+  );
+  const storage = createDirectoryStorage(fileURLToPath(results));
+  const [folder] = await Array.fromAsync(storage.folders(''));
+  const { strategy } = JSON.parse((await reader(storage).getSimulation({ folder })).manifest);
+  assert.is(strategy.file, 'quiet_first.ts');
+});
+
 test.run();

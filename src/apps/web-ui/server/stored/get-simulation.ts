@@ -15,12 +15,15 @@ import type {
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { curveTime } from '../../../../engine/events/measurements.ts';
 import { describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
-import type { Manifest } from '../../../../simulation/manifests/index.ts';
+import {
+  type Manifest,
+  manifestText,
+  withoutPaths,
+} from '../../../../simulation/manifests/index.ts';
 import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
 import {
   csvRecords,
   type DescribedRow,
-  manifestKey,
   type PartialRunRow,
   runsCsvLine,
   type Storage,
@@ -49,7 +52,7 @@ export function getSimulation(
   const answers = createCache<Response>({ most: MAX_CACHED, sizeOf: () => 1 });
 
   async function answer(simulation: StoredSimulation): Promise<Response> {
-    const { folder, manifest, graphs } = simulation;
+    const { manifest, graphs } = simulation;
     const summaries: ReturnType<typeof summaryMessage>[] = [];
     const executions = new Map(manifestExecutions(simulation));
     const { columns, tidyColumns, cellsOf } = createRunCells(simulation);
@@ -65,7 +68,6 @@ export function getSimulation(
         executions.set(execution, { execution, parameters: formatRunParameters(first) });
       }
     }
-    const text = manifest === null ? null : await storage.get(manifestKey(folder));
     const graphSummaries =
       manifest?.graphs.map(graphSummary) ??
       (await pMap(graphs, (graph) => summarizeLegacyGraph(simulation, graph), {
@@ -73,7 +75,7 @@ export function getSimulation(
       }));
     return {
       simulation: simulationMessage(simulation),
-      manifest: text === null ? '' : new TextDecoder().decode(text),
+      manifest: manifest === null ? '' : manifestText(withoutPaths(manifest)),
       graphs: graphSummaries,
       executions: [...executions.values()].sort((a, b) => a.execution! - b.execution!),
       summaries,

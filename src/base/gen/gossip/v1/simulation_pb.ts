@@ -543,7 +543,7 @@ export type GetSimulationResponse = Message<"gossip.v1.GetSimulationResponse"> &
   simulation?: Simulation | undefined;
 
   /**
-   * The text of its manifest.json; empty if it has none.
+   * Its manifest.json, with the names of files instead of their paths; empty if it has none.
    *
    * @generated from field: string manifest = 2;
    */
