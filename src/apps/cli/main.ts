@@ -1,4 +1,5 @@
 import { formatTopic, isTopic } from './help/topics.ts';
+import { protectFiles } from './output/protection.ts';
 import { type Commands, runProgram } from './program.ts';
 
 /** The commands. Each is loaded only when it is used, so that hosts start fast. */
@@ -49,7 +50,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const [first, word] = args;
   const isHelp = first === 'help' && word !== undefined && !Object.hasOwn(COMMANDS, word);
   const help = isHelp ? await formatHelp(word) : null;
-  if (help === null) return runProgram(COMMANDS, args, GROUPS);
+  if (help === null) return runProgram(COMMANDS, args, GROUPS, protectFiles);
   console.log(help);
   return 0;
 }

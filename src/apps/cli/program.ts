@@ -26,11 +26,13 @@ export type Commands = Readonly<Record<string, Load>>;
  *
  * @param args the command line without the program's name
  * @param groups the headings of the help, each with the names of its commands
+ * @param prepare gets the parsed command before it runs
  */
 export async function runProgram(
   commands: Commands,
   args: readonly string[],
   groups: Readonly<Record<string, readonly string[]>> = {},
+  prepare: (command: Command) => void = () => {},
 ): Promise<number> {
   makeOutputVisible();
   let code = 0;
@@ -38,6 +40,7 @@ export async function runProgram(
     code = result;
   };
   const program = await createProgram(commands, args[0], groups, done);
+  program.hook('preAction', (_, command) => prepare(command));
   try {
     await program.parseAsync(args, { from: 'user' });
     return code;
@@ -80,7 +83,6 @@ export async function createProgram(
     // List commands without their arguments, so that each fits on one line.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
-    .hook('preAction', (_, command) => prepareOutputs(command))
     // A command and its subcommands may have options with the same name.
     .enablePositionalOptions()
     .showSuggestionAfterError(false);
@@ -93,13 +95,6 @@ export async function createProgram(
   for (const command of program.commands) applySharedSettings(command, program);
   throwUsageErrors(program);
   return program;
-}
-
-/** Only commands that write files have --force. The others, such as nodes, start faster without this code. */
-async function prepareOutputs(command: Command): Promise<void> {
-  if (!command.options.some(({ long }) => long === '--force')) return;
-  const { protectFiles } = await import('./output/protection.ts');
-  protectFiles(command.opts().force === true);
 }
 
 /** Adds the settings that all commands share to a command and its subcommands. */

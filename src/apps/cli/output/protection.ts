@@ -1,6 +1,8 @@
 /** Decides which existing files the running command may replace. */
+
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { isInput, startRecordingInputs } from '../../../base/runtime/input-files.ts';
 import { hasMark, type Mark } from './marks.ts';
@@ -24,9 +26,10 @@ let isForced = false;
 /** The flag of each output so far, by its real path. */
 const claims = new Map<string, string | undefined>();
 
-/** Starts the protection of files for a command that is about to run. */
-export function protectFiles(force: boolean): void {
-  isForced = force;
+/** Starts the protection of files for a command that is about to run, if it writes any. */
+export function protectFiles(command: Command): void {
+  if (!command.options.some(({ long }) => long === FORCE_FLAG[0])) return;
+  isForced = command.opts().force === true;
   claims.clear();
   startRecordingInputs();
 }
