@@ -25,11 +25,11 @@ test('prints measures as JSON for programs and as a table in a terminal', async 
 
 test('prints or writes selected measures of several graphs as CSV', () =>
   inFolder(FRIENDS, async (folder) => {
-    const args = ['measure', KARATE, join(folder, 'friends.txt'), '--format', 'csv'];
+    const args = ['measure', KARATE, join(folder, 'friends.txt')];
     args.push('--only', 'diameter', '--only', 'nodeCount');
     const expected =
       'graph,measure,value,error\nkarate,nodeCount,34,0\nkarate,diameter,5,0\nfriends,nodeCount,4,0\nfriends,diameter,2,0\n';
-    assert.is((await gossip(...args)).stdout, expected);
+    assert.is((await gossip(...args, '--format', 'csv')).stdout, expected);
     const output = join(folder, 'out.csv');
     assert.is((await gossip(...args, '--output', output)).stdout, '');
     assert.is(readFileSync(output, 'utf8'), expected);

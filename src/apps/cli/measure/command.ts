@@ -79,7 +79,7 @@ export function measureCommand(): Command {
         '--format <format>',
         'output format',
         ['table', 'json', 'csv'],
-        'table in a terminal, otherwise json',
+        'table in a terminal, csv for a .csv file, otherwise json',
       ),
     )
     .addOption(
@@ -154,10 +154,14 @@ function chosenMeasures<Name extends string>(
   return known.filter((name) => chosen.includes(name));
 }
 
+function chooseFormat(output?: string): keyof typeof FORMATS {
+  if (output === undefined) return process.stdout.isTTY ? 'table' : 'json';
+  return /\.csv(\.gz)?$/i.test(output) ? 'csv' : 'json';
+}
+
 async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
   const { output } = flags;
-  const defaultFormat = process.stdout.isTTY && output === undefined ? 'table' : 'json';
-  const texts = FORMATS[flags.format ?? defaultFormat];
+  const texts = FORMATS[flags.format ?? chooseFormat(output)];
   const known = knownMeasures(flags.measures, flags.only, notice);
   const measures = await loadMeasures(known, chosenMeasures(flags, known));
   async function* measured(): AsyncGenerator<MeasuredGraph> {
