@@ -28,6 +28,7 @@ export interface Access extends GateRules {
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
 const SEARCH = '/gossip.v1.BestService/StartSearch';
+const SEND_NEWS = '/gossip.v1.ClusterService/SendNews';
 /** The methods that change simulations or parse files uploaded by the caller. */
 const PRIVILEGED_METHODS = [
   START,
@@ -70,7 +71,15 @@ export function createAccess(
           message: `this server requires its token: send it in the header ${TOKEN_HEADER}`,
         };
       }
-      if (PRIVILEGED_METHODS.includes(path) && !mayStart((name) => name in request.headers)) {
+      const hasHeader = (name: string): boolean => name in request.headers;
+      if (path === SEND_NEWS && token === null && isProxied(hasHeader)) {
+        return {
+          code: 'permission_denied',
+          message:
+            'news cannot be undone, so it needs a token behind a proxy: run gossip serve with GOSSIP_TOKEN',
+        };
+      }
+      if (PRIVILEGED_METHODS.includes(path) && !mayStart(hasHeader)) {
         return {
           code: 'permission_denied',
           message:

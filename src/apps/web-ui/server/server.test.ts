@@ -270,6 +270,8 @@ test('a request through a proxy is not a local user', () =>
       assert.match(await started.text(), /permission_denied.*--allow-start/);
       const server = await fetch(`${service}/GetServer`, { ...init, body: '{}' });
       assert.not((await server.json()).mayStart);
+      const news = await fetch(`${url}/gossip.v1.ClusterService/SendNews`, { ...init, body: '{}' });
+      assert.match(await news.text(), /permission_denied.*behind a proxy.*GOSSIP_TOKEN/);
     }
   }));
 
