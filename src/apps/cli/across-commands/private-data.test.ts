@@ -12,7 +12,6 @@ import {
   inFolder,
   simulationYaml,
   startGossip,
-  wordsOf,
 } from '../command.fixture.ts';
 
 const EARLIER = fileURLToPath(
@@ -79,14 +78,13 @@ test('results copy only the modules in the named folder, and a repeat names what
     const copy = join(folder, 'copy');
     assert.match(await succeed('results', 'export', results, '--output', archive), lacking);
     const advice = await succeed('results', 'import', archive, '--results', copy);
-    assert.match(advice, lacking);
-    const repeat = [
-      ...wordsOf(/^ +gossip (run .*)$/m.exec(advice)[1]),
-      '--results',
-      join(folder, 'again'),
-    ];
+    assert.match(advice, `lack ${lacking}; to run it, put the whole code outside the results`);
+    const imported = join(copy, readdirSync(copy)[0]);
+    cpSync(join(imported, '_gossip/_strategies'), join(folder, 'received'), { recursive: true });
+    const code = join(folder, 'received/_');
+    const from = ['--from', join(imported, 'manifest.json'), '--strategies', code];
+    const repeat = ['run', ...from, '--results', join(folder, 'again')];
     assert.match((await gossip(...repeat)).stderr, 'its import ../config.json is missing');
-    const code = join(copy, readdirSync(copy)[0], '_gossip/_strategies/_');
     for (const path of lacking.split(', ')) cpSync(join(folder, 'mine', path), join(code, path));
     await succeed(...repeat);
     assert.equal(filesBelow(join(folder, 'again')), filesBelow(results));
