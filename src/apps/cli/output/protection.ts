@@ -51,10 +51,12 @@ export function checkReplaceable(output: Output, target: string): void {
   const name = nameOutput(output);
   if (isInput(target))
     throw inputError(`${name}: this file is an input of the command; choose another name`);
+  if (isStoredRuns(target))
+    throw inputError(`${name}: this file belongs to stored results; choose another name`);
   if (isForced || statSync(target).size === 0) return;
   const { mark } = output;
-  if (mark !== undefined && hasMark(target, mark) && !isStoredRuns(target)) return;
-  const problem = mark === undefined ? 'would be lost' : `is not ${mark.noun} that Gossip wrote`;
+  if (mark !== undefined && hasMark(target, mark)) return;
+  const problem = mark === undefined ? 'would be lost' : `lacks Gossip's mark of ${mark.noun}`;
   throw inputError(
     `${name}: this file exists and ${problem}; choose another name, or add --force to replace it`,
   );

@@ -83,11 +83,16 @@ test(
       run,
       folder,
       `results @/results ${table} ${stored}/runs.csv --force`,
-      'is an input',
+      'choose another name',
     );
     await refuse(run, folder, `run --from ${manifest} --trace ${manifest} --force`, 'is an input');
     await run(RUN.replace('@/results', '@/other'));
-    await refuse(run, folder, `results @/other ${table} ${stored}/runs.csv`, 'add --force');
+    await refuse(
+      run,
+      folder,
+      `results @/other ${table} ${stored}/runs.csv --force`,
+      'stored results',
+    );
     for (const _ of ['first', 'again'])
       assert.is((await run(`results @/results ${table} @/results/runs.csv`)).code, 0);
   }),
@@ -108,7 +113,7 @@ test(
   withFiles(async (run, folder) => {
     const compare = RUN.replace('run', 'compare');
     for (const [line, message] of [
-      [`${compare} --table @/latency.csv`, 'is not a table that Gossip wrote'],
+      [`${compare} --table @/latency.csv`, "lacks Gossip's mark of a table"],
       [`${compare} --report @/graphs`, 'this is a folder'],
       [`${compare} --report @/no/report.html`, 'there is no folder'],
       [`${compare} --figures @/compose.yaml`, 'there is no folder'],
