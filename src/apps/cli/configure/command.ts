@@ -41,7 +41,7 @@ import {
 } from './nodes.ts';
 import { checkForOwnClocks, needsTokens, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
-import { formatSetTokens, locateTokens, writeWithTokens } from './tokens.ts';
+import { locateTokens, writeWithTokens } from './tokens.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
 type Format = (typeof FORMATS)[number];
@@ -214,9 +214,8 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
     ? { seed, nodes }
     : { simulation: name, id, seed, nodes, resources: formatResources(planned) };
   const text = `${JSON.stringify(data, null, 2)}\n`;
-  if (!needsTokens(nodes[0].variables)) return writeTexts(output, [text]);
-  await writeWithTokens(output, text);
-  notice(`all nodes need the same tokens; to set them: ${formatSetTokens(locateTokens(output))}`);
+  if (needsTokens(nodes[0].variables)) return writeWithTokens(output, text);
+  return writeTexts(output, [text]);
 }
 
 function validateFlags(flags: ConfigureFlags): void {

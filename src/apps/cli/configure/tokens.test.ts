@@ -33,7 +33,7 @@ for (const [format, output, tokens, flags] of [
       const others = readdirSync(folder).filter((name) => name !== tokens);
       const visible = [stdout, stderr, ...others.map((name) => read(folder, name))].join();
       for (const token of Object.values(parseEnv(text))) assert.not.match(visible, token);
-      assert.match(visible, tokens);
+      assert.match(stdout + stderr, tokens);
       for (const more of [[], ['--algorithm', 'untold', '--force']]) {
         assert.is((await configure(folder, ...args, ...more)).code, 0);
         assert.is(read(folder, tokens), text);

@@ -8,6 +8,7 @@ import { shellPath } from '../../../base/text/index.ts';
 import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
 import { isStream, type OutputFile, writeOutputs } from '../output/write-outputs.ts';
 import { toTextFile, writeTexts } from '../output/write-texts.ts';
+import { notice } from '../terminal/print.ts';
 
 /** The variables that each node needs. */
 export const NODE_TOKENS = ['GOSSIP_TOKEN', 'PEER_TOKEN'];
@@ -35,11 +36,12 @@ export function createTokenFiles(path: string): OutputFile[] {
   return [{ flag: '--output', path, content, mode: 0o600 }];
 }
 
-/** Writes the file of --output together with its tokens, or prints the text. */
-export function writeWithTokens(output: string | undefined, text: string): Promise<void> {
+/** Writes the file of --output together with its tokens, or prints the text. Says how to set the tokens. */
+export async function writeWithTokens(output: string | undefined, text: string): Promise<void> {
   const tokens = locateTokens(output);
-  if (tokens === undefined) return writeTexts(output, [text]);
-  return writeOutputs([toTextFile(output!, [text]), ...createTokenFiles(tokens)]);
+  if (tokens === undefined) await writeTexts(output, [text]);
+  else await writeOutputs([toTextFile(output!, [text]), ...createTokenFiles(tokens)]);
+  notice(`all nodes need the same secret tokens; to set them: ${formatSetTokens(tokens)}`);
 }
 
 /** Returns the command of a POSIX shell that exports the tokens of a file, or new ones. */
