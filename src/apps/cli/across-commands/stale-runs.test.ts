@@ -2,7 +2,7 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { filesBelow, gossip, inFolder, KARATE } from '../command.fixture.ts';
+import { filesBelow, gossip, inFolder, KARATE, wordsOf } from '../command.fixture.ts';
 
 /** The code reads its file in each call, because the commands of a test share one process and its modules. */
 const READ = `import { readFileSync } from 'node:fs';
@@ -58,5 +58,17 @@ for (const [command, kind, flags] of [
       assert.is((await start()).code, 0);
     }));
 }
+
+test('the command that --resume prints for another simulation has the custom code', () =>
+  inFolder(FILES, async (folder) => {
+    const results = join(folder, 'results');
+    const code = ['--strategies', join(folder, 'strategies'), '--algorithm', 'popular'];
+    const args = ['run', KARATE, ...code, '--repetitions', '2', '--results', results];
+    await gossip(...args, '--seed', '1');
+    rmSync(join(results, readdirSync(results)[0], 'runs.csv'));
+    const { stderr } = await gossip(...args, '--seed', '2', '--resume');
+    const continued = await gossip(...wordsOf(/^\s*gossip (run --from .*)$/m.exec(stderr)[1]));
+    assert.is(continued.code, 0, continued.stderr);
+  }));
 
 test.run();
