@@ -181,7 +181,9 @@ export function listUnstoredFiles(
   isStored: (key: string) => boolean,
 ): string[] {
   const stored = new Set<string>();
-  for (const [key, sha256] of codeObjects(folder, code)) if (isStored(key)) stored.add(sha256);
+  // `folder` may be a path, which is no valid key.
+  for (const [key, sha256] of codeObjects('_', code))
+    if (isStored(folder + key.slice(1))) stored.add(sha256);
   const files = { [code.file.split(/[/\\]/).at(-1)!]: code.sha256, ...code.imports };
   return Object.keys(files).filter((path) => !stored.has(files[path]));
 }

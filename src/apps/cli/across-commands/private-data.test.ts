@@ -70,7 +70,7 @@ test('results copy only the modules in the named folder, and a repeat names what
     const lacking = '../config.json, data.json, ../outside.js';
     assert.match(
       (await gossip('verify', results)).stderr,
-      `in --strategies, because the results lack ${lacking}`,
+      `in --strategies, because the results lack ${lacking}\n`,
     );
     await succeed('verify', results, '--strategies', join(folder, 'mine'));
 
