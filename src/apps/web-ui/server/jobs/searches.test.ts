@@ -134,13 +134,13 @@ test('a search that cannot compare anything fails with its reason', () =>
     assert.match(problem, /did not finish in 1 round.*raise "Round limit"/);
   }));
 
-test('starting and canceling a search need the token, and watching does not', () =>
+test('starting, watching and canceling a search need the token', () =>
   withClients({ token: 'the-token-of-this-test' }, async (best) => {
     assert.is((await refused(best.startSearch(onOffices()))).code, Code.Unauthenticated);
     const headers = { 'gossip-token': 'the-token-of-this-test' };
     const { id } = await best.startSearch(onOffices(), { headers });
     assert.is((await refused(best.cancelSearch({ id }))).code, Code.Unauthenticated);
-    assert.is((await watchUntil(best, id, () => true)).graph, 'offices');
+    assert.is((await refused(watchUntil(best, id))).code, Code.Unauthenticated);
     await best.cancelSearch({ id }, { headers });
   }));
 
