@@ -67,8 +67,8 @@ export function createClient(cli: Cli, folder: string) {
     /** Generates a graph, and returns its file. */
     async generate(args: readonly string[]): Promise<string> {
       const file = join(folder, 'generated.gexf');
-      commands.push(`gossip generate ${args.join(' ')} --output generated.gexf`);
-      const { code, stderr } = await cli('generate', ...args, '--output', file);
+      commands.push(`gossip generate ${args.join(' ')} --output generated.gexf --force`);
+      const { code, stderr } = await cli('generate', ...args, '--output', file, '--force');
       assert(code === 0, stderr);
       return file;
     },

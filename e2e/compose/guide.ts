@@ -78,7 +78,7 @@ async function checkInOrder() {
 
 async function checkS3() {
   compose('up', '--wait', 'minio', 'web');
-  gossip(...configure, '--results', 's3://simulations/friends', '--first-port', '8090');
+  gossip(...configure, '--results', 's3://simulations/friends', '--first-port', '8090', '--force');
   // The example's network stands in for one in which a storage server is reachable.
   const network = { networks: { default: { name: `${name}_default`, external: true } } };
   writeFileSync(join(cwd, 'network.yaml'), JSON.stringify(network));
