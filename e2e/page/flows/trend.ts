@@ -45,7 +45,6 @@ export async function trend(stage: Stage): Promise<string[]> {
         await page.getByRole('img', { name: 'Median messages by fan-out' }).waitFor();
         wrong.push(...(await reports(page, results)));
         await page.goBack();
-        await page.goBack();
         await page.getByRole('img', { name: 'Median messages by loss' }).waitFor();
         return wrong;
       })),
