@@ -93,7 +93,7 @@ test('--only simulates one run and stores nothing, and a log replaces only a log
       logs.push(readFileSync('a.log', 'utf8'));
     }
     assert.ok(logs[0] === logs[1] && logs[0] !== logs[2]);
-    assert.match((await gossip(...STEADY, '--log', 'ring.txt')).stderr, 'exists and is not a log');
+    assert.match((await gossip(...STEADY, '--log', 'ring.txt')).stderr, 'mark of a log');
     const silent = await gossip('run', 'pair.txt', '--protocol', 'flood', '--log', 'a.log');
     assert.match(silent.stderr, 'a.log has no entries, because no node wrote to stderr');
   }));
