@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { integerText, numberList, rejectText, required } from '../../base/schema/index.ts';
-import { quoted, redactUrl } from '../../base/text/index.ts';
+import { quoted, redactUrl, toBoolean } from '../../base/text/index.ts';
 import { nameProblem, parseGraphResource } from '../../graph/formats/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../graph/index.ts';
 import { executions, type Parameters } from '../../model/strategies/index.ts';
@@ -37,11 +37,10 @@ const boolean = () =>
   z
     .string()
     .optional()
-    .transform((text = '', context) =>
-      /^(true|false|)$/i.test(text)
-        ? text.toLowerCase() === 'true'
-        : rejectText(context, text, 'True or False'),
-    );
+    .transform((text = '', context) => {
+      const value = toBoolean(text || 'false');
+      return typeof value === 'boolean' ? value : rejectText(context, text, 'True or False');
+    });
 const properties = () =>
   z
     .string()

@@ -2,7 +2,8 @@
  * Lets a message over TCP prove a token without sending it: the sender's name is followed by `@` and an HMAC of the
  * message. Repeating a recorded message can only offer a value that a node has had.
  */
-import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createHmac } from 'node:crypto';
+import { tokensMatch } from '../../transport/token.ts';
 import type { PeerMessage } from '../transport.ts';
 
 /** The number of hexadecimal digits of HMAC-SHA-256 that a message carries. */
@@ -20,7 +21,5 @@ export function addProof(message: PeerMessage, token?: string): PeerMessage {
 export function removeProof(message: PeerMessage, token?: string): PeerMessage | null {
   if (token === undefined) return message;
   const plain = { name: message.name.split('@')[0], value: message.value };
-  const given = Buffer.from(message.name);
-  const expected = Buffer.from(addProof(plain, token).name);
-  return given.length === expected.length && timingSafeEqual(given, expected) ? plain : null;
+  return tokensMatch(addProof(plain, token).name, message.name) ? plain : null;
 }
