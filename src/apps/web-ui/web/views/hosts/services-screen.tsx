@@ -95,7 +95,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
                 type="button"
                 class="main"
                 title="Let this node pick a neighbor and exchange with it"
-                disabled={!steps.isAllowed || isDown[selected]}
+                disabled={steps.readOnlyReason !== '' || isDown[selected]}
                 onClick={() => steps.take({ case: 'gossip', value: addresses[selected] })}
               >
                 Gossip

@@ -5,19 +5,18 @@ import type { Steps } from './use-steps.ts';
 
 /** The buttons that step all node services, or the reason why the visitor cannot. */
 export function StepControls({ steps, calls }: { steps: Steps; calls: Calls }) {
-  const { readOnlyReason, isAllowed, isPlaying, take } = steps;
+  const { readOnlyReason, isPlaying, take } = steps;
   if (readOnlyReason !== '') return <p class="quiet">Read-only: {readOnlyReason}.</p>;
   const playText = steps.isSettled ? 'Reset and play' : 'Play until all agree';
   return (
     <fieldset class="step-controls">
       <legend class="unseen">Step the nodes</legend>
-      <button type="button" class="main" disabled={!isAllowed} onClick={steps.togglePlay}>
+      <button type="button" class="main" onClick={steps.togglePlay}>
         <PlayIcon isPlaying={isPlaying} /> {isPlaying ? 'Stop after this round' : playText}
       </button>
       <button
         type="button"
         title="Let each node gossip once, one after the other"
-        disabled={!isAllowed}
         onClick={() => take({ case: 'round', value: true })}
       >
         One round
@@ -25,7 +24,6 @@ export function StepControls({ steps, calls }: { steps: Steps; calls: Calls }) {
       <button
         type="button"
         title="Begin the next run from the start values"
-        disabled={!isAllowed}
         onClick={() => take({ case: 'reset', value: true })}
       >
         Reset nodes

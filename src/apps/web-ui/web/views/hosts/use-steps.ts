@@ -13,7 +13,6 @@ type Step = MessageInitShape<typeof StepNodesRequestSchema>['step'];
 
 /** How the visitor steps node services. */
 export interface Steps {
-  readonly isAllowed: boolean;
   /** Why the server refuses all steps, or an empty string. */
   readonly readOnlyReason: string;
   /** Whether rounds follow each other until they can change nothing more. */
@@ -53,7 +52,6 @@ export function useSteps({ readOnlyReason, isDown, nodes }: WatchedNodes, calls:
   }, [isPlaying]);
 
   return {
-    isAllowed: readOnlyReason === '',
     readOnlyReason,
     isPlaying,
     isSettled,
