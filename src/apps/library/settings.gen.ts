@@ -466,7 +466,7 @@ export interface SettingOptions {
     /** end after this number of rounds */
     readonly fixed?: number;
   };
-  /** draw random start values and sources once per graph, or again for each run; use "run" to compare over many starts (default: "graph"; "run" with the algorithm "all", and for a timed rumor without a graph file) */
+  /** draw random start values and sources again for each run, or once per graph (default: "run"; "graph" in a Simulation resource) */
   readonly redraw?: "graph" | "run";
   /** how to find the communities of the graph: "louvain" detects them with the Louvain method, and "planted" uses the communities stored with the graph (default: louvain) */
   readonly communities?: "louvain" | "planted";

@@ -58,13 +58,11 @@ export function nameWithoutGraph({ nodes, nodeTable = [] }: Lists): string {
  * Applies the defaults that the `nodes` setting implies. Returns the updated Simulation and the `NodesShape` from which
  * its graph is generated. The shape is null if the Simulation does not set `nodes`.
  *
- * @param isRedrawGiven whether the user set `redraw` explicitly, even if to its default value
  * @throws GossipError `input` if the requested graph is impossible or too large
  */
 export async function withNodes(
   simulation: SimulationSource,
   strategies: Strategies,
-  isRedrawGiven = false,
 ): Promise<{ simulation: SimulationSource; shape: NodesShape | null }> {
   const { spec, place } = simulation;
   const { nodes, nodeTable } = spec;
@@ -106,9 +104,7 @@ export async function withNodes(
   // There is no graph file to supply start values. So by default, use `start: source`, which measures how a single
   // update spreads.
   const update: Partial<SimulationSpec> =
-    isTimed && canStartAtSource(spec)
-      ? { start: 'source', ...(!isRedrawGiven && isDrawn(spec) && { redraw: 'run' }) }
-      : {};
+    isTimed && canStartAtSource(spec) ? { start: 'source' } : {};
   return {
     simulation: { ...simulation, spec: { ...spec, ...update } },
     shape: { nodes, isListed, nodeTable },
@@ -124,10 +120,6 @@ function checkTableSize(nodes: number, nodeTable: string | undefined): void {
       : msg`${setting('nodes')} is set to ${nodes}, but ${setting('nodeTable')} has ${nodeCount} nodes: remove ${setting('nodes')}, or set ${setting({ nodes: nodeCount })}`,
     { field: 'spec.nodeTable' },
   );
-}
-
-function isDrawn({ source = 'random' }: SimulationSpec): boolean {
-  return source === 'random';
 }
 
 function resolvePeers(nodes: number, peers = Math.min(SETTINGS.peers.assumed, nodes - 1)): number {

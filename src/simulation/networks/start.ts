@@ -50,7 +50,9 @@ function resolveStartKind({ valueList }: GraphSource, spec: SimulationSpec): Sta
 
 /** Whether the start values or the sources on a graph are random, so that `redraw` has an effect. */
 export function hasRandomStart(source: GraphSource, spec: SimulationSpec): boolean {
-  const kind = resolveStartKind(source, spec);
+  // In a timed spec that is not planned yet, sources imply the start.
+  const hasSource = (spec.source ?? spec.sources) !== undefined;
+  const kind = spec.start ?? (hasSource ? 'source' : resolveStartKind(source, spec));
   return kind === 'random' || (kind === 'source' && (spec.source ?? 'random') === 'random');
 }
 

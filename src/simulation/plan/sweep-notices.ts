@@ -65,9 +65,7 @@ function findAdded(
 ): Settings {
   const ofExchanges = timedKind?.isBroadcast === false && {
     ...(isUnset('latency') && isUnset('regions') && !spec.live && { latency: spec.latency }),
-    ...(isUnset('start') &&
-      spec.nodes === undefined &&
-      spec.start && { start: spec.start, redraw: spec.redraw }),
+    ...(isUnset('start') && spec.nodes === undefined && spec.start && { start: spec.start }),
   };
   return { ...ofExchanges, ...shared };
 }

@@ -155,12 +155,11 @@ function createShare(
  */
 function withBroadcastDefaults(spec: SimulationSpec, overriding: Settings): SimulationSpec {
   const given = { ...spec, ...overriding };
-  const isRandom = (given.source ?? 'random') === 'random';
   return {
     ...spec,
     ...((given.latency ?? given.regions) === undefined &&
       !given.live && { latency: DEFAULT_LATENCY }),
-    ...(canStartAtSource(given) && { start: 'source', ...(isRandom && { redraw: 'run' }) }),
+    ...(canStartAtSource(given) && { start: 'source' }),
   };
 }
 

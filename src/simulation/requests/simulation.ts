@@ -26,7 +26,7 @@ export interface SimulationSource {
    * to the default for live runs.
    */
   readonly hasDefaultRepetitions?: true;
-  /** Set if the user did not specify `redraw`, whose default depends on the other settings. */
+  /** Set if the planner chooses `redraw`. A resource never has it, because it keeps the original's one start. */
   readonly hasDefaultRedraw?: true;
   /** Set if the user specified `schedule`. The spec alone cannot tell `ascending` from the default. */
   readonly hasGivenSchedule?: true;
