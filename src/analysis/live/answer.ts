@@ -1,6 +1,6 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
 
-import type { Spelling } from '../../base/errors/index.ts';
+import type { Message, Spelling } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
@@ -17,6 +17,7 @@ import {
   findings,
   type Table,
   warnings,
+  withBriefs,
   withPrecedence,
 } from '../answer/answer.ts';
 import {
@@ -34,6 +35,7 @@ import { presentationOf } from '../compare/answers/rows.ts';
 import { mainOutcomes } from '../compare/data/kinds/main-outcomes.ts';
 import { lateText } from '../compare/data/late-runs.ts';
 import { defaultStatistic } from '../compare/data/statistic.ts';
+import { withScope } from '../compare/questions/findings/sentences.ts';
 import { estimateIn, summarizeSamples } from '../compare/questions/summarize.ts';
 import {
   type LiveOutcome,
@@ -70,9 +72,9 @@ export function liveAnswer(summary: LiveSummary, spell: Spelling): Answer {
   const outcomes = parts
     .filter(({ row }) => !row.isLate)
     .slice(0, 1)
-    .map(describeMainOutcome);
+    .flatMap(describeMainOutcome);
   const conclusions = [
-    ...withPrecedence('answer', findings('prediction', ...outcomes)),
+    ...withPrecedence('answer', withBriefs(findings('prediction', ...outcomes))),
     ...withPrecedence('caveat', warnings('late', late)),
   ];
   const tables = parts.map((part, index) => createLiveTable(part, rows[index]));
@@ -95,8 +97,8 @@ export function liveAnswer(summary: LiveSummary, spell: Spelling): Answer {
   return createAnswer(conclusions, () => ({ tables, notes }), spell);
 }
 
-/** States a row's main outcome next to its prediction. Returns false unless all runs of the row have that outcome. */
-function describeMainOutcome({ row, sample }: LivePart): string | false {
+/** States a row's main outcome next to its prediction. Returns no wording unless all runs of the row have that outcome. */
+function describeMainOutcome({ row, sample }: LivePart): Message[] {
   const statistic = defaultStatistic(
     OUTCOME[preferredOutcome([sample], mainOutcomes([sample]).ranked)],
   );
@@ -105,10 +107,9 @@ function describeMainOutcome({ row, sample }: LivePart): string | false {
   const beside =
     difference === null ? '' : `, against a prediction of ${formatValue(predicted!, statistic)}`;
   const runs = formatCount(row.runs, 'on-time run');
-  return (
-    measuredRuns === row.runs &&
-    `In ${runs}, ${row.name} has a ${statistic.label} of ${formatValue(measured!, statistic)}${beside}.`
-  );
+  if (measuredRuns !== row.runs) return [];
+  const clause = `In ${runs}, ${row.name} has a ${statistic.label} of ${formatValue(measured!, statistic)}${beside}`;
+  return withScope([clause], [sample]);
 }
 
 function createLiveTable(part: LivePart, summary: Parameters<typeof estimateIn>[0]): Table {

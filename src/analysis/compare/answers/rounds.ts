@@ -11,6 +11,7 @@ import {
   explanations,
   findings,
   warnings,
+  withBriefs,
   withPrecedence,
 } from '../../answer/answer.ts';
 import {
@@ -26,6 +27,7 @@ import {
   shareText,
   textCell,
 } from '../../answer/format.ts';
+import type { NoteId } from '../../answer/note-id.ts';
 import { isEpidemicRow, isPlain, PLAIN_TEXTS } from '../data/combination.ts';
 import {
   countStoppedAtLimit,
@@ -41,6 +43,7 @@ import { reachOutcome } from '../data/kinds/index.ts';
 import { hasOneRandomStart } from '../data/samples.ts';
 import { explainUnknownReach, parseStatistic } from '../data/statistic.ts';
 import type { ComparedRow } from '../questions/compared-graph.ts';
+import { withScope } from '../questions/findings/sentences.ts';
 import { computeResidue, hasRumors } from '../questions/summarize.ts';
 import {
   type ColumnRules,
@@ -195,10 +198,12 @@ export const ROUNDS_PRESENTATION: Presentation = {
     const name = isAlone ? nameOnlyRow(row) : rowName;
     const epidemic = describeEpidemic(row, place, name);
     if (epidemic !== null) return epidemic;
+    const answer = (id: NoteId, clause: string) =>
+      withBriefs(findings(id, ...withScope([`On ${place}, ${clause}`], [row])));
     if (rumor !== undefined && !isEpidemicRow(row))
       return withPrecedence(
         'answer',
-        about('residue', findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`)),
+        about('residue', answer('reach', `${name} reaches ${reachText(row)}`)),
       );
     const result =
       meanRounds === null
@@ -209,7 +214,7 @@ export const ROUNDS_PRESENTATION: Presentation = {
     const share = row.reached ?? 1;
     const reach =
       share < 1 ? `, and ${percentText(share)} of all nodes end with the final value` : '';
-    return withPrecedence('answer', findings('rounds', `On ${place}, ${result}${reach}.`));
+    return withPrecedence('answer', answer('rounds', `${result}${reach}`));
   },
   restrictions: (rows) => [
     ...warnOfDisconnection(rows),
@@ -349,7 +354,7 @@ function findVariedStart(row: OutcomeRow): Record<string, string> | null {
   const { start, source } = row.settings;
   if (hasOneRandomStart(row)) return { redraw: 'run' };
   if (start === undefined || start === 'random' || source === 'random') return null;
-  return { [start === 'source' ? 'source' : 'start']: 'random', redraw: 'run' };
+  return { [start === 'source' ? 'source' : 'start']: 'random' };
 }
 
 /**

@@ -38,6 +38,7 @@ import { durationSentences } from '../data/kinds/workloads.ts';
 import { lacksTimes, poolsRuns } from '../data/pooled.ts';
 import { generalCaveats, outcomeCaveats } from '../data/protocol-descriptions.ts';
 import { defaultStatistic, listProtocolOutcomes, type Statistic } from '../data/statistic.ts';
+import { withScope } from '../questions/findings/sentences.ts';
 import { deliveredShare, estimateIn, knownMean } from '../questions/summarize.ts';
 import {
   caveatSentences,
@@ -130,10 +131,11 @@ export const TIMED_PRESENTATION: Presentation<TimedOutcomeRow> = {
     const inTime = inTimeText(row);
     const deadline = (text: string) => about('delivered_in_time', findings('delivery', text));
     if (!row.timedKind.views) {
-      const delivery = listDeliveryTexts(row).map((text) => `On ${place}, ${name} ${text}.`);
-      const answer = inTime
-        ? deadline(`On ${place}, with ${name}, ${inTime}.`)
-        : withBriefs(findings('delivery', ...delivery));
+      const clauses = inTime
+        ? [`On ${place}, with ${name}, ${inTime}`]
+        : listDeliveryTexts(row).map((text) => `On ${place}, ${name} ${text}`);
+      const delivery = withBriefs(findings('delivery', ...withScope(clauses, [row])));
+      const answer = inTime ? about('delivered_in_time', delivery) : delivery;
       const catchUp = about('catch_up_ms', findings('catch-up', isAlone && describeCatchUp(row)));
       return [...withPrecedence('answer', answer), ...withPrecedence('detail', catchUp)];
     }

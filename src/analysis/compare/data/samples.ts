@@ -67,11 +67,14 @@ export interface Sample extends Combination {
 /** A sample without its runs. */
 export type DescribedSample = Omit<Sample, 'runs'>;
 
+/** Checks whether the start values or the sources of a sample are drawn at random. */
+export function hasRandomStart({ settings: { start, source } }: DescribedSample): boolean {
+  return start === 'random' || source === 'random';
+}
+
 /** Checks whether all runs of a sample share one random draw of their start values or sources, which its seed decides. */
-export function hasOneRandomStart({
-  settings: { start, source, redraw },
-}: DescribedSample): boolean {
-  return redraw === 'graph' && (start === 'random' || source === 'random');
+export function hasOneRandomStart(sample: DescribedSample): boolean {
+  return sample.settings.redraw === 'graph' && hasRandomStart(sample);
 }
 
 /** The data needed to build samples from a stored or just completed simulation. */

@@ -23,7 +23,7 @@ export async function planCluster(
     throw inputError(
       `${paths[0]} has a Simulation, whose settings are for runs: pass a file with only a graph`,
     );
-  const plans = (await planWith({ start: 'random' })).map(({ plan }) => plan);
+  const plans = (await planWith({ start: 'random', redraw: 'graph' })).map(({ plan }) => plan);
   const [{ graphs }] = plans;
   if (graphs.length > 1)
     throw inputError(

@@ -173,8 +173,9 @@ function formatOptions(command: Command): Command {
 async function configure(paths: readonly string[], flags: ConfigureFlags): Promise<void> {
   const { format, period, output, hostNames, firstPort, results, tls } = flags;
   validateFlags(flags);
-  // As a setting, the period would ask for a timed simulation.
-  const all = await planFromFlags(paths, { ...flags, period: undefined, format: 'table', jobs: 1 });
+  // As a setting, the period would ask for a timed simulation. Nodes with a period start only once.
+  const settings = { ...flags, period: undefined, ...(period && { redraw: 'graph' }) };
+  const all = await planFromFlags(paths, { ...settings, format: 'table', jobs: 1 });
   const graph = requireOneGraph(all.map(({ plan }) => plan));
   const [planned] = all;
   const { plan } = planned;

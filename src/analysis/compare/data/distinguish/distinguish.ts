@@ -10,7 +10,7 @@ import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.t
 import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { isDetermined } from '../determined.ts';
 import { kindOf } from '../kinds/index.ts';
-import type { Sample } from '../samples.ts';
+import { hasRandomStart, type Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 import {
   type Design,
@@ -72,6 +72,9 @@ export function distinguish(
     }
   }
   const { settings, parameters } = kind.readLevels(samples, requestedNames);
+  // Where nothing is drawn, `redraw` has no effect, and so tells no rows apart.
+  for (const [index, sample] of samples.entries())
+    if (!hasRandomStart(sample)) delete settings[index].redraw;
   const schedules = completeSchedules(settings);
   const markers = [...FAULT_FIELDS, 'interest', 'until'].map((group) => [
     group,

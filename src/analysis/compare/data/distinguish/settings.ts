@@ -7,7 +7,7 @@ import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';
 import { WORKLOAD_SETTINGS } from '../kinds/workloads.ts';
 import { isHiddenTuning } from '../tuning.ts';
-import { type Design, levelText, levelValue, type Variable } from '../variables.ts';
+import { type Design, type Levels, levelText, levelValue, type Variable } from '../variables.ts';
 
 /**
  * If there are more graph families or levels than these limits, the text gives their number instead of listing them
@@ -19,14 +19,14 @@ const MAX_LISTED_LEVELS = 8;
 /** The settings that have nested fields. */
 const NESTED = [...FAULT_COLUMNS, 'interest', 'until'];
 
-/** The defaults that do not depend on the protocol. */
-const GENERAL_DEFAULTS = defaultValues();
+/** The defaults that do not depend on the protocol. For `redraw`, the schema has only that of a resource. */
+const GENERAL_DEFAULTS = { ...defaultValues(), redraw: 'run' };
 
 /** Returns the variables that differ from their default in at least one sample. */
 function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Variable[] {
   const kind = kindOf(placed[0].sample);
   const given = placed.map(({ sample, allLevels }) => {
-    const defaults = { ...GENERAL_DEFAULTS, ...kind.defaultsOf(sample) };
+    const defaults: Levels = { ...GENERAL_DEFAULTS, ...kind.defaultsOf(sample) };
     // The boolean options of a fault are false by default.
     return ({ name, role }: Variable) =>
       Object.hasOwn(allLevels, name) &&

@@ -47,6 +47,7 @@ export const ROUNDS: Kind = {
     'tolerance',
     'start',
     'source',
+    'redraw',
   ],
   describeRuns,
 };

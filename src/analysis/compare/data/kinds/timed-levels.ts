@@ -39,7 +39,7 @@ export function resolveTimedDefaults({ timedKind, settings, conditions }: Timed<
   const all = {
     ...readTimedParameters(defaults?.parameters ?? {}),
     preset: 'default',
-    ...((isBroadcast || conditions.isNetwork) && { start: 'source', redraw: 'run' }),
+    ...((isBroadcast || conditions.isNetwork) && { start: 'source' }),
     // In a small network, the default is that every node has all other nodes as peers.
     peers: peers === conditions.nodes! - 1 && peers < SETTINGS.peers.assumed ? peers : undefined,
     items: defaults?.items,
@@ -248,7 +248,6 @@ export function findFollowing(
   // Without items, their size is no part of the work, so each protocol may keep its own.
   if (samples.every(({ timedKind }) => timedKind.isWithoutItems))
     for (const variable of named(/^item_bytes$/)) follow(variable, ofProtocol);
-  for (const variable of named(/^redraw$/)) follow(variable, named(/^start$/));
   // A small network has fewer peers.
   for (const variable of named(/^peers$/))
     follow(

@@ -16,13 +16,7 @@ export function Sandbox() {
   const [second, setSecond] = useState('default_complex_memory');
   const [seed, setSeed] = useState(1);
   const graph: GraphChoices = { ...GRAPHS[family].graphOf(nodes), seed };
-  // From one start, the runs of a strategy that draws no partners could be all alike.
-  const options = {
-    ...PROBLEMS[problemName].options,
-    redraw: 'run',
-    seed,
-    repetitions: 30,
-  } as const;
+  const options = { ...PROBLEMS[problemName].options, seed, repetitions: 30 };
   const names = second === '' || second === first ? [first] : [first, second];
   const choices: ExperimentChoices = {
     graph,

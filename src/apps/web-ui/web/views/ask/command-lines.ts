@@ -36,9 +36,9 @@ function listCommandOptions({ sides, change }: Lineup): Settings[] {
   const all = sides.map(({ options }) => ({ ...options }));
   if (change !== undefined || all.length === 1) return all;
   // Use one command with a list of protocols. Given such a list, `gossip run` passes each protocol only the options
-  // that the protocol uses. The command also configures push-pull to spread a rumor, so the options `start` and
-  // `redraw` can be left out.
-  const { start: _, redraw: __, ...shared }: TimedOptions = Object.assign({}, ...all);
+  // that the protocol uses. The command also configures push-pull to spread a rumor, so the option `start`
+  // can be left out.
+  const { start: _, ...shared }: TimedOptions = Object.assign({}, ...all);
   const protocols = all.map(({ protocol }) => protocol);
   // Beside push-pull, the command would otherwise give the other protocols a single item.
   const items = protocols.includes('push-pull') ? Number(SETTING_DEFAULTS.items) : undefined;

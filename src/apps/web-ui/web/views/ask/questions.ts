@@ -257,7 +257,7 @@ const BROADCAST: Question = {
           ...(protocol === 'gossipsub' && { parameters: { d: values.mesh } }),
           // Push-pull spreads a single rumor, from a new source node in each run. The command `gossip run` uses the
           // same setup when it compares push-pull with broadcast protocols.
-          ...(protocol === 'push-pull' && ({ start: 'source', redraw: 'run' } as const)),
+          ...(protocol === 'push-pull' && ({ start: 'source' } as const)),
           repetitions: 10,
           seed: 1,
         },

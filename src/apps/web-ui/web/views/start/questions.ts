@@ -15,8 +15,6 @@ export interface Question extends Pick<Form, 'algorithms' | 'fields'> {
   readonly texts?: Readonly<Record<string, { readonly label?: string; readonly help: string }>>;
 }
 
-/** A single random start could decide a comparison. */
-const MANY_STARTS = { redraw: 'run' };
 const NETWORK = ['latency', 'roundTrip', 'latencyUnit', 'latencyColumn', 'faults.loss'];
 
 /** The question of a new form. It starts a search, and all others start simulations. */
@@ -47,7 +45,7 @@ const STRATEGY: Question = {
   kind: 'exchange',
   needs: ['algorithm', 'start', 'source'],
   algorithms: ['default', 'default_memory', 'default_complex_memory', 'community_probabilities'],
-  fields: MANY_STARTS,
+  fields: {},
 };
 
 const RUMOR: Question = {
@@ -56,7 +54,7 @@ const RUMOR: Question = {
   kind: 'exchange',
   needs: ['protocol', 'start', 'source', 'fanOut'],
   algorithms: ['default'],
-  fields: { start: 'source', ...MANY_STARTS },
+  fields: { start: 'source' },
 };
 
 const AGREEMENT: Question = {
@@ -65,7 +63,7 @@ const AGREEMENT: Question = {
   kind: 'exchange',
   needs: ['protocol', 'aggregate', 'tolerance'],
   algorithms: ['default'],
-  fields: { aggregate: 'mean', ...MANY_STARTS },
+  fields: { aggregate: 'mean' },
 };
 
 const LOSS: Question = {
@@ -74,7 +72,7 @@ const LOSS: Question = {
   kind: 'exchange',
   needs: ['protocol', 'faults.loss', 'start'],
   algorithms: ['default'],
-  fields: { start: 'source', ...MANY_STARTS, 'faults.loss': '0.2', [CONTROL]: 'yes' },
+  fields: { start: 'source', 'faults.loss': '0.2', [CONTROL]: 'yes' },
 };
 
 const BROADCAST: Question = {

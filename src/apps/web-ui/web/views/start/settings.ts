@@ -85,8 +85,19 @@ export function createFormSettings(
     problems.push(
       createProblem('spec.nodes', "With these faults, also enter the table's number of nodes."),
     );
-  const yaml = hasFile ? formatFile(form, toSettings(inFile), nodes) : '';
+  // Unlike flags, a Simulation resource would keep one draw for all runs.
+  const redraw = all.redraw === undefined && isDrawn(all, applicable) && { redraw: 'run' };
+  const yaml = hasFile ? formatFile(form, { ...toSettings(inFile), ...redraw }, nodes) : '';
   return { settings, flags: toFlags(settings).flags, yaml, problems };
+}
+
+/** Whether the settings leave start values or sources to chance. */
+function isDrawn({ start, source = 'random' }: Settings, { protocols }: Applicable): boolean {
+  const starts = [start ?? (source === 'random' ? 'random' : 'source')].flat();
+  return (
+    protocols.some(({ kind }) => kind === 'exchange') &&
+    (starts.includes('random') || (starts.includes('source') && source === 'random'))
+  );
 }
 
 /** Returns the path and the value of each field that is filled in. Throws GossipError `input` like `parseSchedule`. */
