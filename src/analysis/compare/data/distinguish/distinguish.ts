@@ -72,15 +72,15 @@ export function distinguish(
     }
   }
   const { settings, parameters } = kind.readLevels(samples, requestedNames);
-  // Where nothing is drawn, `redraw` has no effect, and so tells no rows apart.
-  for (const [index, sample] of samples.entries())
-    if (!hasRandomStart(sample)) delete settings[index].redraw;
   const schedules = completeSchedules(settings);
   const markers = [...FAULT_FIELDS, 'interest', 'until'].map((group) => [
     group,
     completeNestedSetting(settings, group),
   ]);
   completeOptionalSettings(settings, samples.map(kind.modeOf));
+  // Where nothing is drawn, `redraw` has no effect, and so tells no rows apart.
+  for (const [index, sample] of samples.entries())
+    if (!hasRandomStart(sample)) delete settings[index].redraw;
   add(settings, roleOfColumn);
   for (const [group, name] of markers)
     if (name !== null && FAULT_FIELDS.includes(group!))
