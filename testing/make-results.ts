@@ -4,7 +4,7 @@
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
-// learning, running or file-names.
+// learning, running, file-names or run-graphs.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -53,6 +53,7 @@ try {
   else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'running') makeRunning();
   else if (process.argv[4] === 'file-names') makeWithFileNames();
+  else if (process.argv[4] === 'run-graphs') makeWithRunGraphs();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
   else if (process.argv[4] === 'rollout-study') makeStudy('rollouts.yaml');
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
@@ -302,6 +303,15 @@ function makeWithFileNames(): void {
     '--history',
     'none',
   );
+}
+
+/** Writes runs that each draw their graph. With 2 peers, most draws are several rings that must be joined. */
+function makeWithRunGraphs(): void {
+  const flood = '--nodes 16 --protocol flood --latency regions --items 3 --repetitions 5';
+  const whole = join(folder, 'time-run-graphs');
+  simulate('time-run-graphs', ...`${flood} --peers 4`.split(' '));
+  leaveHalf(whole, `${whole}-half-finished`);
+  simulate('time-run-graphs-rings', ...`${flood} --peers 2`.split(' '));
 }
 
 function makeCorrected(group: string, commands: typeof CORRECTED): void {

@@ -4,7 +4,7 @@
  */
 export function normalizeText(text: string): string {
   return text
-    .replaceAll('"Draw start values for each: run"', '--redraw run')
+    .replaceAll('"Draw at random for each: run"', '--redraw run')
     .toLowerCase()
     .replaceAll(/_| with (?=(complex )?memory)|(?<=default) strategy|[.:](?=\s|$)/g, ' ')
     .replaceAll(/\s+/g, ' ')

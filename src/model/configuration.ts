@@ -18,6 +18,7 @@ export interface ChoiceSettings {
 
 /** The configuration of a host for a simulation. It stays the same for all runs. */
 export interface HostConfiguration extends ChoiceSettings {
+  /** If each run of a timed simulation draws its own edges, the graph of the first run. See `withRunGraph`. */
   readonly graph: Graph;
   /** The graph's content hash, as 32-bit words. They are mixed into the key of every random draw. */
   readonly graphWords: readonly number[];

@@ -113,7 +113,7 @@ export const FORM_TEXTS = {
   'until.rounds': {"label":"Rounds of agreement"},
   'until.coverage': {"label":"Share of nodes to reach"},
   'until.fixed': {"label":"Fixed number of rounds"},
-  'redraw': {"label":"Draw start values for each"},
+  'redraw': {"label":"Draw at random for each"},
   'seed': {"hint":"The same seed gives the same runs. All simulations of this form share it."},
   'maxRounds': {"label":"Round limit"},
   'measureDecimals': {"label":"Decimals of measures"},

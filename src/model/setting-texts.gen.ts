@@ -21,7 +21,7 @@ export const SETTING_TEXTS = [
   {"name":"runningFor","column":"running_for","placeInTitles":10,"phrase":"running for {round}","absentText":"no running cluster"},
   {"name":"faults","column":"faults","placeInTitles":5,"absentText":"no faults"},
   {"name":"until","column":"until","placeInTitles":12},
-  {"name":"redraw","column":"redraw","placeInTitles":"minor","phrase":"start drawn for each {}"},
+  {"name":"redraw","column":"redraw","placeInTitles":"minor","phrase":"drawn at random for each {}"},
   {"name":"maxRounds","column":"max_rounds","placeInTitles":"minor","phrase":"at most {round}"},
   {"name":"measureDecimals","column":"measure_decimals","placeInTitles":"minor"},
   {"name":"nodeTable","column":"node_table","placeInTitles":"notable"},

@@ -1,6 +1,7 @@
 import { splitCamelCase } from '../base/text/index.ts';
 import {
   appliesIn,
+  hasRandomEdges,
   inferMode,
   resolveDefault,
   SETTINGS,
@@ -56,6 +57,7 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
     // A size appears under the key `mtu_bytes`, and `none` is the same network as no value.
     mtu: undefined,
     ...(!spec.live && { live: undefined }),
+    ...(mode === 'broadcasts' && !hasRandomEdges(spec) && { redraw: undefined }),
     ...(!isSource && { sources: undefined }),
     ...(spec.aggregate !== 'mean' && { tolerance: undefined }),
     ...(spec.schedule !== 'asynchronous' && { clock: undefined }),

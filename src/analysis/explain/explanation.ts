@@ -5,6 +5,7 @@
 import { GossipError } from '../../base/errors/index.ts';
 import type { FaultEvent, NodeEvent, TraceEvent } from '../../engine/events/tracing/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
+import { withRunGraph } from '../../model/time/run-graph.ts';
 import type { CheckedRun } from '../../simulation/checks/check-run.ts';
 import type { Violation } from '../../simulation/checks/properties.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
@@ -46,10 +47,11 @@ const MAX = { nodes: 6, neighbors: 2, faults: 8, events: 14, messages: 20 } as c
  * @throws the signal's reason if it aborts
  */
 export async function explain(
-  run: Omit<CheckedRun, 'property' | 'scenario'>,
+  given: Omit<CheckedRun, 'property' | 'scenario'>,
   violations: readonly Violation[],
   signal?: AbortSignal,
 ): Promise<Explanation[]> {
+  const run = { ...given, host: withRunGraph(given.host, given.repetition) };
   const collectors = violations.map((violation) =>
     createCollector(violation, run.host.graph.nodeCount <= MAX.nodes),
   );

@@ -1,12 +1,13 @@
 import { inputError, type Message } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
+import { drawRunGraph } from '../../model/time/run-graph.ts';
 import {
   type Column,
   describeRuns,
   listLeadingColumns,
   mergeColumns,
 } from '../../simulation/index.ts';
-import { timedKindOf } from '../../simulation/manifests/manifest.ts';
+import { runGraphsOf, timedKindOf } from '../../simulation/manifests/manifest.ts';
 import { withAllEdges } from '../../simulation/networks/nodes-graph.ts';
 import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
@@ -147,18 +148,28 @@ export function withMeasures(
       `these runs already have a column named ${duplicate}; give the measure a different name`,
     );
   const known = new Map<string, Promise<Readonly<Record<string, number | null>>>>();
-  /** Measures a graph. As in the table's rows, the graph is identified by its name and a prefix of its hash. */
-  async function measure(graphName: string, hash: string) {
+  const remarked = new Set<string>();
+  const redrawnIds = new Set<unknown>(
+    simulations.flatMap(({ manifest }) => (manifest && runGraphsOf(manifest) ? manifest.id : [])),
+  );
+  /** Measures the graph of a run. As in the table's rows, a name and a prefix of a hash identify that of the first run. */
+  async function measure(graphName: string, hash: string, run: number) {
     for (const { folder, manifest } of simulations) {
       const index =
         manifest?.graphs.findIndex(
           ({ name, sha256 }) => name === graphName && sha256.startsWith(hash),
         ) ?? -1;
       if (manifest === null || index === -1) continue;
-      const graph = withAllEdges(await loadManifestGraph(storage, folder, manifest, index));
-      const options = { seed: manifest.seed, jobs };
-      const { findings, remarks } = await measureBy(graph, options, measures);
-      for (const remark of remarks) notice(`${graphName}: ${remark}`);
+      const { seed, spec } = manifest;
+      // A simulation on a file can have the same first graph, but has no `peers`.
+      if (run > 1 && !runGraphsOf(manifest)) continue;
+      const first = withAllEdges(await loadManifestGraph(storage, folder, manifest, index));
+      const graph = drawRunGraph(first, spec.peers!, seed, run);
+      const { findings, remarks } = await measureBy(graph, { seed, jobs }, measures);
+      for (const remark of remarks) {
+        if (!remarked.has(`${hash} ${remark}`)) notice(`${graphName}: ${remark}`);
+        remarked.add(`${hash} ${remark}`);
+      }
       return Object.fromEntries([...findings].map(([name, { value }]) => [name, value]));
     }
     return {};
@@ -170,8 +181,9 @@ export function withMeasures(
         yield row;
         continue;
       }
-      const key = `${graph} ${hash}`;
-      if (!known.has(key)) known.set(key, measure(graph, hash));
+      const run = redrawnIds.has(row.id) ? row.run : 1;
+      const key = `${graph} ${hash} ${run}`;
+      if (!known.has(key)) known.set(key, measure(graph, hash, run));
       yield { ...row, ...(await known.get(key)) };
     }
   }

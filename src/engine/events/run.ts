@@ -1,5 +1,6 @@
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
+import { withRunGraph } from '../../model/time/run-graph.ts';
 import type { createAgreement } from './agreement.ts';
 import { createBroadcast } from './broadcast.ts';
 import type { createDeliveries } from './deliveries.ts';
@@ -38,11 +39,12 @@ export interface Observer {
  * @throws GossipError `input` if the run's faults exceed a limit
  */
 export function createTimedRun(
-  configuration: HostConfiguration,
+  host: HostConfiguration,
   repetition: number,
   onMessage?: (message: TracedMessage) => void,
   { meters, onEvent, ...observer }: Partial<Observer> = {},
 ): TimedRun {
+  const configuration = withRunGraph(host, repetition);
   const time = configuration.time!;
   const faults = createTimedFaults(configuration, time, repetition);
   const keepsItems = createMemoryProbe({ ...configuration, time }, repetition);

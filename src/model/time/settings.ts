@@ -149,6 +149,8 @@ export interface TimeSettings {
   readonly readInterval?: number;
   /** Set if nodes are read only when a node stops or resumes, and at the end. `readInterval` is then the duration. */
   readonly hasFinalReads?: true;
+  /** Set if each run draws its own graph, in which a node has this many neighbors. See `withRunGraph`. */
+  readonly drawnPeers?: number;
   /** Whether hosts execute the runs with real timers and connections, instead of the event engine simulating them. */
   readonly isLive?: true;
   /**

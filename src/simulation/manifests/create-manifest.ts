@@ -37,6 +37,7 @@ export function createManifest(
     format: 2,
     rules: plan.rules,
     ...(plan.endsCutOff && { endsCutOff: true }),
+    ...(plan.runGraphs && { runGraphs: plan.runGraphs }),
     ...(earlierRounds > 0 && { earlierRounds }),
     ...(plan.addedOutcomes && { addedOutcomes: [...plan.addedOutcomes] }),
     ...(plan.spec.visualize && { pictureStyle: PICTURE_STYLE }),

@@ -13,6 +13,7 @@ import {
 import { simulationSpec } from '../../model/settings.ts';
 import { listAlgorithmNames } from '../../model/strategies/index.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
+import { RUN_GRAPH_VERSION } from '../../model/time/run-graph.ts';
 import type { Connection } from '../networks/connection.ts';
 import { missingCorrections } from '../plan/rules.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
@@ -144,6 +145,8 @@ const format2 = z
      * simulation, or if runs with such nodes continue until `maxRounds`.
      */
     endsCutOff: z.literal(true).optional(),
+    /** Set if each run draws its own edges: the version of `drawRunGraph`. `graphs` then has the graph of the first run. */
+    runGraphs: z.literal(RUN_GRAPH_VERSION).optional(),
     /** See `countEarlierRounds`. Absent if nodes learn nothing in them. Readers cannot load a custom strategy to tell whether it learns. */
     earlierRounds: z.int().min(1).optional(),
     /** The outcomes in rounds that earlier versions did not record for such a simulation; absent if there are none. */
@@ -325,6 +328,11 @@ export function describeOutdated(manifest: Manifest): string | null {
 /** Checks whether a manifest's runs stop when nodes are permanently cut off. */
 export function endsCutOff(manifest: Manifest): boolean {
   return manifest.format !== 1 && manifest.endsCutOff === true;
+}
+
+/** Returns how each run of a manifest draws its own edges, or undefined if the runs share their graph. */
+export function runGraphsOf(manifest: Manifest): typeof RUN_GRAPH_VERSION | undefined {
+  return manifest.format === 1 ? undefined : manifest.runGraphs;
 }
 
 /** Whether a simulation with pictures was started by a version that draws them differently. */

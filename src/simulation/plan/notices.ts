@@ -7,6 +7,7 @@ import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import {
+  hasRandomEdges,
   inferMode,
   isTimed,
   SETTINGS,
@@ -173,7 +174,7 @@ function ineffectiveFields({
   protocol,
 }: Planned): Message[] {
   const { aggregate, tolerance, redraw, faults, until } = spec;
-  const isDrawn = graphs.some(({ source }) => hasRandomStart(source, spec));
+  const isDrawn = hasRandomEdges(spec) || graphs.some(({ source }) => hasRandomStart(source, spec));
   const notices: Message[] = [];
   if (aggregate !== 'mean' && tolerance !== simulationSpec.shape.tolerance.parse(undefined)) {
     notices.push(

@@ -7,17 +7,24 @@ import type { Parameters } from '../../model/strategies/index.ts';
 import type { Connection } from '../networks/connection.ts';
 import type { SimulationCode } from './model/executions.ts';
 
+/** The revisions that a simulation's runs follow. See `SimulationPlan`. */
+interface Revisions {
+  readonly rules: number;
+  readonly runGraphs?: number;
+}
+
 /** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */
 export function simulationId(
   spec: SimulationSpec,
   combinations: readonly Parameters[],
-  { algorithm, protocol, rules }: SimulationCode & { readonly rules: number },
+  { algorithm, protocol, rules, runGraphs }: SimulationCode & Revisions,
   graphs: readonly { readonly sha256: string; readonly connection?: Connection | null }[],
 ): string {
   const connections = graphs.map(({ connection }) => connection && byName({ ...connection }));
   const content = {
     ...pickIdFields(spec),
     ...(rules > 1 && { rules }),
+    ...(runGraphs && { runGraphs }),
     executions: combinations,
     strategy: fingerprint(algorithm),
     // Omitted for built-in protocols, so that simulations which use them keep the ids that they had before custom

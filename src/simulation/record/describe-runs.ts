@@ -2,6 +2,7 @@ import { splitCamelCase } from '../../base/text/index.ts';
 import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   describeEntries,
+  hasRandomEdges,
   isInteger,
   SETTINGS,
   type Setting,
@@ -9,7 +10,7 @@ import {
   settingText,
   toNumericColumn,
 } from '../../model/settings.ts';
-import { connectionOf, type Manifest } from '../manifests/manifest.ts';
+import { connectionOf, type Manifest, runGraphsOf } from '../manifests/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
 import { listRunOutcomes, type OutcomesOrigin } from './create-record.ts';
@@ -35,7 +36,7 @@ export type Cells = Readonly<Record<string, Cell>>;
 /** The columns that describe a simulation's runs, in addition to the columns in each run's stored row. */
 export interface RunsDescription {
   readonly columns: readonly Column[];
-  /** The outcomes that follow all other columns. */
+  /** The columns that follow all others, because they were added later. */
   readonly last: readonly Column[];
   /** The names of all columns of the simulation's runs.csv. */
   readonly stored: readonly string[];
@@ -211,6 +212,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const lastOutcomes = listLastOutcomes(manifest);
   const toColumn = ({ name, type }: RunOutcome): Column => ({ name, type });
   const last = lastOutcomes.map(toColumn);
+  if (runGraphsOf(manifest)) last.push({ name: 'redraw', type: FIXED.redraw });
   const counted = outcomes
     .filter((outcome) => !RUN_COLUMNS.includes(outcome.name) && !lastOutcomes.includes(outcome))
     .map(toColumn);
@@ -267,6 +269,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
           customParameters.map((name) => [columnNameFor(name), parameters[name] ?? null]),
         ),
         ...properties,
+        ...(hasRandomEdges(spec) && { redraw: spec.redraw }),
       };
       known.set(key, cells);
       return cells;

@@ -77,11 +77,11 @@ export function formatStoredCsv(manifest: Manifest, rows: readonly RunRow[]): st
  * Returns the rows of several simulations as one tidy CSV table for export. Strings are escaped so that spreadsheets do
  * not evaluate them as formulas.
  *
- * @param graphColumns additional columns, and a function that returns their cells for a graph (by name)
+ * @param graphColumns additional columns, and a function that returns their cells for the graph (by name) of a run
  */
 export function formatExportCsv(
   simulations: readonly { readonly manifest: Manifest; readonly rows: readonly RunRow[] }[],
-  graphColumns: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
+  graphColumns: { readonly columns: readonly string[]; cellsOn(graph: string, run: number): Cells },
 ): string {
   const manifests = simulations.map(({ manifest }) => manifest);
   const { described, appended, cellsOf } = tidyRuns(manifests, graphColumns.columns);
@@ -92,9 +92,11 @@ export function formatExportCsv(
     }
   }
   const columnNames = (columns: readonly Column[]) => columns.map(({ name }) => name);
-  const cellsOfRow = ({ graph, execution }: PartialRunRow) => {
+  const cellsOfRow = ({ graph, execution, run }: PartialRunRow) => {
     const cells = cellsOf(simulation, graph, execution);
-    return graphColumns.columns.length === 0 ? cells : { ...cells, ...graphColumns.cellsOn(graph) };
+    return graphColumns.columns.length === 0
+      ? cells
+      : { ...cells, ...graphColumns.cellsOn(graph, run) };
   };
   const names = [
     ...listLeadingColumns(manifests),

@@ -94,6 +94,8 @@ function settingCells(spec: Partial<SimulationSpec>): Cells {
   }
   // Broadcast items always start at sources, so `start` does not apply.
   if (mode === 'broadcasts') delete cells.start;
+  // `describeRuns` puts this column last, so that the others keep their positions.
+  if (mode === 'broadcasts') delete cells.redraw;
   return cells;
 }
 

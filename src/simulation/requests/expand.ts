@@ -80,12 +80,14 @@ export async function attempt<T>(
  * is appended to the name. The rows of each Simulation get the same work. Separate Simulations do not, because a cluster
  * plans each of them alone.
  *
+ * @param hasGraphs whether the user gave graphs
  * @throws GossipError `input` if there are too many combinations
  */
 export async function expand(
   given: Request,
   sources: readonly SimulationSource[],
   strategies: Strategies,
+  hasGraphs: boolean,
 ): Promise<Expansion> {
   const request = { ...given, groups: resolveGroups(given.groups, strategies) };
   const simulations = sources.map((source) => withCanonicalAlgorithm(source, strategies));
@@ -97,6 +99,7 @@ export async function expand(
     request,
     simulations,
     strategies,
+    hasGraphs,
   )) {
     const variants: Row[] = [];
     for (const origin of simulations) {
@@ -133,6 +136,7 @@ async function listCombinations(
   { lists, groups, fields, parameters }: Request,
   simulations: readonly SimulationSource[],
   strategies: Strategies,
+  hasGraphs: boolean,
 ) {
   const complete = groups.map((group) => ({
     ...group,
@@ -140,7 +144,7 @@ async function listCombinations(
     parameters: { ...parameters, ...group.parameters },
   }));
   const specs = simulations.map(({ spec }) => spec);
-  const shares = await divideAmongProtocols(lists, complete, specs, strategies);
+  const shares = await divideAmongProtocols(lists, complete, specs, strategies, hasGraphs);
   return shares.flatMap((share) =>
     listEffectiveCombinations(share.lists).flatMap((combination) => {
       const words = Object.entries(combination)

@@ -45,6 +45,8 @@ interface Listed {
   readonly hasSource: boolean;
   /** Whether the list has a timed protocol. Otherwise, it has an epidemic. */
   readonly isTimed: boolean;
+  /** Whether each run of a broadcast can draw its graph. */
+  readonly canDrawGraphs: boolean;
 }
 
 /**
@@ -53,6 +55,7 @@ interface Listed {
  *
  * @param lists the values of each setting, by name
  * @param specs the specs of the Simulations that `lists` and `groups` override
+ * @param hasGraphs whether the user gave graphs
  * @throws GossipError `input` if the list has both a timed protocol and an epidemic
  */
 export async function divideAmongProtocols(
@@ -60,6 +63,7 @@ export async function divideAmongProtocols(
   groups: readonly Overrides[],
   specs: readonly SimulationSpec[],
   strategies: Strategies,
+  hasGraphs: boolean,
 ): Promise<ProtocolShare[]> {
   const whole = [{ lists, groups, specFor: (spec: SimulationSpec) => spec }];
   if ((lists.protocol?.length ?? 0) < 2) return whole;
@@ -87,6 +91,7 @@ export async function divideAmongProtocols(
     algorithms,
     hasSource: starts.includes('source'),
     isTimed: !epidemic,
+    canDrawGraphs: !hasGraphs && !(lists.live ?? specs.map(({ live }) => live)).includes(true),
   };
   return protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
 }
@@ -208,6 +213,7 @@ function uses(
   // Exchange protocols are idle during the warm-up, so every `warmUp` value would give the same runs.
   if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
   if (isMembership(protocol) && changesEdges(field, value)) return false;
+  if (field === 'redraw') return listed.canDrawGraphs && !isMembership(protocol);
   if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);
   if (field === 'readInterval') return isPolled(protocol);
   if (field === 'start') return value === 'source';

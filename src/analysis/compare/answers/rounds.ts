@@ -40,7 +40,7 @@ import {
 } from '../data/ends.ts';
 import { estimateCell } from '../data/estimate.ts';
 import { reachOutcome } from '../data/kinds/index.ts';
-import { hasOneRandomStart } from '../data/samples.ts';
+import { hasOneDraw } from '../data/samples.ts';
 import { explainUnknownReach, parseStatistic } from '../data/statistic.ts';
 import type { ComparedRow } from '../questions/compared-graph.ts';
 import { withScope } from '../questions/findings/sentences.ts';
@@ -352,7 +352,7 @@ function sharedStarts(rows: readonly OutcomeRow[]): DraftNote[] {
 /** Returns the settings that give each run of a row its own start. Null if it has that already, or its start is unknown. */
 function findVariedStart(row: OutcomeRow): Record<string, string> | null {
   const { start, source } = row.settings;
-  if (hasOneRandomStart(row)) return { redraw: 'run' };
+  if (hasOneDraw(row)) return { redraw: 'run' };
   if (start === undefined || start === 'random' || source === 'random') return null;
   return { [start === 'source' ? 'source' : 'start']: 'random' };
 }

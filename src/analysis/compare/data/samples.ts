@@ -67,14 +67,16 @@ export interface Sample extends Combination {
 /** A sample without its runs. */
 export type DescribedSample = Omit<Sample, 'runs'>;
 
-/** Checks whether the start values or the sources of a sample are drawn at random. */
-export function hasRandomStart({ settings: { start, source } }: DescribedSample): boolean {
-  return start === 'random' || source === 'random';
+/** Returns the random draw that `redraw` applies to in a sample, or null if there is none. */
+export function findDraw({ settings, timedKind }: DescribedSample): 'start' | 'graph' | null {
+  // A broadcast draws its sources for each run in any case, and has the setting only if its edges are random.
+  if (timedKind?.isBroadcast) return 'redraw' in settings ? 'graph' : null;
+  return settings.start === 'random' || settings.source === 'random' ? 'start' : null;
 }
 
-/** Checks whether all runs of a sample share one random draw of their start values or sources, which its seed decides. */
-export function hasOneRandomStart(sample: DescribedSample): boolean {
-  return sample.settings.redraw === 'graph' && hasRandomStart(sample);
+/** Checks whether all runs of a sample share one random start or graph, which its seed decides. */
+export function hasOneDraw(sample: DescribedSample): boolean {
+  return sample.settings.redraw === 'graph' && findDraw(sample) !== null;
 }
 
 /** The data needed to build samples from a stored or just completed simulation. */

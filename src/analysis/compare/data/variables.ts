@@ -8,7 +8,7 @@ import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import { textsOfColumn } from '../../../model/setting-texts.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
-import { hasOneRandomStart, type Sample } from './samples.ts';
+import { hasOneDraw, type Sample } from './samples.ts';
 import { columnName } from './statistic.ts';
 
 /** A value of a variable. */
@@ -145,12 +145,12 @@ export function splitRoles({ variables }: Design, by: Variable | null) {
 
 /**
  * Returns the variables without the replicates whose runs are interchangeable. Those of different seeds are not if each
- * seed fixes another start.
+ * seed fixes another start or graph.
  */
 export function withoutReplicates({ variables, placed }: Design): Variable[] {
-  const fixesStart = placed.some(({ sample }) => hasOneRandomStart(sample));
+  const fixesDraw = placed.some(({ sample }) => hasOneDraw(sample));
   return variables.filter(
-    ({ isReplicate, name }) => !isReplicate || (fixesStart && name.endsWith('seed')),
+    ({ isReplicate, name }) => !isReplicate || (fixesDraw && name.endsWith('seed')),
   );
 }
 

@@ -174,6 +174,8 @@ export function describeTimedModel(rows: readonly ModeledRow[]): (string | false
       ) &&
         'For protocols with full views, message loss also applies during the warm-up, so that these protocols have reached a steady state when counting starts.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
+      broadcasts.some(({ settings }) => settings.redraw === 'run') &&
+        'Unless "redraw" is "graph", each run draws its own graph.',
       'The model does not include queue overflows in the network, socket buffers, download limits, shared links, losses that depend on earlier losses, the setup of persistent connections, or CPU time. It does include any delays that a protocol itself adds.',
     ],
     ...describeProtocols(rows),

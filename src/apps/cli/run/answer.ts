@@ -121,7 +121,7 @@ export async function printAnswer(
     : null;
   const plans = simulations.map(({ plan }) => plan);
   const measured = await measureGraphs(plans, measures, { jobs, notice });
-  const valuesOn = (graph: string) => getMeasureValues(measured, graph);
+  const valuesOn = (graph: string, run?: number) => getMeasureValues(measured, graph, run);
   if (format !== 'table') {
     for (const [graph, found] of measured.findings) {
       const errors = errorsText(found);

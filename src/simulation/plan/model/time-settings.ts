@@ -53,6 +53,7 @@ interface Planned {
   readonly protocol: LoadedProtocol;
   readonly timedKind?: TimedKind;
   readonly rules: number;
+  readonly runGraphs?: number;
 }
 
 /** The default latency for a broadcast protocol, except in live runs. */
@@ -212,11 +213,33 @@ function resolveBroadcastSettings(
     );
   }
   if (isMembership(loaded.protocol)) rejectEdgeSettings(spec, name);
+  const obstacle = spec.redraw === 'run' && explainOneGraph(spec, [algorithm]);
+  if (obstacle) {
+    throw specError(
+      'redraw',
+      msg`${setting({ redraw: 'run' })} would draw a graph for each run of ${name}, but ${obstacle}: remove it`,
+    );
+  }
   return {
     start: 'source',
     ...resolveWorkload(spec, loaded, resolveProtocolDefaults(loaded, spec)),
     latency: spec.latency ?? (spec.live ? '0ms' : DEFAULT_LATENCY),
   };
+}
+
+/**
+ * Returns why the runs of a broadcast with these algorithms cannot each draw a graph, or null if they can.
+ *
+ * @param spec its `peers` must be resolved
+ */
+export function explainOneGraph(
+  { peers, live }: SimulationSpec,
+  algorithms: readonly LoadedStrategy[],
+): string | null {
+  if (peers === undefined) return 'its edges are not random, and each run draws its sources anyway';
+  if (live) return 'live runs share one graph';
+  const weighing = algorithms.find(({ base, sha256 }) => base !== 'default' || sha256 !== null);
+  return weighing ? `${weighing.name} computes its weights for one graph` : null;
 }
 
 /**
@@ -280,7 +303,7 @@ interface GraphNetwork {
 
 /** Returns the settings of a timed execution. */
 export function createTimeSettings(
-  { spec, protocol: loaded, timedKind, rules }: Planned,
+  { spec, protocol: loaded, timedKind, rules, runGraphs }: Planned,
   execution: Parameters,
   { latency, uploads, isComplete }: GraphNetwork,
 ): TimeSettings {
@@ -318,6 +341,7 @@ export function createTimeSettings(
     ...(spec.readInterval === 'end'
       ? { readInterval: time(spec.duration), hasFinalReads: true }
       : spec.readInterval && { readInterval: time(spec.readInterval) }),
+    ...(runGraphs && { drawnPeers: spec.peers }),
     ...(spec.live && { isLive: true }),
     ...(hasLateResets({ spec, timedKind }, rules) && { hasLateResets: true }),
     ...(isProgram(protocol) &&

@@ -10,7 +10,7 @@ import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.t
 import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { isDetermined } from '../determined.ts';
 import { kindOf } from '../kinds/index.ts';
-import { hasRandomStart, type Sample } from '../samples.ts';
+import { findDraw, type Sample } from '../samples.ts';
 import { columnName } from '../statistic.ts';
 import {
   type Design,
@@ -80,7 +80,7 @@ export function distinguish(
   completeOptionalSettings(settings, samples.map(kind.modeOf));
   // Where nothing is drawn, `redraw` has no effect, and so tells no rows apart.
   for (const [index, sample] of samples.entries())
-    if (!hasRandomStart(sample)) delete settings[index].redraw;
+    if (findDraw(sample) === null) delete settings[index].redraw;
   add(settings, roleOfColumn);
   for (const [group, name] of markers)
     if (name !== null && FAULT_FIELDS.includes(group!))

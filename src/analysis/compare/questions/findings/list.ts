@@ -9,7 +9,7 @@ import { listText } from '../../../answer/format.ts';
 import { byPrecedence } from '../../../answer/precedence.ts';
 import { defaultOutcome } from '../../data/kinds/index.ts';
 import { isAboutRollouts } from '../../data/kinds/main-outcomes.ts';
-import { hasOneRandomStart, type Sample } from '../../data/samples.ts';
+import { hasOneDraw, type Sample } from '../../data/samples.ts';
 import { defaultStatistic, parseStatistic, type Statistic } from '../../data/statistic.ts';
 import {
   type Design,
@@ -146,7 +146,7 @@ export function listFindings(given: Design, question: DesignQuestion = {}): Find
 }
 
 function haveDifferentStarts(arms: readonly Arm[]): boolean {
-  const drawn = samplesOf(arms).filter(hasOneRandomStart);
+  const drawn = samplesOf(arms).filter(hasOneDraw);
   return drawn.some(({ seed }) => seed !== drawn[0].seed);
 }
 

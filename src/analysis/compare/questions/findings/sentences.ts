@@ -15,7 +15,7 @@ import { countWords } from '../../../answer/headline.ts';
 import type { NoteId } from '../../../answer/note-id.ts';
 import { identifyRows, isShort, nameRows } from '../../data/distinguish/row-names.ts';
 import { estimate } from '../../data/estimate.ts';
-import { type DescribedSample, hasOneRandomStart, type Sample } from '../../data/samples.ts';
+import { type DescribedSample, findDraw, hasOneDraw, type Sample } from '../../data/samples.ts';
 import { defaultStatistic, type Statistic } from '../../data/statistic.ts';
 import { hasTrait } from '../../data/traits.ts';
 import {
@@ -96,26 +96,34 @@ function statisticOf(finding: Finding): Statistic | undefined {
 }
 
 /**
- * Ends the wordings of an answer. If its runs share one random draw of their start values or sources, each says so in a
- * long and a short way. Another draw can have another winner, however small the p-value is.
+ * Ends the wordings of an answer. If its runs share one random start or graph, each says so in a long and a short way.
+ * Another draw can have another winner, however small the p-value is.
  */
 export function withScope(
   clauses: readonly Message[],
   samples: readonly DescribedSample[],
 ): Message[] {
-  const drawn = samples.filter(hasOneRandomStart);
+  const drawn = samples.filter(hasOneDraw);
   if (drawn.length === 0) return clauses.map((clause) => msg`${clause}.`);
   const varies = (read: (sample: DescribedSample) => unknown) => new Set(drawn.map(read)).size > 1;
+  const hasNetworks = drawn.every(({ conditions }) => conditions.isNetwork);
   const units = [
-    ...(varies(({ conditions }) => conditions.sha256) ? ['graph'] : []),
+    ...(varies(({ conditions }) => conditions.sha256) ? [hasNetworks ? 'network' : 'graph'] : []),
     ...(varies(({ seed }) => seed) ? ['seed'] : []),
   ];
-  const start = `one random start${units.length > 0 ? ` per ${listText(units)}` : ''}`;
+  const draws = listText([...new Set(drawn.map((sample) => findDraw(sample)!))]);
+  const draw = `one random ${draws}${units.length > 0 ? ` per ${listText(units)}` : ''}`;
   const partly = drawn.length < samples.length ? 'partly ' : '';
+  const advice = drawn.every(canRedraw) ? msg` (${setting({ redraw: 'run' })} tries many)` : '';
   return clauses.flatMap((clause) => [
-    msg`${clause}; this rests ${partly}on ${start} (${setting({ redraw: 'run' })} tries many).`,
-    msg`${clause}, ${partly}from ${start}.`,
+    msg`${clause}; this rests ${partly}on ${draw}${advice}.`,
+    msg`${clause}, ${partly}from ${draw}.`,
   ]);
+}
+
+/** A live broadcast keeps its graph, and so does one whose strategy computes weights for it. */
+function canRedraw({ timedKind, algorithm }: DescribedSample): boolean {
+  return !timedKind?.isBroadcast || (!timedKind.isLive && algorithm === 'default');
 }
 
 /** Returns shorter clauses than `whole` for a finding, which count what they have no room to name. */
@@ -159,7 +167,7 @@ function describeFinding(finding: Finding | Failure): string {
       return `over ${standings.ranked.length} ${noun}, the ${nameStatistic(standings)} is ${formatEnds(standings.ranked)}`;
     }
     case 'starts':
-      return 'the rows have different seeds and so different starts, which alone can make one faster';
+      return 'the rows have different seeds and so different starts or graphs, which alone can make one faster';
     case 'lossless':
       return 'all deliver 100 %';
     case 'unknown':

@@ -23,6 +23,7 @@ import {
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
+import { withRunGraph } from '../../../../model/time/run-graph.ts';
 import { isPooled, type RunOutcome } from '../../../../simulation/record/outcomes.ts';
 import { listEdgeEndpoints } from '../edges.ts';
 import { createYield } from '../yield.ts';
@@ -98,10 +99,11 @@ async function drawMisses(
 
 /** Like `recordRun`, but returns a plain object without diagrams. A worker that calls only this function needs no protobuf runtime. */
 export async function recordFields(
-  configuration: HostConfiguration,
+  host: HostConfiguration,
   repetition: number,
   options: RecordOptions = {},
 ): Promise<RecordingFields> {
+  const configuration = withRunGraph(host, repetition);
   const recorder = createRecorder(
     configuration,
     repetition,

@@ -87,7 +87,7 @@ test('the answer, ranks and probabilities are those of gossip compare', () =>
     const comparison = compare(samples);
     const contestants = samples.map(({ folder }) => ({ folder, graph: 'karate' }));
     const reported = await reader(storage).compareSimulations({ contestants });
-    const withFlag = (text) => text.replace('"Draw start values for each: run"', '--redraw run');
+    const withFlag = (text) => text.replace('"Draw at random for each: run"', '--redraw run');
     assert.equal(reported.answer.map(withFlag), conclusionsOf(comparison));
     assert.equal(reported.problems, warningsOf(comparison));
     for (const [index, row] of comparison.graphs[0].rows.entries()) {

@@ -14,7 +14,7 @@ import { reportOf } from './report.fixture.ts';
 
 /** The web UI names a control where the command names a flag. */
 const withLabels = (texts) =>
-  texts.map((text) => text.replace('--redraw run', '"Draw start values for each: run"'));
+  texts.map((text) => text.replace('--redraw run', '"Draw at random for each: run"'));
 
 /** Runs 18 simulations, which are more than a ranking can have. */
 async function runSweep(storage: Storage) {

@@ -80,10 +80,12 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
   const readsLatencies = splitLatencies(fields.latency ?? '').some(
     (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
   );
+  const hasPeers = !hasGraph && protocols.some(({ kind }) => kind === 'broadcast');
   // What the modes of a setting do not tell.
   const conditions: Readonly<Record<string, boolean>> = {
     nodes: !hasGraph,
-    peers: !hasGraph && protocols.some(({ kind }) => kind === 'broadcast'),
+    peers: hasPeers,
+    redraw: !hasBroadcasts || hasExchanges || hasPeers,
     connect: hasGraph,
     orderNodes: hasGraph,
     communities: usesAlgorithm,

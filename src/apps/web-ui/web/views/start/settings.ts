@@ -91,8 +91,13 @@ export function createFormSettings(
   return { settings, flags: toFlags(settings).flags, yaml, problems };
 }
 
-/** Whether the settings leave start values or sources to chance. */
-function isDrawn({ start, source = 'random' }: Settings, { protocols }: Applicable): boolean {
+/** Whether the settings leave start values, sources or edges to chance. */
+function isDrawn({ start, source = 'random' }: Settings, applicable: Applicable): boolean {
+  const { protocols, fields } = applicable;
+  const drawsEdges = protocols.some(
+    ({ kind, usesAlgorithm }) => kind === 'broadcast' && !usesAlgorithm,
+  );
+  if ('peers' in fields && drawsEdges) return true;
   const starts = [start ?? (source === 'random' ? 'random' : 'source')].flat();
   return (
     protocols.some(({ kind }) => kind === 'exchange') &&
