@@ -91,6 +91,7 @@ const WAKU = {
   protocol: 'gossipsub',
   nodes: 1000,
   peers: 50,
+  redraw: 'graph',
   latency: '100ms',
   upload: '38Mbit',
   parameter: ['d=6', 'dLow=4', 'dHigh=8', 'floodPublish=true', 'idontwant=false', 'validate=12ms'],

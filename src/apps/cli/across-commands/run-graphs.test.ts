@@ -24,7 +24,7 @@ export default {
   picks: true,
   publish: (node, item) => node.send(node.pick(), { item }, 100),
   receive(node, from, { item }) {
-    if (node.deliver(item)) node.send(node.pick(), { item }, 100);
+    if (node.deliver(item, from)) node.send(node.pick(), { item }, 100);
   },
 };`,
 };

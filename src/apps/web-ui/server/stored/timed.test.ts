@@ -60,6 +60,21 @@ test('summarizes a simulation in time, and records its runs with the names of th
     );
   }));
 
+test('a replay shows the graph that its run drew', async () => {
+  const results = join(STORED, 'time-run-graphs');
+  const client = reader(createDirectoryStorage(results));
+  const graphs = new Set();
+  for (const run of [1, 2, 3]) {
+    const place = { folder: readdirSync(results)[0], graph: '16-nodes', run };
+    const { network, messages } = (await client.getRecording({ place })).recording;
+    const edges = network.sources.map((node, edge) => `${[node, network.targets[edge]].sort()}`);
+    for (const [at, sender] of messages.senders.entries())
+      assert.ok(edges.includes(`${[sender, messages.receivers[at]].sort()}`));
+    graphs.add(edges.join());
+  }
+  assert.is(graphs.size, 3);
+});
+
 test('shows no replay that differs from the stored row', () =>
   inResults(async (storage, path) => {
     const { plan, rows } = await runInto(storage, 'default', { spec: SPEC });
