@@ -4,7 +4,7 @@
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
-// learning, running, file-names or run-graphs.
+// whole-datagrams, default-mtu, learning, running, file-names or run-graphs.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -47,6 +47,8 @@ try {
   else if (process.argv[4] === 'imports') makeWithImports();
   else if (['rules-9', 'rules-10'].includes(process.argv[4]))
     makeCorrected(process.argv[4], CHANGED_AFTER_RULES_9);
+  else if (process.argv[4] === 'whole-datagrams') makeWholeDatagrams();
+  else if (process.argv[4] === 'default-mtu') makeDefaultMtu();
   else if (process.argv[4] === 'end-states') makeEndStates();
   else if (process.argv[4]?.endsWith('measured')) makeAddedOutcomes(process.argv[4]);
   else if (process.argv[4] === 'epidemics') makeEpidemics();
@@ -269,6 +271,19 @@ function makeScuttlebutt(): void {
   simulate('time-fragments', ...`${flags} --mtu 200B`.split(' '));
   simulate('time-cassandra', ...`${flags} --preset cassandra`.split(' '));
   simulate('live-scuttlebutt', ...`${flags} ${live}`.split(' '));
+}
+
+/** Commit 9968cb67 had no default MTU, and no limit on the size of datagrams. */
+function makeWholeDatagrams(): void {
+  const flags = '--nodes 4 --latency 10ms --loss 0.02 --repetitions 2 --item-size 70kB';
+  simulate('time-whole-datagrams', ...flags.split(' '));
+  simulate('time-oversized-datagrams', ...`${flags} --mtu 1500B`.split(' '));
+}
+
+function makeDefaultMtu(): void {
+  const flags = '--nodes 4 --latency 10ms --loss 0.02 --repetitions 2 --item-size';
+  simulate('time-default-mtu', ...`${flags} 60kB`.split(' '));
+  simulate('time-no-mtu', ...`${flags} 70kB --mtu none`.split(' '));
 }
 
 function makeLive(): void {

@@ -22,6 +22,7 @@ export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {
   peers: '20',
   jitter_ms: '0',
   uplink: 'fair',
+  mtu_bytes: '1500',
   streams: 'tcp',
   stream_timeout_ms: '10000',
   items: '20',

@@ -507,7 +507,7 @@ export interface SettingOptions {
   readonly upload?: number | string;
   /** how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair) */
   readonly uplink?: "fair" | "fifo";
-  /** the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; with "none", loss hits whole datagrams; streams and byte counts are not affected (default: none; 1500B with scuttlebutt, and with the protocols that are compared with it) */
+  /** the largest IP packet, such as 1500B, from 68B to 64KiB: a datagram that does not fit is split into fragments, and is lost if any of them is; a datagram above 65,507 B, the limit of UDP, is refused; with "none", a datagram of any size is one packet; streams and byte counts are not affected (default: 1500B, unless the protocol has its own default) */
   readonly mtu?: number | string;
   /** the transport model for streams: "tcp" (Linux), "tcp-no-idle-restart" (the same with tcp_slow_start_after_idle=0) and "quic" (quic-go) have a congestion window, and loss affects individual segments; "retransmitted" has no window, and resends the whole message after a loss; "reliable" has no window and no random loss (default: tcp) */
   readonly streams?: "tcp" | "tcp-no-idle-restart" | "quic" | "retransmitted" | "reliable";

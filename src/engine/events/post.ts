@@ -2,9 +2,11 @@
  * Carries each message from the sending handler through its connection, the sender's uplink and the network into the
  * event queue.
  */
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
 import { createNetwork, TIMED_OUT, type Transport } from '../../model/time/network.ts';
+import { MAX_DATAGRAM_BYTES } from '../../model/time/settings.ts';
 import type { Traffic } from './measurements.ts';
 import type { RunContext } from './run-context.ts';
 import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
@@ -57,7 +59,7 @@ export function createPost(
   const { event } = scheduler.queue;
   const { nodeCount } = configuration.graph;
   const { warmUp } = time;
-  const { streamTimeout } = time.network;
+  const { streamTimeout, limitsDatagrams } = time.network;
   const network = createNetwork(configuration, time, faults, repetition, hosting !== undefined);
   const { travel, complete } = network;
   const { add: count, end } = createTrafficMeter(faults, time, kinds);
@@ -127,6 +129,8 @@ export function createPost(
     send(from, to, transport, original, bytes, isUrgent) {
       if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
         throwInvalidSend(from, to, bytes);
+      if (bytes > MAX_DATAGRAM_BYTES && transport === 'datagram' && limitsDatagrams)
+        throwOversized(bytes);
       const message = immutableMessages ? original : copyMessage(original);
       const kind = typeof original === 'number' ? 0 : findKindIndex(original, kinds);
       if (isOver) return;
@@ -177,4 +181,10 @@ function findKindIndex(message: unknown, kinds: readonly string[]): number {
 
 function isSize(bytes: number): boolean {
   return typeof bytes === 'number' && bytes >= 0 && bytes <= MAX_MESSAGE_BYTES;
+}
+
+function throwOversized(bytes: number): never {
+  throw inputError(
+    msg`a datagram has ${bytes} bytes, but UDP carries at most ${MAX_DATAGRAM_BYTES}: split the message, send it on a stream, or simulate datagrams of any size with ${setting({ mtu: 'none' })}`,
+  );
 }

@@ -160,7 +160,7 @@ export interface TimedDefaults {
   readonly items?: number;
   readonly itemBytes?: number;
   readonly streamTimeout?: number;
-  /** The MTU in bytes, for a protocol whose datagrams can exceed a frame. Protocols listed beside it get it too. */
+  /** The MTU in bytes, if it is not 1,500. Protocols listed beside it get it too. */
   readonly mtu?: number;
   /** Overrides the protocol's `warmUp`. */
   readonly warmUp?: number;

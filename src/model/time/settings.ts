@@ -57,6 +57,12 @@ export const MAX_UPLOAD = 1e13;
 /** The range of the MTU, in bytes: from the minimum of IPv4 to the MTU of Linux's loopback device. */
 export const MTU_RANGE = { least: 68, most: 2 ** 16 } as const;
 
+/** The MTU of a new simulation, in bytes: that of Ethernet. */
+export const DEFAULT_MTU = 1500;
+
+/** The largest payload of a UDP datagram over IPv4, in bytes. */
+export const MAX_DATAGRAM_BYTES = 65_507;
+
 /**
  * The uplink scheduling policies. `fair` shares the bandwidth equally among the peers being sent to, and `fifo` sends
  * one message or flight at a time.
@@ -82,6 +88,8 @@ export interface NetworkSettings {
   readonly uplink?: (typeof UPLINKS)[number];
   /** The largest IP packet, in bytes. Loss hits each fragment of a larger datagram. Default: no fragments. */
   readonly mtu?: number;
+  /** Whether a datagram above `MAX_DATAGRAM_BYTES` fails the run. */
+  readonly limitsDatagrams?: true;
   readonly streams: (typeof STREAMS)[number];
   /** How long a sender keeps retransmitting a message on a stream before the message times out. */
   readonly streamTimeout: number;

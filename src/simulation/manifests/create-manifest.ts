@@ -38,6 +38,7 @@ export function createManifest(
     rules: plan.rules,
     ...(plan.endsCutOff && { endsCutOff: true }),
     ...(plan.runGraphs && { runGraphs: plan.runGraphs }),
+    ...(plan.limitsDatagrams && { limitsDatagrams: true }),
     ...(earlierRounds > 0 && { earlierRounds }),
     ...(plan.addedOutcomes && { addedOutcomes: [...plan.addedOutcomes] }),
     ...(plan.spec.visualize && { pictureStyle: PICTURE_STYLE }),

@@ -147,6 +147,8 @@ const format2 = z
     endsCutOff: z.literal(true).optional(),
     /** Set if each run draws its own edges: the version of `drawRunGraph`. `graphs` then has the graph of the first run. */
     runGraphs: z.literal(RUN_GRAPH_VERSION).optional(),
+    /** Whether a datagram that UDP cannot carry fails a run. Earlier versions had no such limit, even with an MTU. */
+    limitsDatagrams: z.literal(true).optional(),
     /** See `countEarlierRounds`. Absent if nodes learn nothing in them. Readers cannot load a custom strategy to tell whether it learns. */
     earlierRounds: z.int().min(1).optional(),
     /** The outcomes in rounds that earlier versions did not record for such a simulation; absent if there are none. */

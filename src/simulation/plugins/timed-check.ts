@@ -281,6 +281,7 @@ function createConfiguration(
         latency: { kind: 'uniform', low: 10_000, high: 50_000 },
         jitter: 5000,
         upload: null,
+        limitsDatagrams: true,
         streams: 'retransmitted',
         streamTimeout: SECOND,
       },

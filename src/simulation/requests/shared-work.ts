@@ -6,7 +6,7 @@ import { amountText } from '../../base/schema/units.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
-import { DEFAULT_ITEM_BYTES } from '../../model/time/settings.ts';
+import { DEFAULT_ITEM_BYTES, DEFAULT_MTU } from '../../model/time/settings.ts';
 import { checkFaultUnits, inferModeWith } from '../plan/model/time-settings.ts';
 import { resolveItemCount, resolveProtocolDefaults } from '../plan/model/workload.ts';
 
@@ -45,7 +45,7 @@ export function findOwnWork(spec: SimulationSpec, loaded: LoadedProtocol): OwnWo
  * duration or interval keep their own count, and explicit values are never replaced. A setting is omitted if the row
  * would get that value anyway. A row without items keeps its size, which `swim` also uses for its members' metadata.
  *
- * All rows also get the largest default MTU. Otherwise, only some protocols would pay for their large datagrams.
+ * If protocols have their own default MTU, all rows get the largest, so that they run on the same network.
  */
 export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWork {
   const timing = ({ spec }: OwnWork) => `${spec.duration} ${spec.itemInterval}`;
@@ -57,7 +57,8 @@ export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWor
   const intervals = new Set(broadcasts.map(({ spec }) => spec.itemInterval));
   const isSingle = broadcasts.length < rows.length && intervals.size === 1;
   const itemBytes = Math.max(...rows.map((row) => row.itemBytes));
-  const mtu = Math.max(...rows.map((row) => row.mtu ?? 0));
+  const mtus = rows.flatMap((row) => row.mtu ?? []);
+  const mtu = mtus.length > 0 ? Math.max(...mtus) : DEFAULT_MTU;
   return (row) => {
     const items = isSingle ? 1 : counts.get(timing(row));
     const { spec } = row;
@@ -67,7 +68,8 @@ export function shareWork(rows: readonly OwnWork[]): (row: OwnWork) => SharedWor
       ...(hasItems &&
         spec.itemSize === undefined &&
         itemBytes !== row.itemBytes && { itemSize: amountText(itemBytes, 'size') }),
-      ...(spec.mtu === undefined && mtu > (row.mtu ?? 0) && { mtu: amountText(mtu, 'size') }),
+      ...(spec.mtu === undefined &&
+        mtu !== (row.mtu ?? DEFAULT_MTU) && { mtu: amountText(mtu, 'size') }),
     };
   };
 }

@@ -101,7 +101,7 @@ export function otherConditions(spec: Manifest['spec']): Record<string, string> 
 }
 
 function formatSettings(spec: Manifest['spec'], settings: typeof OTHERS): Record<string, string> {
-  // Only a protocol with a default MTU records `none`, yet its network is that of the others.
+  // `none` is the network of the stored specs that have no MTU.
   const given = settings.filter(
     ([name]) => spec[name] !== undefined && !(name === 'mtu' && spec.mtu === 'none'),
   );

@@ -2,6 +2,7 @@
  * Describes the available strategies and protocols, for the commands `gossip strategies` and `gossip protocols` and for
  * the manual.
  */
+
 import { GossipError, type Message, msg, withPlace } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { amountText, durationText } from '../../../base/schema/units.ts';
@@ -20,6 +21,7 @@ import {
   describeStrategy,
   type ParameterSchema,
 } from '../../../model/strategies/index.ts';
+import { DEFAULT_MTU } from '../../../model/time/settings.ts';
 import { resolveProtocolDefaults } from '../../../simulation/plan/model/workload.ts';
 import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 
@@ -195,13 +197,11 @@ export function describeSettings(timed: NonNullable<ProtocolRow['timed']>): Desc
       const changes = [settings.join(' '), ...flags.filter((flag) => !defaults.includes(flag))];
       return [`--preset ${preset}`, changes.filter(Boolean).join(', ') || 'the defaults'];
     }),
-    flags: defaults.filter((flag) => flag !== NO_MTU).join(', '),
+    flags: defaults.filter((flag) => flag !== mtuText(DEFAULT_MTU)).join(', '),
   };
 }
 
-/** Worth a mention only for a preset that removes its protocol's MTU. */
-const NO_MTU = '--mtu none';
-
+const mtuText = (bytes: number) => `--mtu ${amountText(bytes, 'size')}`;
 const timeText = (milliseconds: number) => durationText(milliseconds * 1000);
 
 function defaultTexts(warmUp: number, defaults?: TimedDefaults): string[] {
@@ -212,7 +212,7 @@ function defaultTexts(warmUp: number, defaults?: TimedDefaults): string[] {
     `--items ${items}`,
     `--item-size ${amountText(itemBytes, 'size')}`,
     `--stream-timeout ${timeText(streamTimeout)}`,
-    defaults.mtu === undefined ? NO_MTU : `--mtu ${amountText(defaults.mtu, 'size')}`,
+    mtuText(defaults.mtu ?? DEFAULT_MTU),
     `--duration until at least ${timeText(afterFaults)} after the last fault`,
   ];
 }

@@ -31,6 +31,7 @@ import {
   DEFAULT_ITEM_BYTES,
   DEFAULT_PERIODS,
   type Latency,
+  MAX_DATAGRAM_BYTES,
   MAX_LIVE_MESSAGE_BYTES,
   MAX_TIME_MICROS,
   type TimeSettings,
@@ -42,6 +43,7 @@ import {
   hasFormerWindows,
   hasLateResets,
   hasRandomPhases,
+  hasTcpPreset,
   ignoresMtu,
 } from '../rules.ts';
 import { toCodeOrigin } from './behavior.ts';
@@ -54,6 +56,7 @@ interface Planned {
   readonly timedKind?: TimedKind;
   readonly rules: number;
   readonly runGraphs?: number;
+  readonly limitsDatagrams?: true;
 }
 
 /** The default latency for a broadcast protocol, except in live runs. */
@@ -111,8 +114,6 @@ export function withTime(
   const timed = {
     ...spec,
     itemSize: spec.itemSize ?? DEFAULT_ITEM_SIZE,
-    // `none` changes nothing, and so must not change the id. `modeSettings` restores it if it overrides a default.
-    ...(spec.mtu === 'none' && { mtu: undefined }),
     ...modeSettings,
   };
   if (spec.live && sizeInBytes(timed.itemSize!) > MAX_LIVE_ITEM_BYTES) {
@@ -123,6 +124,22 @@ export function withTime(
     );
   }
   return timed;
+}
+
+/**
+ * Returns whether the datagrams of a new simulation are limited to what UDP can carry.
+ *
+ * @throws GossipError `input` if they are, and an exchange protocol would have to send larger ones
+ */
+export function checkDatagramLimit(spec: SimulationSpec, loaded: LoadedProtocol): boolean {
+  if ((spec.mtu ?? 'none') === 'none' || hasTcpPreset({ spec, protocol: loaded })) return false;
+  if (isTimedProtocol(loaded.protocol) || sizeInBytes(spec.itemSize!) <= MAX_DATAGRAM_BYTES)
+    return true;
+  const maxItemSize = amountText(MAX_DATAGRAM_BYTES, 'size');
+  throw specError(
+    'itemSize',
+    msg`${setting('itemSize')} is ${spec.itemSize!}, but ${loaded.name} sends an item in one datagram, and UDP carries at most ${maxItemSize}: lower the item size (${setting({ itemSize: maxItemSize })}), choose a protocol that uses streams (${setting({ protocol: TYPICAL_PROTOCOLS.broadcast })}), or allow datagrams of any size (${setting({ mtu: 'none' })})`,
+  );
 }
 
 function describeInapplicableSetting(
@@ -303,7 +320,7 @@ interface GraphNetwork {
 
 /** Returns the settings of a timed execution. */
 export function createTimeSettings(
-  { spec, protocol: loaded, timedKind, rules, runGraphs }: Planned,
+  { spec, protocol: loaded, timedKind, rules, runGraphs, limitsDatagrams }: Planned,
   execution: Parameters,
   { latency, uploads, isComplete }: GraphNetwork,
 ): TimeSettings {
@@ -317,6 +334,7 @@ export function createTimeSettings(
       upload: uploads ?? (spec.upload === undefined ? null : parseAmount(spec.upload, 'rate')),
       ...(spec.uplink && { uplink: spec.uplink }),
       ...(mtu !== 'none' && { mtu: sizeInBytes(mtu) }),
+      ...(limitsDatagrams && { limitsDatagrams }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),
       ...(hasFormerWindows(spec.streams, rules) && { hasFormerWindows: true }),

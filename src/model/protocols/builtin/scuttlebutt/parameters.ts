@@ -152,7 +152,5 @@ export const SETTINGS = {
     warmUp: 300 * interval,
     afterFaults:
       20 * interval + Math.ceil(threshold * phiScale) * Math.max(initialInterval, interval),
-    // From 30 members on, chitchat's digest is larger than an Ethernet frame.
-    mtu: 1500,
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, ScuttlebuttValues>>;

@@ -1,7 +1,9 @@
 /** Defines the questions: their settings, and the simulations that answer them. */
+
 import type { UnknownRecord } from '../../../../../base/schema/record.ts';
 import { SETTINGS as SCUTTLEBUTT } from '../../../../../model/protocols/builtin/scuttlebutt/parameters.ts';
 import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
+import { MAX_DATAGRAM_BYTES } from '../../../../../model/time/settings.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import {
   BROADCAST_CHARTS,
@@ -198,6 +200,11 @@ const PROTOCOLS = {
   'push-pull': 'push-pull',
 };
 
+/** Push-pull sends an item in one datagram, whereas the others use streams. */
+function canCarry(protocol: string, kilobytes: number): boolean {
+  return protocol !== 'push-pull' || kilobytes * 1000 <= MAX_DATAGRAM_BYTES;
+}
+
 const choosesProtocol = ({ other }: QuestionInput) => other !== undefined && other.name !== 'mesh';
 
 const BROADCAST: Question = {
@@ -245,7 +252,9 @@ const BROADCAST: Question = {
   },
   sides: (values, isCompared) =>
     Object.entries(PROTOCOLS)
-      .filter(([protocol]) => !isCompared || protocol === values.protocol)
+      .filter(([protocol]) =>
+        isCompared ? protocol === values.protocol : canCarry(protocol, Number(values.size)),
+      )
       .map(([protocol, label]) => ({
         label,
         isUnranked: !isCompared && protocol === 'push-pull',
@@ -298,10 +307,9 @@ export function createLineup({ settings, sides, charts }: Question, input: Quest
   if (texts[0] === texts[1]) return toLineup(sides(both[0], true));
   const pair = both.map((values) => sides(values, true)[0]);
   if (pair[0].label !== pair[1].label) {
-    // SWIM gets the MTU of Scuttlebutt, as in `gossip run`. Otherwise, the two would run on different networks.
     const named = pair.map(({ label, options }, at) => ({
       label: `${label} (${texts[at]})`,
-      options: { ...options, mtu: '1500B' },
+      options,
     }));
     return { ...toLineup(named), change: `${named[1].label} instead of ${named[0].label}` };
   }
