@@ -4,7 +4,7 @@
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
-// whole-datagrams, default-mtu, learning, running, file-names or run-graphs.
+// whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names or run-graphs.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,6 +18,7 @@ import {
   FORMER_STREAMS,
   FORMER_SWEEPS,
   LATE_RESETS,
+  LONG_QUIET,
   RANDOM_PHASES,
   RETURNS,
   SCHEDULE,
@@ -54,6 +55,7 @@ try {
   else if (process.argv[4] === 'epidemics') makeEpidemics();
   else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'running') makeRunning();
+  else if (['underflow', 'rescaled'].includes(process.argv[4])) makeQuiet(process.argv[4]);
   else if (process.argv[4] === 'file-names') makeWithFileNames();
   else if (process.argv[4] === 'run-graphs') makeWithRunGraphs();
   else if (process.argv[4] === 'sweeps-9') makeSweeps(SWEEPS_OF_RULES_9);
@@ -244,6 +246,12 @@ function makeLearning(): void {
   simulate('overdue-reach', ...`${flags} overdue_reach --partition 0.5@1-20`.split(' '));
   simulate('overdue-betweenness', ...`${flags} overdue_betweenness --fan-out 2`.split(' '));
   simulate('timetable', ...`${flags} timetable`.split(' '));
+}
+
+/** Versions that did not rescale the weights of complex memory wrote the group `underflow`. */
+function makeQuiet(group: string): void {
+  for (const [name, flags] of Object.entries(LONG_QUIET))
+    simulate(`${group}-${name}`, 'friends.txt', ...flags.split(' '));
 }
 
 function makeRunning(): void {

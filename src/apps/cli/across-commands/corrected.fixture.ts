@@ -97,3 +97,11 @@ export const SCHEDULE =
   '--nodes 12 --protocol flood --latency regions --items 3 --deadline 150ms --crash 1@1s --crash 2@2s-4s --loss 0.3@3s-5s --partition 0.5@5s-7s'.split(
     ' ',
   );
+
+const COMPLEX = '--algorithm default_complex_memory --start source --repetitions 5 --history none';
+
+/** The flags of simulations in which the weights of complex memory underflow unless they are rescaled. */
+export const LONG_QUIET: Readonly<Record<string, string>> = {
+  running: `${COMPLEX} --redraw run --prior-partner-factor 0.001 --running-for 400`,
+  cold: `${COMPLEX} --redraw run --prior-partner-factor 1e-60 --partition 0.5@1-40`,
+};
