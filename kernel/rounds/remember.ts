@@ -1,4 +1,5 @@
 /** Rounds of nodes with memory, in one lane. Each pick depends on the exchange before it. */
+import { FADED, rescale } from '../rescale';
 import { LARGE_DEGREE, REJECTIONS, scan } from '../scan';
 import { drawUnit, toUnit } from './draw';
 import { receive } from './exchange';
@@ -42,6 +43,13 @@ function forget(node: u32): void {
   }
 }
 
+@inline
+function lower(node: u32, slot: u32, old: f64): void {
+  const weight = old * factor;
+  store<f64>(weights + (slot << 3), weight);
+  if (weight <= FADED && isForgetful) rescale(weights, startWeights, offsets + (node << 2), slot, old);
+}
+
 /** Picks the partners of a block and makes its exchanges, as src/engine/rounds/general.ts does. */
 export function remember(from: u32, to: u32): void {
   if (codeBytes == 1) rememberAs<u8>(from, to);
@@ -71,8 +79,8 @@ function rememberAs<T>(from: u32, to: u32): void {
       store<T>(behind, max(own, other));
       if (isForgetful) forget(<u32>((behind - records) / (2 * sizeof<T>())));
     }
-    store<f64>(weights + (slot << 3), load<f64>(lowered + (slot << 3)) * factor);
-    store<f64>(weights + (back << 3), load<f64>(lowered + (back << 3)) * factor);
+    lower(node, slot, load<f64>(lowered + (slot << 3)));
+    lower(<u32>((<usize>partner - records) / (2 * sizeof<T>())), back, load<f64>(lowered + (back << 3)));
     if (receive<T>(partner + sizeof<T>())) spill<T>(partner);
   }
   store<u32>(useful, load<u32>(useful) + changed);

@@ -44,6 +44,17 @@ export function hostConformance(name: string, open: () => Promise<OpenHost>): vo
     }
   });
 
+  check('rescales the weights of complex memory, unless they are to underflow', async (host) => {
+    // Three contacts make a weight underflow, and far from the source no value changes for long.
+    const start = { kind: 'source', source: 'random' } as const;
+    const quiet = { ...SETTINGS, graph: ring(60), start, priorPartnerFactor: 1e-120 };
+    for (const former of [{}, { underflows: true } as const]) {
+      const configuration = { ...quiet, ...former, memory: 'complex' } as const;
+      await host.configure(configuration);
+      await compare(host, configuration, [1], 15);
+    }
+  });
+
   check('an unfinished run does not affect the next one', async (host) => {
     const configuration = { ...SETTINGS, memory: 'plain', schedule: 'shuffled' } as const;
     await host.configure(configuration);
@@ -99,6 +110,7 @@ async function compare(
   host: Host,
   configuration: HostConfiguration,
   repetitions: readonly number[],
+  rounds = ROUNDS,
 ): Promise<void> {
   const { schedule, memory, aggregate } = configuration;
   const naive = createNaive(configuration);
@@ -112,7 +124,7 @@ async function compare(
     const where = `${schedule}, memory ${memory}, ${aggregate}, run ${repetition}`;
     assert.equal(await host.reset(repetition), naive.reset(repetition), where);
     await same(where);
-    for (let round = 1; round <= ROUNDS; round++) {
+    for (let round = 1; round <= rounds; round++) {
       assert.equal(await host.runRound(round), naive.runRound(round), `${where}, round ${round}`);
       await same(`${where}, round ${round}`);
     }

@@ -14,6 +14,8 @@ export interface ChoiceSettings {
   readonly memory: MemoryKind;
   /** The factor, in [0, 1], by which an exchange multiplies the partner's weight. Ignored without memory. */
   readonly priorPartnerFactor: number;
+  /** Set for stored simulations whose complex memory lets its weights underflow to 0, instead of rescaling them. */
+  readonly underflows?: true;
 }
 
 /** The configuration of a host for a simulation. It stays the same for all runs. */

@@ -189,7 +189,7 @@ function createPicks(
       if (offsets[node] === offsets[node + 1]) return undefined;
       partners.choose(node, 0, 0, node, deriveKey([picks[node]++], key));
       const slot = partners.slots[0];
-      if (memory !== null) remember(memory, slot);
+      if (memory !== null) remember(memory, node, slot);
       return neighbors[slot];
     },
     deliver(node, item, from, time) {

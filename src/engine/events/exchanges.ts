@@ -115,7 +115,7 @@ export function createExchanges(
     for (let index = 0; index < count; index++) {
       const slot = partners.slots[index];
       behavior.ask(id, slot, round(), request);
-      if (memory !== null) remember(memory, slot);
+      if (memory !== null) remember(memory, id, slot);
       const partner = isComplete ? slot + +(slot >= id) : neighbors[slot];
       const numbers = copyNumbers(request);
       const hops = hopCount(id, request);
@@ -149,7 +149,7 @@ export function createExchanges(
     if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
     // Record the contact in the node's partner memory. An initiator already recorded it when it sent the request. The
     // initiator records it again only if its value has changed, because the change may have reset its memory.
-    if (hasChanged || !isReply) remember(memory, slot);
+    if (hasChanged || !isReply) remember(memory, id, slot);
   }
 
   const protocol: TimedProtocol<number, Datagram, number> = {

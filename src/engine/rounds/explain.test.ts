@@ -79,7 +79,8 @@ for (const [what, { given, says, draws }] of Object.entries(CASES)) {
           assert.match(explained.derivation, `(node ${partner})`);
           derivations.push(explained.derivation);
         }
-        if (choice.memory !== null) for (const slot of slots) remember(choice.memory, slot);
+        if (choice.memory === null) continue;
+        for (const [node, slot] of slots.entries()) remember(choice.memory, node, slot);
       }
     }
     if (given.memory !== undefined) {

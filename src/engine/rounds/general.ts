@@ -129,10 +129,10 @@ function createLoop(
     const { initiator, fate, request, reply } = exchange;
     const received = fate === 'delivered' ? reply : null;
     behavior.completeAsInitiator(initiator, round, exchange.place, request, received);
-    if (memory !== null) remember(memory, exchange.slot);
+    if (memory !== null) remember(memory, initiator, exchange.slot);
     if (fate !== 'request lost') {
       behavior.completeAsPartner(exchange.partner, request, reply);
-      if (memory !== null) remember(memory, exchange.back);
+      if (memory !== null) remember(memory, exchange.partner, exchange.back);
     }
     watcher?.onExchange(exchange);
   }

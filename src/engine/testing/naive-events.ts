@@ -298,7 +298,7 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
         picks.push(id);
         const key = deriveKey([before], deriveStreamKey(configuration, Purpose.choice, repetition));
         partners.choose(id, 0, 0, id, key);
-        if (choice.memory) remember(choice.memory, partners.slots[0]);
+        if (choice.memory) remember(choice.memory, id, partners.slots[0]);
         return graph.neighbors[partners.slots[0]];
       },
     }),

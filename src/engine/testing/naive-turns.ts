@@ -76,7 +76,7 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
         exchanges.push(exchange);
         open.add(exchange);
         behavior.ask(id, slot, round(), exchange.request);
-        if (choice.memory) remember(choice.memory, slot);
+        if (choice.memory) remember(choice.memory, id, slot);
         send(node, graph.neighbors[slot], 'request', exchange);
       }
       awaitTurn(node, 0, workload.period);
@@ -95,10 +95,10 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
       if (values[id] !== before) {
         Object.assign(kept[id], { time: clock.now - warmUp, hops });
         if (choice.memory) forget(choice.memory, graph.offsets[id], graph.offsets[id + 1]);
-        if (choice.memory && kind === 'reply') remember(choice.memory, slot);
+        if (choice.memory && kind === 'reply') remember(choice.memory, id, slot);
         checkAt(clock.now);
       }
-      if (choice.memory && kind === 'request') remember(choice.memory, reverse[slot]);
+      if (choice.memory && kind === 'request') remember(choice.memory, id, reverse[slot]);
     },
   };
   const { faults, clock, trace, at, simulate } = naiveNodes(

@@ -21,18 +21,17 @@ export function exchange(
 }
 
 /**
- * Updates a node's neighbor weights after its exchanges. The weights are in the slots [begin, end). If the node's value
- * has changed, the node first forgets its earlier partners. Then it remembers the new partners.
+ * Updates a node's neighbor weights after its exchanges. If the node's value has changed, the node first forgets its
+ * earlier partners. Then it remembers the new partners.
  *
  * @param met the slots of the neighbors that the node exchanged with
  */
 export function learn(
   memory: Memory,
-  begin: number,
-  end: number,
+  node: number,
   hasChanged: boolean,
   met: readonly number[],
 ): void {
-  if (hasChanged) forget(memory, begin, end);
-  for (const slot of met) remember(memory, slot);
+  if (hasChanged) forget(memory, memory.offsets[node], memory.offsets[node + 1]);
+  for (const slot of met) remember(memory, node, slot);
 }

@@ -39,6 +39,7 @@ export function createManifest(
     ...(plan.endsCutOff && { endsCutOff: true }),
     ...(plan.runGraphs && { runGraphs: plan.runGraphs }),
     ...(plan.limitsDatagrams && { limitsDatagrams: true }),
+    ...(plan.algorithm.memory === 'complex' && !plan.underflows && { rescalesWeights: true }),
     ...(earlierRounds > 0 && { earlierRounds }),
     ...(plan.addedOutcomes && { addedOutcomes: [...plan.addedOutcomes] }),
     ...(plan.spec.visualize && { pictureStyle: PICTURE_STYLE }),

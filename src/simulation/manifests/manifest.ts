@@ -11,7 +11,7 @@ import {
   storedDescriptionSchema,
 } from '../../model/protocols/stored-description.ts';
 import { simulationSpec } from '../../model/settings.ts';
-import { listAlgorithmNames } from '../../model/strategies/index.ts';
+import { listAlgorithmNames, parseAlgorithmName } from '../../model/strategies/index.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { RUN_GRAPH_VERSION } from '../../model/time/run-graph.ts';
 import type { Connection } from '../networks/connection.ts';
@@ -149,6 +149,8 @@ const format2 = z
     runGraphs: z.literal(RUN_GRAPH_VERSION).optional(),
     /** Whether a datagram that UDP cannot carry fails a run. Earlier versions had no such limit, even with an MTU. */
     limitsDatagrams: z.literal(true).optional(),
+    /** Absent without complex memory, and if its weights underflow, as they did in earlier versions. */
+    rescalesWeights: z.literal(true).optional(),
     /** See `countEarlierRounds`. Absent if nodes learn nothing in them. Readers cannot load a custom strategy to tell whether it learns. */
     earlierRounds: z.int().min(1).optional(),
     /** The outcomes in rounds that earlier versions did not record for such a simulation; absent if there are none. */
@@ -335,6 +337,12 @@ export function endsCutOff(manifest: Manifest): boolean {
 /** Returns how each run of a manifest draws its own edges, or undefined if the runs share their graph. */
 export function runGraphsOf(manifest: Manifest): typeof RUN_GRAPH_VERSION | undefined {
   return manifest.format === 1 ? undefined : manifest.runGraphs;
+}
+
+/** Whether a manifest's runs have complex memory whose weights are not rescaled before they underflow. */
+export function hasUnderflow(manifest: Manifest): boolean {
+  const { memory } = parseAlgorithmName(manifest.spec.algorithm);
+  return memory === 'complex' && !('rescalesWeights' in manifest);
 }
 
 /** Whether a simulation with pictures was started by a version that draws them differently. */

@@ -11,20 +11,24 @@ import type { SimulationCode } from './model/executions.ts';
 interface Revisions {
   readonly rules: number;
   readonly runGraphs?: number;
+  readonly underflows?: boolean;
 }
 
 /** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */
 export function simulationId(
   spec: SimulationSpec,
   combinations: readonly Parameters[],
-  { algorithm, protocol, rules, runGraphs }: SimulationCode & Revisions,
+  { algorithm, protocol, rules, runGraphs, underflows }: SimulationCode & Revisions,
   graphs: readonly { readonly sha256: string; readonly connection?: Connection | null }[],
 ): string {
   const connections = graphs.map(({ connection }) => connection && byName({ ...connection }));
+  const isRescaled = algorithm.memory === 'complex' && !underflows;
   const content = {
     ...pickIdFields(spec),
     ...(rules > 1 && { rules }),
     ...(runGraphs && { runGraphs }),
+    // Keeps a command from finding stored runs whose weights underflowed. In a cold start that is rare, so ids stay.
+    ...(isRescaled && mayUnderflowBeforeNews(spec, combinations) && { rescalesWeights: true }),
     executions: combinations,
     strategy: fingerprint(algorithm),
     // Omitted for built-in protocols, so that simulations which use them keep the ids that they had before custom
@@ -38,6 +42,15 @@ export function simulationId(
   const hash = createSha256();
   hash.update(JSON.stringify(byName(content)));
   return bytesToHex(hash.digest()).slice(0, 8);
+}
+
+/** Whether complex memory, which lowers a weight up to twice a round, can make it subnormal in the earlier rounds. */
+function mayUnderflowBeforeNews(
+  { runningFor = 0 }: SimulationSpec,
+  combinations: readonly Parameters[],
+): boolean {
+  const factors = combinations.map(({ priorPartnerFactor }) => Number(priorPartnerFactor));
+  return factors.some((factor) => factor > 0 && 2 * runningFor * Math.log2(factor) < -1022);
 }
 
 /** Fields that are excluded from the id, because the graphs and executions already reflect them. */

@@ -50,6 +50,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     faults,
     time,
     runningFor,
+    underflows,
     ...unsent
   } = others;
   unsent satisfies Record<string, never>;
@@ -76,6 +77,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     weights: Array.from(weights ?? []),
     memory: MEMORY_CODES[memory],
     priorPartnerFactor,
+    underflows,
     aggregate: AGGREGATE_CODES[aggregate],
     schedule: SCHEDULE_CODES[schedule],
     rates: Array.from(rates ?? []),
@@ -101,6 +103,7 @@ export function parseSetupFromRequest(request: proto.ConfigureRequest): Setup {
     weights: toFloat64ArrayOrNull(request.weights),
     memory: findEnumName(MEMORY_CODES, request.memory),
     priorPartnerFactor,
+    ...(request.underflows && { underflows: true }),
     aggregate: findEnumName(AGGREGATE_CODES, request.aggregate),
     schedule: findEnumName(SCHEDULE_CODES, request.schedule),
     // The schema requires these three fields, but hosts do not use them in round-based runs, so they get placeholder

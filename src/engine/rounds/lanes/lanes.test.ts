@@ -105,7 +105,7 @@ test('nodes with memory pick the same partners at any degree and with any weight
     );
     for (const weights of [null, ...scaled]) {
       for (const memory of ['plain', 'complex'] as const) {
-        for (const priorPartnerFactor of [0, 0.3]) {
+        for (const priorPartnerFactor of [0, 1e-120, 0.3]) {
           await check({ ...BASE, graph, weights, memory, priorPartnerFactor });
         }
       }

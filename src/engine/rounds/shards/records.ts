@@ -21,7 +21,7 @@ export function createRecords(
   picks: Picks,
   roundOf: Uint32Array,
 ): Records {
-  const { offsets, memory } = choice;
+  const { memory } = choice;
   const { values, hasReplies, counters } = behavior;
   const participations = new Uint32Array(last - first);
   const lastExchanges = createLastExchanges(last - first);
@@ -52,7 +52,7 @@ export function createRecords(
       }
       if (memory === null) return;
       const met = sides.map(({ other }) => picks.slotOf(node, other));
-      learn(memory, offsets[node], offsets[node + 1], after !== before, met);
+      learn(memory, node, after !== before, met);
     },
   };
 }
