@@ -40,9 +40,11 @@ test('news begins in the largest component of the survivors', () => {
   }
 });
 
-test('leaves two survivors that are neighbors', () => {
-  for (const { reachable } of drawScenarios(STAR, 100, 2, 1))
-    assert.equal([reachable.length, reachable[0]], [2, 0]);
+test('keeps a draw that leaves nobody to tell, without news', () => {
+  const scenarios = drawScenarios(STAR, 100, 2, 1);
+  assert.ok(scenarios.some(({ down }) => down.includes(0)));
+  for (const { down, reachable, sources } of scenarios)
+    assert.equal([reachable.length, sources.length], down.includes(0) ? [0, 0] : [2, 5]);
 });
 
 test.run();

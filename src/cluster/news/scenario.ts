@@ -10,9 +10,12 @@ export interface Scenario {
   readonly seed: number;
   /** The nodes that are down all along, in ascending order. */
   readonly down: readonly number[];
-  /** The largest connected component of the others, in ascending order. News has spread once all of these have it. */
+  /**
+   * The largest connected component of the others, in ascending order. News has spread once all of these have it. Empty
+   * if no two survivors are neighbors, as without the hub of a star.
+   */
   readonly reachable: readonly number[];
-  /** For each piece of news, the node of `reachable` that gets it first. */
+  /** For each piece of news, the node of `reachable` that gets it first. Empty if `reachable` is. */
   readonly sources: readonly number[];
 }
 
@@ -40,11 +43,16 @@ export function drawScenarios(
     const { down, reachable } = drawDown(graph, downCount, words);
     const { k0, k1 } = deriveKey([Purpose.source, ...words]);
     const sources = Array.from(
-      { length: Math.ceil((news - start) / starts) },
+      { length: reachable.length > 0 ? Math.ceil((news - start) / starts) : 0 },
       (_, piece) => reachable[integer(k0, k1, piece, reachable.length)],
     );
     return { seed: deriveKey([Purpose.choice, ...words]).k0 >>> 0, down, reachable, sources };
   });
+}
+
+/** Whether a start has news to time. Otherwise, no survivor has anybody to tell. */
+export function hasNews({ sources }: { readonly sources: readonly unknown[] }): boolean {
+  return sources.length > 0;
 }
 
 /** Returns the periods after which a piece of news counts as stuck. Even on a path, it needs far fewer. */
@@ -52,14 +60,11 @@ export function countMaxPeriods({ reachable }: Scenario): number {
   return 1000 + 5 * reachable.length;
 }
 
-/** Draws again while no two survivors are neighbors, as without the hub of a star, since there would be nothing to time. */
 function drawDown(graph: Graph, count: number, words: readonly number[]) {
-  for (let attempt = 0; ; attempt++) {
-    const key = deriveKey([Purpose.outage, ...words, attempt]);
-    const down = [...select({ kind: 'random', count }, graph.nodeCount, key)].sort((a, b) => a - b);
-    const reachable = findLargestComponent(graph, new Set(down));
-    if (reachable.length > 1) return { down, reachable };
-  }
+  const key = deriveKey([Purpose.outage, ...words, 0]);
+  const down = [...select({ kind: 'random', count }, graph.nodeCount, key)].sort((a, b) => a - b);
+  const largest = findLargestComponent(graph, new Set(down));
+  return { down, reachable: largest.length > 1 ? largest : [] };
 }
 
 function findLargestComponent({ nodeCount, offsets, neighbors }: Graph, down: Set<number>) {

@@ -9,7 +9,7 @@ import {
   studentQuantile,
 } from '../../../base/statistics/index.ts';
 import type { MeasuredStart, TimedPiece } from '../../../cluster/news/measure.ts';
-import type { Scenario } from '../../../cluster/news/scenario.ts';
+import { hasNews, type Scenario } from '../../../cluster/news/scenario.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import type { Parameters } from '../../../model/strategies/strategy.ts';
 
@@ -17,7 +17,7 @@ import type { Parameters } from '../../../model/strategies/strategy.ts';
 interface TimedAlgorithm {
   readonly algorithm: string;
   readonly parameters: Parameters;
-  /** One for each scenario, with its predicted mean, in periods. */
+  /** One for each scenario that has news, with its predicted mean, in periods. */
   readonly starts: readonly (MeasuredStart & { readonly predicted: number })[];
 }
 
@@ -31,7 +31,7 @@ export interface Timings {
   readonly algorithms: readonly TimedAlgorithm[];
 }
 
-/** The result of one algorithm. Means are over starts, because the pieces of one start share the clocks' phases. */
+/** The result of one algorithm. Means are over the starts with news, because the pieces of one start share the clocks' phases. */
 export interface NewsRow extends Omit<TimedAlgorithm, 'starts'> {
   /** The mean periods until all agree. */
   readonly periods: number;
@@ -54,10 +54,13 @@ export interface NewsRow extends Omit<TimedAlgorithm, 'starts'> {
 export interface NewsAnswer extends Pick<Timings, 'seed' | 'periodMs' | 'processes'> {
   readonly graph: string;
   readonly nodes: number;
-  /** `default` if it was timed, and otherwise the first algorithm. */
-  readonly baseline: string;
+  /** `default` if it was timed, and otherwise the first algorithm. Null if no start had news. */
+  readonly baseline: string | null;
+  /** The starts in which no two survivors were neighbors. They have no sources, and no time to measure or predict. */
+  readonly isolatedStarts: number;
   /** For each start, the labels of the nodes that were down, of the survivors that they cut off, and of the sources. */
   readonly starts: readonly Readonly<Record<'down' | 'cutOff' | 'sources', readonly string[]>>[];
+  /** Empty if no start had news. */
   readonly algorithms: readonly NewsRow[];
 }
 
@@ -82,14 +85,21 @@ export function summarizeTimings({
     graph: name,
     nodes: graph.nodeCount,
     ...conditions,
-    baseline: baseline.algorithm,
-    algorithms: algorithms.map((timed) => toRow(timed, baseline, algorithms.length - 1)),
+    baseline: algorithms.length > 0 ? baseline.algorithm : null,
+    isolatedStarts: scenarios.filter((scenario) => !hasNews(scenario)).length,
+    algorithms: algorithms.map((timed) => toRow(timed, baseline, algorithms.length - 1, scenarios)),
     starts,
   };
 }
 
-function toRow(timed: TimedAlgorithm, baseline: TimedAlgorithm, comparisons: number): NewsRow {
+function toRow(
+  timed: TimedAlgorithm,
+  baseline: TimedAlgorithm,
+  comparisons: number,
+  scenarios: readonly Scenario[],
+): NewsRow {
   const { algorithm, parameters, starts } = timed;
+  const withNews = scenarios.filter(hasNews);
   const means = listMeans(timed);
   const predicted = mean(starts.map((start) => start.predicted));
   const missed = mean(starts.map(({ turns }) => turns.missed));
@@ -102,7 +112,7 @@ function toRow(timed: TimedAlgorithm, baseline: TimedAlgorithm, comparisons: num
     predicted: predicted === Infinity ? null : predicted,
     speedUp: timed === baseline ? null : compare(listMeans(baseline), means, comparisons),
     missedShare: missed === 0 ? 0 : missed / (missed + taken),
-    pieces: starts.map(({ pieces }) => pieces),
+    pieces: scenarios.map((scenario) => starts[withNews.indexOf(scenario)]?.pieces ?? []),
   };
 }
 

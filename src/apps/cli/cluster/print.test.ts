@@ -10,17 +10,17 @@ const SLOW = [6, 6.2, 5.8, 6.1, 5.9];
 const FAST = [3, 3.2, 2.9, 3.1, 2.8];
 
 /** @param times for each algorithm, the periods of the only piece of each start */
-function summarize(times, { missed = 0, scenario = HEALTHY } = {}) {
+function summarize(times, { missed = 0, scenario = HEALTHY, before = [], parameters = {} } = {}) {
   const algorithms = Object.entries(times).map(([algorithm, all]) => ({
     algorithm,
-    parameters: {},
+    parameters,
     starts: all.map((periods) => ({
       pieces: [{ age: 40, periods }],
       turns: { taken: 1000 - missed, missed },
       predicted: 5,
     })),
   }));
-  const scenarios = algorithms[0].starts.map(() => scenario);
+  const scenarios = [...before, ...algorithms[0].starts.map(() => ({ ...scenario }))];
   const source = { name: 'four', graph: complete(4) };
   return summarizeTimings({ source, seed: 1, periodMs: 200, processes: 4, scenarios, algorithms });
 }
@@ -63,6 +63,27 @@ test('says when survivors are cut off', async () => {
   const { stdout } = await captureOutput(async () => printNews(answer));
   assert.match(stdout, 'news reached all connected survivors');
   assert.match(stdout, 'In 5 starts, that cut off up to 1 survivor.');
+});
+
+test('reports the starts that leave nobody to tell, and times only the others', () => {
+  const before = [{ seed: 1, down: [0, 1], reachable: [], sources: [] }];
+  const scenario = { ...HEALTHY, down: [2, 3], reachable: [0, 1] };
+  const answer = summarize({ default: [4, 6] }, { scenario, before });
+  assert.equal(listHeadline(answer), [
+    'On four, news could reach nobody in 1 of 3 starts, because no two survivors were neighbors.',
+    'In the rest, news reached all 2 surviving nodes in 5.00 periods with default; 5.00 were predicted.',
+  ]);
+  assert.equal(answer.starts[0], { down: ['0', '1'], cutOff: ['2', '3'], sources: [] });
+  assert.equal(
+    answer.algorithms[0].pieces.map((pieces) => pieces[0]?.periods),
+    [undefined, 4, 6],
+  );
+});
+
+test('names the favored side', async () => {
+  const parameters = { factor: 3, favor: 'inside' };
+  const answer = summarize({ weighted_factor: SLOW }, { parameters });
+  assert.match((await captureOutput(async () => printNews(answer))).stdout, ', favor inside,');
 });
 
 test.run();

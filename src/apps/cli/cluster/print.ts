@@ -2,6 +2,8 @@
 import { wrap } from '../../../analysis/answer/format.ts';
 import { type Interval, MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
+import { hasNews } from '../../../cluster/news/scenario.ts';
+import { findFavoredSide } from '../../../model/strategies/favored-side.ts';
 import { plainTable } from '../terminal/table.ts';
 import type { NewsAnswer, NewsRow } from './answer.ts';
 
@@ -22,12 +24,22 @@ export function printNews(answer: NewsAnswer, format: 'table' | 'json' = 'table'
   }
   const paragraph = (sentences: readonly string[]) =>
     sentences.flatMap((sentence) => wrap(sentence, process.stdout.columns ?? Infinity)).join('\n');
-  console.log([paragraph(headline), layOut(answer), paragraph(listNotes(answer))].join('\n\n'));
+  const body = answer.algorithms.length > 0 ? [layOut(answer), paragraph(listNotes(answer))] : [];
+  console.log([paragraph(headline), ...body].join('\n\n'));
 }
 
 /** Returns the first sentences. They claim only differences that the intervals support, and none if turns were missed. */
 export function listHeadline(answer: NewsAnswer): string[] {
-  const { graph, algorithms, baseline, starts } = answer;
+  const { graph, baseline, starts, isolatedStarts } = answer;
+  const isolated = `On ${graph}, news could reach nobody in ${isolatedStarts} of ${formatCount(starts.length, 'start')}, because no two survivors were neighbors.`;
+  if (baseline === null) return [isolated];
+  if (isolatedStarts === 0) return describeTimes(answer, baseline, `On ${graph}`);
+  const others = { ...answer, starts: starts.filter(hasNews) };
+  return [isolated, ...describeTimes(others, baseline, 'In the rest')];
+}
+
+function describeTimes(answer: NewsAnswer, baseline: string, where: string): string[] {
+  const { algorithms, starts, isolatedStarts } = answer;
   const missed = Math.max(...algorithms.map(({ missedShare }) => missedShare));
   if (missed > MAX_MISSED_SHARE) {
     return [
@@ -37,10 +49,15 @@ export function listHeadline(answer: NewsAnswer): string[] {
   const { periods, predicted } = algorithms.find(({ algorithm }) => algorithm === baseline)!;
   const prediction =
     predicted === null ? 'in simulations, it can get stuck' : `${fixed(predicted)} were predicted`;
-  const time = `On ${graph}, news ${describeReach(answer)} in ${fixed(periods)} periods with ${baseline}; ${prediction}.`;
+  const time = `${where}, news ${describeReach(answer)} in ${fixed(periods)} periods with ${baseline}; ${prediction}.`;
   const others = algorithms.filter(({ algorithm }) => algorithm !== baseline);
-  if (others.length > 0 && starts.length < MIN_VALUES_FOR_INTERVAL)
-    return [time, `To compare algorithms, use --news ${MIN_VALUES_FOR_INTERVAL} or more.`];
+  if (others.length > 0 && starts.length < MIN_VALUES_FOR_INTERVAL) {
+    const fix =
+      isolatedStarts > 0
+        ? `raise --news until ${MIN_VALUES_FOR_INTERVAL} starts have news`
+        : `use --news ${MIN_VALUES_FOR_INTERVAL} or more`;
+    return [time, `To compare algorithms, ${fix}.`];
+  }
   const sentences = [time, ...others.filter(isClear).map((row) => describeSpeedUp(row, baseline))];
   const unclear = others.filter((row) => !isClear(row)).map(({ algorithm }) => algorithm);
   if (unclear.length === 0) return sentences;
@@ -82,7 +99,10 @@ function layOut({ algorithms, periodMs }: NewsAnswer): string {
   return plainTable(head, rows, ['left', 'right', 'right', 'right', 'right', 'right']);
 }
 
-function listNotes({ nodes, processes, periodMs, seed, starts, algorithms }: NewsAnswer): string[] {
+function listNotes(answer: NewsAnswer): string[] {
+  const { nodes, processes, periodMs, seed, algorithms } = answer;
+  const starts = answer.starts.filter(hasNews);
+  const side = algorithms.map(({ parameters }) => findFavoredSide(parameters)).find(Boolean);
   const news = formatCount(starts.flatMap(({ sources }) => sources).length, 'piece');
   const ages = algorithms.flatMap(({ pieces }) => pieces.flat().map(({ age }) => age));
   const youngest = Math.min(...ages);
@@ -90,7 +110,7 @@ function listNotes({ nodes, processes, periodMs, seed, starts, algorithms }: New
   const age = `${youngest < oldest ? `${youngest} to ` : ''}${formatCount(oldest, 'period')}`;
   const notes = [
     `Mean time until all agree, over ${news} of news in ${formatCount(starts.length, 'start')}${algorithms.length > 1 ? ' for each algorithm' : ''}.`,
-    `${formatCount(nodes, 'node service')} in ${formatCount(processes, 'process', 'processes')}, period ${periodMs} ms, seed ${seed}.`,
+    `${formatCount(nodes, 'node service')} in ${formatCount(processes, 'process', 'processes')}, period ${periodMs} ms, ${side ? `favor ${side}, ` : ''}seed ${seed}.`,
     `News came when the cluster had run for ${age}, and the prediction is for the same age.`,
   ];
   const down = starts[0].down.length;

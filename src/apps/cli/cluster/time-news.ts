@@ -16,7 +16,7 @@ import {
   type Timing,
 } from '../../../cluster/news/measure.ts';
 import { countRuns, predictStart } from '../../../cluster/news/predict.ts';
-import { drawScenarios, type Scenario } from '../../../cluster/news/scenario.ts';
+import { drawScenarios, hasNews, type Scenario } from '../../../cluster/news/scenario.ts';
 import { createLocalNodes, type LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
 import { parsePeriod } from '../../../cluster/node-service/clock/period.ts';
 import { createInterruptibleSetup, createMeasurer } from '../../../simulation/index.ts';
@@ -48,8 +48,13 @@ export async function timeNews(
   const [{ seed, graphs }] = plans;
   const { source } = graphs[0];
   const { nodeCount } = source.graph;
-  const scenarios = drawScenarios(source.graph, news, countDown(down, nodeCount), seed);
-  const progress = await createProgress(news * plans.length, 'pieces of news');
+  const drawn = drawScenarios(source.graph, news, countDown(down, nodeCount), seed);
+  const periodMs = parsePeriod(period)!;
+  const conditions = { source, seed, periodMs, processes: packing.processes, scenarios: drawn };
+  const scenarios = drawn.filter(hasNews);
+  if (scenarios.length === 0) return { ...conditions, algorithms: [] };
+  const pieceCount = scenarios.flatMap(({ sources }) => sources).length;
+  const progress = await createProgress(pieceCount * plans.length, 'pieces of news');
   const notice = (text: Message): void => progress.say(`gossip: ${renderForCluster(text)}`);
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice });
   const provider = createLocalNodes(
@@ -73,7 +78,6 @@ export async function timeNews(
       await predict(trial, [{ age: Math.min(runningFor, RUNNING_FOR), periods: 0 }], 1);
       prepared.push({ plan, graph, measures, predict });
     }
-    const periodMs = parsePeriod(period)!;
     const startCount = plans.length * scenarios.length;
     const seconds = Math.floor((startCount * runningFor * periodMs) / 1000);
     if (seconds > MAX_SILENT_SECONDS)
@@ -96,7 +100,7 @@ export async function timeNews(
       }
       algorithms.push({ algorithm: plan.algorithm.name, parameters: plan.executions[0], starts });
     }
-    return { source, seed, periodMs, processes: packing.processes, scenarios, algorithms };
+    return { ...conditions, algorithms };
   } finally {
     progress.stop();
     await provider.close();
