@@ -46,12 +46,6 @@ const CASES: [spec: object, ...warnings: string[]][] = [
   [{ ...BLIND_PUSH, fanOut: 3, interest: { after: 'blind', by: 'counter', k: 3 } }],
   [{ ...BLIND_PUSH, fanOut: 3, interest: { after: 'blind', by: 'coin', k: 2 } }],
   [{ ...BLIND_PUSH, fanOut: 3, interest: { after: 'feedback', by: 'counter', k: 1 } }],
-  [{ latency: '5ms', warmUp: '0ms' }],
-  [{ protocol: 'flood', warmUp: '5s' }],
-  [
-    { latency: '5ms', warmUp: '5s' },
-    's: --warm-up has no effect, since nodes of an exchange protocol are idle during it: for a cluster that is already running, simulate in rounds with --running-for 40',
-  ],
   [{ aggregate: 'mean', tolerance: 0.1 }],
   [{ tolerance: 0.1 }, 's: --tolerance has no effect, since --aggregate is "minimum", not "mean"'],
   [

@@ -20,6 +20,7 @@ import type { LoadedStrategy, Strategies } from '../../model/strategies/index.ts
 import { EPIDEMIC_SETTINGS, findContradiction } from '../plan/model/epidemic.ts';
 import { hasParameter, type SimulationCode } from '../plan/model/executions.ts';
 import { canStartAtSource, DEFAULT_LATENCY } from '../plan/model/time-settings.ts';
+import { isIdleInWarmUp } from '../plan/model/warm-up.ts';
 import type { Lists } from './lists.ts';
 import type { Overrides } from './overrides.ts';
 
@@ -47,6 +48,7 @@ interface Listed {
   readonly isTimed: boolean;
   /** Whether each run of a broadcast can draw its graph. */
   readonly canDrawGraphs: boolean;
+  readonly isLive: boolean;
 }
 
 /**
@@ -86,12 +88,14 @@ export async function divideAmongProtocols(
     );
   }
   const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
+  const isLive = (lists.live ?? specs.map(({ live }) => live)).includes(true);
   const listed = {
     protocols,
     algorithms,
     hasSource: starts.includes('source'),
     isTimed: !epidemic,
-    canDrawGraphs: !hasGraphs && !(lists.live ?? specs.map(({ live }) => live)).includes(true),
+    canDrawGraphs: !hasGraphs && !isLive,
+    isLive,
   };
   return protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
 }
@@ -210,8 +214,8 @@ function uses(
   const isBroadcast = isTimedProtocol(protocol);
   const declared = settingOf(field);
   if (declared && !appliesIn(declared, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
-  // Exchange protocols are idle during the warm-up, so every `warmUp` value would give the same runs.
-  if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
+  if (field === 'warmUp') return (isBroadcast && listed.isLive) || !isIdleInWarmUp(protocol);
+  if (!isBroadcast) return field !== 'source' || listed.hasSource;
   if (isMembership(protocol) && changesEdges(field, value)) return false;
   if (field === 'redraw') return listed.canDrawGraphs && !isMembership(protocol);
   if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);

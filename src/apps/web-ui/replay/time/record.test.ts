@@ -142,9 +142,8 @@ test('in any run, steps add up to the times of deliveries, and counts are those 
         // SWIM's items must fit into a datagram.
         if (options.protocol === 'swim') options.itemSize = undefined;
         const isExchange = /pull/.test(options.protocol);
-        const workload = isExchange
-          ? { start: 'source' }
-          : { items: 2, warmUp: '20s', duration: '8s' };
+        const warmUp = /^(flood|plumtree)$/.test(options.protocol) ? undefined : '20s';
+        const workload = isExchange ? { start: 'source' } : { items: 2, warmUp, duration: '8s' };
         const { host, row } = await simulated({ nodes: 24, ...options, ...workload });
         const outcomes = TIMED_OUTCOME_LIST.filter(({ name }) => name in row);
         const recordings = [];
