@@ -14,7 +14,13 @@ import type { Statistic } from '../data/statistic.ts';
 import { hasTrait } from '../data/traits.ts';
 import { extremeLevels, type Levels, levelText, variableColumn } from '../data/variables.ts';
 import type { Degradation } from '../questions/trend/robustness.ts';
-import { pointsIn, type Trend, type TrendPoint } from '../questions/trend/trend.ts';
+import {
+  listDistinctLines,
+  listDistinctPoints,
+  pointsIn,
+  type Trend,
+  type TrendPoint,
+} from '../questions/trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import type { AnswerParts } from './rows.ts';
 
@@ -104,28 +110,25 @@ interface TrendRow {
 function trendTable(trend: Trend): Table {
   const { statistic, by, ofPanels, ofLines, degradations } = trend;
   const isWide = by !== null && by.levels.length <= MAX_COLUMNS;
-  const rows = trend.panels.flatMap((panel) =>
-    rankLines(panel.lines, trend).flatMap(
-      ({ name, levels: lineLevels, points, versus }): TrendRow[] => {
-        const levels = { ...panel.levels, ...lineLevels };
-        const isForLine = (ratio: Degradation) =>
-          ratio.fault === by?.name &&
-          Object.entries(ratio.levels).every(([key, level]) => levels[key] === level);
-        const line = {
-          levels,
-          points,
-          isBaseline: name === trend.baseline,
-          ratio: versus ?? degradations.find(isForLine),
-        };
-        if (isWide || by === null) return [line];
-        return points.map((point) => ({
-          ...line,
-          levels: { ...levels, [by.name]: point.at! },
-          points: [point],
-        }));
-      },
-    ),
-  );
+  const ranked = trend.panels.map((panel) => ({ ...panel, lines: rankLines(panel.lines, trend) }));
+  const rows = listDistinctLines(ranked).flatMap((line): TrendRow[] => {
+    const { name, levels, points, versus } = line;
+    const isForLine = (ratio: Degradation) =>
+      ratio.fault === by?.name &&
+      Object.entries(ratio.levels).every(([key, level]) => levels[key] === level);
+    const row = {
+      levels,
+      points,
+      isBaseline: name === trend.baseline,
+      ratio: versus ?? degradations.find(isForLine),
+    };
+    if (isWide || by === null) return [row];
+    return listDistinctPoints(line, by).map((point) => ({
+      ...row,
+      levels: point.at === null ? levels : { ...levels, [by.name]: point.at },
+      points: [point],
+    }));
+  });
   const values = (
     id: string,
     label: string,

@@ -15,7 +15,7 @@ import type { Choice } from '../questions/choice/choice.ts';
 import type { ComparedGraph, ComparedRow } from '../questions/compared-graph.ts';
 import { type Comparison, splitByKind } from '../questions/comparison.ts';
 import { computeResidue, type OutcomeMean } from '../questions/summarize.ts';
-import { pointsIn, type Trend } from '../questions/trend/trend.ts';
+import { listDistinctLines, listDistinctPoints, type Trend } from '../questions/trend/trend.ts';
 
 type Cells = Readonly<Record<string, Cell>>;
 
@@ -47,7 +47,9 @@ function buildCsvTable(comparison: Comparison): Cell[][] {
   const rows = choice ? choiceRows(choice) : trendRows(trend!, kindOfRows(comparison));
   return withObjections(
     [rows[0].map(([name]) => name), ...rows.map((row) => row.map(([, cell]) => cell))],
-    choice ? choice.cases.flatMap(({ candidates }) => candidates) : pointsIn(trend!),
+    choice
+      ? choice.cases.flatMap(({ candidates }) => candidates)
+      : listDistinctLines(trend!.panels).flatMap((line) => listDistinctPoints(line, trend!.by)),
   );
 }
 
@@ -89,19 +91,15 @@ function trendRows(
   { csv }: Kind,
 ): NamedCell[][] {
   const shares = csv.trendShares.filter((name) => name !== statistic.name);
-  return panels.flatMap((panel) =>
-    panel.lines.flatMap((line) =>
-      line.points.map((point): NamedCell[] => [
-        ...levelCells({ ...panel.levels, ...line.levels }, [...ofPanels, ...ofLines]),
-        ...(by === null ? [] : [[by.name, point.at] as const]),
-        ['runs', point.runs],
-        ['unfinished', point.unfinished],
-        ...shares.map(
-          (name): NamedCell => [name, point.value === null ? null : (point[name] ?? 1)],
-        ),
-        ...estimateCells(statistic, point),
-      ]),
-    ),
+  return listDistinctLines(panels).flatMap((line) =>
+    listDistinctPoints(line, by).map((point): NamedCell[] => [
+      ...levelCells(line.levels, [...ofPanels, ...ofLines]),
+      ...(by === null ? [] : [[by.name, point.at] as const]),
+      ['runs', point.runs],
+      ['unfinished', point.unfinished],
+      ...shares.map((name): NamedCell => [name, point.value === null ? null : (point[name] ?? 1)]),
+      ...estimateCells(statistic, point),
+    ]),
   );
 }
 

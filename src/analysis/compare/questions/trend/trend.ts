@@ -116,6 +116,11 @@ export interface TrendLine {
   /** Ordered by the levels of `by`. If `by` does not apply to this line, its estimate is repeated at every level. */
   readonly points: readonly TrendPoint[];
   /**
+   * The parameters of the panel and the axis that this line does not have. A figure repeats the line for each of their
+   * levels, as a reference. Absent if there are none.
+   */
+  readonly lacks?: readonly string[];
+  /**
    * This line's statistic divided by the baseline's statistic in the same panel. Set only if the trend has no `by`
    * variable. Absent for the baseline itself, and if the ratio cannot be computed.
    */
@@ -189,7 +194,16 @@ export function computeTrend(
       lines: lines.map((line) => {
         const versus = ratios[others.indexOf(line)];
         const points = computePoints(line.placed, by, statistic, objections);
-        return { name: line.name, levels: line.levels, points, ...(versus && { versus }) };
+        // A ratio also depends on the parameters of the baseline.
+        const placed = versus ? [...line.placed, ...control!.placed] : line.placed;
+        const lacks = listLacking(placed, by === null ? ofPanels : [...ofPanels, by]);
+        return {
+          name: line.name,
+          levels: line.levels,
+          points,
+          ...(lacks.length > 0 && { lacks }),
+          ...(versus && { versus }),
+        };
       }),
     };
   });
@@ -291,6 +305,32 @@ function poolGraphs(design: Design, kept: readonly (Variable | null)[]): Design 
     levels: pick(entry.levels, variables),
   }));
   return { ...design, variables, placed };
+}
+
+function listLacking(placed: readonly PlacedSample[], variables: readonly Variable[]): string[] {
+  return variables
+    .filter(({ name, role }) => role === 'compared' && !placed.some(({ levels }) => name in levels))
+    .map(({ name }) => name);
+}
+
+/** Returns the lines of all panels without the repetitions of a figure. Each has all the levels that apply to it. */
+export function listDistinctLines(panels: readonly TrendPanel[]): TrendLine[] {
+  const lines = panels.flatMap((panel) =>
+    panel.lines.map((line) => {
+      const own = Object.entries(panel.levels).filter(([name]) => !line.lacks?.includes(name));
+      return { ...line, levels: { ...Object.fromEntries(own), ...line.levels } };
+    }),
+  );
+  const copies = Map.groupBy(lines, ({ levels }) => JSON.stringify(levels));
+  return Array.from(copies.values(), ([line]) => line);
+}
+
+/** Returns the points of a line. One that lacks the parameter `by` has a single point, at no level. */
+export function listDistinctPoints(
+  { points, lacks }: TrendLine,
+  by: Variable | null,
+): readonly TrendPoint[] {
+  return by !== null && lacks?.includes(by.name) ? [{ ...points[0], at: null }] : points;
 }
 
 /** Returns all points of a trend. */
