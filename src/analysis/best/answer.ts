@@ -2,6 +2,7 @@
 import { msg, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { KNOWLEDGE_LEVELS } from '../../model/strategies/describe-strategy.ts';
+import { findFavoredSide } from '../../model/strategies/favored-side.ts';
 import {
   type Answer,
   type Conclusion,
@@ -53,6 +54,10 @@ export function createBestAnswer(
     const index = completed.findIndex(({ plan }) => plan.folder === row.folder);
     return { ...candidates[index], ...summarize(row) };
   });
+  const withSide = (finalist: BestRow, index: number): BestRow => {
+    const favor = findFavoredSide(compared.rows[index].parameterValues);
+    return favor ? { ...finalist, parameters: { favor, ...finalist.parameters } } : finalist;
+  };
   const picks = pickRows(compared, finalists);
   const isAtBound = (race: string) =>
     (1 - PRECISION) * picks[race as Race].rounds < (search.lowerBound ?? 0);
@@ -82,7 +87,7 @@ export function createBestAnswer(
     ...running.filter(({ precedence }) => precedence === 'scope'),
     ...reservations.flatMap((reservation) => restrictWinner(reservation, picks.best)),
   ];
-  const table = shorten(rankingTables(comparison)[0], finalists, spell);
+  const table = shorten(rankingTables(comparison)[0], finalists.map(withSide), spell);
   const notes = [
     ...reservations,
     ...context(

@@ -8,7 +8,6 @@ import { parseTimedValues } from '../../model/protocols/timed-parameters.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import {
   hasRandomEdges,
-  inferMode,
   isTimed,
   SETTINGS,
   type SimulationSpec,
@@ -51,7 +50,6 @@ export function collectNotices(plan: Planned): Message[] {
     ...lateFaults(plan),
     ...oversizedItems(plan),
     ...repeatedExecutions(plan),
-    ...defaultFavorNotice(plan),
   ];
   return [...unusedOrder(plan), ...specNotices.map((text) => msg`${plan.name}: ${text}`)];
 }
@@ -195,11 +193,6 @@ function ineffectiveFields({
       msg`${setting('uplink')} has no effect, since upload rates are unlimited: add ${setting({ upload: '20Mbit' })}`,
     );
   }
-  if (inferMode(spec) === 'exchanges' && microseconds(spec.warmUp!) > 0) {
-    notices.push(
-      msg`${setting('warmUp')} has no effect, since nodes of an exchange protocol are idle during it: for a cluster that is already running, simulate in rounds with ${setting({ runningFor: 40 })}`,
-    );
-  }
   if (spec.runningFor && isIdleBeforeNews(spec, protocol)) {
     notices.push(
       msg`${setting({ runningFor: spec.runningFor })} is a cold start here, since with ${protocol.name} and ${setting('interest')}, a node calls nobody until it has the rumor`,
@@ -307,14 +300,4 @@ function repeatedExecutions({ algorithm, executions }: Planned): Message[] {
     );
   }
   return notices;
-}
-
-function defaultFavorNotice({ spec, algorithm, executions }: Planned): Message[] {
-  const isSided = executions.some(
-    ({ factor, weightingParamA }) => factor !== 1 && weightingParamA !== 0,
-  );
-  if (algorithm.parameters.favor === undefined || spec.favor !== undefined || !isSided) return [];
-  return [
-    msg`${setting('favor')} is not set, so ${setting('factor')} favors partners inside the same community; the published experiments favored partners in other communities (${setting({ favor: 'outside' })})`,
-  ];
 }

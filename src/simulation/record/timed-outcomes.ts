@@ -152,6 +152,7 @@ const meanOverItems = (name: 'p50' | 'p90' | 'p99' | 'max', what: string) =>
     ...time(name, what),
     heading: `mean ${name}`,
     label: `${name} time per item`,
+    definition: `mean over items of each item's ${what} to delivery, among the nodes that it reached; delivery_${name}_ms is the ${what} of all deliveries`,
     replacedBy: `delivery_${name}_ms`,
   }) as const;
 
@@ -387,8 +388,8 @@ export const TIMED_OUTCOMES = {
     priority: 1,
   },
   p50_ms: { ...meanOverItems('p50', 'median time'), priority: 4 },
-  p90_ms: meanOverItems('p90', '90th percentile of the time'),
-  p99_ms: { ...meanOverItems('p99', '99th percentile of the time'), priority: 1 },
+  p90_ms: meanOverItems('p90', '90th percentile time'),
+  p99_ms: { ...meanOverItems('p99', '99th percentile time'), priority: 1 },
   max_ms: { ...meanOverItems('max', 'longest time'), priority: 3 },
   duplicates: {
     ...COPIES,

@@ -198,8 +198,11 @@ test('a comma in the name of an attribute makes no list', () =>
 
 test('a warning about an algorithm is printed once for all combinations', () =>
   inFolder({}, async (folder) => {
-    const { stderr } = await run(folder, '--algorithm weighted_factor --fan-out 1..3');
-    assert.is(stderr.match(/--favor is not set/g)?.length, 1);
+    const { stderr } = await run(
+      folder,
+      '--algorithm betweenness_weighted --weighting-param-a 0 --factor 2,3 --fan-out 1..3',
+    );
+    assert.is(stderr.match(/--factor has no effect/g)?.length, 1);
   }));
 
 test('refuses lists that make no sense, and stores nothing', () =>

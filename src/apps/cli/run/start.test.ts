@@ -1,14 +1,7 @@
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  filesBelow,
-  gossip,
-  graphYaml,
-  inFolder,
-  KARATE,
-  simulationYaml,
-} from '../command.fixture.ts';
+import { filesBelow, gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
 
 const STAR = ['3 5 7 9', '5', '7', '9'];
 const FILES = {
@@ -159,23 +152,8 @@ test('reports how many nodes pick uniformly because all their weights are 0', ()
       stderr,
       'star: all neighbor weights are 0 at 1 of 31 nodes, so these nodes pick their partners uniformly',
     );
-    assert.not.match(stderr, 'favor');
   });
 });
-
-test('warns about the default of favor if factor is given without it', () =>
-  inFolder({}, async (folder) => {
-    const run = ['run', KARATE, '--results', folder, '--algorithm', 'weighted_factor'];
-    const silent = await gossip(...run, '--repetitions', '1');
-    assert.match(silent.stderr, '--favor is not set, so --factor favors partners inside');
-    for (const more of [
-      ['--favor', 'inside'],
-      ['--favor', 'outside'],
-      ['--factor', '1'],
-    ]) {
-      assert.not.match((await gossip(...run, '--repetitions', '1', ...more)).stderr, 'favor');
-    }
-  }));
 
 test('defaults to 30 repetitions from flags and 1 from a Simulation, and flags override fields', () =>
   inFolder({ ...FILES, 'sim.yaml': simulationYaml('sim', 'seed: 11') }, async (folder) => {

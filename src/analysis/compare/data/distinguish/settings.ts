@@ -2,6 +2,7 @@
 import { splitCamelCase } from '../../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../../model/faults/fault-list.ts';
 import { defaultValues } from '../../../../model/setting-values.ts';
+import { findFavoredSide } from '../../../../model/strategies/favored-side.ts';
 import { joinWithOr, listText, rangeText } from '../../../answer/format.ts';
 import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';
@@ -22,15 +23,17 @@ const NESTED = [...FAULT_COLUMNS, 'interest', 'until'];
 /** The defaults that do not depend on the protocol. For `redraw`, the schema has only that of a resource. */
 const GENERAL_DEFAULTS = { ...defaultValues(), redraw: 'run' };
 
-/** Returns the variables that differ from their default in at least one sample. */
+/** Returns the variables that differ from their default in at least one sample, and `favor` wherever it matters. */
 function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Variable[] {
   const kind = kindOf(placed[0].sample);
   const given = placed.map(({ sample, allLevels }) => {
     const defaults: Levels = { ...GENERAL_DEFAULTS, ...kind.defaultsOf(sample) };
+    // The favored side can reverse a ranking, and the original Python implementation had the other default.
+    const isSided = findFavoredSide(sample.parameterValues) !== undefined;
     // The boolean options of a fault are false by default.
     return ({ name, role }: Variable) =>
       Object.hasOwn(allLevels, name) &&
-      allLevels[name] !== defaults[name] &&
+      (allLevels[name] !== defaults[name] || (name === 'favor' && isSided)) &&
       !(role !== 'compared' && allLevels[name] === 'false');
   });
   return variables.filter(

@@ -47,7 +47,7 @@ test('a check lists the simulations of files, including compressed ones', async 
   const yaml = simulationYaml('sweep', 'triangle', 'algorithm: weighted_factor', 'factor: [1, 2]');
   const files = [
     file('triangle.txt.gz', gzipSync('a b\nb c\nc a\n')),
-    file('sweep.yaml.gz', gzipSync(`${yaml}  repetitions: 5\n  seed: 3\n`)),
+    file('sweep.yaml.gz', gzipSync(`${yaml}  repetitions: 5\n  seed: 3\n  tolerance: 0.1\n`)),
   ];
   const { jobs, warnings } = await check(started, ...files);
   assert.is(jobs.length, 1);
@@ -57,7 +57,7 @@ test('a check lists the simulations of files, including compressed ones', async 
     ['', 'sweep', 'weighted_factor', ['triangle'], 10],
   );
   assert.match(folder, /^sweep-[0-9a-f]{8}$/);
-  assert.match(warnings.join(), /spec\.favor is not set/);
+  assert.match(warnings.join(), /spec\.tolerance has no effect/);
   const again = await check(started, ...files);
   assert.is(again.jobs[0].folder, folder);
 });
