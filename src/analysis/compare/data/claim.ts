@@ -14,7 +14,8 @@ import type { StatisticOutcome } from './traits.ts';
 /** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Scenario {
   /** See the same fields of `Sample`. */
-  readonly conditions: Scenario['conditions'] & Partial<Pick<Conditions, 'graph' | 'sha256'>>;
+  readonly conditions: Scenario['conditions'] &
+    Partial<Pick<Conditions, 'graph' | 'sha256' | 'connection'>>;
   readonly planned?: number | null;
   readonly parameterValues?: Sample['parameterValues'];
   readonly lateRuns?: number;
@@ -40,6 +41,8 @@ export interface Claim {
   readonly subject: Subject;
   readonly dimension: OutcomeDimension;
   readonly kind: StatisticKind;
+  /** See `Statistic`. */
+  readonly countsLeftOut?: true;
   /** A limit, in the outcome's unit, that the true value is claimed to be below or above. */
   readonly below?: number;
   readonly above?: number;

@@ -29,6 +29,8 @@ export interface RunDeliveries {
   readonly delays: Delays;
   /** In milliseconds; NaN if the run has no deadline. */
   readonly deadline: number;
+  /** The deliveries to nodes that were not simulated, if they count as late. */
+  readonly leftOut?: number;
 }
 
 /** A run's deliveries, judged by a time limit. `late` includes `pending`. */
@@ -60,14 +62,25 @@ export function isDeliveryTime({
 /** Returns the runs in which a delivery was expected. The list is empty unless all runs record the outcome. */
 export function readDeliveries(
   experiments: readonly Experiment[],
-  { outcome }: Pick<Claim, 'outcome'>,
+  { outcome, countsLeftOut }: Pick<Claim, 'outcome' | 'countsLeftOut'>,
 ): RunDeliveries[] {
   if (!experiments.every((experiment) => hasOutcome(experiment, outcome))) return [];
-  return experiments.flatMap(({ runs, settings }) =>
-    runs
+  return experiments.flatMap((experiment) =>
+    experiment.runs
       .filter((run) => run.delivery_histogram)
-      .map((run) => ({ run, delays: delaysOf(run), deadline: Number(settings.deadline_ms) })),
+      .map((run) => ({
+        run,
+        delays: delaysOf(run),
+        deadline: Number(experiment.settings.deadline_ms),
+        ...(countsLeftOut && { leftOut: countLeftOutDeliveries(experiment, run) }),
+      })),
   );
+}
+
+/** Counts the deliveries of a run's published items that the nodes outside the simulated component would need. */
+export function countLeftOutDeliveries(experiment: Experiment, run: ComparedRun): number {
+  const published = Math.round((run.published ?? 1) * readWorkload(experiment).items);
+  return published * (experiment.conditions.connection?.leftOutNodes ?? 0);
 }
 
 /**
@@ -110,8 +123,10 @@ export function countLate(
 
 /** Counts the deliveries that missed the run's deadline. The run's own count is exact, unlike its histogram. */
 export function countMissedDeadline(deliveries: RunDeliveries): LateDeliveries {
-  const { total, pending } = countLate(deliveries, deliveries.deadline);
-  return { total, pending, late: total - Math.round(total * deliveries.run.delivered_in_time!) };
+  const { run, deadline, leftOut = 0 } = deliveries;
+  const { total, pending } = countLate(deliveries, deadline);
+  const late = total - Math.round(total * run.delivered_in_time!);
+  return { total: total + leftOut, pending, late: late + leftOut };
 }
 
 /** Counts a run's expected deliveries, and as `late` those that never happened. Undefined without a histogram. */

@@ -42,6 +42,7 @@ import {
 } from '../../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../../simulation/record/timed-outcomes.ts';
 import type { Experiment, StatisticKind } from './claim.ts';
+import { extendToWholeGraph } from './left-out.ts';
 import { countExpected } from './pooled.ts';
 import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
@@ -71,6 +72,8 @@ export interface Statistic {
   readonly missing?: Pick<MissingValues, 'policy' | 'reason'>;
   /** Sentences with the protocols' caveats about the outcome. Absent if there are none. */
   readonly caveats?: readonly string[];
+  /** Set if the nodes outside the simulated component count as not reached, as they do in a limit. */
+  readonly countsLeftOut?: true;
 }
 
 /** The definition of an outcome, and how to read or derive its value from a run's stored row. */
@@ -215,9 +218,20 @@ const SOURCES = new Map([...TIMED_SOURCES, ...ROUND_SOURCES]);
  * Returns the `Source` that reads a statistic's outcome from runs. A counter declared by a protocol is read directly
  * from its column, because a lookup by name could find a built-in outcome instead.
  */
-function findSource({ outcome, subject }: Statistic): Pick<Source, 'read'> & Partial<Source> {
+function findSource(statistic: Statistic): Pick<Source, 'read'> & Partial<Source> {
+  const { outcome, subject, countsLeftOut } = statistic;
   const source = subject === 'counter' ? undefined : SOURCES.get(outcome);
-  return source ?? { read: (run) => run[outcome as OutcomeName] };
+  if (source === undefined) return { read: (run) => run[outcome as OutcomeName] };
+  if (!countsLeftOut) return source;
+  return {
+    ...source,
+    read(run, experiment) {
+      const value = source.read(run, experiment);
+      return typeof value === 'number'
+        ? extendToWholeGraph(value, statistic, run, experiment)
+        : value;
+    },
+  };
 }
 
 /** Samples or plans, reduced to the field that determines which outcomes exist. */

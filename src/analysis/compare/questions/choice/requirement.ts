@@ -24,6 +24,7 @@ import { hasOutcome, OUTCOME, type OutcomeName } from '../../../../simulation/re
 import { settingAmount } from '../../../answer/format.ts';
 import type { Accepted, Objection } from '../../data/claim.ts';
 import { estimate, estimateText, eventsIn } from '../../data/estimate.ts';
+import { isShareOfReach } from '../../data/left-out.ts';
 import { isVacuous, observe } from '../../data/observe.ts';
 import { isDeliveryTime, poolsRuns, readResolution, withDeadline } from '../../data/pooled.ts';
 import type { Sample } from '../../data/samples.ts';
@@ -142,7 +143,7 @@ export function parseRequirement(given: string, kinds: Kinds = []): Requirement 
   const counterpart = isAverage ? OUTCOME[statistic.outcome as OutcomeName]?.replacedBy : undefined;
   const isExplicit = counterpart !== undefined && name.includes(':');
   const requirement: Requirement = {
-    statistic,
+    statistic: isShareOfReach(statistic) ? { ...statistic, countsLeftOut: true } : statistic,
     relation,
     limit,
     text: `${statistic.name}${isExplicit ? ':mean' : ''}${relation}${limit}`,
