@@ -34,7 +34,7 @@ export const VALUES: Readonly<Record<SettingName, readonly string[] | string>> =
   jitter: ['1ms', '200ms'],
   upload: ['20kbit', '10Mbit'],
   uplink: ['fifo'],
-  mtu: ['68B', '1500B'],
+  mtu: ['68B', 'none'],
   streams: ['quic', 'reliable', 'retransmitted'],
   streamTimeout: ['1s', '2min'],
   items: ['0', '1', '2', '5', '60'],

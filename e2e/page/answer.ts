@@ -15,7 +15,7 @@ export async function openFold(summary: Locator): Promise<void> {
 /** Returns how the headline and the tables of the page differ from those of `gossip compare` with these arguments. */
 export async function answerDiffers(page: Page, ...args: string[]): Promise<string[]> {
   const { answer }: { answer: Answer } = JSON.parse(
-    await gossip('compare', ...args, '--format', 'json'),
+    await gossip('compare', ...args, '--no-exit-code', '--format', 'json'),
   );
   await page.locator('.compare[aria-busy=false] .answer').first().waitFor();
   for (const fold of await page.getByText(/^(Show all columns|More tables)$/).all())

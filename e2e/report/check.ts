@@ -68,7 +68,7 @@ try {
 
   const trend = join(folder, 'trend.html');
   const varied = ['--protocol', 'push,pull', '--loss', '0,0.1,0.3', '--name', 'trend'];
-  const asked = ['--by', 'loss', '--require', 'rounds<=30', '--report', trend];
+  const asked = ['--by', 'loss', '--require', 'rounds<=30', '--no-exit-code', '--report', trend];
   await gossip('compare', graphs, ...varied, ...seeded, '12', ...asked);
   await inspect(browser, trend, 'trend');
 

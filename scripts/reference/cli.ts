@@ -47,7 +47,7 @@ export async function cliPage(): Promise<string[]> {
   return [
     '# Command line',
     'This page lists every command and flag of [`gossip`](../start/install.md). A flag that several commands share is described under the\nfirst of them. In a terminal, `-h` prints examples and the common flags, and `--help` prints all flags. `gossip help TOPIC` prints one\ngroup of flags, such as `faults`, or names the pages about a word, such as `swim`.',
-    'Commands exit with 0 on success, 1 if a run, a write or a check failed, 2 for invalid input, 3 if a check is undecided, and 130 after Ctrl-C.',
+    'Commands exit with 0 on success, 1 if a run, a write, a check or a limit failed, 2 for invalid input, 3 if a check or a limit is undecided, and 130 after Ctrl-C.',
     table(
       ['command', 'purpose'],
       commands.map((command) => [

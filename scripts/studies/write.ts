@@ -75,7 +75,7 @@ function summarize({ headline, notes }: Answered['answer']): string[] {
 }
 
 async function simulate(name: string, ...question: string[]): Promise<Answered> {
-  const flags = ['--results', results, '--format', 'json', ...question];
+  const flags = ['--results', results, '--no-exit-code', '--format', 'json', ...question];
   const { stdout } = await promisify(execFile)(
     process.execPath,
     ['bin/gossip.js', 'study', `${STUDIES}/${name}.yaml`, ...flags],

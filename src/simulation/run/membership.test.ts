@@ -153,7 +153,7 @@ test('a custom protocol may have the name of a membership protocol, and count un
         ['--format', 'csv'],
         ['--outcome', dead],
         ['--outcome', deaths],
-        ['--minimize', dead, '--require', `${detected}<2`],
+        ['--minimize', dead, '--require', `${detected}<2`, '--no-exit-code'],
       ]) {
         texts.push(await output('compare', results, ...args));
       }

@@ -152,7 +152,11 @@ for (const [kind, { run, ...questions }] of Object.entries(KINDS)) {
       assertFolders(kind, results);
       await assertCommand(`${kind}/results`, 'results RESULTS', results);
       for (const [name, question] of Object.entries(questions))
-        await assertCommand(`${kind}/${name}`, `compare RESULTS ${question}`, results);
+        await assertCommand(
+          `${kind}/${name}`,
+          `compare RESULTS ${question} --no-exit-code`,
+          results,
+        );
       // The values of a plan are estimates.
       assertGolden(`${kind}/plan.json`, await print(`plan ${flags}`, results, 'json'), false);
     }));

@@ -94,7 +94,7 @@ withModules(
         assert.equal(await column(folder, 'mine', name), ['']);
       assert.equal(await column(folder, 'flood', 'duplicates'), ['3.3333']);
       for (const question of [
-        ['--require', 'duplicates<1'],
+        ['--require', 'duplicates<1', '--no-exit-code'],
         ['--minimize', 'duplicates'],
         ['--outcome', 'duplicates'],
       ]) {

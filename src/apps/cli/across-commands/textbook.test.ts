@@ -20,7 +20,7 @@ function compare(graph, flags) {
       join(folder, 'results'),
       '--figures',
       join(folder, 'figures'),
-      ...`--seed 1 --jobs 1 --history none ${flags}`.split(' '),
+      ...`--seed 1 --jobs 1 --history none --no-exit-code ${flags}`.split(' '),
     );
     assert.is(code, 0, stderr);
     const records = Object.entries(filesBelow(join(folder, 'results')))

@@ -281,7 +281,7 @@ test('--exit-code tells a pass from a failure and from no verdict', async () => 
   for (const [flags, code] of [
     ['flood,mute --require delivered>=0.9 --exit-code', 0],
     ['mute --require delivered>=0.9 --exit-code', 1],
-    ['mute --require delivered>=0.9', 0],
+    ['mute --require delivered>=0.9 --no-exit-code', 0],
     ['flood,mute --require delivered>=0.9999 --exit-code', 3],
     ['flood --latency 1ms,2s --require delivery_max_ms<1s --exit-code', 1],
     ['flood --exit-code', 2],

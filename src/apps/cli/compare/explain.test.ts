@@ -35,7 +35,7 @@ const CASES = [
   ],
   ['compare KARATE --loss 0,0.2', /5 runs each; seed 1\./, /Student's t/],
   [
-    'compare KARATE --fan-out 1,2 --require rounds<=9',
+    'compare KARATE --fan-out 1,2 --require rounds<=9 --no-exit-code',
     /more runs are needed/,
     /no rare outliers.*Bonferroni/s,
   ],

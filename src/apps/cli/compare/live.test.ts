@@ -11,7 +11,7 @@ const FLOOD = `${TINY} --protocol flood --latency 20ms`;
 const LATE = 30_000;
 
 async function compare(...args: string[]) {
-  const said = await gossip('compare', ...args);
+  const said = await gossip('compare', ...args, '--no-exit-code');
   assert.is(said.code, 0, said.stderr);
   return said;
 }

@@ -65,8 +65,9 @@ export function questionOptions(command: Command): Command {
     )
     .option(
       '--exit-code',
-      'exit with 0 if a combination meets the limits of --require, with 1 if all fail, and with 3 if that is undecided (default: exit with 0 in each case)',
+      'exit with 0 if a combination meets the limits of --require, with 1 if all fail, and with 3 if that is undecided (default with --require)',
     )
+    .option('--no-exit-code', 'exit with 0 whether or not the limits of --require are met')
     .option(
       '--minimize <outcome>',
       'choose the parameter combination with the lowest value of this outcome (default with --require: "messages"; in a timed simulation, "bytes_per_item"; in a timed simulation without items, "bytes_per_s"; if all limits are on traffic, the rounds or the time)',
@@ -136,7 +137,8 @@ export function checkExitCode({ exitCode, require = [] }: QuestionFlags): void {
 }
 
 /** Returns the exit code of a command that has printed a comparison. */
-export function toExitCode(comparison: Comparison | null, { exitCode }: QuestionFlags): number {
+export function toExitCode(comparison: Comparison | null, flags: QuestionFlags): number {
+  const { require = [], exitCode = require.length > 0 } = flags;
   return exitCode ? EXIT_CODES[judgeComparison(comparison)] : 0;
 }
 

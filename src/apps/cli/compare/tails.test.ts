@@ -30,7 +30,7 @@ function withResults(command, use) {
     const { code, stdout, stderr } = await gossip(...args, '--results', results);
     assert.is(code, 0, stderr);
     return use(stdout, async (flags) => {
-      const stored = await gossip('compare', results, ...flags.split(' '));
+      const stored = await gossip('compare', results, '--no-exit-code', ...flags.split(' '));
       return stored.code === 0 ? stored.stdout : stored.stderr;
     });
   });
@@ -43,24 +43,27 @@ const outcomes = async (flags) =>
   JSON.parse(await summary(`${flags} --format json`)).rows[0].outcomes;
 
 test('a limit on max_ms is not met if a run has a later delivery', () =>
-  withResults('compare worst-delay.yaml --require max_ms<10s', async (output, compare) => {
-    assert.match(
-      output,
-      /^No verdict: max_ms is 655 ms, .* delivery_max_ms is 48.2 s, and 11 of 20 runs exceeded/,
-    );
-    assert.match(
-      await compare('--require max_ms:mean<10s'),
-      /^With 95 % confidence, .* max_ms:mean</,
-    );
-    assert.is(
-      candidate(await compare('--require delivery_max_ms<10s --format json')).verdict,
-      'fails',
-    );
-    const met = await compare('--require delivery_max_ms<1min');
-    assert.match(headline(met), 'none of 20 runs exceeded it');
-    assert.not.match(headline(met), 'confidence');
-    assert.match(await compare('--require delivery_max_ms>1s'), 'takes only an upper limit');
-  }));
+  withResults(
+    'compare worst-delay.yaml --require max_ms<10s --no-exit-code',
+    async (output, compare) => {
+      assert.match(
+        output,
+        /^No verdict: max_ms is 655 ms, .* delivery_max_ms is 48.2 s, and 11 of 20 runs exceeded/,
+      );
+      assert.match(
+        await compare('--require max_ms:mean<10s'),
+        /^With 95 % confidence, .* max_ms:mean</,
+      );
+      assert.is(
+        candidate(await compare('--require delivery_max_ms<10s --format json')).verdict,
+        'fails',
+      );
+      const met = await compare('--require delivery_max_ms<1min');
+      assert.match(headline(met), 'none of 20 runs exceeded it');
+      assert.not.match(headline(met), 'confidence');
+      assert.match(await compare('--require delivery_max_ms>1s'), 'takes only an upper limit');
+    },
+  ));
 
 test('a limit on p99_ms is not met if a tenth of the items are slow', () =>
   inFolder(FILES, async (folder) => {

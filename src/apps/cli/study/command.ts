@@ -112,7 +112,7 @@ export function studyCommand(done: (code: number) => void): Command {
 function checkDryRunFlags(flags: StudyFlags): void {
   const { format } = flags;
   const written = [...QUESTION_FLAGS, ...OUTPUT_FILE_FLAGS, 'exitCode' as const].find(
-    (flag) => flags[flag] !== undefined,
+    (flag) => flags[flag],
   );
   if (written !== undefined)
     throw inputError(
