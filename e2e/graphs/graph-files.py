@@ -45,10 +45,14 @@ def unclear(graph, separator, quotes, named=False):
     numbers = [[re.fullmatch(r"\d+", label) is not None for label in edge] for edge in edges]
     if not named and (set(edges[0]) <= set(COLUMNS) or not any(numbers[0]) and all(map(all, numbers[1:]))):
         return "the first line looks like names of columns"
-    if not named and all(map(all, numbers)) and int(edges[0][1]) == len(edges) - 1 > 2:
+    if not named and not set(edges[0]) & set(labels[2:]):
+        return "the first line has nodes that occur nowhere else"
+    if named and {"source", "target"} <= set(labels):
+        return "labels repeat the names of the columns"
+    if not named and all(map(all, numbers)) and int(edges[0][1]) / max(len(edges) - 1, 1) in (0.5, 1, 2) and len(edges) > 3:
         return "the first line looks like the numbers of nodes and edges"
-    if some(r"^(NA|NaN|nan|NULL|null|None|N/A|-)$") and sum(label.isdigit() for label in set(labels)) > 3:
-        return "a label among numbers looks like a missing value"
+    if some(r"^(NA|NaN|nan|NULL|null|None|N/A|-|-1)$"):
+        return "a label looks like a missing value"
     return None
 
 

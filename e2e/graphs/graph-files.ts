@@ -68,10 +68,12 @@ async function judge(expected: Expected): Promise<{ verdict: Verdict; reason: st
     const { graphs, warnings } = await readResources([join(folder, expected.file)]);
     const difference = differ(graphs[0], expected);
     if (difference === null) return { verdict: 'same', reason: '' };
-    // A first line that was taken for a header shows in the line that says what was read.
+    // A first line that was taken for a header or for counts shows in the line that says what was read.
     const { format = '' } = graphs[0].read ?? {};
-    const isNamed = expected.unclear !== null && format.includes('"');
-    const [notice = isNamed ? format : undefined] = warnings;
+    const isNamed = expected.unclear !== null && /"|from line/.test(format);
+    // A label with an unquoted separator is lost when the file is written.
+    const isLost = expected.unclear === 'the separator stands in a label';
+    const [notice = isLost || isNamed ? format : undefined] = warnings;
     if (notice === undefined) return { verdict: 'WRONG', reason: difference };
     return { verdict: refusal, reason: `${difference}; said: ${notice}` };
   } catch (error) {

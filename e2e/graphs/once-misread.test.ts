@@ -113,7 +113,12 @@ test('graph names that look like numbers stay text', () => {
 });
 
 test('a source in YAML that looks like a number stays text', async () => {
-  const [{ source }] = await runAndExport(`${CASES}/ids.txt`, `${CASES}/source-007.yaml`);
+  const [{ source }] = await runAndExport(
+    `${CASES}/ids.txt`,
+    `${CASES}/source-007.yaml`,
+    '--missing',
+    'none',
+  );
   assert.is(source, '007');
 });
 

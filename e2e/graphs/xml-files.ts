@@ -4,7 +4,6 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageKey } from '../../src/base/errors/index.ts';
 import { readGraphFile } from '../../src/graph/formats/graph-file.fixture.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
 import { python } from '../../testing/python.ts';
@@ -21,9 +20,6 @@ interface File {
   nodes?: string[];
   edges?: [string, string][];
 }
-
-/** Messages that do not concern missing nodes and edges. */
-const usual = /: the graph is directed\./;
 
 const totals: Record<string, Record<string, number>> = {};
 const wrong = new Map<string, string>();
@@ -59,7 +55,7 @@ async function judge(file: File): Promise<{ verdict: string; reason: string }> {
   const ours = textOf(source);
   const theirs = file.refused ?? textOfLists(file.nodes ?? [], file.edges ?? []);
   if (ours === theirs) return { verdict: 'same', reason: '' };
-  const named = !untouched && source.warnings.some((warning) => !usual.test(messageKey(warning)));
+  const named = !untouched && source.warnings.length > 0;
   return { verdict: named ? 'named' : 'WRONG', reason: `${ours}, networkx: ${theirs}` };
 }
 

@@ -104,6 +104,8 @@ export interface GraphSource<Text extends Message = Message> {
   readonly reading?: Reading;
   /** A summary of how the file was read: the format and its columns, and phrases such as "dropped 2 self-loops". */
   readonly read?: { readonly format: string; readonly details: readonly Text[] };
+  /** Set if arcs without a reverse became edges, although the user chose no `direction`. */
+  readonly hasOneWayArcs?: true;
   /** The titles and comments above an edge list with numeric attributes, which may explain those attributes. */
   readonly title?: string;
   /** The units of the edge attributes that the file writes as durations, such as "30 ms", or with a unit for each edge. */

@@ -119,7 +119,7 @@ export const FORM_TEXTS = {
   'measureDecimals': {"label":"Decimals of measures"},
   'nodes': {"hint":"The number of nodes to simulate."},
   'nodeTable': {"hint":"An optional table with a row for each node or group of nodes, and columns such as region, upload, class and count."},
-  'latency': {"hint":"The one-way delay: 50ms, a range such as 10ms..150ms, \"regions\", or an uploaded table. If it is empty, protocols that spread a value run in rounds, and the others get 50ms."},
+  'latency': {"hint":"The one-way delay: 50ms, a range such as 10ms..150ms, \"regions\", or an uploaded table. If it is empty, protocols that spread a value run in rounds, and the others get the latencies of the graph or the node table, or else 50ms."},
   'roundTrip': {"label":"Round-trip times"},
   'latencyUnit': {"label":"Unit of the latencies"},
   'latencyColumn': {"label":"Column of the latencies"},

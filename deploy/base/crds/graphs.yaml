@@ -140,7 +140,7 @@ spec:
                       description: "whether a word such as #ann begins a comment instead of being a node label"
                       type: boolean
                     missing:
-                      description: cell values that stand for a missing node, such as "NA,-1"; set it to "none" to treat every value as a node
+                      description: cell values that stand for a missing node, or for no edge in an adjacency matrix, such as "NA,-1"; set it to "none" to take every value as it is
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000

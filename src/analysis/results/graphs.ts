@@ -171,10 +171,14 @@ function graphsOrNone(reading: Promise<Resources>): Promise<readonly GraphSource
   );
 }
 
-/** Returns the parsing options that reproduce how earlier versions of Gossip misread a file. */
+/** Returns the parsing options that reproduce how earlier versions of Gossip guessed at a file, or misread it. */
 function earlierReadings(file: string, given: Reading): ReaderOptions[] {
   const lists = hasOptions(given) ? [] : earlierListReadings(file);
-  return [given, ...lists].map((reading) => ({ ...reading, isEarlier: true }));
+  const stored = { ...given, isStored: true } as const;
+  const earlier = [given, ...lists].map(
+    (reading): ReaderOptions => ({ ...reading, isStored: true, isEarlier: true }),
+  );
+  return [stored, ...earlier];
 }
 
 function earlierListReadings(file: string): Reading[] {

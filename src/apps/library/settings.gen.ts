@@ -482,7 +482,7 @@ export interface SettingOptions {
   readonly nodeTable?: string;
   /** number of neighbors per node in the generated random graph; only applies to a broadcast protocol without a graph file (default: 20, or fewer in a small network) */
   readonly peers?: number;
-  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: 50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if "period" is set; otherwise the simulation has no latency and runs in rounds) */
+  /** the one-way delay of a message. Use a duration such as 50ms; a range such as 10ms..150ms, to draw a delay for each pair of nodes; "edges" or "edges:NAME", to read the delay from an edge attribute; "distance", to compute the delay from the nodes' coordinates; "regions", or a subset such as "regions:east-us,west-europe", to use the built-in latencies between regions (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: in a timed simulation, the latencies on the edges, or those between the locations in the node table; without these, 50ms for a broadcast or membership protocol; 0ms in live runs, and for an exchange protocol if "period" is set; otherwise the simulation has no latency and runs in rounds) */
   readonly latency?: number | string;
   /** a custom table of latencies between regions; if it is set, the latency setting defaults to "regions" (default: eight Azure regions) */
   readonly regions?: {
@@ -503,7 +503,7 @@ export interface SettingOptions {
   readonly latencyColumn?: string;
   /** mean of the random extra delay added to each message (default: 0ms) */
   readonly jitter?: number | string;
-  /** each node's upload bandwidth per second, such as 20Mbit; use "nodes" to read each node's bandwidth from the node attribute "upload" or "host_bandwidth_up" (default: unlimited) */
+  /** each node's upload bandwidth per second, such as 20Mbit; use "nodes" to read each node's bandwidth from the node attribute "upload" or "host_bandwidth_up" (default: "nodes" if the nodes have that attribute, otherwise unlimited) */
   readonly upload?: number | string;
   /** how a node shares its limited upload bandwidth: "fair" gives each peer an equal share, and "fifo" sends one message at a time (default: fair) */
   readonly uplink?: "fair" | "fifo";

@@ -160,7 +160,7 @@ test('a graphology Graph is the graph that its edge list is', async () => {
   assert.is((await simulate(graph, planted)).rows.length, 30);
   const directed = new DirectedGraph();
   directed.mergeEdge('ann', 'bob');
-  assert.match((await readGraph(directed)).warnings[0], /^graph: the graph is directed\./);
+  assert.match((await readGraph(directed)).read.details.join(), '1 without a reverse');
 });
 
 test('the attributes of a graphology Graph are read as in files', async () => {

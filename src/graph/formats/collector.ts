@@ -45,6 +45,11 @@ export interface Collector {
   /** Adds a warning that the graph may differ from what the user intended. */
   readonly warn: (sentence: Message) => void;
   /**
+   * Refuses a file that has two plausible readings. `sentence` names the option for each. It returns only for the graph
+   * of stored results.
+   */
+  readonly doubt: (sentence: Message) => void;
+  /**
    * Builds the graph.
    *
    * @throws GossipError `input` if the graph is empty, or lacks the attribute that `reading.weight` names
@@ -62,7 +67,7 @@ export interface FileMetadata {
   readonly weight?: string;
   /** True if the file does not specify whether its edges are directed. */
   readonly mayBeArcs?: boolean;
-  /** Inspects the finished graph, to warn about problems that are only visible once it is built. */
+  /** Inspects the finished graph, for problems that are only visible once it is built. */
   review?(graph: Graph): void;
 }
 
@@ -114,6 +119,9 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
     file,
     reading,
     warn,
+    doubt(sentence) {
+      if (!reading.isStored) throw inputError(sentence, { place: file });
+    },
     node: builder.addNode,
     nodeAttribute(label, name, text) {
       const values = attributes.get(name) ?? new Map<string, string>();
@@ -153,8 +161,12 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
       const title = [about.title, said.title].filter(Boolean).join('\n');
       const listed = { sources, targets, attributes: numbers };
       const isArc = arcs.length > 0 ? arcs : null;
-      const direction = { isArc, mayBeArcs: about.mayBeArcs, direction: reading.direction, warn };
-      const { edges, details, ...built } = buildUndirected(nodes.nodeCount, listed, direction);
+      const direction = { isArc, mayBeArcs: about.mayBeArcs, direction: reading.direction };
+      const { edges, details, hasOneWayArcs, ...built } = buildUndirected(
+        nodes.nodeCount,
+        listed,
+        direction,
+      );
       if (weight !== undefined)
         details.push(...describeWeights(weight, numbers, columns.has(weight)));
       const graph = { ...built.graph, ...nodes };
@@ -166,6 +178,7 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
           `left out the edge attribute ${quoted(name)}, such as ${quoted(text)}. If it is the latency, write it as in 30 or "30 ms", among the first ${MAX_EDGE_ATTRIBUTES} numbers of an edge.`,
         );
       }
+      const { isStored: _, isEarlier: __, ...options } = reading;
       const numericAttributes = findNumericAttributes(graph, attributes);
       return {
         name: nameFromGraphFile(file),
@@ -179,8 +192,9 @@ export function createCollector(file: string, reading: ReaderOptions = {}): Coll
         properties: {},
         adjacencyText: null,
         file,
-        ...(Object.keys(reading).length > 0 && { reading }),
+        ...(Object.keys(options).length > 0 && { reading: options }),
         read: { format: about.format, details },
+        ...(hasOneWayArcs && { hasOneWayArcs }),
         ...(title && numbers.size > 0 && { title }),
         ...(cellUnits.size > 0 && { cellUnits }),
         ...(converted.size > 0 && { converted }),

@@ -10,7 +10,6 @@ interface Direction extends Pick<Reading, 'direction'> {
   readonly isArc: Uint8Array | null;
   /** True if the file does not specify whether its edges are directed. */
   readonly mayBeArcs?: boolean;
-  readonly warn: (sentence: Message) => void;
 }
 
 /**
@@ -27,8 +26,8 @@ const MIN_DUPLICATE_FRACTION = 0.01;
 export function buildUndirected(
   nodeCount: number,
   listed: ListedEdges,
-  { isArc, mayBeArcs, direction, warn }: Direction,
-): { graph: Graph; edges: ListedEdges; details: Message[] } {
+  { isArc, mayBeArcs, direction }: Direction,
+): { graph: Graph; edges: ListedEdges; details: Message[]; hasOneWayArcs?: boolean } {
   const { sources, targets } = listed;
   const { graph, loops, doubles } = buildFromEdges(nodeCount, sources, targets);
   const areArcs =
@@ -50,12 +49,7 @@ export function buildUndirected(
     details.push(`dropped ${formatPlainCount(oneWay, 'arc')} without a reverse`);
     return { graph: buildFromEdges(nodeCount, edges.sources, edges.targets).graph, edges, details };
   }
-  const share = `${oneWay} of ${formatPlainCount(2 * graph.edgeCount - oneWay, 'arc')}`;
-  if (isArc !== null && oneWay > 0 && direction === undefined) {
-    warn(
-      msg`the graph is directed. Its arcs were read as undirected edges, although ${share} had no reverse arc; ${setting({ direction: 'mutual' })} drops such one-way arcs.`,
-    );
-  } else if (isArc !== null) {
+  if (isArc !== null) {
     details.push(
       `arcs read as edges, ${oneWay === 0 ? 'each with' : `${oneWay} without`} a reverse`,
     );
@@ -64,7 +58,8 @@ export function buildUndirected(
       msg`${formatPlainCount(oneWay, 'edge')} listed in one direction only (${setting({ direction: 'mutual' })} drops such edges)`,
     );
   }
-  return { graph, edges: listed, details };
+  const hasOneWayArcs = isArc !== null && oneWay > 0 && direction === undefined;
+  return { graph, edges: listed, details, hasOneWayArcs };
 }
 
 /**

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageKey } from '../../base/errors/index.ts';
 import { slow } from '../../base/slow.fixture.ts';
 import { readDot } from './dot.ts';
 import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
@@ -41,10 +40,7 @@ test('gives nodes the defaults at their first mention', async () => {
 
 test('reads the edges of a digraph as arcs, unless they have two arrows or none', async () => {
   const text = 'digraph { a -> b -> a; b -> c; c -> d [dir=both] }';
-  assert.match(
-    messageKey((await read(text)).warnings[0]),
-    /directed.* 1 of 5 arcs? had no reverse/,
-  );
+  assert.match((await read(text)).read.details.join(), '1 without a reverse');
   assert.is((await readWith(readDot, 'g.dot', text, { direction: 'mutual' })).graph.edgeCount, 2);
 });
 

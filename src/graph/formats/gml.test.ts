@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageKey } from '../../base/errors/index.ts';
 import { adjacencyText } from '../adjacency-text.ts';
 import { readGml } from './gml.ts';
 import { attributesOf, listedOf, messageOf, readWith } from './temporary-file.fixture.ts';
@@ -68,9 +67,9 @@ test('warns about nodes outside the graph', async () => {
 test('reads arcs', async () => {
   const items = 'node [ id 1 label "Zürich" ] node [ id 2 label "b" ] edge [ source 1 target 2 ]';
   for (const text of [`graph [ directed 1 ${items} ]`, `directed 1 graph [ ${items} ]`]) {
-    const { graph, warnings } = await readWith(readGml, 'g.gml', text);
+    const { graph, hasOneWayArcs } = await readWith(readGml, 'g.gml', text);
     assert.equal(graph.labels, ['Zürich', 'b']);
-    assert.match(messageKey(warnings[0]), /the graph is directed.* 1 of 1 arcs? had no reverse/);
+    assert.ok(hasOneWayArcs);
   }
 });
 

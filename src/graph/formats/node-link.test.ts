@@ -226,10 +226,7 @@ test('reads arcs as edges, or only those with a reverse', () => {
     [1, 2],
   ].map(([source, target]) => ({ source, target }));
   const text = JSON.stringify({ directed: true, nodes: [{}, {}, {}], links });
-  assert.match(
-    messageKey(parseNodeLink('g.json', text)!.warnings[0]),
-    /is directed.* 1 of 3 arcs? had no reverse/,
-  );
+  assert.match(parseNodeLink('g.json', text)!.read.details.join(), '1 without a reverse');
   assert.is(parseNodeLink('g.json', text, { direction: 'mutual' })!.graph.edgeCount, 1);
 });
 

@@ -1,4 +1,4 @@
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { isObject, toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
@@ -81,7 +81,7 @@ function collectJson(text: string, into: Collector): FileMetadata | null {
   const about = plain ?? collectTree(parseJsonTree(file, text), into);
   if (about !== null) return about;
   throw inputError(
-    'this JSON is neither a graph nor a resource: a graph must have "nodes" and "links", as written by node_link_data in networkx, or edges with a "source" and a "target", or nodes whose "peers" are the ids of other nodes; a resource must have an apiVersion',
+    msg`this JSON is neither a graph nor a resource: a graph must have "nodes" and "links", as written by node_link_data in networkx, or edges with a "source" and a "target", or nodes whose "peers" are the ids of other nodes; a resource must have an apiVersion. If the edges have other fields, name the two that hold their ends with ${setting('columns')}`,
     { place: file },
   );
 }

@@ -2,6 +2,7 @@ import { inputError, type Place } from '../../base/errors/index.ts';
 import { quoted } from '../../base/text/index.ts';
 import type { Collector, FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge } from './listed-graph.ts';
+import { createEntryTest } from './no-edge.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import { wholeText } from './text.ts';
 
@@ -42,6 +43,7 @@ export async function readPajek(
   let firstMode = 0;
   let cells = 0;
   let section = '';
+  const entries = createEntryTest(into);
 
   const width = () => labels.length - firstMode;
   const endSection = (place: Place): void => {
@@ -50,6 +52,7 @@ export async function readPajek(
       throw inputError(`the *Matrix has ${cells} numbers instead of ${rows} rows of ${width()}`, {
         place,
       });
+    entries.finish();
     cells = 0;
   };
 
@@ -89,12 +92,14 @@ export async function readPajek(
       labels[vertex] = readLabel(line, place);
     } else if (section === 'matrix') {
       for (const word of words) {
-        if (!isNumeric(word))
+        const isMissing = entries.isMissing(Number(word), word);
+        if (!isMissing && !isNumeric(word))
           throw inputError(`found ${quoted(word)} instead of a number`, { place });
         const from = Math.floor(cells / width());
         const to = firstMode + (cells++ % width());
-        if (Number(word) !== 0) listed.push(from, to, Number(firstMode === 0), Number(word));
-        isWeighted ||= Number(word) !== 0 && Number(word) !== 1;
+        if (isMissing || Number(word) === 0) continue;
+        listed.push(from, to, Number(firstMode === 0), Number(word));
+        isWeighted ||= Number(word) !== 1;
       }
     } else {
       const isList = section.endsWith('list');

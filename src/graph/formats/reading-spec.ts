@@ -74,7 +74,7 @@ export const readingSpec = z.strictObject(
       .refine((all) => all.length <= MAX_ITEMS, `it must list at most ${MAX_ITEMS} values`)
       .optional()
       .describe(
-        'cell values that stand for a missing node, such as "NA,-1"; set it to "none" to treat every value as a node',
+        'cell values that stand for a missing node, or for no edge in an adjacency matrix, such as "NA,-1"; set it to "none" to take every value as it is',
       ),
     direction: z
       .enum(['any', 'mutual'], 'it must be "any" or "mutual"')

@@ -43,7 +43,7 @@ export interface Reading {
    */
   readonly comments?: boolean;
   /**
-   * Unquoted cell values that stand for a missing node. The special value `none` means that every value is a node. By
+   * Unquoted cell values that stand for a missing node, or for no edge in a matrix. With `none`, no value does. By
    * default, values such as NA count as missing if the other labels are quoted or are integers.
    */
   readonly missing?: readonly string[];
@@ -59,8 +59,10 @@ export interface Reading {
   readonly weight?: string | number;
 }
 
-/** The options of a reader. Users cannot set the additional one, and manifests do not record it. */
+/** The options of a reader. Users cannot set the additional ones, and manifests do not record them. */
 export interface ReaderOptions extends Reading {
+  /** Takes the likelier reading of a doubtful file. Stored results know their graph's hash, which settles the doubt. */
+  readonly isStored?: true;
   /**
    * Leaves out the parts of a file that Gossip left out up to commit 39fe323f, such as a single peer or a column of units.
    * Results that do not store their graph need this to find it again.

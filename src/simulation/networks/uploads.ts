@@ -56,7 +56,7 @@ export function readUploads(source: GraphSource): Float64Array {
     const has = text === '' ? `no ${name}` : `the ${name} ${quoted(text)}`;
     throw graphError(
       file,
-      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node a rate with a unit, such as 20Mbit or 1Gbit, or the word "unlimited"`,
+      msg`node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node a rate with a unit, such as 20Mbit or 1Gbit, or the word "unlimited"; to ignore the rates, use ${setting({ upload: 'unlimited' })}`,
       FIELD,
     );
   });

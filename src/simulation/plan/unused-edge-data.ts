@@ -12,7 +12,7 @@ import { type GraphSource, hasWeights } from '../../graph/source.ts';
 import { isEpidemic } from '../../model/protocols/epidemics.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed } from '../../model/settings.ts';
-import { findOfferedLatencies, hasAllPairs, isCopyOfWeights } from '../networks/latency/edges.ts';
+import { hasAllPairs, isCopyOfWeights, listOfferedLatencies } from '../networks/latency/edges.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { formatGraphNames, type Planned } from './notices.ts';
 
@@ -55,10 +55,10 @@ function listUnused(source: GraphSource, plan: Planned): Unused[] {
   const isUsed = (name: string) =>
     used.includes(name) || (areWeightsUsed && isCopyOfWeights(source, name));
   const unused = new Map<string, Unused>();
-  const latencies = parseForm(plan.spec).kind !== 'edges' && findOfferedLatencies(source);
+  const [latencies] = parseForm(plan.spec).kind === 'edges' ? [] : listOfferedLatencies(source);
   // In a timed simulation, latencies that only weigh a strategy's picks still do not delay messages.
   if (latencies && (isTimed(plan.spec) || !isUsed(latencies.name))) {
-    const advice = adviseOnLatencies(source, plan, latencies.setting);
+    const advice = adviseOnLatencies(source, plan, setting({ latency: latencies.latency }));
     unused.set(latencies.name, { what: `the latencies (${quoted(latencies.name)})`, advice });
   }
   for (const [name, values] of source.listedEdges?.attributes ?? []) {

@@ -1,13 +1,11 @@
 /** Accounts for what a graph's file gave: a part of the plan reads it, or a notice says that none does. */
 
 import { type Message, msg, setting } from '../../base/errors/index.ts';
-import { LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST } from '../../graph/formats/position-names.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { isTimed } from '../../model/settings.ts';
 import { parseForm } from '../networks/latency/form.ts';
 import { REGION } from '../networks/latency/regions.ts';
-import { findUploadAttribute } from '../networks/uploads.ts';
 import { formatGraphNames, type Planned } from './notices.ts';
 import { reportUnusedEdgeData } from './unused-edge-data.ts';
 
@@ -18,9 +16,9 @@ import { reportUnusedEdgeData } from './unused-edge-data.ts';
 export const ACCOUNTS: Record<keyof GraphSource, string | ((plan: Planned) => Message[])> = {
   graph: unusedEdges,
   listedEdges: reportUnusedEdgeData,
-  attributes: unusedNodeAttributes,
-  numericAttributes: unusedNodeAttributes,
-  nodeTable: unusedNodeAttributes,
+  attributes: 'withStatedNetwork reads the uploads unless a setting replaces them',
+  numericAttributes: 'part of attributes',
+  nodeTable: unusedRegions,
   valueList: 'resolveStart reads it unless a setting replaces it',
   communities: 'the setting "communities" chooses between these and detected ones',
   isComplete: 'part of graph',
@@ -31,8 +29,9 @@ export const ACCOUNTS: Record<keyof GraphSource, string | ((plan: Planned) => Me
   usedAttributes: 'what the parts of the plan declare that they read',
   usedEdgeAttributes: 'what the parts of the plan declare that they read',
   reading: 'obeyed by the reader',
+  hasOneWayArcs: 'refused by withEpidemic',
   read: 'printed, with the direction of edges',
-  warnings: 'printed, with the direction of edges',
+  warnings: 'printed',
   name: 'metadata',
   labels: 'metadata',
   graphType: 'metadata',
@@ -57,28 +56,20 @@ function unusedEdges({ graphs, protocol }: Planned): Message[] {
   ];
 }
 
-/** Returns notices about node attributes that describe the network but that a timed simulation does not use. */
-function unusedNodeAttributes({ graphs, spec }: Planned): Message[] {
-  if (!isTimed(spec)) return [];
+/** Returns a notice if a node table's regions have no latencies, or if it has none of the regions that do. */
+function unusedRegions({ graphs, spec, given }: Planned): Message[] {
+  if (!isTimed(spec) || spec.nodeTable === undefined) return [];
   const { kind } = parseForm(spec);
-  const inTable = (pattern: RegExp) =>
-    graphs.some(({ source }) => source.nodeTable?.columns.some((name) => pattern.test(name)));
-  const withUploads = graphs.filter(({ source }) => findUploadAttribute(source) !== undefined);
-  const places = [
-    inTable(REGION) && 'regions',
-    [LATITUDE, LATITUDE_FIRST, LONGITUDE_FIRST].some(inTable) && 'distance',
-  ].filter(Boolean);
+  const hasRegions = graphs.some(({ source }) =>
+    source.nodeTable?.columns.some((name) => REGION.test(name)),
+  );
+  if (hasRegions && kind === undefined && given.latency === undefined)
+    return [
+      msg`the node table's regions are not built in, so all nodes are ${spec.latency!} apart; give a table of their latencies in ${setting('latency')}`,
+    ];
+  if (kind !== 'regions' || spec.nodes === undefined || hasRegions || spec.regions?.byName)
+    return [];
   return [
-    spec.upload !== 'nodes' &&
-      withUploads.length > 0 &&
-      msg`${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)!} is not used; to use it as each node's upload rate, set ${setting({ upload: 'nodes' })}`,
-    kind === undefined &&
-      places.length > 0 &&
-      msg`the node table has node locations, but the latency ${spec.latency!} ignores them; to use the locations, set ${setting({ latency: places[0] })}`,
-    kind === 'regions' &&
-      spec.nodes !== undefined &&
-      spec.nodeTable !== undefined &&
-      !(inTable(REGION) || spec.regions?.byName) &&
-      'the node table has no column named "region", so the nodes are divided evenly among the regions, in row order',
-  ].filter((notice) => notice !== false);
+    'the node table has no column named "region", so the nodes are divided evenly among the regions, in row order',
+  ];
 }

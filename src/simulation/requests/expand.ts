@@ -108,8 +108,9 @@ export async function expand(
       const own = isAmongAll ? listAllAlgorithms(strategies) : origin.isPlain && [spec.algorithm];
       const { algorithms = own } = overrides;
       const name = nameWith(request.name ?? origin.name, words, algorithms);
+      const hasDefaultLatency = origin.spec.latency === undefined && spec.latency !== undefined;
       for (const simulation of withOverrides(
-        { ...origin, name, spec },
+        { ...origin, name, spec, ...(hasDefaultLatency && { hasDefaultLatency }) },
         { ...overrides, algorithms },
       )) {
         const loaded = await attempt(problems, simulation, () =>

@@ -28,6 +28,8 @@ export interface SimulationSource {
   readonly hasDefaultRepetitions?: true;
   /** Set if the planner chooses `redraw`. A resource never has it, because it keeps the original's one start. */
   readonly hasDefaultRedraw?: true;
+  /** Set if `latency` only makes an exchange protocol timed, beside broadcast protocols. The graph's latencies replace it. */
+  readonly hasDefaultLatency?: true;
   /** Set if the user specified `schedule`. The spec alone cannot tell `ascending` from the default. */
   readonly hasGivenSchedule?: true;
   /** Set if no file defines it. Its name then always gets the algorithm's, even the default's. */

@@ -19,7 +19,7 @@ export async function simulate(file: string, ...flags: string[]) {
 
 /**
  * Adds a test for each row of a folder's expected.tsv. Its column `right` says what the plain command must do: `read`
- * the graph, `ask` for flags that read it, either, or give a `note` with the flags for the other graph.
+ * the graph, `ask` for flags that read it, or either. With `note`, the file has a header that looks like an ordinary edge.
  */
 export function testNetworks(test: Test, folder: string): void {
   const [, ...rows] = readFileSync(join(folder, 'expected.tsv'), 'utf8').trimEnd().split('\n');
@@ -27,12 +27,12 @@ export function testNetworks(test: Test, folder: string): void {
     test(`${name}: ${right}`, async () => {
       const file = join(folder, name);
       const expected = [nodes, edges, largest];
-      const plain = await simulate(file);
+      const plain = await simulate(file, ...(right === 'note' ? ['--header'] : []));
       const isAsked = right === 'ask' || (right === 'read or ask' && plain.code !== 0);
       assert.is(plain.code, isAsked ? 2 : 0, plain.stderr);
-      if (!isAsked && right !== 'note') return assert.equal(plain.counts, expected);
+      if (!isAsked) return assert.equal(plain.counts, expected);
       const advice = advisedFlags(plain.stderr);
-      const counts = right === 'note' ? [plain.counts] : [];
+      const counts = [];
       assert.ok(advice.length > 0, plain.stderr);
       for (const flags of advice) {
         const advised = await simulate(file, ...flags);

@@ -13,7 +13,7 @@ test('warns of what may be wrong, and of nothing in ordinary files', async () =>
     (await simulate(join(FOLDER, name))).stderr.match(/^gossip: .*/gm)?.join() ?? '';
   assert.match(await warnings('case.csv'), /"Cid" and "CID" differ only in case/);
   for (const name of ['gephi_dir.csv', 'snap_dir.txt', 'yed_directed.graphml'])
-    assert.match(await warnings(name), /the graph is directed\. .* (\d) of \1 arcs had no reverse/);
+    assert.match((await simulate(join(FOLDER, name))).stderr, /arcs read as edges, \d without/);
   for (const name of ['book.xlsx', 'caida.txt', 'cy.cyjs', 'net.dot', 'tij.txt', 'value.graphml'])
     assert.is(await warnings(name), '', name);
   assert.match(await warnings('title_rows.csv'), /^gossip: [^,]* does not use the weights [^,]*$/);

@@ -138,17 +138,17 @@ test('columns give communities, start values and clocks', async () => {
   assert.is(rows[0]?.value, 2, stderr);
 });
 
-test('says which attributes are not used', async () => {
+test('uses the regions and the uploads of a table, unless flags replace them', async () => {
   const { stderr, rows } = await flood('--node-table groups.csv');
   assert.match(stderr, `groups.csv is called ${rows[0].node_table} in results`);
-  assert.match(
-    stderr,
-    "the node attribute upload is not used; to use it as each node's upload rate, set --upload nodes",
-  );
-  assert.match(
-    stderr,
-    'but the latency 50ms ignores them; to use the locations, set --latency regions',
-  );
+  const stated = await flood('--node-table groups.csv --latency regions --upload nodes');
+  assert.is(rows[0].id, stated.rows[0].id);
+  const plain = await flood('--node-table groups.csv --latency 50ms --upload unlimited');
+  assert.is(plain.rows[0].max_ms, 50);
+  const named = await run(`run --node-table t.csv --protocol flood ${ONCE}`, {
+    't.csv': 'region\nnorth\nsouth\n',
+  });
+  assert.match(named.stderr, 'regions are not built in, so all nodes are 50ms apart');
 });
 
 test('selects by attribute, by region and by name, and records how many', async () => {

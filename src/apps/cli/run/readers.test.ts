@@ -89,25 +89,18 @@ test('a jitter of 0 does not suggest that there is no edge', async () => {
   assert.not.match(said, 'is 0');
 });
 
-test('a run names the latencies that it does not use, and the flag that uses them', async () => {
-  const { said, ms } = await flood('@unused-latency.csv --source a');
+test('a run uses the latencies on the edges, and names them if a flag replaces them', async () => {
+  assert.is((await flood('@unused-latency.csv --source a')).ms, 400);
+  const { said, ms } = await flood('@unused-latency.csv --source a --latency 50ms');
   assert.is(ms, 100);
-  assert.match(
-    said,
-    '("latency") on the edges of unused-latency; to use the latencies, set --latency edges',
-  );
-  for (const [header, isNamed] of [
-    ['source,target,weight,rtt', true],
-    ['# in ms\nsource,target,weight,year', true],
-    ['source,target,weight,jitter_ms', false],
-  ]) {
-    const files = { 'g.csv': `${header}\na,b,3,6\n` };
-    const advice = /; to use the latencies, set (--latency [^\s;]+)/.exec(
-      (await flood('@g.csv', files)).said,
-    );
-    assert.is(advice !== null, isNamed, header);
-    if (advice) assert.is((await flood(`@g.csv ${advice[1]}`, files)).ms, 3);
-  }
+  assert.match(said, 'to use the latencies, set --latency edges');
+  for (const [header, expected] of [
+    ['source,target,weight,rtt', 3],
+    ['# latency in ms\nsource,target,weight,year', 3],
+    ['# length of contacts in seconds\nsource,target,weight,year', 50],
+    ['source,target,weight,jitter_ms', 50],
+  ])
+    assert.is((await flood('@g.csv', { 'g.csv': `${header}\na,b,3,6\n` })).ms, expected, header);
 });
 
 test('units and kinds in the data apply to tables and to edges, in each format', async () => {

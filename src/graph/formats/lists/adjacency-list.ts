@@ -7,7 +7,7 @@ import { type Dialect, filledCount, isEmpty, labelAt, type Row } from '../tables
 import type { Sample } from '../tables/sample.ts';
 import { rejectBadSplit, separatorName } from '../tables/table.ts';
 import { createComments } from './comments.ts';
-import { COUNT_LINE_TEXT, hasCountAboveNeighbors } from './count-line.ts';
+import { COUNT_LINE_TEXT } from './count-line.ts';
 
 const AS_EDGES = msg`If each line is an edge, use ${setting({ inputFormat: 'edgelist' })}`;
 
@@ -45,21 +45,20 @@ async function readNeighbors(
 
 /** Reads an adjacency list, as networkx writes it: each line has a node, then its neighbors. */
 export async function readAdjacencyList(sample: Sample, into: Collector): Promise<FileMetadata> {
-  const { file, lines, reading, warn } = sample;
+  const { file, lines, reading, warn, firstLine } = sample;
   // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/\.adj(list)?(\.gz)?$/i.test(file);
-  const separator = sample.givenSeparator ?? findSeparator(sample, hasQuotes);
+  const separator = sample.givenSeparator ?? findSeparator(sample, hasQuotes, into);
   // networkx writes the command that created the file as a comment on line 1, such as "#write.py". If a later line also
   // begins with # or % directly followed by text, start reading at that line, so that the comment handler sees the line
   // and counts it.
   const marked = sample.comments.find(({ text, line }) => line > 1 && /^[#%][^\s#%]/.test(text));
-  const dialect = { separator, hasQuotes, firstLine: marked?.line ?? sample.firstLine };
+  const dialect = { separator, hasQuotes, firstLine: marked?.line ?? firstLine };
   const hasColons = lines.every((line) => /^[^\s:]+:(\s|$)/.test(line));
   const rows = sample.rowsBy(separator, hasQuotes).map(({ cells }) => cells);
   const loop = rows.find((cells) => cells.includes(cells[0], 1));
   const withLine = new Set<Label>();
   let count = 0;
-  let isRepeated = false;
   await readNeighbors(sample, dialect, 1, into, (row, length) => {
     // Strip punctuation. Lines copied from a Graph resource end in a comma ("4 2 6,"), and handwritten lines may have a
     // colon after the node ("4: 2 6").
@@ -67,17 +66,26 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
     const last = 3 * length - 2;
     if (/^\d,$/.test(text.slice(cells[last] - 2, cells[last]))) cells[last]--;
     if (hasColons && text[cells[1] - 1] === ':') cells[1]--;
-    if (cells[2] < 0 && withLine.size === withLine.add(labelAt(row, 0)).size) isRepeated = true;
+    if (cells[2] < 0) withLine.add(labelAt(row, 0));
     count++;
   });
   const top = rows[0]?.join(' ');
   const isIsolatedCount = count > 1 && top === `${count - 1}` && !rows.flat().includes(top, 1);
-  const isWarnedByReadList = hasCountAboveNeighbors(sample);
-  if (isIsolatedCount && !isWarnedByReadList) warn(`line ${sample.firstLine} ${COUNT_LINE_TEXT}.`);
+  if (isIsolatedCount && reading.inputFormat === undefined)
+    into.doubt(
+      msg`line ${firstLine} ${COUNT_LINE_TEXT}. If the rows already begin with their nodes, use ${setting({ skipLines: firstLine })}. If it is a node without edges, use ${setting({ inputFormat: 'adjlist' })}`,
+    );
+  // Edges with a weight or a time are rows of equal length, in which a node may begin several.
+  const isTable = rows.every(({ length }) => length > 2 && length === rows[0].length);
+  const isRepeated = new Set(rows.map(([node]) => node)).size < rows.length;
+  if (isTable && isRepeated && reading.inputFormat === undefined)
+    into.doubt(
+      msg`some nodes have more than one line. ${AS_EDGES}. If each line is a node and its neighbors, use ${setting({ inputFormat: 'adjlist' })}`,
+    );
   return {
     format: 'adjacency list',
     mayBeArcs: true,
-    review({ labels, nodeCount }) {
+    review({ labels }) {
       // networkx writes one line per node. A neighbor without its own line may therefore be a fragment of a label that
       // contains the separator.
       const fragment = labels?.find((label) => !isInteger(label) && !withLine.has(label));
@@ -85,10 +93,6 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
       if (fragment !== undefined)
         warn(
           `${quoted(fragment)} has no line of its own. If it is only a fragment of a longer label, separate the labels with tabs.`,
-        );
-      else if (count !== nodeCount || isRepeated)
-        warn(
-          msg`in this adjacency list, some nodes have no line or more than one line. ${AS_EDGES}.`,
         );
       else if (loop && !isInteger(loop[0]))
         warn(`${quoted(loop[0])} is its own neighbor. Check that no label contains the separator.`);
@@ -100,7 +104,7 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
  * Guesses the separator, preferring those with which every neighbor also has its own line. Among these, a tab wins, and
  * otherwise the separator that yields the most cells.
  */
-function findSeparator(sample: Sample, hasQuotes: boolean): string {
+function findSeparator(sample: Sample, hasQuotes: boolean, { doubt }: Collector): string {
   const present = ['\t', ';', ',', ' ', '|', ':']
     .map((separator) => {
       const rows = sample.rowsBy(separator, hasQuotes).map((row) => {
@@ -131,12 +135,12 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
     separator === ' '
       ? present[0].separator === '\t' && !cells.every(isInteger)
       : follows(' ') && follows('[^ ]');
-  if (rival === undefined && !isInconsistent && !/[|:]/.test(separator)) return separator;
+  if ((closed.length < 2 || separator === '\t') && !isInconsistent) return separator;
   const other = separatorName(
     (rival ?? present.find((candidate) => candidate !== found))?.separator ?? ' ',
   );
-  sample.warn(
-    msg`the first node was read as ${quoted(cells[0])}. If the labels are separated by ${other}s, use ${setting({ separator: other })}.`,
+  doubt(
+    msg`the first node may be ${quoted(cells[0])}. If so, use ${setting({ separator: separatorName(separator) })}. If the labels are separated by ${other}s, use ${setting({ separator: other })}`,
   );
   return separator;
 }

@@ -134,60 +134,80 @@ const REFUSED: Case[] = [
     'ann–bob bob–cid',
     'Exported–today source–target ann–bob bob–cid',
   ],
-];
-
-/** Files that are read with a warning: their graph, then the graph that each advice gives. */
-const WARNED: Case[] = [
-  ['4 3\n3 2\n2 1\n1 4\n', /line 1 was read as an edge/, '1–2 1–4 2–3 3–4', '1–2 1–4 2–3'],
+  ['4 3\n3 2\n2 1\n1 4\n', /may hold the node and edge counts/, '1–2 1–4 2–3', '1–2 1–4 2–3 3–4'],
+  [
+    '5 4\n2 3\n3 4\n4 1\n1 2\n',
+    /may hold the node and edge counts/,
+    '1–2 1–4 2–3 3–4',
+    '1–2 1–4 2–3 3–4 4–5',
+  ],
   [
     'who,whom,from,to\nann,bob,2001,2005\nbob,cid,2003,2005\n',
-    /other columns have more values in common/,
+    /suggest different columns/,
+    'ann–bob bob–cid',
     '2001–2005 2003–2005',
-    'ann–bob bob–cid',
   ],
-  ['from,to\nann,bob\nbob,-\n', /the nodes include "-"/, 'ann–bob bob–-', 'ann–bob'],
-  ['0,1\n1,2\n2,3\n', /line 1 was read as an edge between "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
+  ['u,v\nann,bob\nbob,cid\n', /may be a header/, 'ann–bob bob–cid', 'u–v ann–bob bob–cid'],
+  ['from,to\nann,bob\nbob,-\n', /the nodes include "-"/, 'ann–bob', 'ann–bob bob–-'],
   [
-    'u,v\nann,bob\nbob,cid\n',
-    /an edge between "u" and "v"/,
-    'u–v ann–bob bob–cid',
-    'ann–bob bob–cid',
+    'ann,bob\nbob,cid\ncid,NULL\ndan,NULL\ndan,eve\n',
+    /the nodes include "NULL"/,
+    'ann–bob bob–cid dan–eve',
+    'ann–bob bob–cid cid–NULL NULL–dan dan–eve',
   ],
-  [
-    '4 3\n1 2\n2 3\n1 4\n',
-    /line 1 was read as the node and edge counts/,
-    '1–2 1–4 2–3',
-    '1–2 1–4 2–3 3–4',
-  ],
-  ['34 3\n1 2\n2 3\n1 4\n', /line 1 was read as an edge/, '1–2 1–4 2–3 3–34', '1–2 1–4 2–3'],
-  [
-    '"from","to"\n"ann","bob"\n"bob",NA\n',
-    /line 3 lacks a node, so no edge/,
-    'ann–bob',
-    'ann–bob bob–NA',
-  ],
-  ['from,to\nann,bob\nbob,NA\n', /the nodes include "NA"/, 'ann–bob bob–NA', 'ann–bob'],
   [
     'from,to\nann,bob\nfrom,to\nbob,cid\n',
     /the nodes include "from" and "to"/,
-    'ann–bob bob–cid from–to',
     'ann–bob bob–cid',
+    'ann–bob bob–cid from–to',
   ],
-  ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /the nodes include "-1"/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
+  ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /the nodes include "-1"/, '1–2 2–3 3–4', '1–2 2–3 3–4 4–-1'],
+  ['user,movie\n1,2\n2,3\n', /different kinds of nodes/, 'a1–b2 a2–b3', '1–2 2–3'],
+  ['voter,bill\n1,1\n1,3\n2,1\n', /different kinds of nodes/, 'a1–b1 a1–b3 b1–a2', '1–2 1–3'],
   [
-    'userId,movieId\n1,1\n1,3\n2,1\n',
-    /a number that occurs in both columns, "userId" and "movieId"/,
-    '1–2 1–3',
-    'a1–b1 a1–b3 b1–a2',
+    '1240913019 1 7\n1240913020 2 8\n',
+    /column 1 may be a timestamp/,
+    '1–7 2–8',
+    '1–1240913019 2–1240913020',
   ],
-  ['a b,c d\nc d,e f\n', /was split into "a b" and "c d"/, 'a b–c d c d–e f', 'a–b,c c–d,e'],
   [
-    '1 2 3\n2 3 4\n3 4 1\n',
-    /may be in columns 1, 2, 3/,
-    '1–2 2–3 3–4',
-    '1–2 1–3 2–3 2–4 3–4',
-    '1–4 2–3 3–4',
+    '6\n2 6\n1 3\n2 4\n3 5\n4 6\n1 5\n',
+    /line 1 may be the number of nodes/,
+    '1–3 1–5 2–4 2–6 3–5 4–6',
   ],
+  [
+    ',p,q,r\np,0,2,9999\nq,2,0,5\nr,9999,5,0\n',
+    /9999 may stand for no edge/,
+    'p–q q–r',
+    'p–q p–r q–r',
+  ],
+  [',p,q,r\np,0,2,-1\nq,2,0,5\nr,-1,5,0\n', /-1 may stand for no edge/, 'p–q q–r', 'p–q p–r q–r'],
+  [',p,q,r\np,0,2,Inf\nq,2,0,5\nr,Inf,5,0\n', /"Inf" is not a number/, 'p–q q–r'],
+  [
+    '{"p": {"q": 2, "r": 9999}, "q": {"r": 5}}',
+    /9999 may stand for no edge/,
+    'p–q q–r',
+    'p–q p–r q–r',
+  ],
+  [
+    '*Vertices 3\n*Matrix\n0 2 999\n2 0 5\n999 5 0\n',
+    /999 may stand for no edge/,
+    '1–2 2–3',
+    '1–2 1–3 2–3',
+  ],
+];
+
+/** Files that could be read in another way, but usually are what they seem. */
+const ORDINARY = [
+  ['0,1\n1,2\n2,3\n', '0–1 1–2 2–3'],
+  ['4 3\n1 2\n2 3\n1 4\n', '1–2 1–4 2–3'],
+  ['1 2 3\n2 3 4\n3 4 1\n', '1–2 2–3 3–4'],
+  ['person,friend\n1,2\n2,3\n', '1–2 2–3'],
+  ['Ann Lee,Bob Ray\nBob Ray,Cid Fox\n', 'Ann Lee–Bob Ray Bob Ray–Cid Fox'],
+  ['1 hub\n2 hub\n3 hub\n', '1–hub hub–2 hub–3'],
+  ['n1 n2\nn3 n4\nn4 n5\n', 'n1–n2 n3–n4 n4–n5'],
+  [',p,q,r\np,0,1,-1\nq,1,0,1\nr,-1,1,0\n', 'p–q p–r q–r'],
+  [',p,q,r\np,0,800,999\nq,800,0,5\nr,999,5,0\n', 'p–q p–r q–r'],
 ];
 
 test('each advice of a refusal reads the file', async () => {
@@ -235,20 +255,10 @@ test('advises only the flags that fit uneven rows', async () => {
     assert.equal(advised(await messageOf(read(content))), advice, content);
 });
 
-test('each advice of a warning gives the other graph, without that warning', async () => {
-  for (const [content, cause, ...expected] of WARNED) {
+test('reads an ordinary file without a warning', async () => {
+  for (const [content, edges] of ORDINARY) {
     const source = await read(content);
-    assert.is(source.warnings.length, 1, content + source.warnings);
-    assert.match(source.warnings[0], cause);
-    const others = await Promise.all(
-      advised(source.warnings[0]).map((one) => read(content, 'g.txt', one)),
-    );
-    assert.equal(
-      [source, ...others].map((one) => edgesOf(one)),
-      expected,
-      content,
-    );
-    for (const { warnings } of others) assert.not.match(warnings.join(), cause);
+    assert.equal([edgesOf(source), source.warnings], [edges, []], content);
   }
 });
 

@@ -1,11 +1,19 @@
-/** Detects lines of an edge list that may not be edges, such as a title, a header, or the node and edge counts. */
-import { msg, setting } from '../../../base/errors/index.ts';
+/** Detects what may not be an edge or a node in an edge list: a title, a header, counts, or a missing value. */
+import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import type { Graph } from '../../graph.ts';
-import { isInteger, isNumber, MISSING, quotedList } from '../tables/cells.ts';
+import type { Collector } from '../collector.ts';
+import { isInteger, isNumber, MISSING, quotedList, SUMMARY } from '../tables/cells.ts';
 import { separatorName } from '../tables/table.ts';
 import type { Layout } from './columns.ts';
 import { findNamedEndpoints } from './names.ts';
+
+/** Matches the names of columns whose ids are of things that people or other nodes choose, and not of their peers. */
+const THING =
+  /^(movie|film|item|product|book|song|artist|paper|article|page|tag|group|event|club|course|project|repo)s?[ _-]?(id)?$/i;
+
+/** Matches what people write for a node that they do not know. */
+const PLACEHOLDER = /^(-1|-9+|[?.*-]+|unknown|missing|none|null|nil|na)$/i;
 
 /**
  * Checks the rows above a table that has no header. They must be a title, or state the node and edge counts.
@@ -53,13 +61,14 @@ export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
 
 /**
  * Decides whether the first row really holds the node and edge counts. Call this only if `mayBeCounts` returned true.
- * Even a row that matches the actual counts could be an edge, so a warning is issued for such a row.
+ * The file is doubtful if the row matches the number of edges, but the other rows do not confirm the number of nodes.
  *
  * @param count the number of edges in the other rows
  * @param largest the largest node id in the other rows
  */
 export function areCounts(
-  { rows, firstLine, warn }: Layout,
+  { rows, firstLine }: Layout,
+  { doubt }: Collector,
   count: number,
   largest: number,
 ): boolean {
@@ -70,74 +79,93 @@ export function areCounts(
   const labels = new Set(others.flatMap((cells) => cells.slice(0, 2)));
   const hasAll = count > 100 || (labels.size === nodes && others[0].some((cell) => +cell <= 1));
   const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
-  warn(
-    isSure
-      ? msg`line ${firstLine} was read as the node and edge counts. If it is an edge, use ${setting({ header: false })}.`
-      : msg`line ${firstLine} was read as an edge. If it holds the node and edge counts, use ${setting({ skipLines: firstLine })}.`,
-  );
+  if (!isSure)
+    doubt(
+      msg`line ${firstLine} may hold the node and edge counts. If so, use ${setting({ skipLines: firstLine })}. If it is an edge, use ${setting({ header: false })}`,
+    );
   return isSure;
 }
 
-/**
- * Warns if the reader had to guess the separator, the header or the meaning of the columns. Also warns about unusual
- * node labels, such as "NA" among integers.
- */
-export function reviewEdges(
-  layout: Layout,
+/** Refuses an edge list whose separator, header, kinds of nodes or missing values are in doubt. */
+export function reviewEdges(layout: Layout, graph: Graph, { doubt }: Collector): void {
+  const { names, rows, ends } = layout;
+  const first = ends.map((end) => (names ?? rows[0].cells)[end] ?? '');
+  const found =
+    doubtSeparator(layout, first) ??
+    doubtHeader(layout, first, graph) ??
+    doubtKinds(layout, first, graph) ??
+    doubtLabels(layout, first, graph);
+  if (found !== undefined) doubt(found);
+}
+
+/** Names with blanks or commas are common. But if only one node has them, as in "0,0 0,1", the split is suspect. */
+function doubtSeparator(
+  { names, separator, alternativeSeparator: other, firstLine, file }: Layout,
+  first: readonly string[],
+): Message | undefined {
+  if (names !== null || other === undefined) return;
+  // Tabs and pipes are used so that names can have blanks.
+  if (other === ' ' && (/[\t|]/.test(separator) || /\.csv(\.gz)?$/i.test(file))) return;
+  if (separator === '\t' && /\.tsv(\.gz)?$/i.test(file)) return;
+  if (first.filter((cell) => cell.includes(other)).length !== 1) return;
+  const [chosen, rival] = [separator, other].map(separatorName);
+  return msg`line ${firstLine} may be an edge between ${quotedList(first, ' and ')}. If so, use ${setting({ separator: chosen })}. If the cells are separated by ${rival}s, use ${setting({ separator: rival })}`;
+}
+
+/** Words that occur only in the first line may be the names of the columns. */
+function doubtHeader(
+  { names, ends, firstLine, reading }: Layout,
+  first: readonly string[],
   { labels, offsets, neighbors, nodeCount }: Graph,
-): void {
-  const {
-    names,
-    hasHeader,
-    ends,
-    rows,
-    separator,
-    alternativeSeparator,
-    firstLine,
-    file,
-    reading,
-    warn,
-  } = layout;
-  const [{ cells }] = rows;
-  const first = ends.map((end) => (names ?? cells)[end] ?? '');
-  const both = quotedList(first, ' and ');
-  const matchesExtension = /\.tsv(\.gz)?$/i.test(file)
-    ? separator === '\t'
-    : /\.csv(\.gz)?$/i.test(file) && alternativeSeparator !== ',';
-  if (
-    names === null &&
-    alternativeSeparator !== undefined &&
-    !matchesExtension &&
-    /[\s,;|]/.test(cells.join(''))
-  ) {
-    const name = separatorName(alternativeSeparator);
-    warn(
-      msg`line ${firstLine} was split into ${both}. If the cells are separated by ${name}s, use ${setting({ separator: name })}.`,
-    );
-  }
+): Message | undefined {
+  if (names !== null || reading.header !== undefined || labels === null) return;
+  const isLeaf = (node: number) => offsets[node + 1] - offsets[node] === 1;
   // Text labels are indexed in file order, so the first nodes are the nodes of the first line.
   const isAlone =
-    labels !== null &&
     nodeCount > ends.length &&
     neighbors.subarray(0, offsets[ends.length]).every((node) => node < ends.length);
-  // pandas names unnamed columns 0, 1, 2 …
-  const isNumbering =
-    separator !== ' ' && firstLine === 1 && cells.every((cell, at) => cell === `${at}`);
-  if (names === null && reading.header === undefined && (isAlone || isNumbering))
-    warn(
-      msg`line ${firstLine} was read as an edge between ${both}. If it is a header, use ${setting({ header: true })}.`,
-    );
-  const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
-  if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
-    warn(
-      msg`a number that occurs in both columns, ${both}, is read as the same node. If the columns hold different kinds of nodes, use ${setting({ inputFormat: 'bipartite' })}.`,
-    );
+  if (!isAlone || first.some((cell) => /\d/.test(cell))) return;
+  // It is no surprise in a graph that has other pairs without further edges.
+  if (
+    labels.some(
+      (_, node) => node >= ends.length && isLeaf(node) && isLeaf(neighbors[offsets[node]]),
+    )
+  )
+    return;
+  return msg`line ${firstLine} may be a header. If so, use ${setting({ header: true })}. If it is an edge between ${quotedList(first, ' and ')}, use ${setting({ header: false })}`;
+}
 
+/** If each column numbers its own kind of nodes, some rows look like self-loops, or the header names the kinds. */
+function doubtKinds(
+  { hasHeader, ends, rows, edges, reading }: Layout,
+  first: readonly string[],
+  { labels }: Graph,
+): Message | undefined {
+  const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
+  if (!hasHeader || labels !== null || !isGuess || first.some(({ length }) => length < 2)) return;
+  const hasLoop = edges.some(({ cells }) => cells[ends[0]] === cells[ends[1]]);
+  if (!hasLoop && first.filter((name) => THING.test(name)).length !== 1) return;
+  return msg`the columns ${quotedList(first, ' and ')} may hold different kinds of nodes. If so, use ${setting({ inputFormat: 'bipartite' })}. If a number is the same node in both, use ${setting({ inputFormat: 'edgelist' })}`;
+}
+
+/** A placeholder such as "NULL" or -1 would join all nodes that lack a neighbor. A repeated header is no edge either. */
+function doubtLabels(
+  { hasHeader, edges, reading }: Layout,
+  first: readonly string[],
+  { labels, nodeCount }: Graph,
+): Message | undefined {
+  if (reading.missing !== undefined) return;
   const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
-  const isOdd = (word: string) => MISSING.includes(word) || (hasHeader && first.includes(word));
-  const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
-  if (odd.length > 0 && reading.missing === undefined)
-    warn(
-      msg`the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${setting({ missing: odd })} to skip the cells that contain them.`,
-    );
+  const areAmongNumbers = words.length < 3 && nodeCount >= words.length + 3;
+  const suspects = words.filter(
+    (word) =>
+      MISSING.includes(word) ||
+      (hasHeader && first.every((name) => words.includes(name)) && first.includes(word)) ||
+      (areAmongNumbers && (PLACEHOLDER.test(word) || SUMMARY.test(word))),
+  );
+  // Quotes say that a value is a node.
+  const inQuotes = edges.flatMap(({ cells, quoted }) => cells.filter((_, at) => quoted[at]));
+  const odd = suspects.filter((word) => !inQuotes.includes(word));
+  if (odd.length === 0) return;
+  return msg`the nodes include ${quotedList(odd, ' and ')}. If such values are not nodes, use ${setting({ missing: odd })} to skip the cells that contain them. If they are, use ${setting({ missing: ['none'] })}`;
 }

@@ -88,7 +88,7 @@ test('finds times in the first column, but takes no sorted nodes for times', asy
   assert.is(ratings.read.format, 'edge list, columns 1 and 2');
   const friends = await read('ann bob friend\ncid dan enemy\n');
   assert.is(edgesOf(friends), 'ann–bob cid–dan');
-  assert.match(friends.warnings[0], /the file has no header, so columns 1 and 2 were read/);
+  assert.equal(friends.warnings, []);
   assert.equal((await read('1 2 900\n2 3 901\n')).warnings, []);
 });
 

@@ -1,5 +1,6 @@
 import { msg, setting } from '../../../base/errors/index.ts';
 import { excerpt } from '../../../base/text/index.ts';
+import type { Collector } from '../collector.ts';
 import { isFraction, isInteger, isNumber, quotedList } from '../tables/cells.ts';
 import type { SampleRow } from '../tables/sample.ts';
 import { hasRowNames, type Table } from '../tables/table.ts';
@@ -21,7 +22,9 @@ export interface Layout extends Table {
   readonly ends: readonly number[];
 }
 
-type Named = Omit<Layout, 'ends'>;
+type Named = Omit<Layout, 'ends'> & Pick<Collector, 'doubt'>;
+
+const IF_FIRST_TWO = msg`If the nodes are in the first two columns, use ${setting({ columns: [1, 2] })}`;
 
 /** Matches the arrow between the endpoints in "a -> b" and "a -- b". */
 const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
@@ -33,7 +36,7 @@ const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
  * @throws GossipError `input` if the cell values suggest that other columns contain the nodes. The message gives the
  * options for each possible interpretation.
  */
-export function findLayout(table: Table): Layout {
+export function findLayout(table: Table, { doubt }: Collector): Layout {
   const { rows, reading, comments, separator } = table;
   const { columns, header } = reading;
   const hasNames = header !== false && hasRowNames(rows);
@@ -51,7 +54,8 @@ export function findLayout(table: Table): Layout {
   const hasHeader =
     header ?? (hasRequestedName(top.cells) || (!isAbove && isHeader([top, ...others])));
   const names = hasHeader ? top.cells : isAbove ? above : null;
-  const named = { ...table, names, hasHeader, width, edges: hasHeader ? others : [top, ...others] };
+  const edges = hasHeader ? others : [top, ...others];
+  const named = { ...table, names, hasHeader, width, edges, doubt };
   const ends = columns?.map((column) => resolveColumn(named, column, 'columns'));
   return {
     ...named,
@@ -77,7 +81,7 @@ export function resolveColumn(
 }
 
 function inferEndsFromNames(table: Named, names: readonly string[]): readonly number[] {
-  const { edges, error, warn } = table;
+  const { edges, error, doubt } = table;
   const all = [...names.keys()];
   const use = (ends: number[]) =>
     msg`use ${setting({ columns: ends.map((end) => end + 1), header: table.hasHeader || undefined })}`;
@@ -112,14 +116,14 @@ function inferEndsFromNames(table: Named, names: readonly string[]): readonly nu
     );
   const isStated = ends.every((end) => /^(source|target)$/i.test(names[end]));
   if (!isStated && overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
-    warn(
-      msg`the wrong columns may have been read as nodes, because other columns have more values in common with each other. ${ifNodes(overlapping)}.`,
+    doubt(
+      msg`${called}, but the names and the values suggest different columns for the nodes. ${ifNodes(overlapping)}. ${ifNodes(ends)}`,
     );
   return ends;
 }
 
 function inferEndsFromValues(table: Named): readonly number[] {
-  const { edges, width, separator, error, warn } = table;
+  const { edges, width, separator, error, doubt } = table;
   if (width === 2) return [0, 1];
   const [a, b, c] = [0, 1, 2].map((column) => edges.map(({ cells }) => cells[column]));
   if (separator === ' ' && b.every((cell) => ARROW.test(cell))) return [0, 2];
@@ -127,7 +131,7 @@ function inferEndsFromValues(table: Named): readonly number[] {
   // not nodes.
   if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) {
     // Some programs write all numbers as 1.0.
-    warnOfLaterPair(table);
+    doubtLaterPair(table);
     return [0, 1];
   }
   const isText = !c.every((cell) => cell === '' || isNumber(cell));
@@ -136,7 +140,7 @@ function inferEndsFromValues(table: Named): readonly number[] {
   const start = isText && a[0] === '1' ? 1 : 0;
   const isIndex = (isText || separator !== ' ') && a.every((cell, at) => cell === `${start + at}`);
   const steps = b.filter((cell, at) => cell === `${start + at + 1}`).length;
-  const isNumbered = isIndex && edges.length > 1 && steps <= edges.length / 2;
+  const isNumbered = isIndex && (edges.length > 1 || !isNumber(b[0])) && steps <= edges.length / 2;
   const overlapping = isNumbered ? [1, 2] : findOverlappingColumns(edges, [...Array(width).keys()]);
   const hasTimestamps = areTimes(a);
   // If the first column holds timestamps, treat the next two columns as nodes even if they have only one value in
@@ -147,20 +151,19 @@ function inferEndsFromValues(table: Named): readonly number[] {
   if (overlapping.some((column) => column > 1)) {
     const columns = overlapping.map((column) => column + 1);
     const ifTimes = msg`. If column 1 is a timestamp, use ${setting({ columns: [2, 3] })}`;
-    const words = msg`the nodes may be in columns ${columns.join(', ')}. If so, use ${setting({ columns })}${overlapping[1] === 1 ? ifTimes : ''}`;
     // Weights can be mistaken for nodes if there are few lines, or if the first two columns also look like nodes.
     const mayBeWeights =
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || overlapping[0] === 0);
     if (!mayBeWeights)
       throw error(
-        msg`${words}. If the nodes are in the first two columns, use ${setting({ columns: [1, 2] })}`,
+        msg`the nodes may be in columns ${columns.join(', ')}. If so, use ${setting({ columns })}${overlapping[1] === 1 ? ifTimes : ''}. ${IF_FIRST_TWO}`,
       );
-    warn(msg`the file has no header, so columns 1 and 2 were read as the nodes, but ${words}.`);
-  } else if (!warnOfLaterPair(table) && (isText || isIndex || hasTimestamps)) {
-    warn(
-      msg`the file has no header, so columns 1 and 2 were read as the nodes. Select other columns with ${setting('columns')}.`,
-    );
   }
+  doubtLaterPair(table);
+  if (hasTimestamps && Number(a[0]) >= 1e9)
+    doubt(
+      msg`column 1 may be a timestamp. If so, use ${setting({ columns: [2, 3] })}. ${IF_FIRST_TWO}`,
+    );
   return [0, 1];
 }
 
@@ -191,11 +194,11 @@ function findOverlappingColumns(edges: readonly SampleRow[], columns: readonly n
 }
 
 /**
- * Warns, and returns true, if two adjacent columns look more like nodes than the first two, as in a list of contacts
+ * Refuses a table if two adjacent columns look more like nodes than the first two, as in a list of contacts
  * that begins with a step number. Its first rows have too few values in common for `findOverlappingColumns`. Numbers of
  * steps and of people overlap, so it is loops and repeats that give a step away.
  */
-function warnOfLaterPair({ edges, width, warn }: Named): boolean {
+function doubtLaterPair({ edges, width, doubt }: Named): void {
   const describePair = (column: number) => {
     const pairs = edges.map(({ cells }) => cells.slice(column, column + 2));
     const [x, y] = [0, 1].map((side) => new Set(pairs.map((pair) => pair[side])));
@@ -208,16 +211,15 @@ function warnOfLaterPair({ edges, width, warn }: Named): boolean {
     };
   };
   const first = describePair(0);
-  if (first.isBalanced || first.loops + first.repeats <= edges.length / 20) return false;
+  if (first.isBalanced || first.loops + first.repeats <= edges.length / 20) return;
   const later = [2, 3, 4].slice(0, width - 2).find((number) => {
     const { isBalanced, loops, common } = describePair(number - 1);
     return isBalanced && loops === 0 && common > 0.05;
   });
   if (later !== undefined)
-    warn(
-      msg`the file has no header, so columns 1 and 2 were read as the nodes, but columns ${later} and ${later + 1} look more like nodes. If they are, use ${setting({ columns: [later, later + 1] })}.`,
+    doubt(
+      msg`the nodes may be in columns ${later} and ${later + 1}. If so, use ${setting({ columns: [later, later + 1] })}. ${IF_FIRST_TWO}`,
     );
-  return later !== undefined;
 }
 
 /**

@@ -10,21 +10,15 @@ const RING = '6\n1 5\n0 2\n1 3\n2 4\n3 5\n4 0\n';
 const counted = (count: number, rowAt: (index: number) => number[]) =>
   `${count}\n${Array.from({ length: count }, (_, index) => rowAt(index).join(' ')).join('\n')}\n`;
 
-async function countWarnings(content: string, name = 'g.txt'): Promise<number> {
-  return (await read(content, name)).warnings.filter((warning) => CAUSE.test(warning)).length;
-}
+const isRefused = (content: string, name = 'g.txt'): Promise<boolean> =>
+  read(content, name).then(
+    () => false,
+    (error) => CAUSE.test(error.message),
+  );
 
-test('keeps the graph of rows of neighbors below a count, and warns', async () => {
-  const files = [
-    ['ring6.txt', RING, '0–2 0–4 1–3 1–5 2–4 3–5'],
-    ['ring5.txt', '5\n1 4\n0 2\n1 3\n2 4\n3 0\n', '0–2 0–3 1–3 1–4 2–4'],
-    ['ring5.adj', '5\n1 4\n0 2\n1 3\n2 4\n3 0\n', '0–2 0–3 1–3 1–4 2–4'],
-    ['bow.txt', '5\n1 2 3 4\n0 2\n0 1\n0 4\n0 3\n', '0–1 0–2 0–3 0–4'],
-  ];
-  for (const [name, content, edges] of files) {
-    assert.is(edgesOf(await read(content, name)), edges);
-    assert.is(await countWarnings(content, name), 1, name);
-  }
+test('refuses rows of neighbors below a count', async () => {
+  for (const content of [RING, '5\n1 4\n0 2\n1 3\n2 4\n3 0\n', '5\n1 2 3 4\n0 2\n0 1\n0 4\n0 3\n'])
+    assert.ok(await isRefused(content), content);
 });
 
 test('recognizes such rows in any layout and size', async () => {
@@ -38,10 +32,10 @@ test('recognizes such rows in any layout and size', async () => {
   ];
   for (const content of contents)
     for (const name of ['g.txt', 'g.adj'])
-      assert.is(await countWarnings(content, name), 1, `${name}: ${content.slice(0, 40)}`);
+      assert.ok(await isRefused(content, name), `${name}: ${content.slice(0, 40)}`);
 });
 
-test('does not warn about edges below their count', async () => {
+test('accepts edges below their count', async () => {
   const contents = [
     '3\n1 2\n0 2\n0 1\n',
     '4\n0 1\n0 2\n1 3\n2 3\n',
@@ -49,7 +43,7 @@ test('does not warn about edges below their count', async () => {
     counted(3000, (edge) => [edge, edge + 1]),
     counted(3000, (edge) => [1500 + (edge % 500), 2000 + (edge % 499)]),
   ];
-  for (const content of contents) assert.is(await countWarnings(content), 0, content.slice(0, 40));
+  for (const content of contents) assert.not(await isRefused(content), content.slice(0, 40));
 });
 
 test('names the count line in a refusal, and advises no flags', async () => {
@@ -66,15 +60,15 @@ test('names the count line in a refusal, and advises no flags', async () => {
   }
 });
 
-test('reads the file once it is changed as the warning says', async () => {
+test('reads the file once it is changed as the refusal says', async () => {
   const source = await read('0 1 4\n1 0 2\n2 1 3\n3 2 4\n4 3 0\n', 'g.adj');
   assert.equal([edgesOf(source), source.warnings], ['0–1 0–4 1–2 2–3 3–4', []]);
 });
 
-test('warns if an adjacency list has n rows below the isolated node n', async () => {
+test('refuses an adjacency list with n rows below the isolated node n', async () => {
   const long = counted(3000, (node) => [node, (node + 1) % 3000]);
   for (const content of ['3\n0 1\n\n1 2\n\n2\n', '3\n1\n0 2\n1\n', '2\nann bob\nbob\n', long])
-    assert.is(await countWarnings(content, 'g.adj'), 1, content.slice(0, 40));
+    assert.ok(await isRefused(content, 'g.adj'), content.slice(0, 40));
   for (const content of ['2\n0 1 2\n1\n', '3\n0 1\n1\n', '0\n', '0\n1 2\n2\n', '2 0\n0 1\n1\n'])
     assert.equal((await read(content, 'g.adj')).warnings, [], content);
 });

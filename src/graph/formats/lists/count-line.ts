@@ -1,6 +1,6 @@
 import type { Sample } from '../tables/sample.ts';
 
-/** What warnings and errors say about a line with only the number of nodes. No option reads such a file. */
+/** What a refusal says about a line with only the number of nodes. No option reads such a file. */
 export const COUNT_LINE_TEXT =
   'may be the number of nodes, above a row of neighbors for each node. If so, remove it, begin each row with the node whose neighbors it lists, and use the extension .adj';
 

@@ -38,7 +38,8 @@ test('keeps labels as written', async () => {
   const labels = ['007', '7', '1e3', '1000', '-1', 'null', 'NaN', '9007199254740993', '__proto__'];
   const lines = labels.slice(1).map((label, index) => [labels[index], label]);
   for (const separator of [' ', '\t', ',']) {
-    const { graph } = await read(lines.map((line) => line.join(separator)).join('\n'));
+    const content = lines.map((line) => line.join(separator)).join('\n');
+    const { graph } = await read(content, 'g.txt', { missing: ['none'] });
     assert.equal(graph.labels, labels);
   }
   assert.equal((await read('0 0\t0 1\n0 1\t1 1\n')).graph.labels, ['0 0', '0 1', '1 1']);
@@ -86,11 +87,9 @@ test('reads arcs as edges and says so, or keeps only mutual ones', async () => {
   for (const content of files) {
     const source = await read(content);
     assert.is(edgesOf(source), '1–2 2–3 3–4');
-    assert.match(
-      source.warnings[0],
-      /is directed\. .* 2 of 4 arcs had no reverse arc; --direction mutual/,
-    );
-    assert.equal((await read(content, 'g', { direction: 'any' })).warnings, []);
+    assert.is(source.read.details.at(-1), 'arcs read as edges, 2 without a reverse');
+    assert.ok(source.hasOneWayArcs);
+    assert.not((await read(content, 'g', { direction: 'any' })).hasOneWayArcs);
   }
   for (const content of [...files, arcs.join('\n')]) {
     const source = await read(content, 'g', { direction: 'mutual' });

@@ -35,7 +35,7 @@ export async function readEdgeList(
   into: Collector,
   isBipartite: boolean,
 ): Promise<FileMetadata> {
-  const layout = findLayout(table);
+  const layout = findLayout(table, into);
   const { names, hasHeader, ends, edges, width, separator, reading, warn, error } = layout;
   const isRagged = reading.columns !== undefined;
   const missing = new Set(
@@ -110,25 +110,23 @@ export async function readEdgeList(
     if (filledCount(row) > 0) addRow(row);
   });
   checkAbove(layout, count);
-  if (held !== undefined && !areCounts(layout, count, largest)) addRow(held);
+  const hasCounts = held !== undefined && areCounts(layout, into, count, largest);
+  if (held !== undefined && !hasCounts) addRow(held);
   comments.finish();
-  const asNode =
-    isRagged || reading.missing
-      ? ''
-      : msg` If values such as NA are nodes, use ${setting({ missing: ['none'] })}.`;
   if (lacking > 0)
     warn(
-      msg`line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more of the lines` : ''}.${asNode}`,
+      `line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more of the lines` : ''}.`,
     );
 
   const all = ends.map(shown);
-  const from = table.above.length > 0 ? `, from line ${table.firstLine}` : '';
+  const from =
+    table.above.length > 0 || hasCounts ? `, from line ${table.firstLine + Number(hasCounts)}` : '';
   return {
     format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${all.slice(0, -1).join(', ')} and ${all.at(-1)}${from}`,
     title: extractTitle(table),
     weight,
     mayBeArcs: isDirected === undefined && !isBipartite,
-    review: (graph) => reviewEdges(layout, graph),
+    review: (graph) => reviewEdges(layout, graph, into),
   };
 }
 

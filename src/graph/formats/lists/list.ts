@@ -29,10 +29,9 @@ export async function readList(
 ): Promise<FileMetadata> {
   const sample = await openSample(chunks, into);
   if (hasCountAboveNeighbors(sample)) {
-    into.warn(`line ${sample.firstLine} ${COUNT_LINE_TEXT}.`);
-    // The usual refusals would advise options that give a wrong graph.
-    const refusal = sample.error(`this line ${COUNT_LINE_TEXT}`);
-    sample.error = () => refusal;
+    const arePairs = sample.lines.slice(1).every((line) => line.match(/\d+/g)?.length === 2);
+    const ifEdges = msg`. If each line below it is an edge, use ${setting({ skipLines: sample.firstLine })}`;
+    into.doubt(msg`line ${sample.firstLine} ${COUNT_LINE_TEXT}${arePairs ? ifEdges : ''}`);
   }
   if (into.reading.inputFormat === undefined && isRepetita(sample))
     return readRepetita(sample, into);

@@ -34,7 +34,7 @@ test('reads a matrix that is larger than the sample', async () => {
 
 test('reads the entries of an asymmetric matrix as arcs', async () => {
   const content = '0 1 1\n1 0 0\n0 0 0\n';
-  assert.match((await read(content)).warnings[0], /1 of 3 arcs had no reverse/);
+  assert.match((await read(content)).read.details.join(), '1 without a reverse');
   assert.is(edgesOf(await read(content, 'g', { direction: 'mutual' })), '0–1');
 });
 

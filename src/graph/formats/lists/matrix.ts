@@ -3,6 +3,7 @@ import { formatCount, quoted } from '../../../base/text/index.ts';
 import type { Label } from '../../builder.ts';
 import type { Collector, FileMetadata } from '../collector.ts';
 import { checkLabel } from '../label.ts';
+import { createEntryTest } from '../no-edge.ts';
 import { isNumber } from '../tables/cells.ts';
 import { filledCount, isEmpty, labelAt, numberAt, SURE_COMMENT, textAt } from '../tables/rows.ts';
 import type { Table } from '../tables/table.ts';
@@ -17,7 +18,9 @@ const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell)
  */
 function splitMatrix({ rows, reading }: Table) {
   const isPadded = rows.every(({ cells }) => cells.at(-1) === '' && cells.length > rows.length);
-  const all = rows.map(({ cells }) => (isPadded ? cells.slice(0, -1) : cells));
+  const toEntry = (cell: string) =>
+    !isEntry(cell) && reading.missing?.includes(cell) ? '-' : cell;
+  const all = rows.map(({ cells }) => (isPadded ? cells.slice(0, -1) : cells).map(toEntry));
   const [first, second = first] = all;
   const isNumbered = [0, 1].some((start) => first.every((cell, at) => cell === `${start + at}`));
   const hasCorner = second.length > first.length || (!isNumber(first[0]) && first[1] === second[0]);
@@ -96,6 +99,7 @@ export async function readMatrix(table: Table, into: Collector): Promise<FileMet
   if (unread.size < size)
     throw error(`the ${size} nodes of the matrix need ${size} different names`);
   for (const name of names) into.node(name);
+  const entries = createEntryTest(into);
 
   await table.forEachRow({ ...table, firstLine: firstLine + Number(columns.length > 0) }, (row) => {
     if (filledCount(row) === 0 || SURE_COMMENT.test(textAt(row, 0))) return;
@@ -112,14 +116,19 @@ export async function readMatrix(table: Table, into: Collector): Promise<FileMet
       );
     for (let cell = offset; cell < offset + size; cell++) {
       const value = numberAt(row, cell);
-      if (Number.isNaN(value) && !NO_ENTRY.test(textAt(row, cell)))
-        throw error(`the entry ${quoted(textAt(row, cell))} is not a number`, row.line);
+      const text = Number.isNaN(value) ? textAt(row, cell) : '';
+      if (entries.isMissing(value, text)) continue;
+      if (!NO_ENTRY.test(text))
+        throw error(
+          msg`the entry ${quoted(text)} is not a number. If it stands for no edge, use ${setting({ missing: [text] })}`,
+          row.line,
+        );
       if (!value) continue;
       into.edge(node, names[cell - offset], true);
       into.edgeAttribute('weight', value);
     }
   });
-  if (unread.size === 0) return { format: 'adjacency matrix' };
+  if (unread.size === 0) return { format: 'adjacency matrix', review: entries.finish };
   throw error(
     `the matrix is not square: it has ${formatCount(size, 'column')}, but ${formatCount(size - unread.size, 'row')}`,
   );

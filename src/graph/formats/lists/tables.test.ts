@@ -119,7 +119,8 @@ test('reads a file the same with and without quotes', async () => {
         [['source', 'target'], ...pairs]
           .map((pair) => pair.map((one) => `${quote}${one}${quote}`).join(between) + after)
           .join('');
-      const [plain, quoted] = await Promise.all([read(write('')), read(write('"'))]);
+      const plain = await readFile(write(''), 'g.csv', { missing: ['none'] });
+      const quoted = await read(write('"'));
       assert.equal(quoted.graph, plain.graph);
       assert.equal(
         quoted.warnings.map((warning) => warning.replace(/^.*?: /, '')),

@@ -23,7 +23,7 @@ test('reads a symmetric matrix with its weights, including its empty rows', asyn
 test('reads a general matrix as arcs, and one that is not square as bipartite', async () => {
   const general = '%%matrixmarket MATRIX coordinate pattern general\r\n';
   const arcs = `${general}3 3 3\r\n1 2\r\n2 1\r\n2 3\r\n`;
-  assert.match((await read(arcs)).warnings[0], /1 of 3 arcs had no reverse/);
+  assert.match((await read(arcs)).read.details.join(), '1 without a reverse');
   assert.is(edgesOf(await read(arcs, 'g', { direction: 'mutual' })), '1–2');
   const bipartite = await read(`${general}2 3 2\n1 1\n2 1\n`);
   assert.equal([edgesOf(bipartite), bipartite.graph.nodeCount], ['a1–b1 b1–a2', 5]);

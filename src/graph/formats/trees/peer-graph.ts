@@ -9,6 +9,7 @@ import {
   type ListedNode,
   listOtherNodes,
 } from '../listed-graph.ts';
+import { createEntryTest } from '../no-edge.ts';
 import { isNumber, quotedList } from '../tables/cells.ts';
 import { warnOfStrayRecords } from './irregular.ts';
 import { type Link, listSamples, type PeerList } from './peers.ts';
@@ -76,7 +77,8 @@ export function collectPeers(table: Tree, all: readonly PeerList[], into: Collec
     const values = field === '' ? [] : toCells(flattenRecord(record), ({ text }) => text);
     return { id: ids[entry], values, place };
   });
-  const isEdge = createEdgeTest(lists, into);
+  const entries = createEntryTest(into);
+  const isEdge = createEdgeTest(lists, entries.isMissing, into);
   function* listEdges(): Generator<ListedEdge> {
     for (const list of lists) {
       const isInbound = INBOUND.test(list.field);
@@ -90,6 +92,7 @@ export function collectPeers(table: Tree, all: readonly PeerList[], into: Collec
     }
   }
   const unlisted = listOtherNodes(listEdges(), ids);
+  entries.finish();
   if (field === '') warnOfStrays(table, lists[0], into);
   else warnOfStrayRecords(table, into.warn);
   if (field !== '' && unlisted.length > 0) {
@@ -101,13 +104,14 @@ export function collectPeers(table: Tree, all: readonly PeerList[], into: Collec
   // A user who selects the fields has decided against the others.
   if (reading.columns)
     for (const list of others) for (const { mention } of list.links()) use(mention);
-  const fixes = listGraphFixes((key) => {
-    const other = others.find(
-      (list) => list.idField === idField && list.field.split('.')[0] === key,
+  const other = others.find((list) => list.idField === idField);
+  if (other !== undefined && reading.columns === undefined)
+    into.doubt(
+      msg`${quoted(other.field)} may also list peers. If so, use ${setting({ columns: [idField, ...peerFields, other.field] })}. If not, use ${setting({ columns: [idField, ...peerFields] })}`,
     );
-    if (other) return msg`use ${setting({ columns: [idField, ...peerFields, other.field] })}`;
-    return `add them to the ${field === '' ? 'neighbors' : `list ${quoted(field)}`} of each node`;
-  });
+  const fixes = listGraphFixes(
+    () => `add them to the ${field === '' ? 'neighbors' : `list ${quoted(field)}`} of each node`,
+  );
   const peers = field === '' ? 'neighbors' : quotedList(peerFields);
   const isNumbered = table.kind === 'list' && idField === 'key' && ids[0] === '0';
   const format = `nodes with their ${peers}${isNumbered ? ', numbered from 0 in the order of the file' : ''}`;
@@ -122,6 +126,7 @@ export function collectPeers(table: Tree, all: readonly PeerList[], into: Collec
 /** Returns a test for whether a link is an edge, and does not say that there is none. */
 function createEdgeTest(
   lists: readonly PeerList[],
+  isMissing: (value: number, text: string) => boolean,
   { reading }: Collector,
 ): (link: Link) => boolean {
   const isMatrix = lists[0].field === '';
@@ -131,7 +136,9 @@ function createEdgeTest(
     NO_PEER.test(text) || (hasFlags && children.length === 1 && isFalse(children[0]));
   return ({ data }) => {
     if (data === undefined) return true;
-    if (isMatrix && !isBranch(data) && NO_EDGE.test(data.text)) return false;
+    const isEntry = isMatrix && !isBranch(data);
+    if (isEntry && (NO_EDGE.test(data.text) || isMissing(Number(data.text), data.text)))
+      return false;
     return reading.isEarlier === true || !isFalse(data);
   };
 }

@@ -1,5 +1,5 @@
 /** Decides whether the latencies of a table of pairs are in lists, as in {"from": "p", "to": "q", "samples": [9, 11]}. */
-import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
+import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { quoted } from '../../../base/text/index.ts';
 import { findLatencyNames, isOtherMeasure, parseLatency } from '../latency-names.ts';
 import { findNamedEndpoints } from '../lists/names.ts';
@@ -37,7 +37,6 @@ export function findSampleField(
   file: string,
   records: IteratorObject<Fields>,
   selected: string | undefined,
-  warn: (text: Message) => void,
 ): string | undefined {
   const all = records.take(MAX_RECORDS).toArray();
   const names = [...new Set(all.flatMap((fields) => [...fields.keys()]))];
@@ -71,10 +70,6 @@ export function findSampleField(
   };
   // A number among the samples is their summary.
   if (numbers.some((name) => all.every((fields) => liesWithin(fields, name)))) return undefined;
-  if (numbers.length > 0 && !saysSo(list)) {
-    warn(msg`left out the numbers in the lists ${quoted(list)}. ${advice}.`);
-    return undefined;
-  }
   throw inputError(
     msg`both ${quoted(list)} and ${quoted(rivals[0])} could be the latency. ${advice}; otherwise, name the other field`,
     { place: file },

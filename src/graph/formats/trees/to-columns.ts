@@ -69,9 +69,7 @@ export function convertToColumns(
     columns,
     lines,
     keys = [],
-  } = shape.rows === 'pairs'
-    ? convertPairs(file, whole, shape, warn)
-    : convertRows(file, whole, shape);
+  } = shape.rows === 'pairs' ? convertPairs(file, whole, shape) : convertRows(file, whole, shape);
   if (shape.rows === 'nodes') {
     warnOfStrayRecords(whole.table, warn);
     warnOfSkippedRecords(whole, warn);
@@ -146,14 +144,14 @@ export function convertRows(
   });
 }
 
-function convertPairs(file: string, unwrapped: Unwrapped, shape: TreeShape, warn: Warn): Cells {
+function convertPairs(file: string, unwrapped: Unwrapped, shape: TreeShape): Cells {
   const isMatrix = !hasColumnNames(unwrapped.table, shape);
   const table = isMatrix ? nameMatrixCells(unwrapped.table) : unwrapped.table;
   const sampleKeys = new Set<string>();
   /** Gives each sample a row of its own. */
   function* expand(rows: () => Generator<NamedRow>): Generator<NamedRow> {
     const records = rows().map(({ fields }) => fields);
-    const name = findSampleField(file, records, shape.latencyColumn, warn) ?? '';
+    const name = findSampleField(file, records, shape.latencyColumn) ?? '';
     for (const row of rows()) {
       const items = row.fields.has(name) ? listItems(row.fields.get(name)!) : [];
       if (items.length === 0) yield row;

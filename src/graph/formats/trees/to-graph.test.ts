@@ -20,7 +20,7 @@ test('reads a path in each shape', async () => {
     '{"p": ["q"], "q": ["r"]}',
     '{"p": {"q": 1, "r": 0}, "q": {"p": 1, "r": 2}, "r": {"p": null}}',
     '{"p": {"q": {}}, "q": {"r": {"weight": 2}}}',
-    '{"time": 5, "yggnodes": {"p": {"peers": ["q"], "dht": ["r"]}, "q": {"peers": ["r"]}, "r": {"peers": null}}}',
+    '{"time": 5, "yggnodes": {"p": {"peers": ["q"], "up": 5}, "q": {"peers": ["r"]}, "r": {"peers": null}}}',
     '[{"name": "Ann", "publicKey": "p", "peers": ["q"]}, {"name": "Bob", "publicKey": "q", "peers": ["r"]}]',
     '{"topology": {"p": null, "q": {"outboundPeers": [{"nodeId": "p"}], "inboundPeers": [{"nodeId": "r"}]}}}',
     '{"data": [{"src": "p", "dst": "q"}, {"src": "q", "dst": "r"}]}',
@@ -83,8 +83,8 @@ test('asks before it reads another field as the peers', async () => {
 
 test('names another field of peers, with the option that reads it', async () => {
   const nodes = [{ name: 'p', peers: ['q'], dht: ['r'] }, { name: 'q' }, { name: 'r' }];
-  const { warnings } = await readGraph(JSON.stringify(nodes));
-  const [, advice] = /left out \[0]\.dht \(line 1\).*columns: (\[.*])/.exec(warnings.join())!;
+  const refusal = await readGraph(JSON.stringify(nodes)).catch(String);
+  const [, advice] = /"dht" may also list peers.*?columns: (\[.*?])/.exec(refusal)!;
   assert.is(await listEdges(nodes, { columns: JSON.parse(advice.replaceAll("'", '"')) }), 'pq pr');
   const chosen = await readGraph(JSON.stringify(nodes), 'g.json', { columns: ['name', 'peers'] });
   assert.equal(chosen.warnings, []);

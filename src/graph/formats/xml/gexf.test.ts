@@ -1,6 +1,5 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageKey } from '../../../base/errors/index.ts';
 import { adjacencyText } from '../../adjacency-text.ts';
 import { attributesOf, listedOf, messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGexf } from './gexf.ts';
@@ -52,13 +51,9 @@ test('uses the direction of an edge, or that of the graph if it has none', async
     ['defaultedgetype="undirected"', ' type="DIRECTED"', true],
   ];
   for (const [ofGraph, type, isArc] of cases) {
-    const { graph, warnings } = await read(gexf(edge(type), ofGraph));
+    const { graph, hasOneWayArcs = false } = await read(gexf(edge(type), ofGraph));
     assert.is(graph.edgeCount, 1);
-    assert.is(
-      /the graph is directed/.test(warnings.map(messageKey).join()),
-      isArc,
-      `${ofGraph} ${type}`,
-    );
+    assert.is(hasOneWayArcs, isArc, `${ofGraph} ${type}`);
   }
   assert.match(
     await refused(gexf(edge(' type="dir"'))),

@@ -1,6 +1,5 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { messageKey } from '../../../base/errors/index.ts';
 import { adjacencyText } from '../../adjacency-text.ts';
 import { attributesOf, listedOf, messageOf, readWith } from '../temporary-file.fixture.ts';
 import { readGraphml } from './graphml.ts';
@@ -50,18 +49,15 @@ test('reads yEd files with unnamed keys, ports and groups', async () => {
 test('uses the direction of an edge, or that of the graph if it has none', async () => {
   const edge = (directed: string) => `<edge source="0" target="5" ${directed}/>`;
   for (const directed of ['true', '1', 'True', 'TRUE']) {
-    const { warnings } = await read(graphml(edge(`directed="${directed}"`)));
-    assert.match(messageKey(warnings[0]), /the graph is directed/);
+    const { hasOneWayArcs } = await read(graphml(edge(`directed="${directed}"`)));
+    assert.ok(hasOneWayArcs);
   }
   for (const undirected of ['false', '0', 'False']) {
     const { graph, warnings } = await read(graphml(edge(`directed="${undirected}"`), 'directed'));
     assert.is(graph.edgeCount, 1, undirected);
     assert.equal(warnings, []);
   }
-  assert.match(
-    messageKey((await read(graphml(edge(''), 'Directed'))).warnings[0]),
-    /the graph is directed/,
-  );
+  assert.ok((await read(graphml(edge(''), 'Directed'))).hasOneWayArcs);
   assert.match(
     await refused(graphml(edge('directed="yes"'))),
     /this <edge> has directed="yes"; use one of /,

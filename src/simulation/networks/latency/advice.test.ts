@@ -53,7 +53,7 @@ test('an outlier does not hide that the numbers are seconds', async () => {
   const text = readSample('latencies/seconds-outlier-a.txt');
   const flags = '--nodes 4 --source 0 --latency FILE';
   const [, advice] = /If they are, use (.*?);/.exec((await flood(text, flags)).stderr)!;
-  assert.is((await flood(text, `${flags} ${advice}`)).ms, 150);
+  assert.is((await flood(text, `${flags} ${advice} --round-trip false`)).ms, 150);
 });
 
 test('the name of a pair states its order', async () => {

@@ -15,7 +15,7 @@ import {
 } from '../../../graph/formats/latency-names.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_PREFIX, latenciesByEntry } from '../../../graph/listed-edges.ts';
-import { edgeCountOf } from '../../../graph/source.ts';
+import { edgeCountOf, RESOURCE_FORMAT } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { MAX_LATENCY_MS } from '../../../model/time/regions.ts';
 import type { Latency } from '../../../model/time/settings.ts';
@@ -29,8 +29,8 @@ import {
   findMeaning,
   type LatencyMeaning,
   type LatencyReading,
-  listDoubts,
   oneWayFactor,
+  rejectDoubts,
 } from './meaning.ts';
 
 /**
@@ -38,6 +38,8 @@ import {
  * `weight` attribute. `column3` is included because the third column of an edge list is not always read as the weight.
  */
 const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
+
+const LATENCY_WORD = /latenc|delay|rtt|round.?trip|(?<![a-z])(ping|owd)|one.?way.?ms/i;
 
 /** Returns the names of a graph's numeric edge attributes, as they appear in its file. */
 function listNumericAttributes({ listedEdges }: GraphSource): string[] {
@@ -103,7 +105,9 @@ export function withEdgeMeaning(
 ): SimulationSpec {
   const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
   const all = graphs.map((source) => {
+    rejectOtherLatencies(named, source);
     const { roundTrip, latencyUnit } = findEdgeMeaning(named, source, given, warnings);
+    rejectEdgeDoubts(named, source, { roundTrip, latencyUnit });
     // Without the file, the name alone would have the latencies halved again.
     const contradictsName =
       roundTrip === false && roundTripMentions(findEdgeAttribute(named, source))[0];
@@ -139,7 +143,6 @@ function findEdgeMeaning(
     warnings.push(
       msg`${file}: ${setting('latencyUnit')} has no effect: every value of ${quoted(name)} is written with its own unit`,
     );
-  const warn = (text: Message) => warnings.push(text);
   const isHalved = source.converted?.get(attribute)?.includes('roundTrip');
   if (isHalved && given.roundTrip !== undefined)
     throw graphError(
@@ -148,7 +151,7 @@ function findEdgeMeaning(
       FIELD,
     );
   const roundTrip = isHalved ? false : given.roundTrip;
-  const meaning = findMeaning({ file, name, title }, { roundTrip, latencyUnit }, warn);
+  const meaning = findMeaning({ file, name, title }, { roundTrip, latencyUnit });
   if (cells === undefined || cells.unit === (meaning.latencyUnit ?? 'ms')) return meaning;
   throw graphError(
     file,
@@ -161,7 +164,7 @@ function findEdgeMeaning(
  * Adapts a spec so that it gives the same latencies after its graph has been converted to a Graph resource. The
  * resource keeps only the numeric edge values. It loses the file's title, the units in the file's cells, and the other
  * attributes. The planner inferred `latencyUnit` and `roundTrip` from that information, so the spec must now state both
- * settings.
+ * settings, and the latency if it was a default.
  *
  * @param planned the spec that was planned from the original file
  */
@@ -172,9 +175,10 @@ export function withStatedMeaning(
 ): SimulationSpec {
   if (parseForm(planned).kind !== 'edges') return spec;
   const name = findEdgeAttribute(planned, source);
-  const ofResource = findMeaning({ file: source.file, name }, spec, () => {});
-  if (oneWayFactor(ofResource) === oneWayFactor(planned)) return spec;
-  return { ...spec, roundTrip: planned.roundTrip, latencyUnit: planned.latencyUnit };
+  const stated = { ...spec, latency: planned.latency };
+  const ofResource = findMeaning({ file: source.file, name }, spec);
+  if (oneWayFactor(ofResource) === oneWayFactor(planned)) return stated;
+  return { ...stated, roundTrip: planned.roundTrip, latencyUnit: planned.latencyUnit };
 }
 
 /**
@@ -217,7 +221,6 @@ export function edgeLatency(
     );
   }
   const original = findOriginalName(source, name);
-  warnings.push(...warnOfOtherLatencies(spec, source, original));
   // The spec omits the defaults (one-way, milliseconds) even if the file states them. Check the file again, to tell
   // whether the file stated these values or the planner only assumed them.
   const { title = '', cellUnits } = source;
@@ -228,9 +231,7 @@ export function edgeLatency(
     latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
   };
   const range = delayRange(delays);
-  // Weights are not necessarily times, so their size suggests neither round trips nor seconds.
   const varying = source.converted?.get(name);
-  if (original !== 'weight') warnings.push(...listDoubts(file, meaning, delays, varying));
   const summary = msg`latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, varying)}`;
   return { latency: { kind: 'edges', delays }, summary, range: describeRange(range) };
 }
@@ -251,10 +252,17 @@ function suggestOtherAttributes(source: GraphSource): Message {
     : msg`${has}: if ${quoted(likely)} is the latency, use ${settingFor(likely)}`;
 }
 
-/** Returns the edge attribute that the file presents as latencies, if there is one, and the setting that reads it. */
-export function findOfferedLatencies(
-  source: GraphSource,
-): { readonly name: string; readonly setting: Message } | undefined {
+/** An edge attribute that a file presents as times. */
+interface OfferedLatencies {
+  readonly name: string;
+  /** The value of the setting `latency` that reads it. */
+  readonly latency: string;
+  /** Whether the file says that the times are latencies. They could otherwise be how long contacts last, for example. */
+  readonly isStated: boolean;
+}
+
+/** Returns the edge attributes that the file presents as latencies. More than one means that the choice is open. */
+export function listOfferedLatencies(source: GraphSource): OfferedLatencies[] {
   const { title = '', cellUnits, converted } = source;
   const names = listNumericAttributes(source);
   const plain = WEIGHTS.find((name) => names.includes(name));
@@ -263,11 +271,12 @@ export function findOfferedLatencies(
     !isOtherMeasure(name) &&
     (cellUnits?.has(name) || (name === plain && (isDescribed || converted?.has(name))));
   const named = findLatencyNames(names);
-  const [name] = named.length > 0 ? named : names.filter(isTime);
-  if (name === undefined) return undefined;
-  const isDefault =
-    plain === undefined ? named.length === 1 : findOriginalName(source, plain) === name;
-  return { name, setting: isDefault ? setting({ latency: 'edges' }) : settingFor(name) };
+  return (named.length > 0 ? named : names.filter(isTime)).map((name) => {
+    const isDefault =
+      plain === undefined ? named.length === 1 : findOriginalName(source, plain) === name;
+    const isStated = name === 'ms' || LATENCY_WORD.test(`${name} ${named.length > 0 ? '' : title}`);
+    return { name, latency: isDefault ? 'edges' : `edges:${name}`, isStated };
+  });
 }
 
 /** Whether a graph has an edge between every two nodes. */
@@ -276,15 +285,34 @@ export function hasAllPairs(source: GraphSource): boolean {
   return edgeCountOf(source) >= (nodeCount * (nodeCount - 1)) / 2;
 }
 
-/** Returns a warning if the weights serve as latencies, although another attribute is named like them. */
-function warnOfOtherLatencies(spec: SimulationSpec, source: GraphSource, used: string): Message[] {
-  const isChosen = parseForm(spec).argument !== undefined;
-  const alternative =
-    used === 'weight' && !isChosen
-      ? suggestLatencyName(findLatencyNames(listNumericAttributes(source)))
-      : undefined;
-  if (alternative === undefined) return [];
-  return [
-    msg`${source.name}: the edge weights are used as latencies, although the edges also have ${quoted(alternative)}; to use that attribute, set ${settingFor(alternative)}`,
-  ];
+/** Refuses to take the weights as latencies if another attribute is named like them. */
+function rejectOtherLatencies(spec: SimulationSpec, source: GraphSource): void {
+  if (parseForm(spec).argument !== undefined) return;
+  if (findOriginalName(source, findEdgeAttribute(spec, source)) !== 'weight') return;
+  const other = suggestLatencyName(findLatencyNames(listNumericAttributes(source)));
+  if (other === undefined) return;
+  throw graphError(
+    source.file,
+    msg`the latencies may be the weights or ${quoted(other)}: use ${settingFor('weight')} or ${settingFor(other)}`,
+    FIELD,
+  );
+}
+
+/** Refuses the latencies of a file's edges if they may be seconds or round trips. */
+function rejectEdgeDoubts(
+  spec: SimulationSpec,
+  source: GraphSource,
+  meaning: LatencyMeaning,
+): void {
+  const { file, graph, listedEdges, converted, read } = source;
+  const name = findEdgeAttribute(spec, source);
+  // Weights are not necessarily times, and a Graph resource has lost the title that may have stated the unit.
+  if (findOriginalName(source, name) === 'weight' || read?.format === RESOURCE_FORMAT) return;
+  const values = listedEdges && latenciesByEntry(graph, listedEdges, name)?.values;
+  // `edgeLatency` names an edge that has no latency.
+  if (!values?.every((value) => value >= 0)) return;
+  const factor = 1000 * oneWayFactor(meaning);
+  const delays = values.map((value) => Math.round(value * factor));
+  // Single links can be slow, so only a table of sites is doubtful for its long latencies.
+  rejectDoubts(file, meaning, delays, converted?.get(name), Infinity);
 }

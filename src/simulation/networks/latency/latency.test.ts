@@ -146,7 +146,6 @@ test('says what it assumes about the numbers of edges, and only that', async () 
     render(silent.graphs[0].latencySummary, spellFlag),
     'taken as ms (--latency-unit), not halved (--',
   );
-  assert.match(silent.warnings[0], 'long for a one-way latency');
   const stated = await plan('# one-way times in ms\n');
   assert.match(stated.graphs[0].latencySummary, 'in ms, not halved');
   assert.is(stated.graphs[0].latencyRange, '300 ms one way');

@@ -47,15 +47,14 @@ interface Description {
 export function findMeaning(
   { file, name, title = '' }: Description,
   given: LatencyMeaning,
-  warn: (text: Message) => void,
 ): LatencyMeaning {
   const refuse = (problem: Message) => inputError(problem, { place: file, field: 'spec.latency' });
   const units = unitsInText(title);
   const latencyUnit = given.latencyUnit ?? unitInName(name);
   const [stated] = unitsInText(/^unit: .*/m.exec(title)?.[0] ?? '');
   if (given.latencyUnit === undefined && latencyUnit && stated && stated !== latencyUnit)
-    warn(
-      msg`${file}: ${quoted(name)} is read in ${latencyUnit}, but the file also has the unit ${stated}. To use that, add ${setting({ latencyUnit: stated })}.`,
+    throw refuse(
+      msg`${quoted(name)} is in ${latencyUnit} by its name, but the file also has the unit ${stated}: use ${setting({ latencyUnit })} or ${setting({ latencyUnit: stated })}`,
     );
   if (latencyUnit === undefined && units.length > 1) {
     const choices = units.map((unit) => setting({ latencyUnit: unit }));
@@ -66,16 +65,10 @@ export function findMeaning(
   const text = [name, title].find((candidate) => roundTripMentions(candidate).length > 0);
   const [roundTrip, other] =
     given.roundTrip === undefined ? roundTripMentions(text ?? '') : [given.roundTrip];
-  if (other !== undefined) {
-    const both = `${quoted(text!)} mentions both round trips and one-way times`;
-    if (roundTrip)
-      throw refuse(
-        msg`${both}: use ${setting({ roundTrip: true })} to halve the numbers, or ${setting({ roundTrip: false })} to read them as one-way times`,
-      );
-    warn(
-      msg`${file}: ${both}. The numbers are read as one-way times; if they are round trips, add ${setting({ roundTrip: true })} to halve them.`,
+  if (other !== undefined)
+    throw refuse(
+      msg`${quoted(text!)} mentions both round trips and one-way times: use ${setting({ roundTrip: true })} to halve the numbers, or ${setting({ roundTrip: false })} to read them as one-way times`,
     );
-  }
   return { roundTrip, latencyUnit: latencyUnit ?? units[0] };
 }
 
@@ -115,40 +108,39 @@ const MAX_PLAUSIBLE_DELAY = 250_000;
 /** A median below this many microseconds suits either one data center, or a wide network in seconds. */
 const MIN_PLAUSIBLE_DELAY = 1000;
 
-/** Returns warnings if the defaults, one-way times in milliseconds, may not be what a file means. `delays` are in microseconds. */
-export function listDoubts(
+/**
+ * Refuses latencies for which the defaults, one-way times in milliseconds, may not be what the file means.
+ *
+ * @param delays in microseconds
+ * @param maxDelay the longest delay that does not suggest round trips
+ * @throws GossipError `input` that names the settings for each reading
+ */
+export function rejectDoubts(
   file: string,
   { roundTrip, latencyUnit }: LatencyMeaning,
   delays: Float64Array,
   varying: Agreement['varying'] = [],
-): Message[] {
+  maxDelay = MAX_PLAUSIBLE_DELAY,
+): void {
   const [low, high] = delayRange(delays);
-  const doubts = varying.includes('roundTrip') ? [] : warnIfLikelyRoundTrip(file, roundTrip, high);
-  const hasUnit = latencyUnit !== undefined || varying.includes('latencyUnit');
-  if (hasUnit || high === 0 || low >= MIN_PLAUSIBLE_DELAY) return doubts;
-  // Measurements in seconds have a few outliers above 1, and zeros say nothing about the unit.
-  if (median(delays.filter((delay) => delay > 0)) >= MIN_PLAUSIBLE_DELAY) return doubts;
-  return [
-    ...doubts,
-    msg`${file}: the median latency is below 1 ms, so the numbers may be seconds (${describeRange([1000 * low, 1000 * high])}). If they are, use ${setting({ latencyUnit: 's' })}; otherwise, use ${setting({ latencyUnit: 'ms' })}.`,
-  ];
-}
-
-function warnIfLikelyRoundTrip(
-  file: string,
-  roundTrip: boolean | undefined,
-  high: number,
-): Message[] {
-  if (roundTrip !== undefined) return [];
+  const doubts: Message[] = [];
   const reason = roundTripMentions(file.replace(/.*[/\\]/s, ''))[0]
     ? 'its name suggests round trips'
-    : high > MAX_PLAUSIBLE_DELAY &&
+    : high > maxDelay &&
       `its latencies reach ${high / 1000} ms, which is unusually long for a one-way latency`;
-  return reason
-    ? [
-        msg`${file}: ${reason}. If the latencies are round-trip times, use ${setting({ roundTrip: true })}; otherwise, use ${setting({ roundTrip: false })}.`,
-      ]
-    : [];
+  if (reason && roundTrip === undefined && !varying.includes('roundTrip'))
+    doubts.push(
+      msg`${reason}. If the latencies are round-trip times, use ${setting({ roundTrip: true })}; otherwise, use ${setting({ roundTrip: false })}`,
+    );
+  const hasUnit = latencyUnit !== undefined || varying.includes('latencyUnit');
+  const mayBeSeconds = !hasUnit && high > 0 && low < MIN_PLAUSIBLE_DELAY;
+  // Measurements in seconds have a few outliers above 1, and zeros say nothing about the unit.
+  if (mayBeSeconds && median(delays.filter((delay) => delay > 0)) < MIN_PLAUSIBLE_DELAY)
+    doubts.push(
+      msg`the median latency is below 1 ms, so the numbers may be seconds (${describeRange([1000 * low, 1000 * high])}). If they are, use ${setting({ latencyUnit: 's' })}; otherwise, use ${setting({ latencyUnit: 'ms' })}`,
+    );
+  if (doubts.length > 0)
+    throw inputError(joinMessages(doubts, '. Also, '), { place: file, field: 'spec.latency' });
 }
 
 /** Returns the minimum and maximum of the delays, or zeros if there are none. */

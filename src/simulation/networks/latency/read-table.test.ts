@@ -126,9 +126,9 @@ test('says in one line what it has read', async () => {
   );
 });
 
-test('warns if one-way times look like round trips, until a flag decides', async () => {
-  assert.match((await read('a,b,340\n')).said, /reach 340 ms.*--round-trip false/);
-  assert.match((await read('a,b,34\n', {}, 'pings.csv')).said, /name suggests round trips/);
+test('refuses one-way times that look like round trips, until a flag decides', async () => {
+  assert.match(await problemOf('a,b,340\n'), /reach 340 ms.*--round-trip false/);
+  assert.match(await read('a,b,34\n', {}, 'pings.csv').catch(String), /name suggests round trips/);
   assert.not.match((await read('a,b,340\n', { roundTrip: false })).said, '\n');
 });
 
@@ -171,10 +171,10 @@ test('an ambiguous table names a flag that works', async () => {
     ['a,b,4,6\nb,a,4,6\n', 'with --latency-column', { latencyColumn: '3' }, 4],
     ['# Round trips, not one-way\na,b,4\n', '--round-trip to halve', { roundTrip: true }, 2],
     [
-      '# In seconds (the old file was in ms)\na,b,4\n',
+      '# In seconds (the old file was in ms)\na,b,0.04\n',
       '--latency-unit s',
       { latencyUnit: 's' },
-      4000,
+      40,
     ],
   ]) {
     assert.match(await problemOf(text), flag);
@@ -276,12 +276,12 @@ test('a zero stays between sites in the same place, and where it cannot be estim
 });
 
 test('a file name may begin with a digit', async () => {
-  for (const name of ['1st-digit-a.dat', '2024.dat', '5g_pings', '3-sites.csv'])
+  for (const name of ['1st-digit-a.dat', '2024.dat', '5g_sites', '3-sites.csv'])
     assert.equal((await read('a b 10\n', {}, name)).names, ['a', 'b']);
 });
 
 test('small numbers are doubted only if their unit is assumed', async () => {
-  assert.match((await read('a,b,0.2\n')).said, 'may be seconds (200 ms one way)');
+  assert.match(await problemOf('a,b,0.2\n'), 'may be seconds (200 ms one way)');
   for (const text of ['from,to,ms\na,b,0.2\n', 'a,b,0.2ms\n', 'a,b,2\n'])
     assert.not.match((await read(text)).said, 'seconds');
 });

@@ -42,7 +42,7 @@ import {
   findMeaning,
   type LatencyMeaning,
   type LatencyReading,
-  listDoubts,
+  rejectDoubts,
 } from './meaning.ts';
 import { regionTableName } from './regions.ts';
 import { createRowMeanings } from './row-meanings.ts';
@@ -82,12 +82,12 @@ export async function readLatencyTables(
 async function readRegions(
   table: Table,
   reading: LatencyReading,
-  { onRead, warn }: FileContext,
+  { onRead }: FileContext,
 ): Promise<Regions> {
   const { file } = table;
   const layout = findLayout(table, reading.latencyColumn);
   const meanings = createRowMeanings(table, layout);
-  const meaning = findTableMeaning(table, layout, meanings.sampled.title, reading, warn);
+  const meaning = findTableMeaning(table, layout, meanings.sampled.title, reading);
   const reader = createCellReader(table, meaning, meanings);
   if (layout.kind === 'pairs') await readPairs(table, layout, reader);
   const sides = layout.kind === 'matrix' ? await readMatrix(table, layout, reader) : null;
@@ -114,6 +114,7 @@ async function readRegions(
   const stated: LatencyMeaning = reader.hasOnlyUnits()
     ? { ...meaning, latencyUnit: 'ms' }
     : meaning;
+  rejectDoubts(file, stated, between, varying);
   const clauses = [
     `latencies between ${formatCount(names.length, 'site')}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
@@ -138,7 +139,6 @@ async function readRegions(
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn(msg`${setting('latencyColumn')} has no effect: this table is a matrix.`);
-  for (const doubt of listDoubts(file, stated, between, varying)) warn(doubt);
   return regions;
 }
 
@@ -192,14 +192,12 @@ function findTableMeaning(
   layout: PairLayout | MatrixLayout,
   saidByRows: string,
   reading: LatencyReading,
-  warn: (text: Message) => void,
 ): LatencyMeaning {
   const header = layout.header ?? [];
   const name = header[layout.kind === 'pairs' ? layout.latency : (layout.from ?? -1)] ?? '';
   const meaning = findMeaning(
     { file: table.file, name, title: [extractTitle(table), saidByRows].filter(Boolean).join('\n') },
     reading,
-    warn,
   );
   // Only ping prints an `mdev` statistic, and ping measures round trips.
   const isPingOutput = layout.kind === 'pairs' && header.some((other) => /mdev/i.test(other));

@@ -1,8 +1,10 @@
 /** What the protocols sir, si and cascade imply, and which settings contradict them. */
 import { msg, setting } from '../../../base/errors/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
 import { type Epidemic, isEpidemic } from '../../../model/protocols/epidemics.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { SETTINGS, type SettingName, type SimulationSpec } from '../../../model/settings.ts';
+import { graphError } from '../../networks/graph-error.ts';
 import type { SimulationSource } from '../../requests/simulation.ts';
 import { specError } from './workload.ts';
 
@@ -51,11 +53,12 @@ export function findContradiction(
 /**
  * Fills in the settings that an epidemic implies. A Simulation with another protocol is returned unchanged.
  *
- * @throws GossipError `input` if `beta` or `gamma` is missing or misplaced, or if a setting contradicts the model
+ * @throws GossipError `input` if `beta` or `gamma` is missing or misplaced, or if a setting or a graph's arcs contradict the model
  */
 export function withEpidemic(
   simulation: SimulationSource,
   loaded: LoadedProtocol,
+  graphs: readonly GraphSource[] = [],
 ): SimulationSource {
   const { spec: given, hasGivenSchedule } = simulation;
   const { name, protocol } = loaded;
@@ -87,6 +90,13 @@ export function withEpidemic(
       msg`${setting({ protocol: name })} needs the probability that an active node ${event} in a round: add it, as in ${setting({ [field]: 0.2 })}`,
     );
   }
+  const directed = graphs.find(({ hasOneWayArcs }) => hasOneWayArcs);
+  if (directed !== undefined && !simulation.isStored)
+    throw graphError(
+      directed.file,
+      msg`the graph has one-way arcs, but ${setting({ protocol: name })} spreads both ways along an edge. To let it spread along every arc in both directions, use ${setting({ direction: 'any' })}. To drop the one-way arcs, use ${setting({ direction: 'mutual' })}`,
+      { field: 'spec.protocol' },
+    );
   return { ...simulation, spec };
 }
 

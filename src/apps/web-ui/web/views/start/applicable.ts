@@ -77,10 +77,13 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
   const hasGraph = graph?.kind !== 'none';
   const has = (field: string, value: string) => splitList(fields[field]).includes(value);
   const hasSource = has('start', 'source') || protocols.some(impliesRumor);
-  const readsLatencies = splitLatencies(fields.latency ?? '').some(
-    (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
-  );
   const hasPeers = !hasGraph && protocols.some(({ kind }) => kind === 'broadcast');
+  // Without a latency, a timed simulation reads those on the edges of a file.
+  const readsLatencies = fields.latency?.trim()
+    ? splitLatencies(fields.latency).some(
+        (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
+      )
+    : graph?.kind === 'file';
   // What the modes of a setting do not tell.
   const conditions: Readonly<Record<string, boolean>> = {
     nodes: !hasGraph,
