@@ -233,7 +233,7 @@ timedTest('plays a simulation from the environment, and writes the published obj
       assert.is(runner.code, 0, runner.stderr);
       assert.match(
         runner.stdout,
-        /^holme-n10 weighted_factor factor=1.5: [\d.]+ rounds? until all nodes agree \(mean of 2 runs\)\nholme-n10 weighted_factor factor=3: /,
+        /^holme-n10 weighted_factor factor=1.5: [\d.]+ rounds? until all nodes agree \(mean of 2 runs from one start\)\nholme-n10 weighted_factor factor=3: /,
       );
       await left;
       // Nodes are never reset more often than there are runs.

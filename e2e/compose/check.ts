@@ -39,9 +39,10 @@ function listPorts(): string[] {
 
 const graph = join(temporaryFolder(), 'example');
 writeFileSync(graph, file.configs.example.content);
-const inMemory = gossip('run', graph, '--seed', '1', '--results', temporaryFolder());
+const flags = ['--seed', '1', '--redraw', 'graph'];
+const inMemory = gossip('run', graph, ...flags, '--results', temporaryFolder());
 const [, mean, interval] = /takes (\S+) \((\S+ to \S+)\) rounds/.exec(inMemory)!;
-const ANSWER = `example default: ${mean} rounds until all nodes agree (95 % CI ${interval}; mean of 30 runs; seed 1)`;
+const ANSWER = `example default: ${mean} rounds until all nodes agree (95 % CI ${interval}; mean of 30 runs from one start; seed 1)`;
 
 /** Starts everything, and checks the runner's answer. The web UI must have started, too. */
 async function up(): Promise<string[]> {

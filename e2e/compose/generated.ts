@@ -91,6 +91,6 @@ await check('the same with a custom strategy', () =>
   checkGenerated('low_degree', '--strategies examples/strategies --parameter power=3'),
 );
 await check('the same with a strategy that learns', () =>
-  checkGenerated('timetable', '--redraw run'),
+  checkGenerated('timetable', '--redraw graph'),
 );
 process.exitCode = exitCode();

@@ -137,6 +137,8 @@ test("30 runs have memory's rounds and outcomes", async () => {
     SHARED.ALGORITHM,
     '--seed',
     '2',
+    '--redraw',
+    'graph',
     '--format',
     'csv',
   ];

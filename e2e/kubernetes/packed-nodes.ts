@@ -20,7 +20,7 @@ import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
 const NAME = 'packed-overdue-betweenness';
 const LINE =
-  'run --nodes 200 --name packed --algorithm overdue_betweenness --redraw run --repetitions 40 --seed 1';
+  'run --nodes 200 --name packed --algorithm overdue_betweenness --repetitions 40 --seed 1';
 const ON_PODS = `--on kubernetes --namespace ${NAMESPACE} --deployment node-services --nodes-per-host 50`;
 
 async function run(more) {

@@ -72,7 +72,7 @@ await checkSame(
 );
 await checkSame(
   'strategies that learn, built in and custom',
-  `${LABELS} --strategies examples/strategies --algorithm overdue,overdue_betweenness,timetable,untold,untold_betweenness,least_recently_met_memory --start source --redraw run --repetitions 5`,
+  `${LABELS} --strategies examples/strategies --algorithm overdue,overdue_betweenness,timetable,untold,untold_betweenness,least_recently_met_memory --start source --repetitions 5`,
 );
 await checkSame(
   '101 nodes, which are packed without a flag',

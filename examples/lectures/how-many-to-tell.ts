@@ -9,7 +9,6 @@ for (const fanOut of [1, 2, 3, 5]) {
     fanOut,
     protocol: 'push',
     start: 'source',
-    redraw: 'run',
     schedule: 'shuffled',
     seed: 1,
   });

@@ -8,7 +8,6 @@ for (const protocol of ['push', 'pull', 'push-pull']) {
   const { rows } = await simulate(graph, {
     protocol,
     start: 'source',
-    redraw: 'run',
     schedule: 'shuffled',
     seed: 1,
   });

@@ -7,7 +7,6 @@ const informed = async (faults: { partition?: { share: number; from: number; unt
   const { rounds } = await simulate(graph, {
     faults,
     start: 'source',
-    redraw: 'run',
     schedule: 'shuffled',
     until: { fixed: 40 },
     seed: 1,

@@ -4,7 +4,6 @@ import { readGraph, simulate } from 'gossip';
 const karate = await readGraph(await readFile('examples/karate.yaml'), 'karate.yaml');
 const { rows } = await simulate(karate, {
   algorithm: ['default', 'default_complex_memory', 'betweenness_weighted'],
-  redraw: 'run',
   seed: 1,
 });
 for (const [name, runs] of Map.groupBy(rows, ({ algorithm }) => algorithm)) {

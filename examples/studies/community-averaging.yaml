@@ -15,4 +15,5 @@ graphs:
 algorithm: [default, community_based]
 aggregate: mean
 schedule: random
+redraw: graph # each of the 40 graphs has its own start
 repetitions: 20

@@ -3,5 +3,4 @@ graphs: ../karate.yaml
 algorithm: [default, default_complex_memory, betweenness_weighted]
 weightingParamA: 0
 schedule: [ascending, shuffled]
-redraw: run
 repetitions: 100

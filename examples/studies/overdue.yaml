@@ -18,5 +18,4 @@ algorithm:
   - timetable
 baseline: betweenness_community_probabilities_complex_memory
 start: source
-redraw: run
 repetitions: 30

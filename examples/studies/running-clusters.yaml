@@ -18,5 +18,4 @@ faults:
   - crash: {share: 0.1, at: 1}
   - loss: 0.1
 start: source
-redraw: run
 repetitions: 100

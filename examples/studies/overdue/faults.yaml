@@ -18,5 +18,4 @@ faults:
   - crash: {share: 0.1, at: 1}
   - partition: {share: 0.5, from: 1, until: 30}
 start: source
-redraw: run
 repetitions: 20

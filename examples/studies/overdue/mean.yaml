@@ -13,5 +13,4 @@ algorithm: [betweenness_community_probabilities_complex_memory, overdue, overdue
 aggregate: mean
 tolerance: 0.01
 start: random
-redraw: run
 repetitions: 5

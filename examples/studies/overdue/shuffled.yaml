@@ -12,5 +12,4 @@ graphs:
 algorithm: [betweenness_community_probabilities_complex_memory, overdue, overdue_reach, overdue_betweenness, timetable]
 schedule: shuffled
 start: source
-redraw: run
 repetitions: 30

@@ -24,6 +24,5 @@ algorithm:
 priorPartnerFactor: [0.001, 0.1, 0.5]
 weightingParamA: [0, 0.5, 0.9]
 start: source
-redraw: run
 seed: [1, 2]
 repetitions: 30

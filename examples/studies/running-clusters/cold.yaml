@@ -12,5 +12,4 @@ graphs:
   - generate: {family: complete, nodeCount: 100, seed: 1}
 algorithm: [default, untold, untold_betweenness, overdue, overdue_reach, overdue_betweenness]
 start: source
-redraw: run
 repetitions: 100

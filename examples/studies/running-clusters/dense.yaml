@@ -7,5 +7,4 @@ runningFor: [40, 400]
 faults:
   crash: {share: 0.1, at: 1}
 start: source
-redraw: run
 repetitions: 100

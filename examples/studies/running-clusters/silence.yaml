@@ -8,5 +8,4 @@ algorithm:
   - {algorithm: default_complex_memory, priorPartnerFactor: [0.5, 0.1, 0.001]}
 runningFor: [0, 40, 300, 1000, 3000, 6000]
 start: source
-redraw: run
 repetitions: 400

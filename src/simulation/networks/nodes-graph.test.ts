@@ -60,9 +60,9 @@ test('in time, an update spreads from a new source in each run, unless something
     [{}, 'source', 'run'],
     [{ redraw: 'graph' }, 'source', 'graph'],
     [{ source: 3 }, 'source', 'graph'],
-    [{ aggregate: 'mean' }, 'random', 'graph'],
+    [{ aggregate: 'mean' }, 'random', 'run'],
     [{ start: 'numbers' }, 'numbers', 'graph'],
-    [{ latency: undefined }, 'random', 'graph'],
+    [{ latency: undefined }, 'random', 'run'],
   ]) {
     const { graphs, spec } = await planOf({ nodes: 10, latency: '5ms', ...fields });
     assert.equal([graphs[0].start.kind, spec.redraw], [start, redraw]);
@@ -132,7 +132,7 @@ test('flags, studies and Simulations take nodes', () =>
       'study.yaml': 'nodes: [10, 20]\nrepetitions: 2\n',
       'both.yaml': `nodes: 10\ngraphs: ${KARATE}\n`,
       'simulation.yaml':
-        'apiVersion: gossip.io/v1\nkind: Simulation\nmetadata: {name: s}\nspec: {nodes: 10, repetitions: 2, seed: 1}\n',
+        'apiVersion: gossip.io/v1\nkind: Simulation\nmetadata: {name: s}\nspec: {nodes: 10, repetitions: 2, redraw: run, seed: 1}\n',
     },
     async (folder) => {
       async function idsOf(name: string, ...args: string[]) {

@@ -113,7 +113,7 @@ timedTest('stores the runs with the names of the nodes, and stops them only with
     const { stdout } = await gossip('runner', GRAPH, ...flags);
     assert.match(
       stdout,
-      /^kite default: [\d.]+ rounds? until all nodes agree \(.*mean of 5 runs; seed 1\)\n$/,
+      /^kite default: [\d.]+ rounds? until all nodes agree \(.*mean of 5 runs from one start; seed 1\)\n$/,
     );
     assert.is(controller.stopping.aborted, false);
     await gossip('runner', GRAPH, ...flags, '--stop');

@@ -36,6 +36,8 @@ async function trace(schedule: string, aggregate: string): Promise<Record<string
       KARATE,
       '--seed',
       '42',
+      '--redraw',
+      'graph',
       '--repetitions',
       '3',
       '--algorithm',
