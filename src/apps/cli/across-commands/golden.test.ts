@@ -15,19 +15,25 @@ const STORED = join(DATA, 'results/format-2');
 /** By kind of simulation: the flags of `gossip run`, and the questions that `gossip compare` answers of its results. */
 const KINDS = {
   rounds: {
-    run: 'friends.txt --algorithm default,default_memory',
+    run: 'friends.txt --algorithm default,default_memory --redraw graph',
     ranking: '',
     choice: '--require rounds<=20',
   },
   faults: {
-    run: 'friends.txt --start source --protocol push,pull --loss 0,0.2 --max-rounds 6',
+    run: 'friends.txt --start source --protocol push,pull --loss 0,0.2 --max-rounds 6 --redraw graph',
     trend: '--by loss --outcome rounds:median --details',
     choice: '--require reached_all>=0.5 --minimize messages',
   },
-  mean: { run: 'friends.txt --aggregate mean --protocol push-pull,push-sum', ranking: '' },
-  epidemic: { run: 'friends.txt --protocol sir --beta 0.2,0.6 --gamma 0.5', trend: '--by beta' },
+  mean: {
+    run: 'friends.txt --aggregate mean --protocol push-pull,push-sum --redraw graph',
+    ranking: '',
+  },
+  epidemic: {
+    run: 'friends.txt --protocol sir --beta 0.2,0.6 --gamma 0.5 --redraw graph',
+    trend: '--by beta',
+  },
   running: {
-    run: 'friends.txt --algorithm default,untold --start source --running-for 0,20',
+    run: 'friends.txt --algorithm default,untold --start source --running-for 0,20 --redraw graph',
     trend: '--by running-for',
   },
   exchanges: {

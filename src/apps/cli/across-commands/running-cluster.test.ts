@@ -51,7 +51,7 @@ test('answers tell a kept order from a new one in each round', () =>
 test('answers say that a source which is down is replaced', () =>
   inFolder({}, async (folder) => {
     const explain = async (flags: string) =>
-      (await run(folder, `--start source --explain ${flags}`)).stdout;
+      (await run(folder, `--start source --redraw graph --explain ${flags}`)).stdout;
     for (const fault of ['--crash 1@1', '--pause 1@1-3'])
       assert.match(await explain(`--running-for 0 ${fault}`), 'replaces a source that is down');
     for (const flags of [

@@ -104,7 +104,7 @@ test('studies keep the folders that released versions gave them', () =>
   inFolder({}, async (folder) => {
     const { folders } = await study(
       folder,
-      'algorithm: default\nstart: source\ninterest: [{k: 1}, {after: blind, k: 2}]\nfaults: [{}, {churn: {pause: {mean: 1}, session: {mean: 9}}}]',
+      'algorithm: default\nstart: source\nredraw: graph\ninterest: [{k: 1}, {after: blind, k: 2}]\nfaults: [{}, {churn: {pause: {mean: 1}, session: {mean: 9}}}]',
     );
     assert.equal(folders, [
       'karate-blind-counter-2--default-d2b69c58',

@@ -119,13 +119,13 @@ withFiles('joins the parts in the same way for every seed and algorithm', async 
 });
 
 withFiles('plays all parts with --max-rounds, with the id of earlier versions', async ({ run }) => {
-  const { row, files, stderr } = await run('./islands.txt --max-rounds 9');
+  const { row, files, stderr } = await run('./islands.txt --max-rounds 9 --redraw graph');
   assert.equal([row.id, row.nodes, row.left_out_nodes], ['fa806ff3', '10', undefined]);
   assert.match(
     stderr,
     'all 3 connected components of the graph are simulated because --max-rounds is set',
   );
-  const asked = await run('./islands.txt --max-rounds 9 --connect none');
+  const asked = await run('./islands.txt --max-rounds 9 --redraw graph --connect none');
   assert.equal(asked.files, files);
   assert.not.match(asked.stderr, 'simulated because --max-rounds');
 });

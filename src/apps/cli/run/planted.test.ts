@@ -77,7 +77,8 @@ async function said(...args: string[]): Promise<string> {
 test('attributes do not change simulations that do not use them', () =>
   inFolder({ 'clubs.gexf': GEXF }, async (folder) => {
     const results = join(folder, 'results');
-    await said('run', join(folder, 'clubs.gexf'), ...BOTH, '--results', results);
+    const flags = [...BOTH, '--redraw', 'graph', '--results', results];
+    await said('run', join(folder, 'clubs.gexf'), ...flags);
     // These are the ids from before attributes were supported.
     assert.equal(readdirSync(results).sort(), [
       'clubs-community-based-f4692c55',

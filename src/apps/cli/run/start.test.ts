@@ -54,7 +54,7 @@ test('randomInitialization: true draws start values, and warns that the valueLis
 test('without a valueList, draws values or, with randomInitialization: false, uses node numbers', async () => {
   const drawn = await started('plain.yaml', '--repetitions', '6');
   assert.is(drawn.first.length, 6);
-  assert.is(new Set(drawn.first.map(String)).size, 1, 'one draw for all runs');
+  assert.is(new Set(drawn.first.map(String)).size, 6, 'one draw for each run');
   assert.ok(drawn.first[0].every((value) => Number.isInteger(value) && value >= 0 && value <= 100));
   assert.is(drawn.stderr.includes('valueList'), false);
   const numbers = await started(
@@ -98,12 +98,12 @@ test('start: source informs one node: by id, by maximum degree, or at random', a
   assert.equal((await at('--source', '7', '--aggregate', 'maximum'))[0], [0, 0, 1, 0]);
   const drawn = await at();
   assert.ok(drawn.every((values) => values.filter((value) => value === 0).length === 1));
-  assert.is(new Set(drawn.map(String)).size, 1);
+  assert.ok(new Set(drawn.map(String)).size > 1);
 });
 
-test('redraw: run draws new start values for each run', async () => {
-  const { first } = await started('plain.yaml', '--redraw', 'run', '--repetitions', '6');
-  assert.ok(new Set(first.map(String)).size > 1);
+test('redraw: graph draws one start for all runs', async () => {
+  const { first } = await started('plain.yaml', '--redraw', 'graph', '--repetitions', '6');
+  assert.is(new Set(first.map(String)).size, 1);
 });
 
 test('rounds measures to 4 decimals up to 1,000 nodes, and not at all above', () => {

@@ -95,10 +95,10 @@ const DEFINITIONS: readonly Sentence[] = [
 
 /** Command lines with the exact set of sentences that apply to them. */
 const CASES: readonly (readonly [args: readonly string[], sentences: readonly Sentence[]])[] = [
-  [[KARATE], ['t99', 'intervals', 'sameValues']],
+  [[KARATE], ['t99', 'intervals', 'newValues']],
   [
-    [KARATE, '--redraw', 'run'],
-    ['t99', 'intervals', 'newValues'],
+    [KARATE, '--redraw', 'graph'],
+    ['t99', 'intervals', 'sameValues'],
   ],
   [
     [KARATE, '--start', 'numbers', '--redraw', 'run'],
@@ -106,11 +106,11 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
   ],
   [
     [KARATE, '--start', 'source'],
-    ['t99', 'intervals', 'sameNode'],
+    ['t99', 'intervals', 'newNode'],
   ],
   [
-    [KARATE, '--start', 'source', '--redraw', 'run'],
-    ['t99', 'intervals', 'newNode'],
+    [KARATE, '--start', 'source', '--redraw', 'graph'],
+    ['t99', 'intervals', 'sameNode'],
   ],
   [
     [KARATE, '--start', 'source', '--source', 'max-degree', '--redraw', 'run'],
@@ -128,49 +128,49 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
   [[KARATE, '--max-rounds', '1', '--start', 'source', ...TWO], []],
   [
     [KARATE, '--aggregate', 'mean'],
-    ['t99', 'tolerance', 'intervals', 'sameValues'],
+    ['t99', 'tolerance', 'intervals', 'newValues'],
   ],
   [
     [KARATE, ...TWO],
-    ['t99', 'speedUp', 'intervals', 'sameValues'],
+    ['t99', 'speedUp', 'intervals', 'newValues'],
   ],
-  [SAME_SIZE, ['t99', 'intervals', 'sameValues', 'sample']],
+  [SAME_SIZE, ['t99', 'intervals', 'newValues', 'sample']],
   [
     ['small.txt', 'again.txt'],
-    ['t99', 'intervals', 'sameValues', 'fewGraphs'],
+    ['t99', 'intervals', 'newValues', 'fewGraphs'],
   ],
   [
     ['small.txt', 'again.txt', ...TWO],
-    ['t99', 'speedUp', 'intervals', 'sameValues', 'fewGraphs', 'range'],
+    ['t99', 'speedUp', 'intervals', 'newValues', 'fewGraphs', 'range'],
   ],
   [
     [...SAME_SIZE, ...TWO],
-    ['t99', 'speedUp', 'intervals', 'sameValues', 'sample', 'common'],
+    ['t99', 'speedUp', 'intervals', 'newValues', 'sample', 'common'],
   ],
   [
     [KARATE, '--algorithm', 'default,default_complex_memory,weighted_factor'],
-    ['t99', 'speedUp', 'intervals', 'sameValues'],
+    ['t99', 'speedUp', 'intervals', 'newValues'],
   ],
   [
     ['small.txt', 'large.txt', ...TWO, '--repetitions', '4'],
     ['t99', 'speedUp', 'fewRuns', 'sizes', 'range', 'someLarge'],
   ],
-  [['large.txt'], ['t99', 'intervals', 'sameValues', 'minimum']],
+  [['large.txt'], ['t99', 'intervals', 'newValues', 'minimum']],
   [
     ['large.txt', '--aggregate', 'maximum'],
-    ['t99', 'intervals', 'sameValues', 'maximum'],
+    ['t99', 'intervals', 'newValues', 'maximum'],
   ],
   [
     ['large.txt', '--start', 'source'],
-    ['t99', 'intervals', 'sameNode'],
+    ['t99', 'intervals', 'newNode'],
   ],
   [
     ['large.txt', '--aggregate', 'mean', '--tolerance', '0.9'],
-    ['t99', 'tolerance', 'intervals', 'sameValues'],
+    ['t99', 'tolerance', 'intervals', 'newValues'],
   ],
   [
     [KARATE, '--start', 'source', '--protocol', 'push', '--interest', 'feedback,counter,2'],
-    ['intervals', 'sameNode', 'noSpreader', 'residue', 'messages'],
+    ['intervals', 'newNode', 'noSpreader', 'residue', 'messages'],
   ],
   [
     ['square.yaml', 'rumor.yaml', 'tired.yaml'],
@@ -185,20 +185,30 @@ const CASES: readonly (readonly [args: readonly string[], sentences: readonly Se
     ['t99', 'speedUp', 'unpaired', 'intervals', 'newValues'],
   ],
   [
-    [KARATE, '--schedule', 'asynchronous', '--start', 'source', '--sources', '3'],
+    [
+      KARATE,
+      '--schedule',
+      'asynchronous',
+      '--start',
+      'source',
+      '--sources',
+      '3',
+      '--redraw',
+      'graph',
+    ],
     ['t99', 'intervals', 'sameNodes', 'agree', 'time'],
   ],
   [
     [KARATE, '--aggregate', 'mean', '--protocol', 'push-sum', '--start', 'source'],
-    ['t99', 'tolerance', 'intervals', 'sameNode', 'agree', 'messages', 'size'],
+    ['t99', 'tolerance', 'intervals', 'newNode', 'agree', 'messages', 'size'],
   ],
   [
-    [KARATE, '--aggregate', 'mean', '--protocol', 'push', '--start', 'source'],
+    [KARATE, '--aggregate', 'mean', '--protocol', 'push', '--start', 'source', '--redraw', 'graph'],
     ['t99', 'tolerance', 'intervals', 'sameNode', 'agree', 'messages', 'nearMean'],
   ],
   [
     [KARATE, '--start', 'source', '--loss', '0.1', '--partition', '0.5@9000-9001'],
-    ['t99', 'intervals', 'sameNode', 'agreeUp', 'faults', 'reached', 'late'],
+    ['t99', 'intervals', 'newNode', 'agreeUp', 'faults', 'reached', 'late'],
   ],
   // No run reaches 99 % of the nodes, so t99 has no column. All runs are alike, so there is no interval.
   [

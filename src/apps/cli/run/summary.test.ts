@@ -33,7 +33,7 @@ test('has a headline, a table, and one line with the settings that differ from t
         `algorithm|rounds (95 % CI)|t99|${schedule === 'asynchronous' ? 'time|' : ''}busiest node|speed-up`,
       );
       assert.match(lines[2], /^default\|[\d.]+ \([\d.]+ to [\d.]+\)\|.*\|1$/);
-      assert.match(lines[3], /^default_memory\|.*\|\d\.\d\d \(\d\.\d\d to \d\.\d\d\)$/);
+      assert.match(lines[3], /^default_memory\|.*\|\d\.\d+ \([\d.]+ to [\d.]+\)$/);
       assert.equal(notes.split('\n'), [
         `karate; ${schedule === 'ascending' ? '' : `schedule ${schedule}; `}5 runs each; seed 9.`,
         'Use --explain for details.',

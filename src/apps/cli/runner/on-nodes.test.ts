@@ -89,7 +89,7 @@ timedTest('used nodes run a sweep again, with the same runs as in memory', () =>
     const flags = ['--repetitions', '4', '--seed', '3', '--format', 'csv'];
     const sweep = ['--algorithm', 'default_memory', '--prior-partner-factor', '0.1,0.9'];
     const expected = outcomesOf(
-      await gossip('run', GRAPH, '--results', results(), ...sweep, ...flags),
+      await gossip('run', GRAPH, '--results', results(), ...sweep, ...flags, '--redraw', 'graph'),
     );
     assert.is(expected.length, 8);
     await runner(addresses, '--repetitions', '1');
@@ -132,7 +132,7 @@ timedTest('the web UI shows the same names and curve as for a simulation in memo
   withNodes({}, async (addresses) => {
     const at = results();
     const flags = [GRAPH, '--results', at, '--seed', '1', '--repetitions', '2'];
-    await gossip('run', ...flags, '--name', 'memory');
+    await gossip('run', ...flags, '--name', 'memory', '--redraw', 'graph');
     await gossip('runner', ...flags, '--name', 'nodes', '--hosts', addresses.join());
     async function show(folder) {
       const client = reader(createDirectoryStorage(at));
