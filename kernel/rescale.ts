@@ -1,8 +1,8 @@
 /** Keeps the weights of complex memory from underflowing, for the fast loop and for lanes. */
 
-/** As in src/model/partners/memory.ts: 2^-256 and 2^128. */
-export const FADED: f64 = 8.636168555094445e-78;
-const SCALE: f64 = 3.402823669209385e38;
+/** As in src/model/partners/memory.ts: 2^-512 and 2^448. */
+export const FADED: f64 = 7.458340731200207e-155;
+const SCALE: f64 = 7.268387242956069e134;
 
 @inline
 function isFaded(weight: f64, start: f64): bool {

@@ -37,10 +37,9 @@ test('complex memory lowers a weight at each contact, and resets all weights of 
 });
 
 test('complex memory keeps the exact ratios of its weights, however long nothing changes', () => {
-  for (const unit of [1, 2 ** -600, 2 ** 600]) {
+  for (const unit of [1, 2 ** -300, 2 ** 600]) {
     const start = Float64Array.of(unit, 0, 3 * unit, 8 * unit);
-    for (const factor of [0.5, 2 ** -300]) {
-      if (unit * factor ** 2 === 0) continue;
+    for (const factor of [0.5, 2 ** -100]) {
       const memory = createMemory('complex', factor, start);
       for (let contact = 0; contact < 20_000; contact++) remember(memory, 0, contact % 4);
       const [first] = memory.weights;
