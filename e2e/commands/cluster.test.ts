@@ -174,6 +174,13 @@ test('times each algorithm in the same starts, among the survivors that news can
   }
 });
 
+test('starts no node if every draw leaves nobody to tell, and says so', async () => {
+  const { stdout } = await outputOf('cluster path.txt --news 1 --down 4 --seed 1 --format json');
+  const { headline, isolatedStarts, algorithms } = JSON.parse(stdout);
+  assert.match(headline[0], 'news could reach nobody in 1 of 1 start');
+  assert.equal([isolatedStarts, algorithms], [1, []]);
+});
+
 needs(test, 'POSIX')('fails if a node dies while it times news', () =>
   withCommand('cluster --nodes 2 --news 1 --running-for 10000', async (running) => {
     const { child, said, ended, folder } = running;
