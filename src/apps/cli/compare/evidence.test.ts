@@ -207,7 +207,7 @@ test('earlier results lack the share for survivors, and runs without returns nee
     (await limit('returns-restart')).stderr,
     'stored before Gossip recorded this outcome',
   );
-  assert.is((await limit('survivors-restart')).code, 0);
+  assert.is((await limit('survivors-restart')).code, 3);
   const [{ verdict }] = await candidates(
     '--nodes 4 --protocol flood --crash 1@1s --require delivered_to_survivors>=0.9',
   );

@@ -44,7 +44,7 @@ for (const [flags, limit, expected] of [
   ['--start source', 'cut_off<=0.1', 2 / 5],
   ['--start source', 'converged>=0.9', 0],
   ['--protocol si --beta 1', 'reached>=0.9', 3 / 5],
-  ['--protocol si --beta 1', 'final_size>=4', 3],
+  ['--protocol sir --beta 1 --gamma 1', 'residue<=0.1', 2 / 5],
   ['--latency 5ms', 'delivered>=0.9', 2 / 4],
   ['--protocol flood', 'converged>=0.9', 0],
   ['--protocol flood', 'delivered_to_survivors>=0.9', 2 / 4],
