@@ -7,13 +7,13 @@ import { HERE, writeGraph } from './rounds.ts';
 /** Prints the processor time of all threads when the process ends. */
 const REPORT = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.cpuUsage())))`;
 
-/** Prints a line for each graph, and one for a search that cannot use lanes. */
+/** Prints a line for each graph, and one for a search with loss. */
 export function measureBest(folder: string): void {
   const generated = [10_000, 100_000].map((nodes) =>
     writeGraph(nodes, { name: 'best', flags: '' }, folder),
   );
   const graphs = ['examples/karate.yaml', 'examples/gnutella.yaml', ...generated];
-  const lossy = [generated[0], '--schedule', 'shuffled', '--loss', '0.1'];
+  const lossy = [generated[0], '--loss', '0.1'];
   for (const input of [...graphs.map((graph) => [graph]), lossy]) {
     const results = mkdtempSync(join(folder, 'results-'));
     const args = [

@@ -61,7 +61,7 @@ try {
   await inspect(browser, finalists, 'finalists');
 
   // Runs that are cut off add a remark to each mean.
-  const faulty = ['--running-for', '40', '--loss', '0.2', '--crash', '0.1@1', '--seed', '5'];
+  const faulty = ['--loss', '0.2', '--crash', '0.1@1', '--seed', '5'];
   await gossip('best', 'testing/data/best/offices.csv', ...faulty, '--results', `${searched}-2`);
   await gossip('compare', `${searched}-2`, '--report', finalists);
   await inspect(browser, finalists, 'finalists-cut-off');

@@ -3,10 +3,12 @@
  * `node e2e/statistics/best.ts [seeds, 20]`. No constant of the search was chosen on these graphs.
  */
 
+import { UndirectedGraph } from 'graphology';
+import louvain from 'graphology-communities-louvain';
 import { listCandidates } from '../../src/analysis/best/candidates.ts';
 import { listEntrants } from '../../src/analysis/best/search.ts';
 import { edgeList } from '../../src/apps/cli/command.fixture.ts';
-import { best, readGraph } from '../../src/apps/library/index.ts';
+import { best } from '../../src/apps/library/index.ts';
 import { planCall } from '../../src/apps/library/simulate-with.ts';
 import { mean } from '../../src/base/statistics/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
@@ -16,34 +18,39 @@ import { exitCode, report } from '../../testing/report.ts';
 
 const SEEDS = Number(process.argv[2] ?? 20);
 const CHURN = { churn: { share: 0.3, session: { mean: 5 }, pause: { mean: 5 } } };
-/** The timetable often wins by far, so half of the cases take its advantage away. */
+const DOWN = { crash: { share: 0.1, at: 1 } };
 const CASES = [
   ['erdos-renyi', { nodeCount: 150, probability: 0.03 }, {}],
-  ['holme-kim', { nodeCount: 150, newEdges: 2, triangleProbability: 0.6 }, { start: 'source' }],
+  ['holme-kim', { nodeCount: 150, newEdges: 2, triangleProbability: 0.6 }, {}],
   ['random-regular', { nodeCount: 150, degree: 4 }, {}],
-  ['random-geometric', { nodeCount: 120, radius: 0.17 }, { schedule: 'shuffled' }],
+  ['random-geometric', { nodeCount: 120, radius: 0.17 }, { start: 'random' }],
   ['watts-strogatz', { nodeCount: 100, neighbors: 4, probability: 0.2 }, { faults: { loss: 0.2 } }],
-  ['hypercube', { dimension: 7 }, { schedule: 'shuffled', start: 'source' }],
-  ['barabasi-albert', { nodeCount: 60, newEdges: 2 }, { start: 'source', faults: CHURN }],
-  ['barabasi-albert', { nodeCount: 60, newEdges: 3 }, { start: 'source', runningFor: 20 }],
+  ['hypercube', { dimension: 7 }, {}],
+  ['barabasi-albert', { nodeCount: 60, newEdges: 2 }, { faults: CHURN }],
+  ['barabasi-albert', { nodeCount: 60, newEdges: 3 }, { faults: DOWN }],
 ];
-/** The repetitions of the reference are those of neither the trials nor the new runs. */
-const SCREENING = { first: 400_001, end: 400_061 };
-const REFERENCE = { first: 500_001, end: 502_001 };
+/** What the searches must be right about. Each of these runs has its own cluster, and no candidate is left out. */
+const TRUTH = { runningFor: 40, start: 'source', seed: 0 };
+const SCREENING = { first: 1, end: 201 };
+const REFERENCE = { first: 1001, end: 7001 };
 const TOLERANCE = 0.02;
 
 const keyOf = ({ algorithm, parameters }) => JSON.stringify([algorithm, parameters]);
+
+/** Generates a graph with fixed communities. Detected ones depend on the seed, so each search would need its own truth. */
+function createGraph(family, parameters) {
+  const text = edgeList(generate({ family, parameters, seed: 1, connect: 'largest' }).graph);
+  const graph = new UndirectedGraph();
+  for (const line of text.trim().split('\n')) graph.mergeEdge(...line.split(' '));
+  louvain.assign(graph, { randomWalk: false });
+  return graph;
+}
 
 /** Returns the mean rounds of the finalists, and of all candidates that may be the best. */
 async function findTruth(graph, options, finalists) {
   const candidates = listCandidates(createStrategies());
   const algorithm = [...new Set(candidates.map((candidate) => candidate.algorithm))];
-  const { plans } = await planCall(graph, {
-    start: 'random',
-    redraw: 'run',
-    algorithm,
-    ...options,
-  });
+  const { plans } = await planCall(graph, { ...TRUTH, algorithm, ...options });
   const entrants = listEntrants(candidates, plans);
   const notice = () => {};
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
@@ -74,13 +81,18 @@ async function findTruth(graph, options, finalists) {
 const totals = { answers: 0, close: 0, allCover: 0, intervals: 0, covering: 0 };
 console.log('| graph | conditions | picks within 2 % | largest gap (%) | intervals that cover |');
 for (const [family, parameters, conditions] of CASES) {
-  const text = edgeList(generate({ family, parameters, seed: 1, connect: 'largest' }).graph);
-  const graph = await readGraph(new TextEncoder().encode(text), `${family}.txt`);
+  const graph = createGraph(family, parameters);
+  const options = { ...conditions, communities: 'community' };
+  const answers = [];
+  for (let seed = 1; seed <= SEEDS; seed++) answers.push(await best(graph, { ...options, seed }));
+  const truth = await findTruth(
+    graph,
+    options,
+    answers.flatMap(({ finalists }) => finalists),
+  );
   const gaps = [];
   const covers = [];
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    const answer = await best(graph, { ...conditions, seed });
-    const truth = await findTruth(graph, { ...conditions, seed }, answer.finalists);
+  for (const answer of answers) {
     gaps.push(truth.get(keyOf(answer.best)) / Math.min(...truth.values()) - 1);
     const baseline = truth.get(keyOf({ algorithm: 'default', parameters: {} }));
     const ofAnswer = answer.finalists.flatMap(({ speedUp: { interval }, ...row }) => {

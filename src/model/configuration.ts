@@ -43,6 +43,11 @@ export interface HostConfiguration extends ChoiceSettings {
    * schedule must be `shuffled`, and then has the same order in all rounds of a run, even if this is 0.
    */
   readonly runningFor?: number;
+  /**
+   * For a running cluster without outages or partitions: this many consecutive runs share their order of turns and their
+   * earlier rounds, which are those of the first of them. Defaults to 1.
+   */
+  readonly runsPerCluster?: number;
   /** The protocol and node settings. Defaults to plain push-pull (`PLAIN`). */
   readonly behavior?: BehaviorSettings;
   /** Simulated faults; by default none. */

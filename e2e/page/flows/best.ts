@@ -17,11 +17,12 @@ export function bestAnswer(stage: Stage): Promise<string[]> {
     const { page } = tab;
     await drop(page, 'offices.csv', await readFile(OFFICES, 'utf8'));
     await page.getByLabel('Seed', { exact: true }).fill('1');
-    await page.getByText('gossip best offices.csv --start random --seed 1').waitFor();
-    await page.waitForURL(/seed=1/);
+    await page.getByRole('radio', { name: 'Cold start' }).check();
+    await page.getByText(/^gossip best offices.csv .*--schedule ascending/).waitFor();
+    await page.waitForURL(/schedule=ascending/);
     const wrong = await auditPage(tab, 'best-form');
     await search(page);
-    wrong.push(...(await differences(stage, page, '--seed 1')));
+    wrong.push(...(await differences(stage, page, '--schedule ascending --seed 1')));
     wrong.push(...(await auditPage(tab, 'best-answer')), ...(await findClipped(tab)));
 
     await page.goBack();
@@ -29,7 +30,7 @@ export function bestAnswer(stage: Stage): Promise<string[]> {
     await page.getByLabel('Share of nodes that are down').fill('0.1');
     await page.getByText(/^gossip best .*--crash 0.1@1/).waitFor();
     await search(page);
-    wrong.push(...(await differences(stage, page, '--running-for 40 --crash 0.1@1 --seed 1')));
+    wrong.push(...(await differences(stage, page, '--crash 0.1@1 --seed 1')));
     await page.getByText(/^gossip cluster offices.csv .* --down 0.1 --news 20$/).waitFor();
     wrong.push(...(await auditPage(tab, 'best-running-cluster')));
     const winner = await page.locator('.answer-text').innerText();
@@ -42,7 +43,7 @@ export function bestAnswer(stage: Stage): Promise<string[]> {
 
 /** Leaves a search with loss, finds it in the overview, and cancels it. */
 export function bestCanceled(stage: Stage): Promise<string[]> {
-  const form = '#/start?graph=example/gnutella&question=best&runningFor=40&faults.loss=0.2&seed=1';
+  const form = '#/start?graph=example/gnutella&question=best&faults.loss=0.2&seed=1';
   return onOwnServer(stage, form, async (tab) => {
     const { page } = tab;
     await page.getByRole('button', { name: 'Start', exact: true }).click();

@@ -18,7 +18,7 @@ const SHOWN = {
   'Which broadcast is best?': ['Share of lost messages', 'Latency', 'Item size'],
   'When is a crash noticed?': ['Share of lost messages', 'Latency', 'Time of the crash'],
   'Compare chosen algorithms': ['All algorithms'],
-  'Which strategy is fastest?': ['Running cluster', 'Share of lost messages'],
+  'Which strategy is fastest?': ['Running cluster', 'Share of lost messages', 'Informed node'],
 };
 
 /** Chooses each question on a dropped graph. */

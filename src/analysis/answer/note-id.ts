@@ -61,7 +61,6 @@ export type NoteId =
   | 'ranges'
   | 'rivals'
   | 'rounds'
-  | 'running-cluster'
   | 'sd'
   | 'series'
   | 'settings'

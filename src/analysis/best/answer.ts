@@ -18,15 +18,15 @@ import { formatValue, textCell } from '../answer/format.ts';
 import { rankingTables } from '../compare/answers/ranking.ts';
 import { MISS_TOLERANCE } from '../compare/data/claim.ts';
 import { countStoppedAtLimit } from '../compare/data/ends.ts';
-import { buildCompletedSamples } from '../compare/data/samples.ts';
+import { buildCompletedSamples, type Sample } from '../compare/data/samples.ts';
 import type { ComparedRow } from '../compare/questions/compared-graph.ts';
 import { compareByRounds } from '../compare/questions/comparison.ts';
+import { withScope } from '../compare/questions/findings/sentences.ts';
 import { isDefault, isInPool, nameOf, toParameterSettings } from './candidates.ts';
 import { pickRows } from './picks.ts';
 import type { BestAnswer, BestRow, Finalist, Race, Search } from './public.ts';
 import { PRECISION, TIE } from './race.ts';
 import { listReservations, listWarnings } from './reservations.ts';
-import { describeRunningCluster } from './running-sentence.ts';
 
 type BestData = Omit<BestAnswer, keyof Answer>;
 
@@ -79,12 +79,10 @@ export function createBestAnswer(
     !disputed.some((row) => row === picks[race] || row.won?.includes(race));
   const isConclusive = isDecided('best');
   const reservations = listReservations(comparison);
-  const hasGain = isConclusive && picks.best.unfinished === 0 && !disputed.some(isDefault);
-  const running = hasGain ? describeRunningCluster(picks.best, finalists, plan) : [];
   const rivals = finalists.filter((row) => !disputed.includes(row));
+  const samples = compared.rows.map(({ sample }) => sample);
   const conclusions = [
-    ...(isConclusive ? conclude(data, rivals, isDecided) : withholdWinner(graph)),
-    ...running.filter(({ precedence }) => precedence === 'scope'),
+    ...(isConclusive ? conclude(data, rivals, samples, isDecided) : withholdWinner(graph)),
     ...reservations.flatMap((reservation) => restrictWinner(reservation, picks.best)),
   ];
   const table = shorten(rankingTables(comparison)[0], finalists.map(withSide), spell);
@@ -95,8 +93,7 @@ export function createBestAnswer(
       disputed.length > 0 && 'For other outcomes, and for limits, use "gossip compare".',
     ),
     ...listWarnings(comparison, plan),
-    ...running,
-    ...describeSearch(data, isConclusive),
+    ...describeSearch(data, isConclusive, plan.spec.runningFor),
   ];
   return { ...createAnswer(conclusions, () => ({ tables: [table], notes }), spell), ...data };
 }
@@ -162,6 +159,7 @@ function shorten(ranking: Table, finalists: readonly BestRow[], spell: Spelling)
 function conclude(
   data: BestData,
   rivals: readonly BestRow[],
+  samples: readonly Sample[],
   isDecided: (race: Race) => boolean,
 ): Conclusion[] {
   const { graph, best, bestKnowingNothing, unresolved } = data;
@@ -186,20 +184,21 @@ function conclude(
 
   function claim(race: Race): string {
     const row = data[race];
-    if (row.unfinished > 0) return `${judge(race)}.`;
+    if (row.unfinished > 0) return judge(race);
     const ratio = !isDefault(row) && row.speedUp && `${row.speedUp.ratio.toFixed(2)} times as fast`;
     const numbers =
       race === 'best'
         ? [`${formatValue(row.rounds)} rounds`, ratio && `${ratio} as default`]
         : [ratio];
-    return `${[judge(race), numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}${doubt(row)}.`;
+    return `${[judge(race), numbers.filter(Boolean).join(', ')].filter(Boolean).join(': ')}${doubt(row)}`;
   }
 
   const describe = (race: Race, opening: string) =>
-    data[race] !== best && isDecided(race) && `${opening}, ${claim(race)}`;
-  const [first] = findings('best', `On ${graph}, ${claim('best')}`);
-  const briefs = [`On ${graph}, ${judge('best')}${doubt(best)}.`];
-  if (best.unfinished === 0) briefs.push(`On ${graph}, the pick is ${nameOf(best)}${doubt(best)}.`);
+    data[race] !== best && isDecided(race) && `${opening}, ${claim(race)}.`;
+  const clauses = [`On ${graph}, ${claim('best')}`, `On ${graph}, ${judge('best')}${doubt(best)}`];
+  if (best.unfinished === 0) clauses.push(`On ${graph}, the pick is ${nameOf(best)}${doubt(best)}`);
+  const [text, ...briefs] = withScope(clauses, samples);
+  const [first] = findings('best', text);
   return [
     { ...first, briefs, precedence: 'answer' },
     ...withPrecedence(
@@ -220,10 +219,14 @@ function doubt({ speedUp }: BestRow): string {
   return (speedUp?.interval?.low ?? Infinity) <= 1 ? ', which may be chance' : '';
 }
 
-function describeSearch(data: BestData, isConclusive: boolean) {
+function describeSearch(data: BestData, isConclusive: boolean, runningFor = 0) {
   const { best, finalists, candidates, repetitions, unresolved, lowerBound } = data;
   const runs = candidates.reduce((sum, candidate) => sum + candidate.runs, 0);
   const trials = `${formatCount(runs, 'trial run')} of ${formatCount(candidates.length, 'candidate')}`;
+  const cluster =
+    runningFor > 0
+      ? `in a cluster that has run for ${formatCount(runningFor, 'round')}`
+      : 'from a cold start';
   const faster = `${100 * PRECISION} % faster`;
   const open = unresolved.best || unresolved.bestKnowingNothing + unresolved.bestOriginal;
   const load = (best.maxLoad ?? 0) / finalists.find(isDefault)!.maxLoad!;
@@ -247,7 +250,7 @@ function describeSearch(data: BestData, isConclusive: boolean) {
     ),
     ...context(
       'trials',
-      `${isConclusive && best.unfinished === 0 ? `${trials} found none ${faster} than all of these. ` : ''}The table is from ${repetitions} new runs each.`,
+      `${isConclusive && best.unfinished === 0 ? `${trials} found none ${faster} than all of these. ` : ''}The table is from ${repetitions} new runs each, ${cluster}.`,
     ),
     ...warnings(
       'budget',

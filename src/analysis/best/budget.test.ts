@@ -91,6 +91,23 @@ test('a finalist that learns gets fewer new runs on a dense graph, but at least 
   assert.equal(counts, [200, 136, 10]);
 });
 
+test('trials that share a cluster share the cost of its earlier rounds', () => {
+  const { complex } = plansFor(1000, 2000, 40);
+  const drawn = { ...complex, spec: { runningFor: 40, start: 'source', redraw: 'run' } };
+  const withFaults = (faults) => ({ ...drawn, graphs: [{ ...complex.graphs[0], faults }] });
+  assert.is(costOf(withFaults(null), 5), 600 + (5 + 40 / 4) * 1000);
+  assert.is(costOf(withFaults({ outages: [{}], partitions: [] }), 5), costOf(complex, 5));
+});
+
+test('the default earlier rounds are never refused', () => {
+  const budgetFor = (earlier) => {
+    const { fixed, learning } = plansFor(1e6, 4e6, earlier);
+    return planBudget([fixed, ...Array(200).fill(learning)], 1, 1);
+  };
+  assert.ok(budgetFor(40) > 0);
+  assert.throws(() => budgetFor(41), /give at most 40 rounds/);
+});
+
 test('more edges are no reason to refuse earlier rounds', () => {
   const budgetFor = (edges, earlier) => planBudget(plansFor(1000, edges, earlier).field, ROUNDS, 1);
   assert.throws(() => budgetFor(2000, 7010), /give at most 7,009 rounds/);

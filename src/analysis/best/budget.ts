@@ -4,8 +4,10 @@ import { formatCount } from '../../base/text/index.ts';
 import { countEarlierRounds } from '../../simulation/plan/model/running-cluster.ts';
 import type { SimulationPlan } from '../../simulation/plan/plan.ts';
 import { FIRST_RUNS } from './race.ts';
+import { RUNNING_FOR } from './running-cluster.ts';
+import { countTrialsPerCluster } from './shared-clusters.ts';
 
-/** The budget of a race at an effort of 1. It is higher if that would not buy 4 runs of each candidate. */
+/** The budget of a race at an effort of 1. It is higher if that would not buy the shortest first stage twice. */
 const BUDGET = 1e8;
 /** What it costs to start and end a run, and an exchange of a strategy that learns. */
 const COST = { run: 600, learning: 4 };
@@ -65,33 +67,36 @@ function costOfEach(plans: readonly SimulationPlan[], rounds: number): number {
   return plans.length * costOfRun(plans[0], rounds) + neighbors;
 }
 
-/** Returns what a run of `rounds` counted rounds costs, together with its earlier rounds. */
+/** Returns what a trial of `rounds` counted rounds costs, together with its share of the earlier rounds. */
 export function costOf(plan: SimulationPlan, rounds: number): number {
-  return costOfRun(plan, rounds) + costOfEarlierRounds(plan);
+  return costOfRun(plan, rounds) + costOfEarlierRounds(plan) / countTrialsPerCluster(plan);
 }
 
 /**
  * Returns the budget of a race among the plans, `default` first, whose runs take about `rounds`.
  *
- * @throws GossipError `input` if the exchanges of the earlier rounds alone would exceed it many times
+ * @throws GossipError `input` if there are more earlier rounds than by default, and their exchanges alone would exceed
+ * it many times
  */
 export function planBudget(
   plans: readonly SimulationPlan[],
   rounds: number,
   effort: number,
 ): number {
-  const earlier = sum(plans.map(costOfEarlierRounds));
-  const whole = sum(plans.map((plan) => costOf(plan, rounds)));
-  const growth = Math.min(MAX_GROWTH, whole / (whole - earlier));
-  const usual = growth * Math.max(BUDGET, 4 * costOfEach(plans, rounds));
+  const { runningFor = 0 } = plans[0].spec;
+  const perCluster = countTrialsPerCluster(plans[0]);
+  const firstRuns = Math.max(FIRST_RUNS.min, perCluster);
+  const counted = sum(plans.map((plan) => costOfRun(plan, rounds)));
+  const growth = Math.min(MAX_GROWTH, sum(plans.map((plan) => costOf(plan, rounds))) / counted);
+  const usual = growth * Math.max(BUDGET, 2 * firstRuns * costOfEach(plans, rounds));
   // A dense graph or a low effort makes the search shorter, and is no reason to refuse it.
   const exchanges = sum(plans.map((plan) => countEarlier(plan) * costOfExchanges(plan)));
-  const overrun = (FIRST_RUNS.min * exchanges) / (MAX_OVERRUN * usual * Math.max(1, effort));
-  if (overrun > 1) {
-    const { runningFor } = plans[0].spec;
-    const limit = formatCount(Math.floor(runningFor! / overrun), 'round');
+  const overrun =
+    ((firstRuns / perCluster) * exchanges) / (MAX_OVERRUN * usual * Math.max(1, effort));
+  if (overrun > 1 && runningFor > RUNNING_FOR) {
+    const limit = formatCount(Math.max(RUNNING_FOR, Math.floor(runningFor / overrun)), 'round');
     throw inputError(
-      msg`every trial repeats the rounds of ${setting({ runningFor })}, which would exceed the budget many times: give at most ${limit} for this graph, or raise ${setting('effort')}`,
+      msg`the trials repeat the rounds of ${setting({ runningFor })}, which would exceed the budget many times: give at most ${limit} for this graph, or raise ${setting('effort')}`,
     );
   }
   return effort * usual;

@@ -11,9 +11,9 @@ import { SETTINGS } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import { getComponents } from '../../simulation/networks/connected-graph.ts';
 import { MAX_COMPLETE_NODES } from '../../simulation/networks/nodes-graph.ts';
-import { hasRandomStart } from '../../simulation/networks/start.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { CONDITIONS } from './public.ts';
+import { chooseCluster } from './running-cluster.ts';
 
 /** Above this many nodes, betweenness is estimated by default. */
 const MAX_EXACT_NODES = 10_000;
@@ -22,8 +22,7 @@ const DEFAULT_SAMPLE = 200;
 const refuse = (problem: Message) => inputError(msg`${problem}, or use "gossip compare"`);
 
 /**
- * Returns the settings that the search adds to the user's before it plans: a seed, and a start. That is one source in a
- * running cluster, where news appears at a node, and otherwise random values.
+ * Returns the settings that the search adds to the user's before it plans: a seed, and those of `chooseCluster`.
  *
  * @throws GossipError `input` for a setting that is not among `CONDITIONS`, and for a protocol that does not exchange
  * values in rounds
@@ -32,7 +31,6 @@ export async function completeConditions(
   given: Settings,
   { protocols }: Strategies,
 ): Promise<Settings> {
-  const { start, source, sources, runningFor, values, seed = drawSeed() } = given;
   for (const protocol of [given.protocol].flat().filter((name) => typeof name === 'string')) {
     if (
       Object.hasOwn(EPIDEMICS, protocol) ||
@@ -58,8 +56,7 @@ export async function completeConditions(
     throw inputError(
       msg`a complete graph may have at most ${formatCount(MAX_COMPLETE_NODES, 'node')}: lower ${setting('nodes')}, or pass a sparse graph from "gossip generate"`,
     );
-  const isRumor = (source ?? sources ?? runningFor) !== undefined;
-  return { seed, ...(values === undefined && { start: start ?? (isRumor ? 'source' : 'random') }) };
+  return { seed: given.seed ?? drawSeed(), ...chooseCluster(given) };
 }
 
 /** Whether a message names only settings that the search takes, so that its advice works there. */
@@ -102,24 +99,7 @@ export function requireOnePlan([plan, other]: readonly SimulationPlan[]): Simula
   return plan;
 }
 
-/**
- * Whether the finalists may also be tried in a running cluster. A schedule that the user gives describes their cluster,
- * and a running one has shuffled turns. The default order describes nothing.
- */
-export function mayTryRunningCluster(
-  given: { readonly schedule?: unknown },
-  { spec, schedule }: SimulationPlan,
-): boolean {
-  return spec.runningFor === undefined && (given.schedule === undefined || schedule === 'shuffled');
-}
-
-/** Returns the defaults that depend on the plan: a new start for each run, and estimated betweenness on a large graph. */
-export function chooseDefaults({ graphs: [{ source }], spec }: SimulationPlan): {
-  readonly redraw?: 'run';
-  readonly sample?: number;
-} {
-  return {
-    ...(hasRandomStart(source, spec) && { redraw: 'run' }),
-    ...(source.graph.nodeCount > MAX_EXACT_NODES && { sample: DEFAULT_SAMPLE }),
-  };
+/** Returns the default of `sample`: betweenness is estimated on a large graph. */
+export function chooseSample({ graphs: [{ source }] }: SimulationPlan): number | undefined {
+  return source.graph.nodeCount > MAX_EXACT_NODES ? DEFAULT_SAMPLE : undefined;
 }

@@ -44,25 +44,12 @@ export interface RacedCandidate extends Candidate {
 /** The races: among all candidates, those that need no knowledge of the graph, and the original's 28 algorithms. */
 export type Race = 'best' | 'bestKnowingNothing' | 'bestOriginal';
 
-/** The trials of a finalist in a cluster that has run for 40 rounds. */
-export interface RunningTrials {
-  readonly runs: number;
-  /** The trials that stopped at the round limit. They count with the rounds that they were given. */
-  readonly unfinished: number;
-  /** Over `default` in such a cluster, with its 95 % confidence interval. */
-  readonly speedUp: { readonly ratio: number; readonly interval: Interval | null };
-  /** The fastest of the finalists that are significantly faster there; null if there is none. */
-  readonly beatenBy: Candidate | null;
-}
-
 /** A winner of a race, or `default`. */
 export interface Finalist extends Candidate {
   /** The races that it won in the trials. The new runs can still refute that. */
   readonly won?: readonly Race[];
   /** Its speed-up in trials with shuffled turns; null for `default`, and unless turns are ascending. */
   readonly shuffledSpeedUp: number | null;
-  /** Absent if `default` is the only finalist, or if `runningFor` or a schedule other than shuffled was given. */
-  readonly inRunningCluster?: RunningTrials;
 }
 
 /** The result of a search. */

@@ -16,6 +16,8 @@ export const FIRST_RUNS = { min: 2, max: 8 };
 
 /** What a race needs to know about its entrants. */
 export interface RaceRules<Entrant> {
+  /** Runs have their `cost` only if they are drawn in multiples of this number. Default: 1. */
+  readonly batch?: number;
   /** Returns the rounds of an entrant's first `runs` runs, or null if it cannot win. Runs are paired by position. */
   draw(entrants: readonly Entrant[], runs: number): Promise<(readonly number[] | null)[]>;
   /** Returns what a run costs, in the unit of the budget. Without `rounds`, returns an estimate. */
@@ -52,10 +54,11 @@ export async function race<Entrant>(
   budget: number,
   rules: RaceRules<Entrant>,
 ): Promise<RaceResult<Entrant>> {
-  const { draw, cost, level } = rules;
+  const { batch = 1, draw, cost, level } = rules;
   const perRun = pool.reduce((sum, entrant) => sum + cost(entrant), 0);
   const affordable = Math.floor(budget / 2 / perRun);
-  const firstRuns = Math.max(FIRST_RUNS.min, Math.min(FIRST_RUNS.max, affordable));
+  const wanted = Math.max(FIRST_RUNS.min, Math.min(FIRST_RUNS.max, affordable));
+  const firstRuns = Math.max(batch, wanted - (wanted % batch));
   const paidRuns = new Map<Entrant, number>();
   const failed = new Set<Entrant>();
   let left = budget;

@@ -16,7 +16,7 @@ import { isInPool, rateKnowledge, toParameterSettings } from './candidates.ts';
 import { adviseOnUnfinished } from './conditions.ts';
 import type { Candidate, Race, Search } from './public.ts';
 import { LEVEL, type RaceRules, race } from './race.ts';
-import { summarizeRunningTrials, toRunningCluster } from './running-cluster.ts';
+import { countTrialsPerCluster, shareClusters } from './shared-clusters.ts';
 import {
   countUnfinished,
   createTrials,
@@ -26,8 +26,8 @@ import {
   type Trials,
 } from './trials.ts';
 
-/** The shares of the budget for the races of two of the rows, for the new runs, and for trials in a running cluster. */
-const SHARE = { blind: 0.2, original: 1, confirmation: 0.2, running: 0.2 };
+/** The shares of the budget for the races of two of the rows, and for the new runs. */
+const SHARE = { blind: 0.2, original: 1, confirmation: 0.2 };
 const PILOT_RUNS = 8;
 /** Trials end after this many times the rounds of the longest pilot run. */
 const LIMIT_FACTOR = 4;
@@ -38,8 +38,6 @@ export const MAX_EFFORT = 1000;
 export interface SearchOptions extends TrialExecution {
   /** Multiplies the budget. */
   readonly effort: number;
-  /** Whether to try the finalists in a running cluster too. */
-  readonly triesRunningCluster: boolean;
   /** Called after each trial, with the share of the budget that is spent. The search can end before it reaches 1. */
   readonly onProgress?: (share: number) => void;
 }
@@ -69,7 +67,7 @@ export function warnOfEntrants(entrants: readonly Entrant[]): string[] {
 }
 
 /**
- * Picks the best candidates. The result depends only on the entrants, the effort and `triesRunningCluster`.
+ * Picks the best candidates. The result depends only on the entrants and the effort.
  *
  * @param given `default` first
  * @throws GossipError `input` if `default` never finishes or the earlier rounds cost too much, and the errors of strategies
@@ -100,7 +98,7 @@ export async function searchBest(
   );
 
   let spent = 0;
-  const trials = createTrials(options, (plan, { rounds }) => {
+  const trials = createTrials(shareClusters(options), (plan, { rounds }) => {
     spent += costOf(plan, rounds);
     options.onProgress?.(Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original)));
   });
@@ -127,20 +125,11 @@ export async function searchBest(
   const shuffled = plans.map((plan) => ({ ...plan, schedule: 'shuffled' as const }));
   const inShuffled = isOrdered ? await trials.draw(shuffled, Math.ceil(repetitions / 2)) : [];
   const means = inShuffled.map((all) => mean(listRounds(all)));
-  const running =
-    options.triesRunningCluster && plans.length > 1 ? plans.map(toRunningCluster) : null;
-  const inRunning =
-    running &&
-    summarizeRunningTrials(
-      finalists.map(({ candidate }) => candidate),
-      await trials.draw(running, countNewRuns(running, usualRounds, SHARE.running * budget)),
-    );
   return {
     finalists: finalists.map(({ candidate }, index) => ({
       ...candidate,
       won: (Object.keys(races) as Race[]).filter((name) => races[name].winner === finalists[index]),
       shuffledSpeedUp: isOrdered && index > 0 ? means[0] / means[index] : null,
-      ...(inRunning && { inRunningCluster: inRunning[index] }),
     })),
     repetitions,
     candidates: entrants.map((entrant) => {
@@ -166,6 +155,7 @@ function failsMoreOften(trials: readonly Trial[], control: readonly Trial[]): bo
 /** An entrant that fails to finish significantly more often than the baseline cannot win. */
 function createRules(trials: Trials, baseline: Entrant, usualRounds: number): RaceRules<Entrant> {
   return {
+    batch: countTrialsPerCluster(baseline.plan),
     async draw(entrants, runs) {
       const drawn = await trials.draw(
         entrants.map(({ plan }) => plan),

@@ -1,20 +1,13 @@
 import * as z from 'zod';
 import { createBestAnswer } from '../../analysis/best/answer.ts';
-import { listCandidates } from '../../analysis/best/candidates.ts';
 import {
-  chooseDefaults,
+  chooseSample,
   completeConditions,
-  mayTryRunningCluster,
   requireOnePlan,
 } from '../../analysis/best/conditions.ts';
+import { planEntrants, planFinalists } from '../../analysis/best/plan-search.ts';
 import type { BestAnswer, CONDITIONS } from '../../analysis/best/public.ts';
-import {
-  listEntrants,
-  MAX_EFFORT,
-  searchBest,
-  toConfirmation,
-  warnOfEntrants,
-} from '../../analysis/best/search.ts';
+import { MAX_EFFORT, searchBest, warnOfEntrants } from '../../analysis/best/search.ts';
 import { type Message, spellOption } from '../../base/errors/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
 import { createExecutor } from '../../simulation/run/executors/executor.ts';
@@ -69,41 +62,36 @@ export async function best(
   const strategies = strategiesWith(options);
   const conditions = { ...options, ...(await completeConditions({ ...options }, strategies)) };
   const graph = input === NO_GRAPH ? input : await readGraph(input);
-  const basePlan = requireOnePlan((await planCall(graph, conditions, OWN_OPTIONS)).plans);
-  const defaults = chooseDefaults(basePlan);
-  const { redraw = defaults.redraw, sample = defaults.sample } = options;
-  const planWith = (settings: Settings) =>
-    planCall(graph, { ...conditions, redraw, ...settings }, OWN_OPTIONS);
-  const candidates = listCandidates(strategies);
-  const all = await planWith({
-    algorithm: [...new Set(candidates.map(({ algorithm }) => algorithm))],
-  });
+  const planWith = (further: Settings) =>
+    planCall(graph, { ...conditions, ...further }, OWN_OPTIONS);
+  const base = await planWith({});
+  const basePlan = requireOnePlan(base.plans);
+  const { sample = chooseSample(basePlan) } = options;
+  const warnings = [...base.warnings];
 
-  // Warnings about single candidates matter only for finalists, whose plans repeat them.
-  const warnings = all.warnings.filter(
-    (text) => !all.plans.some((plan) => plan.warnings.includes(text)),
-  );
-  const entrants = listEntrants(candidates, all.plans);
+  async function planner(further: Settings) {
+    const { plans, warnings: all } = await planWith(further);
+    // Warnings about single candidates matter only for finalists, whose plans repeat them.
+    warnings.push(...all.filter((text) => !plans.some((plan) => plan.warnings.includes(text))));
+    return plans.map((plan) => ({ plan }));
+  }
+
+  const entrants = await planEntrants(planner, strategies);
   warnings.push(...warnOfEntrants(entrants));
   const measurer = createMeasurer({ sample, signal }, (text: Message) => void warnings.push(text));
   const { executeAll } = createExecutor();
   const quiet = { measurer, notice() {}, latest: {} };
   const search = await searchBest(entrants, {
     effort,
-    triesRunningCluster: mayTryRunningCluster(options, basePlan),
     signal,
     executors: [{ executeAll: executeAll! }],
     createSetup: (plan) =>
       createRunSetup(plan, { history: 'none' }, 0, 0, quiet, false, (work) => work()),
   });
 
-  const plans = [];
-  for (const finalist of search.finalists)
-    plans.push((await planWith(toConfirmation(finalist, search.repetitions))).plans.at(-1)!);
-  // Other plans repeat the warnings of default's, or advise parameters, which the search chooses.
-  warnings.push(...plans[0].warnings);
+  const plans = (await planFinalists(planner, search)).map(({ plan }) => plan);
   const { completed, simulation } = await runPlans(
-    { ...all, plans, warnings },
+    { ...base, plans, warnings },
     { sample, signal, measurer },
   );
   return {

@@ -5,6 +5,7 @@ import { PLAIN } from '../../model/node/settings.ts';
 import { rateSlots } from '../../model/strategies/importance.ts';
 import { drawRanks, listNeighborIds } from '../../model/strategies/learner.ts';
 import { breakTie } from '../../model/strategies/untold-rule.ts';
+import type { LoopLearning } from './engine.ts';
 
 type Learned = ReturnType<typeof listLearned>;
 
@@ -38,15 +39,16 @@ export function listLearned({ graph, faults, behavior = PLAIN }: HostConfigurati
   };
 }
 
-/** Returns a function that does for the kernel's copies of these arrays what `Learner.begin` does. */
-export function createBeginLearning(
+/** Returns what stands for `Learner.begin` and `Learner.state`, given the kernel's copies of these arrays. */
+export function createLoopLearning(
   configuration: HostConfiguration,
   { ranks, lastMet, unanswered, penalties, told }: Learned,
-): (repetition: number, values: Float64Array) => void {
+): LoopLearning {
   const { graph, behavior } = configuration;
   const { nodeCount, offsets } = graph;
   const ids = listNeighborIds(graph.neighbors, behavior!.origin.learning!.numbers);
-  return (repetition, values) => {
+
+  function begin(repetition: number, values: Float64Array): void {
     drawRanks(ids, deriveStreamKey(configuration, Purpose.rank, repetition), ranks);
     lastMet.fill(0);
     unanswered.fill(0);
@@ -55,5 +57,7 @@ export function createBeginLearning(
     for (let node = 0; node < nodeCount; node++) {
       for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) told[slot] = values[node];
     }
-  };
+  }
+
+  return { begin, state: [lastMet, unanswered, penalties, told] };
 }

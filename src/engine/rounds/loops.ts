@@ -86,6 +86,7 @@ const BUILT_IN: Supported = {
   memory: MEMORIES,
   until: ANY,
   runningFor: ANY,
+  runsPerCluster: ANY,
   behavior: {
     protocol: ({ name, sha256 }: CodeOrigin) => sha256 === null && PROTOCOLS.includes(name),
     fanOut: ANY,

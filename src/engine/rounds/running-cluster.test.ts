@@ -1,7 +1,8 @@
+import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { complete, ring } from '../../graph/generators/index.ts';
-import { BASE } from '../../model/configuration.fixture.ts';
+import { BASE, runningClusters } from '../../model/configuration.fixture.ts';
 import { createFaults } from '../../model/faults/faults.ts';
 import { PLAIN } from '../../model/node/settings.ts';
 import { createLearnerFactory } from '../../model/strategies/learner.ts';
@@ -97,6 +98,31 @@ test('random sources are nodes that are up, as long as there are enough', async 
     }
   }
 });
+
+async function listResults(configuration, repetitions) {
+  const host = createHost();
+  await host.configure(configuration);
+  const all = [];
+  for (const repetition of repetitions) {
+    const settings = { maxRounds: 4, aggregate: configuration.aggregate };
+    const result = await executeRun(host, settings, repetition, new AbortController().signal);
+    all.push(structuredClone(result));
+  }
+  return all;
+}
+
+test('a run in a shared cluster does not depend on the runs before it', () =>
+  fc.assert(
+    fc.asyncProperty(runningClusters, async (own) => {
+      const faults = own.faults && { ...own.faults, outages: [], partitions: [] };
+      const shared = { ...own, faults, runsPerCluster: 4 };
+      const together = await listResults(shared, [1, 2, 3, 5, 4]);
+      for (const [index, repetition] of [1, 2, 3, 5, 4].entries())
+        assert.equal(await listResults(shared, [repetition]), [together[index]]);
+      assert.equal(await listResults({ ...own, faults }, [5]), [together[3]]);
+    }),
+    { seed: 1, numRuns: 100 },
+  ));
 
 test('an abort ends the earlier rounds', async () => {
   const host = createHost();

@@ -44,11 +44,19 @@ export interface Order {
   timeOf(round: number, place: number): number;
 }
 
+/** Returns the first of the runs that share a running cluster with this one. Both count from 1. */
+export function clusterOf(
+  { runsPerCluster = 1 }: Pick<HostConfiguration, 'runsPerCluster'>,
+  repetition: number,
+): number {
+  return repetition - ((repetition - 1) % runsPerCluster);
+}
+
 /** Creates the order of turns for a simulation's schedule. */
 export function createOrder(
   configuration: Pick<
     HostConfiguration,
-    'graph' | 'graphWords' | 'seed' | 'schedule' | 'rates' | 'runningFor'
+    'graph' | 'graphWords' | 'seed' | 'schedule' | 'rates' | 'runningFor' | 'runsPerCluster'
   >,
 ): Order {
   const { graph, schedule, rates = null } = configuration;
@@ -62,7 +70,7 @@ export function createOrder(
   const orderedLike = (round: number) => (isKept ? 1 : round);
   const createKeys = (repetition: number) => ({
     choice: deriveStreamKey(configuration, Purpose.choice, repetition),
-    order: deriveStreamKey(configuration, Purpose.order, repetition),
+    order: deriveStreamKey(configuration, Purpose.order, clusterOf(configuration, repetition)),
     initiator: deriveStreamKey(configuration, Purpose.initiator, repetition),
   });
   let keys = createKeys(0);

@@ -10,7 +10,9 @@ import { runPlans } from '../../library/run-plans.ts';
 import { planCall } from '../../library/simulate-with.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
-const QUICK = '--effort 0.05';
+/** The seeds were chosen for a cold start. */
+const COLD = '--schedule ascending';
+const QUICK = `${COLD} --effort 0.05`;
 
 /** Runs a command in which the names of the graphs in testing/data/best stand for their paths. */
 function run(line, results) {
@@ -85,7 +87,7 @@ test('a single row says whom it missed', async () => {
 
 test('an objection to a row that lost takes only that row out', async () => {
   const { headline, best, bestOriginal, notes } = await answerOf(
-    'er.txt --seed 6 --protocol flow-updating --aggregate mean --loss 0.3 --effort 0.2',
+    `er.txt --seed 6 --protocol flow-updating --aggregate mean --loss 0.3 --effort 0.2 ${COLD}`,
   );
   assert.equal([best.algorithm, best.speedUp.ratio.toFixed(2)], ['overdue', '1.37']);
   assert.match(headline[0], 'overdue is fastest');
@@ -98,7 +100,7 @@ test('an objection to a row that lost takes only that row out', async () => {
 });
 
 test('the pick of the race stands beside a row that is ahead by chance', async () => {
-  const { headline, best, finalists } = await answerOf('disc.txt --seed 2');
+  const { headline, best, finalists } = await answerOf(`disc.txt --seed 2 ${COLD}`);
   assert.equal([best.algorithm, best.won], ['timetable', ['best']]);
   assert.ok(finalists[0].rounds < 0.99 * best.rounds);
   assert.match(headline[0], 'timetable led the trials, and no row is clearly faster: 1.75 rounds');
@@ -121,7 +123,7 @@ test('new runs that refute the pick of the race overrule it', async () => {
 });
 
 test('one long trial does not end the race of a candidate', async () => {
-  const { candidates } = await answerOf('ba.txt --seed 6 --churn 0.5:5/5 --start source');
+  const { candidates } = await answerOf(`ba.txt --seed 6 --churn 0.5:5/5 --start source ${COLD}`);
   const { runs, unfinished } = candidates.find(({ algorithm }) => algorithm === 'overdue_reach');
   // That trial is among its first 16.
   assert.ok(unfinished === 1 && runs > 16, `${unfinished} of ${runs}`);

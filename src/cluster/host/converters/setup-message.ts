@@ -51,6 +51,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     time,
     runningFor,
     underflows,
+    runsPerCluster,
     ...unsent
   } = others;
   unsent satisfies Record<string, never>;

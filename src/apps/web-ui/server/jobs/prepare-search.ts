@@ -1,6 +1,6 @@
 /** Reads and validates a request for a search, as `gossip best` does before its first trial. */
 import {
-  chooseDefaults,
+  chooseSample,
   completeConditions,
   requireOnePlan,
 } from '../../../../analysis/best/conditions.ts';
@@ -56,13 +56,13 @@ export async function prepareSearch(request: PrepareRequest): Promise<SearchPrep
     const sources = resources.graphs.map(toSharedSource);
     const planned = await planConditions(conditions, sources, strategies, notices);
     const plan = requireOnePlan(planned.map(({ plan }) => plan));
-    const { redraw, sample } = chooseDefaults(plan);
+    const sample = chooseSample(plan);
     const [{ source, connection, sha256 }] = plan.graphs;
     const spell = (text: Message) => render(text, spellLabel);
     return {
       search: {
         paths: listPaths(request),
-        conditions: { ...conditions, redraw: given.redraw ?? redraw },
+        conditions,
         flags: { ...request.files[0]?.reading, name: given.name as string | undefined, sample },
         sources,
         graph: { source: toSharedSource(source), connection, sha256 },

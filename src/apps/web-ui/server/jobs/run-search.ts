@@ -2,7 +2,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { warnings as toWarningNotes } from '../../../../analysis/answer/answer.ts';
 import { createBestAnswer } from '../../../../analysis/best/answer.ts';
-import { mayTryRunningCluster } from '../../../../analysis/best/conditions.ts';
 import { planEntrants, planFinalists } from '../../../../analysis/best/plan-search.ts';
 import type { Search } from '../../../../analysis/best/public.ts';
 import { type Entrant, searchBest, warnOfEntrants } from '../../../../analysis/best/search.ts';
@@ -49,7 +48,7 @@ export async function runSearch(
     planConditions({ ...conditions, ...further }, sources, strategies, warnings);
   const entrants = await planEntrants(planner, strategies);
   const measurer = createMeasurer({ jobs, exact: false, sample, signal, notice });
-  const search = await runTrials(entrants, conditions, measurer, post, signal);
+  const search = await runTrials(entrants, measurer, post, signal);
 
   const plans = (await planFinalists(planner, search)).map(({ plan }) => plan);
   const completed = await runSimulations(plans, {
@@ -81,7 +80,6 @@ export async function runSearch(
 /** Races the entrants, and posts each further percent of the budget. */
 async function runTrials(
   entrants: readonly Entrant[],
-  conditions: Settings,
   measurer: Measurer,
   post: Post,
   signal: AbortSignal,
@@ -92,7 +90,6 @@ async function runTrials(
   post({ kind: 'measured' });
   const search = await searchBest(entrants, {
     effort: 1,
-    triesRunningCluster: mayTryRunningCluster(conditions, entrants[0].plan),
     signal,
     executors: [recordRounds(createExecutor())],
     async createSetup(plan) {

@@ -14,7 +14,7 @@ import { StartButton } from './outcome.tsx';
 import { partitionProblems } from './problems.ts';
 import { QuestionField } from './question-field.tsx';
 import { BEST, findQuestion, withQuestion } from './questions.ts';
-import { createSearchSettings, restrictToSearch } from './search.ts';
+import { createSearchSettings, listSearchDefaults, restrictToSearch } from './search.ts';
 import { listControls } from './sections.ts';
 import { SettingFields } from './setting-fields.tsx';
 import { createFormSettings, type FormSettings } from './settings.ts';
@@ -49,7 +49,7 @@ export function FormView({
   const graph = chooseGraph(typed, offer, options);
   const isSearch = question === BEST;
   const defaults = {
-    ...(isSearch && { start: typed.fields.runningFor?.trim() ? 'source' : 'random' }),
+    ...(isSearch && listSearchDefaults(typed.fields)),
     repetitions: '30',
     seed,
     nodes: typed.fields.nodeTable ? '' : '100',

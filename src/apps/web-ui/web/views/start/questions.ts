@@ -22,7 +22,7 @@ export const BEST: Question = {
   name: 'best',
   title: 'Which strategy is fastest?',
   kind: 'exchange',
-  needs: ['runningFor', 'start', 'faults.loss', DOWN, 'source'],
+  needs: ['start', 'faults.loss', DOWN, 'source'],
   texts: {
     runningFor: { help: 'Nodes learn about their neighbors during these rounds.' },
     start: {

@@ -1,5 +1,6 @@
 /** Adapts the form to the question that runs the search of `gossip best`. */
 import { CONDITIONS } from '../../../../../analysis/best/public.ts';
+import { chooseCluster } from '../../../../../analysis/best/running-cluster.ts';
 import { toYaml } from '../../../../../simulation/requests/to-yaml.ts';
 import type { Applicable } from './applicable.ts';
 import { type Form, NO_GRAPH } from './form.ts';
@@ -28,6 +29,19 @@ export function restrictToSearch(applicable: Applicable): Applicable {
     parameters: new Map(),
     fields: Object.fromEntries(fields),
   };
+}
+
+/** Returns the texts that a search uses for empty fields, given the others. */
+export function listSearchDefaults({
+  runningFor,
+  schedule,
+  source,
+}: Form['fields']): Record<string, string> {
+  const given = Object.entries({ runningFor, schedule, source }).filter(([, text]) => text?.trim());
+  const cluster = chooseCluster(Object.fromEntries(given));
+  const start = `${cluster.start}`;
+  if (cluster.runningFor === undefined) return { start };
+  return { start, runningFor: `${cluster.runningFor}`, schedule: 'shuffled' };
 }
 
 /** Returns what the form of a search starts. */

@@ -1,39 +1,32 @@
-import type { ComponentChildren } from 'preact';
-import { useId, useState } from 'preact/hooks';
-import { RUNNING_FOR } from '../../../../../../analysis/best/running-cluster.ts';
+import { useId } from 'preact/hooks';
 
-/** Chooses between a cold start and a running cluster. `children` is the field for the rounds of the latter. */
+/** Chooses between a running cluster and a cold start. */
 export function ClusterState({
-  value,
-  onInput,
-  children,
+  isRunning,
+  onChange,
 }: {
-  value: string;
-  onInput: (text: string) => void;
-  children: ComponentChildren;
+  isRunning: boolean;
+  onChange: (fields: { runningFor: string; schedule: string }) => void;
 }) {
   const id = useId();
-  // The field stays while the user replaces its text.
-  const [isEditing, setEditing] = useState(false);
-  const isRunning = value !== '';
-  const option = (title: string, isChecked: boolean, text: string) => (
+  const option = (title: string, isChecked: boolean, schedule: string) => (
     <label class="pill">
-      <input type="radio" name={id} checked={isChecked} onChange={() => onInput(text)} />
+      <input
+        type="radio"
+        name={id}
+        checked={isChecked}
+        onChange={() => onChange({ runningFor: '', schedule })}
+      />
       {title}
     </label>
   );
   return (
-    <div>
-      <fieldset class="pills">
-        <legend>
-          <b>State of the cluster</b>
-        </legend>
-        {option('Cold start', !isRunning, '')}
-        {option('Running cluster', isRunning, `${RUNNING_FOR}`)}
-      </fieldset>
-      <div onFocusIn={() => setEditing(true)} onFocusOut={() => setEditing(false)}>
-        {(isRunning || isEditing) && children}
-      </div>
-    </div>
+    <fieldset class="pills">
+      <legend>
+        <b>State of the cluster</b>
+      </legend>
+      {option('Running cluster', isRunning, '')}
+      {option('Cold start', !isRunning, 'ascending')}
+    </fieldset>
   );
 }

@@ -67,11 +67,15 @@ export function Control({ name, ...props }: ControlProps & { name: string }) {
       />
     );
   }
-  if (question === BEST && name === 'runningFor')
+  if (question === BEST && name === 'start')
     return (
-      <ClusterState value={value} onInput={onInput}>
+      <>
+        <ClusterState
+          isRunning={'runningFor' in defaults}
+          onChange={(fields) => onChange({ fields: { ...form.fields, ...fields } })}
+        />
         {field()}
-      </ClusterState>
+      </>
     );
   switch (name) {
     case 'algorithm':
