@@ -54,7 +54,9 @@ function readReferences(): Reference[] {
 
 async function simulateCase(reference: Reference): Promise<readonly Row[]> {
   const { model, graph: file, sources, beta, gamma, steps } = reference;
-  const graph = await readGraph(readFileSync(publicData(file)), basename(file));
+  const graph = await readGraph(readFileSync(publicData(file)), basename(file), {
+    direction: 'any',
+  });
   const { rows } = await simulate(graph, {
     protocol: model,
     source: sources.split(' '),

@@ -259,8 +259,10 @@ test('readGraph takes a reading, checks it, and names its options', async () => 
     await refusal({ columns: [2, 3], weight: 'cost' }),
     "the readGraph option { weight: 'cost' }: the edges",
   );
-  const { warnings } = await readGraph('0,1\n1,2\n2,0\n');
-  assert.match(warnings[0], 'If it is a header, use the readGraph option { header: true }.');
+  assert.match(
+    await refusal({}, 'u,v\nann,bob\nbob,cid\n'),
+    'If so, use the readGraph option { header: true }.',
+  );
   const arcs = await readGraph('1 2\n2 1\n2 3\n');
   assert.match(arcs.read!.details[0], "(the readGraph option { direction: 'mutual' } drops");
   assert.match(
