@@ -122,6 +122,18 @@ test('new runs that refute the pick of the race overrule it', async () => {
   assert.equal([best.algorithm, bestOriginal.algorithm], ['overdue', 'default_memory']);
 });
 
+test('a finalist that has the default of favor names its side', async () => {
+  const graph = await readGraph(readFileSync(KARATE), 'karate.yaml');
+  const algorithm = ['default', 'weighted_factor'];
+  const plans = await planCall(graph, { algorithm, repetitions: 5, seed: 1 });
+  const { completed } = await runPlans(plans, {});
+  const finalists = algorithm.map((name) => ({ algorithm: name, parameters: {}, won: [] }));
+  const unresolved = { best: 0, bestKnowingNothing: 0, bestOriginal: 0 };
+  const search = { finalists, unresolved, repetitions: 5, candidates: [], lowerBound: null };
+  const [{ rows }] = createBestAnswer(search, completed, spellOption).tables;
+  assert.match(rows.map(([{ text }]) => text).join(), /weighted_factor .*favor.*inside/);
+});
+
 test('one long trial does not end the race of a candidate', async () => {
   const { candidates } = await answerOf(`ba.txt --seed 6 --churn 0.5:5/5 --start source ${COLD}`);
   const { runs, unfinished } = candidates.find(({ algorithm }) => algorithm === 'overdue_reach');
