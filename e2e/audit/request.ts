@@ -64,7 +64,8 @@ export function drawRequest(random: Random, options: DrawOptions = {}): Request 
   const flags: Flags = { nodes, protocol, seed: pick([1, 2, 3, 2 ** 40]) };
   if (mode === 'exchanges') flags.latency = '20ms';
   for (const name of namesWhere((setting) => appliesIn(setting, mode))) {
-    if (name in EPIDEMIC_VALUES) continue;
+    // Most broadcasts among so few nodes have no random graph to draw again.
+    if (name in EPIDEMIC_VALUES || (name === 'redraw' && mode === 'broadcasts')) continue;
     const values = VALUES[name];
     const isFrequent = WORKLOAD.includes(name) || mode === 'rounds';
     if (typeof values === 'string' || !chance(isFrequent ? 0.25 : 0.1)) continue;
