@@ -41,7 +41,7 @@ const KINDS = {
     trend: '--details',
   },
   broadcast: {
-    run: '--nodes 12 --peers 6 --protocol flood,gossipsub --items 2 --latency regions --loss 0,0.1',
+    run: '--nodes 12 --peers 6 --protocol flood,gossipsub --items 2 --latency regions --loss 0,0.1 --redraw graph',
     trend: '--outcome p99_ms --details',
     choice: '--require p99_ms<=2s',
   },

@@ -53,6 +53,7 @@ test('an answer that rests on one random start says so, in every form', () => {
   for (const [settings, isOneDraw] of starts) {
     const inRounds = [algorithm('default', 2, { settings }), algorithm('fast', 1, { settings })];
     const inTime = [timed('a', { time: 100, ...settings }), timed('b', { time: 400, ...settings })];
+    for (const { timedKind } of inTime) timedKind.isBroadcast = false;
     const headlines = questions.map((question) => headlineOf(compare(inRounds, question)));
     for (const [answer] of [...headlines, summaryOf(inTime).headline])
       assert.is(SCOPE.test(answer), isOneDraw, answer);
