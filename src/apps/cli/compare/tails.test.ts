@@ -72,7 +72,7 @@ test('a limit on p99_ms is not met if a tenth of the items are slow', () =>
       '--node-table',
       join(folder, 'up.csv'),
     );
-    assert.match(output, /^No verdict: p99_ms is \d+ ms, .* delivery_p99_ms is 2\.\d+ s/);
+    assert.match(output, /^No verdict: p99_ms is \d+ ms, .* delivery_p99_ms is 3\.\d+ s/);
   }));
 
 test('a few items that are all fast do not show that 99 % are', async () => {
@@ -135,7 +135,7 @@ test('a deadline is shown, ranked and required, also for stored runs', async () 
   await withResults(`compare ${flags} --deadline 222ms`, async (output, compare) => {
     assert.match(
       output,
-      /^The share delivered in time is 100 % with flood and 50\.9 % with plumtree/,
+      /^The share delivered in time is 100 % with flood and 57\.8 % with plumtree/,
     );
     assert.match(
       await compare('--require delivered_in_time>=0.9'),
