@@ -4,7 +4,7 @@
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
 // pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
-// whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names or run-graphs.
+// whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names, run-graphs, unused-table or unlimited.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -53,6 +53,9 @@ try {
   else if (process.argv[4] === 'end-states') makeEndStates();
   else if (process.argv[4]?.endsWith('measured')) makeAddedOutcomes(process.argv[4]);
   else if (process.argv[4] === 'epidemics') makeEpidemics();
+  else if (process.argv[4] === 'unused-table') makeFromTable('time-unused-table');
+  else if (process.argv[4] === 'unlimited')
+    makeFromTable('time-unlimited', '--upload', 'unlimited');
   else if (process.argv[4] === 'learning') makeLearning();
   else if (process.argv[4] === 'running') makeRunning();
   else if (['underflow', 'rescaled'].includes(process.argv[4])) makeQuiet(process.argv[4]);
@@ -460,6 +463,12 @@ function makePictures(group: string): void {
   simulate(name, 'friends.txt', '--values', 'values.csv', '--repetitions', '2', '--visualize');
   const unwritten = /runs\.csv$|averaged_result\.json$|run-2\/.*(\.png|_run\.json)$/;
   leaveHalf(join(folder, name), join(folder, `${name}-half-finished`), unwritten);
+}
+
+/** Floods the nodes of a table that has regions and uploads. */
+function makeFromTable(name: string, ...flags: string[]): void {
+  const flood = '--node-table groups.csv --protocol flood --items 1 --repetitions 2';
+  simulate(name, ...flood.split(' '), ...flags);
 }
 
 /** Runs a simulation into its own folder. */
