@@ -22,7 +22,8 @@ const run = (...args: string[]) =>
   inFolder(FILES, (folder) =>
     gossip(
       ...args.map((word) => (word.startsWith('@') ? join(folder, word.slice(1)) : word)),
-      ...['--results', join(folder, 'results')],
+      '--results',
+      join(folder, 'results'),
     ),
   );
 
