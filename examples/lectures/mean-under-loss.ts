@@ -3,7 +3,7 @@ import { simulate } from 'gossip';
 
 const nodes = Array.from({ length: 100 }, (_, node) => node);
 const lattice = [1, 2, 7].flatMap((step) => nodes.map((node) => `${node} ${(node + step) % 100}`));
-const options = { aggregate: 'mean', until: { fixed: 400 }, seed: 1 } as const;
+const options = { aggregate: 'mean', until: { fixed: 400 }, redraw: 'graph', seed: 1 } as const;
 // All runs begin with the same values, whose mean is what a run without faults finds.
 const { rows: exact } = await simulate(lattice.join('\n'), { ...options, repetitions: 1 });
 console.log('protocol       mean error after 400 rounds  with 10 % of the messages lost');
