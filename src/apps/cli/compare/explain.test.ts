@@ -20,7 +20,7 @@ const CASES = [
   [
     'compare KARATE --algorithm default,default_memory',
     /^karate; 5 runs each/m,
-    /same start values.*^p: p-value/ms,
+    /newly drawn start values.*^p: p-value/ms,
   ],
   ['compare KARATE --until fixed=3', /^Runs last until the fixed end/m, /^rounds: mean/m],
   [

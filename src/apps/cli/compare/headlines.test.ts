@@ -149,7 +149,7 @@ test('costs that were still growing choose nothing, and such runs miss no lower 
 
 test('a pass with every remark still fits', async () => {
   const { headline } = await ask(
-    '--protocol sir --beta 0.12,0.15 --gamma 0.5,0.6 --loss 0,0.1 --seed 2,3 --repetitions 60 --require peak<=10 --require rounds<=9',
+    '--protocol sir --beta 0.12,0.15 --gamma 0.5,0.6 --loss 0,0.1 --redraw graph --seed 2,3 --repetitions 60 --require peak<=10 --require rounds<=9',
     MARKET,
     HARBOR,
   );
@@ -213,8 +213,8 @@ test('a check that passes after lost state leads with the loss', () =>
 test('one random start is said of the group that has it', () =>
   inFolder({}, async (folder) => {
     for (const flags of [
-      '--algorithm default,default_complex_memory --redraw run',
-      '--protocol sir --beta 0.2,0.8 --gamma 0.5',
+      '--algorithm default,default_complex_memory',
+      '--protocol sir --beta 0.2,0.8 --gamma 0.5 --redraw graph',
     ])
       await gossip('run', HARBOR, ...flags.split(' '), '--seed', '1', '--results', folder);
     const [first, second] = readHeadline((await gossip('compare', folder)).stdout).split('\n');

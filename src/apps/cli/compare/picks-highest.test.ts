@@ -10,10 +10,10 @@ const KARATE = fileURLToPath(resolveProgramFile('examples/karate.yaml'));
 const SHARED = 'Runs that are all alike share one start';
 
 const STARTS = {
-  '--start source': '--redraw run',
-  '--start source --source 3': '--source random --redraw run',
-  '--start numbers': '--start random --redraw run',
-  '--start numbers --redraw run': '--start random --redraw run',
+  '--start source --redraw graph': '--redraw run',
+  '--start source --source 3': '--source random',
+  '--start numbers': '--start random',
+  '--start numbers --redraw run': '--start random',
 };
 for (const [start, fix] of Object.entries(STARTS)) {
   test(`says why runs with ${start} are all alike, and ${fix} makes them vary`, async () => {
@@ -30,14 +30,17 @@ for (const [start, fix] of Object.entries(STARTS)) {
 
 test('does not blame the start if runs vary, or have their own starts', async () => {
   for (const flags of ['--algorithm overdue', '--algorithm timetable --loss 0.3'])
-    assert.not.match((await summarizeRows(`${flags} --start source`, KARATE)).text, SHARED);
+    assert.not.match(
+      (await summarizeRows(`${flags} --start source --redraw graph`, KARATE)).text,
+      SHARED,
+    );
   const { text } = await summarizeRows('--nodes 2 --start source --redraw run');
   assert.match(text, 'all alike');
   assert.not.match(text, SHARED);
 });
 
 test('claims no test between rows that are both all alike', async () => {
-  const flags = '--algorithm timetable,overdue_betweenness --start source';
+  const flags = '--algorithm timetable,overdue_betweenness --start source --redraw graph';
   assert.match((await summarizeRows(flags, KARATE)).text, 'timetable is fastest in these runs');
   const { text } = await compareRows(flags, KARATE);
   assert.match(text, 'runs that are all alike allow no test');

@@ -55,7 +55,7 @@ test('outbreaks that all take off do not rule out one that dies at its source', 
 });
 
 test('a limit at or beyond the number of nodes needs no test', async () => {
-  const flags = '--protocol si --beta 1 --repetitions 2 --require final_size';
+  const flags = '--protocol si --beta 1 --source 0 --repetitions 2 --require final_size';
   const verdicts = { '<=40': 'meets', '<=50': 'meets', '<40': 'fails', '>=50': 'fails' };
   for (const [limit, verdict] of Object.entries(verdicts))
     assert.is(await verdictOf(flags + limit, BA), verdict, limit);

@@ -156,11 +156,11 @@ test('the default duration lets the last item use its whole deadline', async () 
 });
 
 test('rounds that end with a wrong mean or a lost rumor are not ranked, and the headline gives reached', async () => {
-  const mean = '--aggregate mean --loss 0.3 --protocol';
+  const mean = '--aggregate mean --loss 0.3 --redraw graph --protocol';
   const unequal = await compared(`${mean} push-sum,flow-updating`, KARATE);
   assert.match(unequal, /^No conclusion for push-sum: only 9.6 % .* right mean \(reached\)/);
   assert.not.match(unequal, /fastest|^ *rank/m);
-  const crashes = await compared('--start source --crash 0,0.9@1 --explain', KARATE);
+  const crashes = await compared('--start source --redraw graph --crash 0,0.9@1 --explain', KARATE);
   assert.match(headline(crashes), /^The mean share of nodes reached falls from 100 % .* to 3 %/);
   assert.match(crashes, /no ratio: only 3 % .* \(reached\)/);
   assert.not.match(crashes, 'the ratio is');
