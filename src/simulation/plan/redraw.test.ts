@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../../apps/cli/command.fixture.ts';
-import { simulate } from '../../apps/library/index.ts';
+import { readGraph, simulate } from '../../apps/library/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { parseRequest, plainSimulation, readResources } from '../requests/index.ts';
@@ -66,7 +66,8 @@ test('flags, studies and the library draw a start for each run', async () => {
   const expected = 'On karate, default takes 5.17 (4.65 to 5.69) rounds.';
   assert.is(await headlineOf('run', KARATE, '--seed 1'), expected);
   assert.is(await headlineOf('study', '@study.yaml', '--jobs 1'), expected);
-  const { rows } = await simulate(readFileSync(KARATE, 'utf8'), { seed: 1 });
+  const graph = await readGraph(readFileSync(KARATE, 'utf8'), 'karate.yaml');
+  const { rows } = await simulate(graph, { seed: 1 });
   const total = rows.reduce((sum, row) => sum + row.num_rounds, 0);
   assert.is((total / rows.length).toFixed(2), '5.17');
 });

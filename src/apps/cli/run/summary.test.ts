@@ -23,7 +23,7 @@ test('has a headline, a table, and one line with the settings that differ from t
   inFolder({}, async (folder) => {
     for (const schedule of SCHEDULES) {
       const args = [KARATE, '--schedule', schedule, '--algorithm', 'default,default_memory'];
-      const [headline, table, notes] = (await said(folder, ...args, '--repetitions', '5')).split(
+      const [headline, table, notes] = (await said(folder, ...args, '--repetitions', '9')).split(
         '\n\n',
       );
       assert.match(headline, /^On karate, .* fastest: [\d.]+( to [\d.]+)? rounds.*\.(\n.*\.)?$/);
@@ -33,9 +33,9 @@ test('has a headline, a table, and one line with the settings that differ from t
         `algorithm|rounds (95 % CI)|t99|${schedule === 'asynchronous' ? 'time|' : ''}busiest node|speed-up`,
       );
       assert.match(lines[2], /^default\|[\d.]+ \([\d.]+ to [\d.]+\)\|.*\|1$/);
-      assert.match(lines[3], /^default_memory\|.*\|\d\.\d+ \([\d.]+ to [\d.]+\)$/);
+      assert.match(lines[3], /^default_memory\|.*\|\d\.\d\d \(\d\.\d\d to \d\.\d\d\)$/);
       assert.equal(notes.split('\n'), [
-        `karate; ${schedule === 'ascending' ? '' : `schedule ${schedule}; `}5 runs each; seed 9.`,
+        `karate; ${schedule === 'ascending' ? '' : `schedule ${schedule}; `}9 runs each; seed 9.`,
         'Use --explain for details.',
         '',
       ]);
