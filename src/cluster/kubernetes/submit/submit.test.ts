@@ -241,6 +241,7 @@ test(
     assert.equal(cluster.find(SIMULATION, 'ring-default').spec, {
       graphSelector: { matchLabels: { name: 'ring' } },
       repetitions: 30,
+      redraw: 'run',
       nodesPerHost: 3,
     });
     await bring(cluster, folder, ['ring.txt'], { seed: 4, name: 'other' });
