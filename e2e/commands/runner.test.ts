@@ -113,7 +113,7 @@ timedTest('nodes with the published protocol and a SEED give the same results as
     const [{ graph, adjacencyText }] = (await readResources([KARATE])).graphs;
     const here = join(folder, 'here');
     const there = join(folder, 'there');
-    const memory = await gossip('run', ...RUN, '--results', here);
+    const memory = await gossip('run', ...RUN, '--redraw', 'graph', '--results', here);
     assert.is(memory.code, 0, memory.stderr);
     const shared = { ALGORITHM: 'default', REPETITIONS: '4', SEED: '3' };
     await withPublishedNodes(graph, 'karate-g0', shared, async (nodes) => {
