@@ -5,7 +5,8 @@ import { startGossip } from '../../src/apps/cli/command.fixture.ts';
 
 /** Runs a simulation on node services, and returns what the command prints for reaching them afterward. */
 export async function keep(...args: string[]) {
-  const flags = ['--deployment', 'node-services', '--keep', '1h', '--seed', '1'];
+  // The flows expect certain values, which one start keeps in every run.
+  const flags = '--deployment node-services --keep 1h --redraw graph --seed 1'.split(' ');
   const { child, ended } = startGossip('run', ...args, ...flags);
   let printed = '';
   child.stderr!.on('data', (text) => (printed += text));

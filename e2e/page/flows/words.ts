@@ -20,7 +20,16 @@ const FOR_MACHINES = /\w_\w|\d{7}|\w=\w/;
 export async function words(stage: Stage): Promise<string[]> {
   const results = join(stage.folder, 'results-words');
   for (const [name, flags] of Object.entries(SIMULATIONS)) {
-    const common = ['--start', 'source', '--repetitions', '10', '--results', results];
+    const common = [
+      '--start',
+      'source',
+      '--redraw',
+      'graph',
+      '--repetitions',
+      '10',
+      '--results',
+      results,
+    ];
     await gossip('run', 'examples/karate.yaml', '--name', name, ...common, ...flags);
   }
   const [plain, lossy] = await Promise.all(
