@@ -16,6 +16,8 @@ const FILES = {
   'nodes.csv': 'node,region,upload\na,East US,1Mbit\nb,Japan East,1Mbit\n',
   'other-fields.json':
     '{"links_seen": [{"nearIP": "a", "farIP": "b"}, {"nearIP": "b", "farIP": "c"}]}',
+  'pandas.csv': '0,1\nann,bob\nbob,cy\ncy,dee\n',
+  'pandas-ids.csv': '0,1\n11,12\n12,13\n13,14\n',
   'rtt.csv': 'from,to,ms\nparis,ohio,90\nparis,tokyo,220\nohio,tokyo,150\n',
   'seconds.csv': 'from,to,latency\nparis,ohio,0.045\nparis,tokyo,0.110\nohio,tokyo,0.075\n',
 };
@@ -61,6 +63,8 @@ for (const [command, column, readings] of [
     { '--latency edges:weight': 1, '--latency edges:latency': 40 },
   ],
   ['bip.csv', 'nodes', { '--input-format bipartite': 6, '--input-format edgelist': 3 }],
+  ['pandas.csv --connect none --start source', 'edges', { '--header': 3, '--no-header': 4 }],
+  ['pandas-ids.csv --connect none --start source', 'edges', { '--header': 3, '--no-header': 4 }],
   ['no-link.csv', 'edges', { '--missing 9999': 3, '--missing none': 6 }],
   [
     'arcs.dot --protocol si --beta 1 --source a --connect none',

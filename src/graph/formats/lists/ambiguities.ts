@@ -112,26 +112,25 @@ function doubtSeparator(
   return msg`line ${firstLine} may be an edge between ${quotedList(first, ' and ')}. If so, use ${setting({ separator: chosen })}. If the cells are separated by ${rival}s, use ${setting({ separator: rival })}`;
 }
 
-/** Words that occur only in the first line may be the names of the columns. */
+/** Words that occur only in the first line may be the names of the columns. So may 0 and 1, as pandas names them. */
 function doubtHeader(
-  { names, ends, firstLine, reading }: Layout,
+  { names, ends, separator, firstLine, reading }: Layout,
   first: readonly string[],
   { labels, offsets, neighbors, nodeCount }: Graph,
 ): Message | undefined {
-  if (names !== null || reading.header !== undefined || labels === null) return;
+  if (names !== null || reading.header !== undefined) return;
+  const isNumbering =
+    separator !== ' ' && firstLine === 1 && first.every((cell, at) => cell === `${at}`);
+  if (!isNumbering && (labels === null || first.some((cell) => /\d/.test(cell)))) return;
   const isLeaf = (node: number) => offsets[node + 1] - offsets[node] === 1;
-  // Text labels are indexed in file order, so the first nodes are the nodes of the first line.
+  // Text labels are indexed in file order, and integers by size, so the first nodes are those of the first line.
   const isAlone =
     nodeCount > ends.length &&
     neighbors.subarray(0, offsets[ends.length]).every((node) => node < ends.length);
-  if (!isAlone || first.some((cell) => /\d/.test(cell))) return;
+  if (!isAlone) return;
   // It is no surprise in a graph that has other pairs without further edges.
-  if (
-    labels.some(
-      (_, node) => node >= ends.length && isLeaf(node) && isLeaf(neighbors[offsets[node]]),
-    )
-  )
-    return;
+  for (let node = ends.length; node < nodeCount; node++)
+    if (isLeaf(node) && isLeaf(neighbors[offsets[node]])) return;
   return msg`line ${firstLine} may be a header. If so, use ${setting({ header: true })}. If it is an edge between ${quotedList(first, ' and ')}, use ${setting({ header: false })}`;
 }
 
