@@ -23,6 +23,8 @@ export interface Applicable {
   /** Whether the nodes of any selected protocol choose partners with a strategy. */
   readonly usesAlgorithm: boolean;
   readonly fields: Schemas;
+  /** The fields that may have nothing to act on, and so stay folded. */
+  readonly unlikely: readonly string[];
   /** The parameters of the strategies and protocols, each with the names of those that have it. */
   readonly parameters: ReadonlyMap<string, { readonly schema: FieldSchema; readonly of: string[] }>;
 }
@@ -79,11 +81,12 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
   const hasSource = has('start', 'source') || protocols.some(impliesRumor);
   const hasPeers = !hasGraph && protocols.some(({ kind }) => kind === 'broadcast');
   // Without a latency, a timed simulation reads those on the edges of a file.
-  const readsLatencies = fields.latency?.trim()
-    ? splitLatencies(fields.latency).some(
-        (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
-      )
-    : graph?.kind === 'file';
+  const mayReadEdges = !fields.latency?.trim() && graph?.kind === 'file';
+  const readsLatencies =
+    mayReadEdges ||
+    splitLatencies(fields.latency ?? '').some(
+      (value) => TABLE_FILE.test(value) || value.startsWith('edges'),
+    );
   // What the modes of a setting do not tell.
   const conditions: Readonly<Record<string, boolean>> = {
     nodes: !hasGraph,
@@ -116,7 +119,8 @@ export function findApplicable(form: Form, offer: Offer): Applicable {
   const algorithms = usesAlgorithm ? expandAlgorithms(form.algorithms, offer) : [];
   const strategies = offer.strategies.filter(({ name }) => algorithms.includes(name));
   const parameters = listParameters([...protocols, ...strategies]);
-  return { protocols, usesAlgorithm, fields: Object.fromEntries(applicable), parameters };
+  const unlikely = mayReadEdges ? ['roundTrip', 'latencyUnit', 'latencyColumn'] : [];
+  return { protocols, usesAlgorithm, fields: Object.fromEntries(applicable), unlikely, parameters };
 }
 
 function toDuration(schema: FieldSchema): FieldSchema {

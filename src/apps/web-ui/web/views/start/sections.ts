@@ -66,7 +66,7 @@ export function arrangeControls(
   const controls = listControls(applicable);
   const unfolded = [...FIRST, ...needs, ...LAST]
     .flatMap((name) => (name === 'protocol' ? PROTOCOL : name))
-    .filter((name) => controls.includes(name));
+    .filter((name) => controls.includes(name) && !applicable.unlikely.includes(name));
   const folded = controls.filter((name) => !unfolded.includes(name));
   return { unfolded, sections: groupControls(folded, RULES) };
 }
