@@ -86,6 +86,13 @@ test('a resource and --redraw graph keep one start, and the headline says so', a
   assert.match((await run('run', KARATE, '@resource.yaml', '--seed', '1')).stdout, expected);
 });
 
+test('a resource that ranks all algorithms draws a start for each run', async () => {
+  const flags = '--algorithm all --repetitions 5 --seed 1 --history none'.split(' ');
+  const { code, stdout } = await run('run', KARATE, '@resource.yaml', ...flags);
+  assert.is(code, 0);
+  assert.not.match(stdout, 'one random start');
+});
+
 for (const flags of [
   '--latency 1ms',
   '--latency 1ms --start source --deadline 1s',

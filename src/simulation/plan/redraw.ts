@@ -1,11 +1,10 @@
 /** The default of the setting `redraw`. */
 import type { GraphSource } from '../../graph/index.ts';
-import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { hasRandomEdges } from '../../model/settings.ts';
 import { hasRandomStart } from '../networks/start.ts';
+import type { Row } from '../requests/expand.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
-import type { SimulationCode } from './model/executions.ts';
 import { explainOneGraph } from './model/time-settings.ts';
 
 /**
@@ -17,11 +16,13 @@ import { explainOneGraph } from './model/time-settings.ts';
  */
 export function withDefaultRedraw(
   simulation: SimulationSource,
-  { protocol }: LoadedProtocol,
+  { protocol: { protocol }, isAmongAll }: Row,
   graphs: readonly GraphSource[],
-  rows: readonly SimulationCode[],
+  rows: readonly Row[],
 ): SimulationSource {
-  const { spec, hasDefaultRedraw } = simulation;
+  const { spec, hasDefaultRedraw, isPlain } = simulation;
+  // A resource keeps the original's one start, unless it ranks all algorithms, which the original cannot.
+  if (!hasDefaultRedraw || !(isPlain || isAmongAll)) return simulation;
   const algorithms = rows
     .filter((row) => isTimedProtocol(row.protocol.protocol))
     .map(({ algorithm }) => algorithm);
@@ -29,6 +30,5 @@ export function withDefaultRedraw(
   const isDrawn = isTimedProtocol(protocol)
     ? hasRandomEdges(spec) && explainOneGraph(spec, algorithms) === null
     : graphs.some((graph) => hasRandomStart(graph, spec));
-  if (!hasDefaultRedraw || !isDrawn) return simulation;
-  return { ...simulation, spec: { ...spec, redraw: 'run' } };
+  return isDrawn ? { ...simulation, spec: { ...spec, redraw: 'run' } } : simulation;
 }

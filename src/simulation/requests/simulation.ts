@@ -26,7 +26,7 @@ export interface SimulationSource {
    * to the default for live runs.
    */
   readonly hasDefaultRepetitions?: true;
-  /** Set if the planner chooses `redraw`. A resource never has it, because it keeps the original's one start. */
+  /** Set if the user did not specify `redraw`, whose default depends on the other settings. */
   readonly hasDefaultRedraw?: true;
   /** Set if `latency` only makes an exchange protocol timed, beside broadcast protocols. The graph's latencies replace it. */
   readonly hasDefaultLatency?: true;
