@@ -2,8 +2,8 @@
 import { msg, setting } from '../../base/errors/index.ts';
 import type { Collector } from './collector.ts';
 
-/** Matches the numbers that programs write for an infinite distance: 999 and more nines, or an integer type's maximum. */
-const INFINITE = /^(9{3,}|65535|2147483647|4294967295)$/;
+/** Matches the numbers that programs write for an infinite distance: nines, a power of ten, or an integer type's maximum. */
+const INFINITE = /^(9{3,}|10{4,}|65535|2147483647|4294967295)$/;
 
 /**
  * Creates the test for the entries of one matrix. `isMissing` checks whether the option `missing` lists an entry.
@@ -16,6 +16,14 @@ export function createEntryTest({ reading, doubt }: Collector) {
   const suspects = new Set<number>();
   let low = Infinity;
   let high = 0;
+
+  function standsApart(value: number): boolean {
+    // A signed network has 1 and -1, or other negative weights.
+    if (value < 0) return low >= 0 && high > 1;
+    // A power of ten is also a usual weight, such as a bandwidth.
+    return value > (value % 10 === 0 ? 100 : 2) * high;
+  }
+
   return {
     isMissing(value: number, text: string): boolean {
       if (Number.isNaN(value)) return missing.includes(text);
@@ -27,8 +35,6 @@ export function createEntryTest({ reading, doubt }: Collector) {
       return numbers.includes(value);
     },
     finish(): void {
-      // A signed network has 1 and -1, or other negative weights.
-      const standsApart = (value: number) => (value < 0 ? low >= 0 && high > 1 : value > 2 * high);
       const found = [...suspects].filter(standsApart).map(String);
       if (found.length === 0 || high === 0 || reading.missing !== undefined) return;
       doubt(

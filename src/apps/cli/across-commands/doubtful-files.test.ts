@@ -13,6 +13,7 @@ const FILES = {
   'both.csv': 'source,target,weight,latency\na,b,1,40\n',
   'links.csv': 'source,target,latency_ms\na,b,200\nb,c,200\nc,d,200\n',
   'no-link.csv': ',p,q,r,s\np,0,2,9999,9999\nq,2,0,5,9999\nr,9999,5,0,1\ns,9999,9999,1,0\n',
+  'million.csv': ',p,q,r\np,0,2,1000000\nq,2,0,5\nr,1000000,5,0\n',
   'nodes.csv': 'node,region,upload\na,East US,1Mbit\nb,Japan East,1Mbit\n',
   'other-fields.json':
     '{"links_seen": [{"nearIP": "a", "farIP": "b"}, {"nearIP": "b", "farIP": "c"}]}',
@@ -65,6 +66,7 @@ for (const [command, column, readings] of [
   ['bip.csv', 'nodes', { '--input-format bipartite': 6, '--input-format edgelist': 3 }],
   ['pandas.csv --connect none --start source', 'edges', { '--header': 3, '--no-header': 4 }],
   ['pandas-ids.csv --connect none --start source', 'edges', { '--header': 3, '--no-header': 4 }],
+  ['million.csv', 'edges', { '--missing 1000000': 2, '--missing none': 3 }],
   ['no-link.csv', 'edges', { '--missing 9999': 3, '--missing none': 6 }],
   [
     'arcs.dot --protocol si --beta 1 --source a --connect none',
@@ -96,6 +98,27 @@ test('all protocols of a timed list get the latencies on the edges', async () =>
     ['edges', 'edges'],
   );
   assert.is(rows.find(({ protocol }) => protocol === 'flood').max_ms, 600);
+});
+
+test('in a matrix, inf is no edge, and a power of ten near the other weights is one', async () => {
+  for (const [entry, edges] of [
+    ['inf', 2],
+    ['10000', 3],
+  ]) {
+    const matrix = `,p,q,r\np,0,200,${entry}\nq,200,0,500\nr,${entry},500,0\n`;
+    assert.is((await call('run m.csv', { 'm.csv': matrix })).rows[0].edges, edges);
+  }
+});
+
+test('delays in days are no latencies', async () => {
+  const files = { 'days.csv': 'from,to,delay_days\na,b,3\n' };
+  assert.is((await call(`run days.csv ${FLOOD}`, files)).rows[0].max_ms, 50);
+});
+
+test('an edge without a latency gets a flag that ignores the others', async () => {
+  const files = { 'gap.csv': 'from,to,latency_ms\na,b,3\nb,c,\n' };
+  assert.match((await call(`run gap.csv ${FLOOD}`, files)).stderr, '--latency 50ms');
+  assert.is((await call(`run gap.csv ${FLOOD} --latency 50ms`, files)).rows.length, 1);
 });
 
 test('graphs that differ in their latencies get no default', async () => {

@@ -9,7 +9,7 @@ import { filledCount, isEmpty, labelAt, numberAt, SURE_COMMENT, textAt } from '.
 import type { Table } from '../tables/table.ts';
 import { findNamedEndpoints } from './names.ts';
 
-const NO_ENTRY = /^(NA|NaN|-|)$/i;
+const NO_ENTRY = /^(NA|NaN|inf|∞|-|)$/i;
 const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell);
 
 /**

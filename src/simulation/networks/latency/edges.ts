@@ -9,6 +9,7 @@ import {
   findLatencyNames,
   isOtherMeasure,
   roundTripMentions,
+  separateWords,
   suggestLatencyName,
   unitInName,
   unitsInText,
@@ -40,6 +41,8 @@ import {
 const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
 
 const LATENCY_WORD = /latenc|delay|rtt|round.?trip|(?<![a-z])(ping|owd)|one.?way.?ms/i;
+/** Matches the units of delays that are not those of a network, as in `delay_days`. */
+const LONG_UNIT = /\b(minutes?|mins|hours?|hrs?|days?|weeks?|months?|years?)\b/;
 
 /** Returns the names of a graph's numeric edge attributes, as they appear in its file. */
 function listNumericAttributes({ listedEdges }: GraphSource): string[] {
@@ -207,10 +210,14 @@ export function edgeLatency(
     (value) => !(value >= 0 && value * factor <= MAX_LATENCY_MS),
   );
   if (invalidIndex !== -1) {
-    const has = Number.isNaN(values[invalidIndex]) ? 'none' : values[invalidIndex];
+    const isMissing = Number.isNaN(values[invalidIndex]);
+    const has = isMissing ? 'none' : values[invalidIndex];
+    const otherwise = isMissing
+      ? msg`To ignore the attribute, use ${setting({ latency: '50ms' })}`
+      : msg`If the values are not in ${spec.latencyUnit ?? 'ms'}, use ${setting('latencyUnit')}`;
     throw graphError(
       file,
-      msg`${needs}, but ${edgeText(source, invalidIndex)} has ${has}: on every line that lists this edge, give it a latency between 0 and one hour. If the values are not in ${spec.latencyUnit ?? 'ms'}, use ${setting('latencyUnit')}`,
+      msg`${needs}, but ${edgeText(source, invalidIndex)} has ${has}: on every line that lists this edge, give it a latency between 0 and one hour. ${otherwise}`,
       FIELD,
     );
   }
@@ -274,7 +281,9 @@ export function listOfferedLatencies(source: GraphSource): OfferedLatencies[] {
   return (named.length > 0 ? named : names.filter(isTime)).map((name) => {
     const isDefault =
       plain === undefined ? named.length === 1 : findOriginalName(source, plain) === name;
-    const isStated = name === 'ms' || LATENCY_WORD.test(`${name} ${named.length > 0 ? '' : title}`);
+    const words = `${name} ${named.length > 0 ? '' : title}`;
+    const isStated =
+      name === 'ms' || (LATENCY_WORD.test(words) && !LONG_UNIT.test(separateWords(name)));
     return { name, latency: isDefault ? 'edges' : `edges:${name}`, isStated };
   });
 }

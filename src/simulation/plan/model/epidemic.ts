@@ -94,7 +94,7 @@ export function withEpidemic(
   if (directed !== undefined && !simulation.isStored)
     throw graphError(
       directed.file,
-      msg`the graph has one-way arcs, but ${setting({ protocol: name })} spreads both ways along an edge. To let it spread along every arc in both directions, use ${setting({ direction: 'any' })}. To drop the one-way arcs, use ${setting({ direction: 'mutual' })}`,
+      msg`the graph has one-way arcs, but ${setting({ protocol: name })} spreads both ways along an edge. To let it spread along every arc in both directions, read the graph with ${setting({ direction: 'any' })}. To drop the one-way arcs, read it with ${setting({ direction: 'mutual' })}`,
       { field: 'spec.protocol' },
     );
   return { ...simulation, spec };
