@@ -6,14 +6,8 @@ import type { Behavior } from '../../model/node/behavior.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import { stops } from '../../model/node/recovery.ts';
 import { appendContacts } from '../../model/partners/contacts.ts';
-import {
-  createEngine,
-  createNodes,
-  type Engine,
-  type ExecuteRound,
-  type Nodes,
-  type Round,
-} from './engine.ts';
+import { createEngine, type Engine } from './engine.ts';
+import { createNodes, type ExecuteRound, type Nodes, type Round } from './nodes.ts';
 
 /** Creates an engine for a simulation that `chooseLoop` assigns to the `epidemic` loop. */
 export function createEpidemic(configuration: HostConfiguration): Engine {

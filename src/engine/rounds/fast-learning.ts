@@ -5,7 +5,7 @@ import { PLAIN } from '../../model/node/settings.ts';
 import { rateSlots } from '../../model/strategies/importance.ts';
 import { drawRanks, listNeighborIds } from '../../model/strategies/learner.ts';
 import { breakTie } from '../../model/strategies/untold-rule.ts';
-import type { LoopLearning } from './engine.ts';
+import type { LoopLearning } from './nodes.ts';
 
 type Learned = ReturnType<typeof listLearned>;
 

@@ -9,14 +9,8 @@ import type { Behavior } from '../../model/node/behavior.ts';
 import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import { isIdle, type Message } from '../../model/node/message.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
-import {
-  createEngine,
-  createNodes,
-  type Engine,
-  type ExecuteRound,
-  type Nodes,
-  type Round,
-} from './engine.ts';
+import { createEngine, type Engine } from './engine.ts';
+import { createNodes, type ExecuteRound, type Nodes, type Round } from './nodes.ts';
 
 /** An exchange in progress. The object is reused for later exchanges. */
 export interface Exchange {

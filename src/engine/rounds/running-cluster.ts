@@ -6,7 +6,7 @@ import type { RunStart } from '../../model/node/progress.ts';
 import { chooseOldNews } from '../../model/node/start.ts';
 import { forget } from '../../model/partners/memory.ts';
 import { clusterOf } from '../../model/schedule/turns.ts';
-import type { ExecuteRound, LoopLearning, Nodes, Pause } from './engine.ts';
+import type { ExecuteRound, LoopLearning, Nodes, Pause } from './nodes.ts';
 
 /** The parts of an engine. */
 interface Parts {

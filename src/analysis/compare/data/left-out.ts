@@ -1,14 +1,15 @@
 /** Extends the outcomes of reach from a simulated component to its whole graph, whose other nodes are never reached. */
 import { canDieOut } from '../../../model/setting-values.ts';
 import { isTimedRow } from '../../../simulation/record/outcomes.ts';
-import type { Experiment } from './claim.ts';
+import type { Claim, Experiment } from './claim.ts';
 import { countExpected, countLeftOutDeliveries } from './pooled.ts';
 import type { ComparedRun } from './samples.ts';
-import type { Statistic } from './statistic.ts';
 import { hasTrait } from './traits.ts';
 
+type Outcome = Pick<Claim, 'outcome' | 'subject' | 'dimension'>;
+
 /** Checks whether an outcome is a share of reached or missed nodes, or says whether all were reached. Counts are not. */
-export function isShareOfReach(statistic: Statistic): boolean {
+export function isShareOfReach(statistic: Outcome): boolean {
   const { outcome, subject, dimension } = statistic;
   if (subject === 'counter' || hasTrait(statistic, 'at source')) return false;
   if (subject === 'reach') return dimension === 'share' || hasTrait(statistic, 'missed share');
@@ -18,7 +19,7 @@ export function isShareOfReach(statistic: Statistic): boolean {
 /** Returns what a run's value of such an outcome is for the whole graph. */
 export function extendToWholeGraph(
   value: number,
-  statistic: Statistic,
+  statistic: Outcome & { readonly lessIsBetter: boolean | null },
   run: ComparedRun,
   experiment: Experiment,
 ): number {
@@ -31,7 +32,7 @@ export function extendToWholeGraph(
 
 /** Counts the nodes or the deliveries that the outcome is a share of, and those that were left out. */
 function countTargets(
-  statistic: Statistic,
+  statistic: Outcome,
   run: ComparedRun,
   experiment: Experiment,
 ): [simulated: number, leftOut: number] {

@@ -5,7 +5,7 @@ import {
   type RoundExchanges,
   type Steps,
 } from '../../../engine/index.ts';
-import type { Pause } from '../../../engine/rounds/engine.ts';
+import type { Pause } from '../../../engine/rounds/nodes.ts';
 import { type HostConfiguration, isOver, type Progress } from '../../../model/index.ts';
 import { createYield } from './yield.ts';
 
