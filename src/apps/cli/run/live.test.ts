@@ -86,7 +86,7 @@ test('says how long live runs take, and never rounds down', async () => {
     liveTimeText([flood, exchange], (plan) => (plan === flood ? 1 : 0)),
     '1 live run takes 30 s, plus the time to set it up',
   );
-  assert.is(liveTimeText(await plansOf({ ...flags, protocol: 'flood', live: false })), null);
+  assert.is(liveTimeText(await plansOf({ nodes: 10, protocol: 'flood' })), null);
   assert.equal(
     [0, 0.2, 0.1 * 30, 59.5, 3605].map((seconds) => realTimeText({ seconds, mayEndEarly: false })),
     ['0 s', '1 s', '3 s', '1 min', '1 h 5 s'],

@@ -70,7 +70,11 @@ test('prints measures with their errors, in several tables if the columns do not
     ['density', { value: 0.25, error: 0, remark: null }],
     ['averagePathLength', { value: 4.56789012, error: 0.01234, remark: null }],
   ]);
-  const answer = measuresAnswer({ measures: [...found.keys()], findings: new Map([['b', found]]) });
+  const answer = measuresAnswer({
+    measures: [...found.keys()],
+    findings: new Map([['b', found]]),
+    ofRuns: new Map(),
+  });
   assert.match(renderAnswers([answer]), /^b +0\.25 +4\.5679 ± 0\.012$/m);
   assert.is(renderAnswers([answer], { width: 25 }).match(/^graph/gm).length, 2);
 });

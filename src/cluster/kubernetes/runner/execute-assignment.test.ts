@@ -237,6 +237,7 @@ test('a graph in parts gives the files of gossip run, from a resource and from a
             graphSelector: { matchLabels: {} },
             seed: 1,
             repetitions: 2,
+            redraw: 'run',
             connect,
           }),
           graphs: [{ name: 'g', sha256: index === 0 ? sha256 : null }],

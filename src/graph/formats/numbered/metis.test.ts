@@ -32,7 +32,10 @@ test('tells a ring that is larger than the sample from an edge list with the sam
   const [a, b] = await Promise.all(
     [metis, edges].map((lines) => read(`3000 3000\n${lines.join('\n')}`)),
   );
-  assert.equal([a.read.format, b.read.format], ['METIS', 'edge list, columns 1 and 2']);
+  assert.equal(
+    [a.read.format, b.read.format],
+    ['METIS', 'edge list, columns 1 and 2, from line 2'],
+  );
   assert.equal(a.graph, b.graph);
 });
 

@@ -79,7 +79,7 @@ test('accepts the same plan as gossip run, with the same hashes and folder', asy
     ),
   );
   assert.is(acceptance.runs, 12);
-  assert.match(acceptance.message, /^2 graphs of 2 to 3 nodes, 3 hosts, 12 runs; .*favor/);
+  assert.match(acceptance.message, /^2 graphs of 2 to 3 nodes, 3 hosts, 12 runs$/);
 });
 
 for (const [what, fields, graphs, reason, words] of [
