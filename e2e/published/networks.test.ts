@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
 const FOLDER = publicData('networks');
 
-testNetworks(test, FOLDER);
+testNetworks(test, FOLDER, ['small/cp1252.csv']);
 
 test('the guide shows what its file from SNAP gives', async () => {
   const [, command, shown] = /\$ gossip (run p2p-.*)\n([^`]*)```/.exec(

@@ -20,14 +20,17 @@ export async function simulate(file: string, ...flags: string[]) {
 /**
  * Adds a test for each row of a folder's expected.tsv. Its column `right` says what the plain command must do: `read`
  * the graph, `ask` for flags that read it, or either. With `note`, the file has a header that looks like an ordinary edge.
+ *
+ * @param notUtf8 the files that must be refused for their encoding, whatever that column says
  */
-export function testNetworks(test: Test, folder: string): void {
+export function testNetworks(test: Test, folder: string, notUtf8: readonly string[] = []): void {
   const [, ...rows] = readFileSync(join(folder, 'expected.tsv'), 'utf8').trimEnd().split('\n');
   for (const [name, nodes, edges, largest, right] of rows.map((row) => row.split('\t'))) {
     test(`${name}: ${right}`, async () => {
       const file = join(folder, name);
       const expected = [nodes, edges, largest];
       const plain = await simulate(file, ...(right === 'note' ? ['--header'] : []));
+      if (notUtf8.includes(name)) return assert.match(plain.stderr, 'the file is not UTF-8 text');
       const isAsked = right === 'ask' || (right === 'read or ask' && plain.code !== 0);
       assert.is(plain.code, isAsked ? 2 : 0, plain.stderr);
       if (!isAsked) return assert.equal(plain.counts, expected);
