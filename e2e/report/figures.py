@@ -506,7 +506,7 @@ def check_study(number):
         folder = Path(name)
         (folder / "study.yaml").write_text(json.dumps({**study, "figures": "figures", "allFigures": True}))
         try:
-            gossip("study", folder / "study.yaml", "--results", folder / "results", "--jobs", 1)
+            gossip("study", folder / "study.yaml", "--results", folder / "results", "--jobs", 1, "--no-exit-code")
             reading = Reading(folder)
         except Wrong as error:
             return Counter(), [f"study {number}: {json.dumps(study)}\n  {error}"]

@@ -182,7 +182,7 @@ const REFUSED: Case[] = [
     'p–q p–r q–r',
   ],
   [',p,q,r\np,0,2,-1\nq,2,0,5\nr,-1,5,0\n', /-1 may stand for no edge/, 'p–q q–r', 'p–q p–r q–r'],
-  [',p,q,r\np,0,2,Inf\nq,2,0,5\nr,Inf,5,0\n', /"Inf" is not a number/, 'p–q q–r'],
+  [',p,q,r\np,0,2,far\nq,2,0,5\nr,far,5,0\n', /"far" is not a number/, 'p–q q–r'],
   [
     '{"p": {"q": 2, "r": 9999}, "q": {"r": 5}}',
     /9999 may stand for no edge/,
