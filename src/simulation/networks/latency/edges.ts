@@ -22,6 +22,7 @@ import { MAX_LATENCY_MS } from '../../../model/time/regions.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import { edgeText } from '../../networks/edge-attributes.ts';
 import { graphError } from '../../networks/graph-error.ts';
+import { DEFAULT_LATENCY } from '../../plan/model/time-settings.ts';
 import { FIELD, parseForm } from './form.ts';
 import {
   delayRange,
@@ -213,7 +214,7 @@ export function edgeLatency(
     const isMissing = Number.isNaN(values[invalidIndex]);
     const has = isMissing ? 'none' : values[invalidIndex];
     const otherwise = isMissing
-      ? msg`To ignore the attribute, use ${setting({ latency: '50ms' })}`
+      ? msg`To ignore the attribute, use ${setting({ latency: DEFAULT_LATENCY })}`
       : msg`If the values are not in ${spec.latencyUnit ?? 'ms'}, use ${setting('latencyUnit')}`;
     throw graphError(
       file,
