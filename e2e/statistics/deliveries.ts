@@ -5,13 +5,11 @@
  */
 
 import { estimate } from '../../src/analysis/compare/data/estimate.ts';
+import { parseStatistic } from '../../src/analysis/compare/data/parse-statistic.ts';
 import { pooledInterval } from '../../src/analysis/compare/data/pooled.ts';
 import type { Sample } from '../../src/analysis/compare/data/samples.ts';
-import { parseStatistic } from '../../src/analysis/compare/data/statistic.ts';
-import {
-  evaluateRequirement,
-  parseRequirement,
-} from '../../src/analysis/compare/questions/choice/requirement.ts';
+import { evaluateRequirement } from '../../src/analysis/compare/questions/choice/evaluate.ts';
+import { parseRequirement } from '../../src/analysis/compare/questions/choice/requirement.ts';
 import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
 import { assertCanMeet, resample, runNetwork } from './simulate.ts';
 

@@ -6,13 +6,12 @@
 
 import { bonferroniLevel } from '../../src/analysis/compare/data/contrast.ts';
 import { estimate } from '../../src/analysis/compare/data/estimate.ts';
-import { parseStatistic, valuesIn } from '../../src/analysis/compare/data/statistic.ts';
+import { parseStatistic } from '../../src/analysis/compare/data/parse-statistic.ts';
+import { valuesIn } from '../../src/analysis/compare/data/statistic.ts';
 import type { Sample } from '../../src/analysis/compare/index.ts';
 import { computeChoice } from '../../src/analysis/compare/questions/choice/choice.ts';
-import {
-  evaluateRequirement,
-  parseRequirement,
-} from '../../src/analysis/compare/questions/choice/requirement.ts';
+import { evaluateRequirement } from '../../src/analysis/compare/questions/choice/evaluate.ts';
+import { parseRequirement } from '../../src/analysis/compare/questions/choice/requirement.ts';
 import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import { mean, meanInterval } from '../../src/base/statistics/index.ts';
 import { assertCanMeet, resample, runSample } from './simulate.ts';

@@ -1,11 +1,9 @@
 /** Executes runs in this process without storing them, and draws from them. */
 import assert from 'node:assert/strict';
-import { parseStatistic } from '../../src/analysis/compare/data/statistic.ts';
+import { parseStatistic } from '../../src/analysis/compare/data/parse-statistic.ts';
 import { buildCompletedSamples, type Sample } from '../../src/analysis/compare/index.ts';
-import {
-  evaluateRequirement,
-  parseRequirement,
-} from '../../src/analysis/compare/questions/choice/requirement.ts';
+import { evaluateRequirement } from '../../src/analysis/compare/questions/choice/evaluate.ts';
+import { parseRequirement } from '../../src/analysis/compare/questions/choice/requirement.ts';
 import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
 import { createHost } from '../../src/engine/index.ts';
 import { simulationSpec } from '../../src/model/settings.ts';

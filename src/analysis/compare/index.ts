@@ -16,6 +16,8 @@
 
 export { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';
 export { withoutLate } from './data/late-runs.ts';
+export { explainMissingOutcome, hasFaultsFor } from './data/missing-outcomes.ts';
+export { parseStatistic, questionError } from './data/parse-statistic.ts';
 export {
   buildCompletedSamples,
   buildPlannedSamples,
@@ -24,12 +26,6 @@ export {
   parametersText,
   type Sample,
 } from './data/samples.ts';
-export {
-  explainMissingOutcome,
-  hasFaultsFor,
-  parseStatistic,
-  questionError,
-} from './data/statistic.ts';
 export { answerMessage, comparisonMessage, trendMessage } from './output/message.ts';
 export { parseCriteria } from './questions/choice/choice.ts';
 export type { ComparedGraph, ComparedRow } from './questions/compared-graph.ts';

@@ -9,8 +9,8 @@ import {
 } from '../../graph/measures/index.ts';
 import { withAllEdges } from '../../simulation/networks/nodes-graph.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
+import { columnName } from '../compare/data/parse-statistic.ts';
 import { readConditions } from '../compare/data/read-conditions.ts';
-import { columnName } from '../compare/data/statistic.ts';
 import type { Sample } from '../compare/index.ts';
 import { findSimulations, loadManifestGraph, type StoredSimulation } from '../results/index.ts';
 

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import type { Answer } from '../../analysis/answer/answer.ts';
 import { createComparisonAnswer } from '../../analysis/compare/answers/comparison.ts';
+import { parseStatistic } from '../../analysis/compare/data/parse-statistic.ts';
 import { buildCompletedSamples } from '../../analysis/compare/data/samples.ts';
-import { parseStatistic } from '../../analysis/compare/data/statistic.ts';
 import { parseCriteria } from '../../analysis/compare/questions/choice/choice.ts';
 import {
   compare as compareSamples,

@@ -3,7 +3,8 @@ import { type Message, messageKey } from '../../../base/errors/index.ts';
 import { canDieOut } from '../../../model/setting-values.ts';
 import type { Subject } from '../../../simulation/record/outcome-declaration.ts';
 import { kindOf } from '../data/kinds/index.ts';
-import { defaultStatistic, explainUnrecorded, type Statistic } from '../data/statistic.ts';
+import { explainUnrecorded } from '../data/missing-outcomes.ts';
+import { defaultStatistic, type Statistic } from '../data/statistic.ts';
 import { hasTrait } from '../data/traits.ts';
 import { placeText } from '../data/variables.ts';
 import type {
@@ -12,7 +13,7 @@ import type {
   ChoiceCandidate,
   ChoiceCase,
 } from '../questions/choice/choice.ts';
-import { findAccepted, listProvisos } from '../questions/choice/requirement.ts';
+import { findAccepted, listProvisos } from '../questions/choice/evaluate.ts';
 import { findFailures } from '../questions/findings/failures.ts';
 import type { Failure } from '../questions/findings/finding.ts';
 

@@ -40,8 +40,9 @@ import {
 } from '../data/ends.ts';
 import { estimateCell } from '../data/estimate.ts';
 import { reachOutcome } from '../data/kinds/index.ts';
+import { explainUnknownReach } from '../data/missing-outcomes.ts';
+import { parseStatistic } from '../data/parse-statistic.ts';
 import { hasOneDraw } from '../data/samples.ts';
-import { explainUnknownReach, parseStatistic } from '../data/statistic.ts';
 import type { ComparedRow } from '../questions/compared-graph.ts';
 import { withScope } from '../questions/findings/sentences.ts';
 import { computeResidue, hasRumors } from '../questions/summarize.ts';

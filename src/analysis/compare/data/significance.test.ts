@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { parseStatistic } from './parse-statistic.ts';
 import { sampleOf } from './sample.fixture.ts';
 import type { Sample } from './samples.ts';
 import { differs, type TestName } from './significance.ts';
-import { parseStatistic } from './statistic.ts';
 
 // Each slow run takes 1 or 2 rounds more, so t is 6.7 for pairs and 0.14 for independent samples.
 const FAST = [10, 20, 30, 40, 50, 60];

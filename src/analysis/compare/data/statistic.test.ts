@@ -1,6 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { outcomeBounds, parseStatistic } from './statistic.ts';
+import { parseStatistic } from './parse-statistic.ts';
+import { outcomeBounds } from './statistic.ts';
 
 test('a share lies between 0 and 1', () => {
   assert.equal(outcomeBounds(parseStatistic('delivered')), { min: 0, max: 1 });

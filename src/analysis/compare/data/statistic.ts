@@ -1,25 +1,7 @@
-/**
- * Statistics, as named by `outcome`: a run outcome plus the way to summarize it over several runs. This module also
- * runs in browsers.
- */
+/** The catalog of statistics: the outcomes that runs can have, their default summaries, and their values. */
 
-import {
-  type GossipError,
-  inputError,
-  type Message,
-  msg,
-  setting,
-} from '../../../base/errors/index.ts';
-import { excerpt, nearest, splitCamelCase, visibleLine } from '../../../base/text/index.ts';
 import { canDieOut } from '../../../model/setting-values.ts';
-import {
-  EXAMPLE_FAULTS,
-  hasAnyFault,
-  hasEndingFault,
-  hasFault,
-  hasRecoveries,
-  hasReturns,
-} from '../../../simulation/evidence/faults.ts';
+import { hasEndingFault, hasFault, hasReturns } from '../../../simulation/evidence/faults.ts';
 import { readWorkload } from '../../../simulation/evidence/timeline.ts';
 import type {
   MissingValues,
@@ -44,7 +26,6 @@ import { outcomesOfProtocol } from '../../../simulation/record/timed-outcomes.ts
 import type { Experiment, StatisticKind } from './claim.ts';
 import { extendToWholeGraph } from './left-out.ts';
 import { countExpected } from './pooled.ts';
-import { type DescribedRow, explainInapplicable, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { hasTrait, type StatisticOutcome } from './traits.ts';
 
@@ -141,13 +122,6 @@ function reachesAll(run: ComparedRun, experiment: Experiment): boolean | null {
   return useful === nodes! - Number(sources);
 }
 
-/**
- * Explains why it is not always known whether runs reached all nodes. The text starts in lowercase, so it can follow a
- * colon.
- */
-export const explainUnknownReach = (): string =>
-  `with ${SHARE_ROUNDING_NODE_COUNT.toLocaleString('en-US')} or more nodes, the stored share of reached nodes is rounded too coarsely to show a single missed node, so it is not always known whether a run reached all nodes`;
-
 const SHARE_OF_RUNS = {
   dimension: 'share',
   unit: 'share of runs',
@@ -207,18 +181,20 @@ const VIEWS_CONVERGED: Source = {
   definition:
     'whether the views are correct at the end and all items, if any, were delivered to all surviving nodes. Full views are correct if they contain exactly the nodes that are up; partial views are correct if they connect those nodes',
 };
-const TIMED_SOURCES: ReadonlyMap<string, Source> = new Map([
+/** The built-in outcomes of timed runs, by name. */
+export const TIMED_SOURCES: ReadonlyMap<string, Source> = new Map([
   ...namedSources(TIMED_OUTCOME_LIST),
   ['converged', ALL_DELIVERED],
 ]);
 
-const SOURCES = new Map([...TIMED_SOURCES, ...ROUND_SOURCES]);
+/** All built-in outcomes, by name. Where both kinds of runs have a name, it means the round-based outcome. */
+export const SOURCES = new Map([...TIMED_SOURCES, ...ROUND_SOURCES]);
 
 /**
  * Returns the `Source` that reads a statistic's outcome from runs. A counter declared by a protocol is read directly
  * from its column, because a lookup by name could find a built-in outcome instead.
  */
-function findSource(statistic: Statistic): Pick<Source, 'read'> & Partial<Source> {
+export function findSource(statistic: Statistic): Pick<Source, 'read'> & Partial<Source> {
   const { outcome, subject, countsLeftOut } = statistic;
   const source = subject === 'counter' ? undefined : SOURCES.get(outcome);
   if (source === undefined) return { read: (run) => run[outcome as OutcomeName] };
@@ -244,7 +220,7 @@ export function listProtocolOutcomes(kinds: Kinds): RunOutcome[] {
 }
 
 /** Returns the outcomes that runs of these kinds can have. If `kinds` is empty, returns the round-based outcomes. */
-function listSources(kinds: Kinds): Map<string, Source> {
+export function listSources(kinds: Kinds): Map<string, Source> {
   return new Map([
     ...(kinds.some(({ timedKind }) => timedKind) ? TIMED_SOURCES : []),
     ...(kinds.length > 0 && kinds.every(({ timedKind }) => timedKind) ? [] : ROUND_SOURCES),
@@ -271,7 +247,8 @@ export function defaultStatistic(outcome: RunOutcome): Statistic {
   return createDefault(statisticName(outcome), outcome);
 }
 
-function createDefault(name: string, source: Omit<Source, 'read'>): Statistic {
+/** Creates the statistic that an outcome's bare name stands for. */
+export function createDefault(name: string, source: Omit<Source, 'read'>): Statistic {
   const mean = createMean(name, source);
   if (!isPooled(source)) return mean;
   const { kind, probability = null } = source.summary!;
@@ -284,7 +261,8 @@ function createDefault(name: string, source: Omit<Source, 'read'>): Statistic {
   };
 }
 
-function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
+/** Creates the mean of an outcome over runs, which may be a share or a rate. */
+export function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
   const { heading, label = heading, subject = 'other', isShare, missing } = source;
   const { definition, dimension, unit, lessIsBetter } = source;
   const kind = isShare ? 'share' : source.summary?.kind === 'rate' ? 'rate' : 'mean';
@@ -306,66 +284,12 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
   };
 }
 
-/**
- * Parses an outcome name, optionally followed by `:mean`, `:median` or a percentile such as `:p90`.
- *
- * @param field the option that the text came from, for error messages
- * @param kinds the samples or plans that the statistic applies to, since timed protocols can declare custom outcomes
- * @throws GossipError `input` if the text does not have this form
- */
-export function parseStatistic(text: string, field = 'outcome', kinds: Kinds = []): Statistic {
-  const [written, summary, ...more] = text.trim().split(':');
-  const sources = listSources(kinds);
-  const outcome = (sources.has(written) ? written : columnName(written))
-    .replace(/^num_rounds$/, 'rounds')
-    .replace(/^time$/, 'time100');
-  const source = sources.get(outcome) ?? SOURCES.get(outcome);
-  const reject = (why: string) => questionError(field, text, why);
-  if (source === undefined) {
-    const names = [...sources.keys()];
-    const near = names.find((name) => name === `${outcome}_ms`) ?? nearest(outcome, names);
-    throw reject(`there is no such outcome; use ${near ?? `one of ${names.join(', ')}`}`);
-  }
-  const samples = kinds.filter((kind): kind is DescribedRow => 'settings' in kind);
-  const caveats = outcomeCaveats(samples, [outcome]);
-  const noted = caveats.length > 0 && { caveats };
-  if (summary === undefined) return { ...createDefault(outcome, source), ...noted };
-  const mean = { ...createMean(outcome, source), ...noted };
-  if (summary === 'mean' && more.length === 0)
-    return isPooled(source) ? { ...mean, name: `${outcome}:mean` } : mean;
-  if (source.isShare) throw reject(`a share of runs has no quantiles; use "${outcome}"`);
-  const percent = summary === 'median' ? 50 : Number(/^p(\d\d?(\.\d{1,3})?)$/.exec(summary)?.[1]);
-  if (!(percent > 0) || more.length > 0)
-    throw reject(
-      `use ${outcome}${isPooled(source) ? ':mean' : ''} for the mean, ${outcome}:median, or ${outcome}:p90`,
-    );
-  const { heading, label = heading } = source;
-  const quantile = percent === 50 ? 'median' : `${percent} % quantile of`;
-  return {
-    ...mean,
-    name: `${outcome}:${percent === 50 ? 'median' : `p${percent}`}`,
-    kind: 'quantile',
-    probability: percent / 100,
-    label: `${quantile} ${label}`,
-    noun: `${quantile} ${nounOf(source)}`,
-  };
-}
-
 /** Matches the labels that are plurals of things that are counted. */
 const COUNTED = /^(rounds|messages|bytes|duplicates|hops|datagrams|neighbors)\b/;
 
-function nounOf({ heading, label = heading, noun }: Omit<Source, 'read'>): string {
+/** Names an outcome in a sentence: "number of rounds". */
+export function nounOf({ heading, label = heading, noun }: Omit<Source, 'read'>): string {
   return noun ?? (COUNTED.test(label) ? `number of ${label}` : label);
-}
-
-/** Creates the error for an option of a question, such as `outcome` or `by`, that has the value `given`. */
-export function questionError(field: string, given: string, why: Message): GossipError {
-  return inputError(msg`${setting({ [field]: visibleLine(excerpt(given)) })}: ${why}`);
-}
-
-/** Converts a flag or field name to its column name: "fan_out" for "fan-out" and "fanOut". */
-export function columnName(name: string): string {
-  return splitCamelCase(name, '_').replace(/[-.]/g, '_');
 }
 
 /** Checks whether a statistic measures the time from a crash until its detection. */
@@ -379,7 +303,7 @@ export function isShareReachingAll({ subject, kind }: Statistic): boolean {
 }
 
 /** Checks whether an outcome is empty in a run in which no node came back, or none lacked an item. */
-function isAboutReturns(statistic: Statistic): boolean {
+export function isAboutReturns(statistic: Statistic): boolean {
   return statistic.subject === 'holdings' || hasTrait(statistic, 'per restart');
 }
 
@@ -489,114 +413,4 @@ export function findCeiling(experiments: readonly Experiment[], statistic: Stati
   if (ceiling === 'duration')
     return Math.max(...experiments.map((experiment) => readWorkload(experiment).duration));
   return max;
-}
-
-/**
- * Checks that at least one run of the samples has the outcome.
- *
- * @throws GossipError `input`, naming the option `field`, if no run has the outcome
- */
-export function checkOutcome(
-  samples: readonly Sample[],
-  statistic: Statistic,
-  field: string,
-): void {
-  if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
-  // A limit on runs that were owed nothing is undecided, and no mistake.
-  const { read } = findSource(statistic);
-  const isRecorded = (sample: Sample) => sample.runs.some((run) => read(run, sample) === null);
-  if (field === 'require' && statistic.subject.startsWith('delivery') && samples.some(isRecorded))
-    return;
-  const inapplicable = samples
-    .map((sample) => explainInapplicable(sample, statistic.outcome))
-    .find(Boolean);
-  if (inapplicable)
-    throw questionError(field, statistic.name, `${inapplicable.problem}: ${inapplicable.fix}`);
-  const isUnseen = isShareReachingAll(statistic) && listSources(samples).has('reached_all');
-  const why = isUnseen
-    ? `${explainUnknownReach()}; use reached`
-    : (explainUnrecorded(samples, statistic) ?? explainMissingOutcome(statistic, samples));
-  throw questionError(field, statistic.name, why);
-}
-
-/**
- * Infers from a sample's runs that its graph is disconnected. Without faults, nothing else cuts a run off, or makes it
- * store `reached` unasked. With faults, the runs cannot tell, and this returns false.
- */
-export function isDisconnected(sample: Sample): boolean {
-  const isSign = (run: ComparedRun) =>
-    run.cut_off || (run.reached != null && !sample.settings.until);
-  return !hasAnyFault(sample) && sample.runs.some(isSign);
-}
-
-/** Explains why runs in rounds have no column for an outcome, although others of their kind can. Null if they have it. */
-export function explainUnrecorded(
-  samples: readonly Sample[],
-  statistic: Statistic,
-): Message | null {
-  const { read } = findSource(statistic);
-  const lacking = samples.filter(
-    (sample) => !sample.timedKind && sample.runs.some((run) => read(run, sample) === undefined),
-  );
-  const { isAddedTo } = OUTCOMES.find(({ name }) => name === statistic.outcome) ?? {};
-  if (lacking.some((sample) => isAddedTo?.(sample.settings, isDisconnected(sample))))
-    return STORED_BEFORE;
-  return lacking.length > 0 && hasTrait(statistic, 'outbreak size')
-    ? 'only sir, si and cascade have this outcome: use "reached", which is a share of the nodes'
-    : null;
-}
-
-/**
- * Checks whether at least one sample has the faults that a statistic needs; for example, a detection time needs a
- * crash. Uses only the settings, so it works before anything is simulated.
- */
-export function hasFaultsFor(statistic: Statistic, samples: () => readonly Sample[]): boolean {
-  const { subject } = statistic;
-  if (isAboutReturns(statistic))
-    return samples().some(subject === 'alarms' ? hasRecoveries : hasReturns);
-  if (subject === 'agreement') return samples().some(hasEndingFault);
-  const crashes = (sample: Sample) => hasFault(sample, 'crash', 'churn', 'restart');
-  return subject !== 'detection' || samples().some(crashes);
-}
-
-/** How to get an outcome that stored runs lack. */
-export const RUN_AGAIN = msg`repeat the original command without ${setting('resume')} or ${setting('from')}, with another ${setting('results')} folder`;
-
-const STORED_BEFORE = msg`these runs were stored before Gossip recorded this outcome: ${RUN_AGAIN}`;
-
-/** Explains why the runs lack a statistic's outcome, and how to obtain it. */
-export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): Message {
-  const { outcome } = statistic;
-  const hasItems = kinds.some(({ timedKind }) => !timedKind?.isWithoutItems);
-  if (!listSources(kinds).has(outcome)) {
-    return TIMED_SOURCES.has(outcome)
-      ? msg`these runs are round-based, but this outcome needs a timed simulation: run them with ${setting({ latency: '50ms' })}, or use an outcome such as "rounds"`
-      : `these runs are timed, but this outcome exists only in round-based runs: use an outcome such as ${hasItems ? '"mean_ms", "delivered" or "bytes_per_item"' : '"false_deaths" or "bytes_per_s"'}`;
-  }
-  const { exists, isAdded, derive } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
-  const applicable = kinds.filter(
-    ({ timedKind }) => timedKind && (derive ? hasItems : (exists?.(timedKind) ?? isAdded)),
-  );
-  if (applicable.length > 0) {
-    if (!applicable.some((kind) => hasOutcome(kind, outcome))) return STORED_BEFORE;
-    if (derive || isPooled(OUTCOME[outcome as OutcomeName]))
-      return msg`no item was published in these runs, because its source was down: choose another ${setting('source')}`;
-    if (hasTrait(statistic, 'while publishing'))
-      return msg`these runs publish all their items at once, or end at once: raise ${setting('itemInterval')}, or use bytes_per_item`;
-    if (statistic.subject === 'holdings')
-      return msg`no node that joins or comes back in these runs lacks an item that another still holds: publish items before that, use a ${setting('duration')} that outlasts it, and see held_at_end for items that all nodes have lost`;
-    if (isAboutReturns(statistic))
-      return msg`no node comes back in these runs: add ${setting('faults.rollingRestart')} or ${setting('faults.restart')}, and use a ${setting('duration')} that outlasts it`;
-    if (statistic.dimension === 'hops')
-      return 'hop counts are undefined in these runs, since nodes received items from relays that did not have those items themselves';
-    if (statistic.subject === 'leaves')
-      return msg`no node leaves in these runs while another is running to notice it: let fewer nodes leave at once or, if the runs end before the first leave, use a longer ${setting('duration')}`;
-    return statistic.subject === 'detection'
-      ? msg`no node crashes in these runs while another is running to notice it: add a crash that spares some nodes and comes before the runs end, such as ${EXAMPLE_FAULTS.crash}`
-      : msg`no fault ends during these runs: add a fault that ends, such as ${EXAMPLE_FAULTS.partition}, or use a longer ${setting('duration')}`;
-  }
-  if (hasTrait(statistic, 'deadline') && hasItems)
-    return msg`these runs have no deadline: add one, such as ${setting({ deadline: '4s' })}`;
-  const needed = OUTCOME[outcome as OutcomeName]?.existsWith;
-  return msg`these runs do not have this outcome${needed ? msg`, which needs ${needed}` : ''}`;
 }

@@ -8,8 +8,8 @@ import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
 import { textsOfColumn } from '../../../model/setting-texts.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
+import { columnName } from './parse-statistic.ts';
 import { hasOneDraw, type Sample } from './samples.ts';
-import { columnName } from './statistic.ts';
 
 /** A value of a variable. */
 export type Level = number | string;

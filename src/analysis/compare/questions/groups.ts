@@ -9,8 +9,9 @@ import { type Conditions, conditionsKey } from '../data/conditions.ts';
 import { type Contrast, computeContrast } from '../data/contrast.ts';
 import { kindOf } from '../data/kinds/index.ts';
 import type { MainOutcomes } from '../data/kinds/main-outcomes.ts';
+import { questionError } from '../data/parse-statistic.ts';
 import type { Sample } from '../data/samples.ts';
-import { defaultStatistic, type Kinds, outcomeIn, questionError } from '../data/statistic.ts';
+import { defaultStatistic, type Kinds, outcomeIn } from '../data/statistic.ts';
 import { findObjections } from './findings/support.ts';
 import { hasRumors, type RunsSummary, summarizeSamples } from './summarize.ts';
 

@@ -20,9 +20,10 @@ import {
   type Outbreaks,
   type SourceDown,
 } from '../data/kinds/outbreaks.ts';
+import { parseStatistic } from '../data/parse-statistic.ts';
 import { countUnpublished, type Unpublished } from '../data/pooled.ts';
 import type { ComparedRun, Sample } from '../data/samples.ts';
-import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from '../data/statistic.ts';
+import { defaultStatistic, outcomeIn, statisticName } from '../data/statistic.ts';
 
 /** The fields of a run that a summary needs. */
 type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &

@@ -1,5 +1,6 @@
 import { mean, studentQuantile } from '../../../base/statistics/index.ts';
-import { columnName, type Statistic } from '../../compare/data/statistic.ts';
+import { columnName } from '../../compare/data/parse-statistic.ts';
+import type { Statistic } from '../../compare/data/statistic.ts';
 import type { ComparedSeries } from '../../compare/index.ts';
 import type { Names } from '../../compare/questions/names.ts';
 import type { ComparedMeasure } from '../measured.ts';

@@ -10,8 +10,8 @@ import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.t
 import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { isDetermined } from '../determined.ts';
 import { kindOf } from '../kinds/index.ts';
+import { columnName } from '../parse-statistic.ts';
 import { findDraw, type Sample } from '../samples.ts';
-import { columnName } from '../statistic.ts';
 import {
   type Design,
   type Level,

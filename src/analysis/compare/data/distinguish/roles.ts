@@ -2,7 +2,7 @@
 import { FAULT_COLUMNS } from '../../../../model/faults/fault-list.ts';
 import { type Role, settingsWhere } from '../../../../model/settings.ts';
 import { COMPARED_INPUTS, NETWORK_INPUTS } from '../inputs.ts';
-import { columnName } from '../statistic.ts';
+import { columnName } from '../parse-statistic.ts';
 import type { Variable } from '../variables.ts';
 
 /** The fields of a variable that say how comparisons treat it. */

@@ -13,8 +13,8 @@ import type { Timed } from '../../../../simulation/record/timed-outcomes.ts';
 import { settingAmount } from '../../../answer/format.ts';
 import { isDetermined } from '../determined.ts';
 import { measurementOf } from '../late-runs.ts';
+import { columnName } from '../parse-statistic.ts';
 import type { Sample } from '../samples.ts';
-import { columnName } from '../statistic.ts';
 import {
   type Design,
   type Level,

@@ -8,8 +8,8 @@ import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
 import { percentText } from '../../../answer/format.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from '../claim.ts';
 import { differenceProbability } from '../contrast.ts';
+import { RUN_AGAIN } from '../missing-outcomes.ts';
 import type { ComparedRun } from '../samples.ts';
-import { RUN_AGAIN } from '../statistic.ts';
 
 /** The fix for runs that do not have to reach all nodes. */
 const LIMIT_REACH = msg`specify how many nodes are enough by using ${setting('require')} with the outcome "reached"`;

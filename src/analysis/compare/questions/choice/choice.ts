@@ -12,18 +12,12 @@ import { type Estimate, estimate } from '../../data/estimate.ts';
 import { kindOf, reachOutcome } from '../../data/kinds/index.ts';
 import type { CandidateFacts } from '../../data/kinds/kind.ts';
 import { durationSentences } from '../../data/kinds/workloads.ts';
+import { checkOutcome } from '../../data/missing-outcomes.ts';
+import { parseStatistic, questionError } from '../../data/parse-statistic.ts';
 import { poolsRuns } from '../../data/pooled.ts';
 import type { Sample } from '../../data/samples.ts';
 import { differs } from '../../data/significance.ts';
-import {
-  checkOutcome,
-  isDetection,
-  type Kinds,
-  parseStatistic,
-  questionError,
-  type Statistic,
-  valuesIn,
-} from '../../data/statistic.ts';
+import { isDetection, type Kinds, type Statistic, valuesIn } from '../../data/statistic.ts';
 import { hasTrait } from '../../data/traits.ts';
 import {
   type Levels,
@@ -36,15 +30,9 @@ import {
   withoutReplicates,
 } from '../../data/variables.ts';
 import { findMissingGraphs, findObjections } from '../findings/support.ts';
-import {
-  type Exposure,
-  evaluateRequirement,
-  findAccepted,
-  isUpper,
-  type Judgment,
-  parseRequirement,
-  type Requirement,
-} from './requirement.ts';
+import { evaluateRequirement, findAccepted } from './evaluate.ts';
+import type { Exposure, Judgment } from './hypothesis-tests.ts';
+import { isUpper, parseRequirement, type Requirement } from './requirement.ts';
 
 /** The user's criteria for choosing a combination. Setting either field requests a choice. */
 export interface ChoiceRequest {

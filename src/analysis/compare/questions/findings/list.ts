@@ -9,8 +9,9 @@ import { listText } from '../../../answer/format.ts';
 import { byPrecedence } from '../../../answer/precedence.ts';
 import { defaultOutcome } from '../../data/kinds/index.ts';
 import { isAboutRollouts } from '../../data/kinds/main-outcomes.ts';
+import { parseStatistic } from '../../data/parse-statistic.ts';
 import { hasOneDraw, type Sample } from '../../data/samples.ts';
-import { defaultStatistic, parseStatistic, type Statistic } from '../../data/statistic.ts';
+import { defaultStatistic, type Statistic } from '../../data/statistic.ts';
 import {
   type Design,
   nameText,

@@ -4,7 +4,8 @@ import * as assert from 'uvu/assert';
 import { scenarioOf } from '../../../../simulation/evidence/scenario.fixture.ts';
 import { withAddedOutcomes } from '../../../../simulation/record/outcomes.ts';
 import { sampleOf } from '../../data/sample.fixture.ts';
-import { evaluateRequirement, findAccepted, parseRequirement } from '../choice/requirement.ts';
+import { evaluateRequirement, findAccepted } from '../choice/evaluate.ts';
+import { parseRequirement } from '../choice/requirement.ts';
 
 const GOOD_RUN = {
   converged: true,

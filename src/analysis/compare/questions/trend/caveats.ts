@@ -6,16 +6,11 @@ import { capitalized, listText } from '../../../answer/format.ts';
 import type { Objection } from '../../data/claim.ts';
 import { detectedIn, estimate } from '../../data/estimate.ts';
 import { durationSentences } from '../../data/kinds/workloads.ts';
+import { explainUnknownReach } from '../../data/missing-outcomes.ts';
+import { parseStatistic } from '../../data/parse-statistic.ts';
 import { poolsRuns } from '../../data/pooled.ts';
 import type { Sample } from '../../data/samples.ts';
-import {
-  explainUnknownReach,
-  isDetection,
-  isShareReachingAll,
-  parseStatistic,
-  type Statistic,
-  valuesIn,
-} from '../../data/statistic.ts';
+import { isDetection, isShareReachingAll, type Statistic, valuesIn } from '../../data/statistic.ts';
 import {
   type Design,
   nameText,

@@ -5,8 +5,9 @@ import { sameRatioProbability } from '../../../../base/statistics/index.ts';
 import { formatValue, listText, PLAIN } from '../../../answer/format.ts';
 import type { Objection } from '../../data/claim.ts';
 import { bonferroniLevel, findLeaders } from '../../data/contrast.ts';
+import { parseStatistic } from '../../data/parse-statistic.ts';
 import { computeRatios, type Ratio } from '../../data/significance.ts';
-import { parseStatistic, type Statistic } from '../../data/statistic.ts';
+import type { Statistic } from '../../data/statistic.ts';
 import { hasTrait } from '../../data/traits.ts';
 import {
   type Design,

@@ -18,15 +18,11 @@ import { distinguish, withoutContained } from '../../data/distinguish/distinguis
 import { settingSentences } from '../../data/distinguish/settings.ts';
 import { type Estimate, estimate } from '../../data/estimate.ts';
 import { defaultOutcome } from '../../data/kinds/index.ts';
+import { checkOutcome } from '../../data/missing-outcomes.ts';
+import { columnName, parseStatistic, questionError } from '../../data/parse-statistic.ts';
 import type { Sample } from '../../data/samples.ts';
 import { computeRatios, type Ratio, type TestName } from '../../data/significance.ts';
-import {
-  checkOutcome,
-  columnName,
-  parseStatistic,
-  questionError,
-  type Statistic,
-} from '../../data/statistic.ts';
+import type { Statistic } from '../../data/statistic.ts';
 import {
   type Design,
   type Level,

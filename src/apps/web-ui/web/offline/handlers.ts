@@ -1,6 +1,6 @@
 import { fromJson } from '@bufbuild/protobuf';
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
-import { columnName } from '../../../../analysis/compare/data/statistic.ts';
+import { columnName } from '../../../../analysis/compare/data/parse-statistic.ts';
 import {
   answerMessage,
   comparisonMessage,
