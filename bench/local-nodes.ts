@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { childrenOf } from '../src/cluster/processes/processes.fixture.ts';
 import { readChildrenCpuTime, readCpuTime, readPss } from '../testing/process-figures.ts';
 import { measureEcho } from './echo.ts';
-import type { Sample } from './node-services.ts';
+import type { Sample } from './node-sample.ts';
 
 const ROOT = join(import.meta.dirname!, '..');
 const DATA = process.env.GOSSIP_DATA ?? join(ROOT, '../shared');

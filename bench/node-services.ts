@@ -9,6 +9,7 @@ import { startMinio } from '../testing/minio.ts';
 import { type Program, startNodeGraph } from '../testing/node-graph.ts';
 import { readCpuTime, readPeakMemory } from '../testing/process-figures.ts';
 import { measureGnutella, measureKarate } from './local-nodes.ts';
+import type { Sample } from './node-sample.ts';
 import { measureStart } from './node-start.ts';
 import { measureWatching } from './watched-nodes.ts';
 
@@ -26,13 +27,6 @@ const SMALL_GRAPH = graphFromEdges(
   Uint32Array.of(1, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 11),
   Uint32Array.of(0, 0, 0, 1, 0, 3, 0, 4, 3, 4, 0, 2, 3, 6, 4, 5, 1, 3, 0, 7),
 );
-
-/** One measurement of a row. */
-export interface Sample {
-  readonly figures: Readonly<Record<string, number>>;
-  /** Must be the same in all samples. */
-  readonly results?: string;
-}
 
 const onNode = (checkout: string): Program => [process.execPath, join(checkout, 'bin/gossip.js')];
 const onDeno = (checkout: string): Program => [

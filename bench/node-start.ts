@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { median } from '../src/base/statistics/summary.ts';
-import type { Sample } from './node-services.ts';
+import type { Sample } from './node-sample.ts';
 
 const STARTS = 10;
 const VARIABLES = { HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GRPC_PORT: '0', PEER_PORT: '0' };

@@ -9,7 +9,9 @@ import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';
 import { type AtRest, report } from './soak/report.ts';
 import { createRuns, type Runs } from './soak/runs.ts';
 import { createWatchers } from './soak/watchers.ts';
+import { benchGraph } from './workload.ts';
 
+const NODES = 100;
 const NODES_PER_HOST = 5;
 const PROCESSES = 4;
 /** Interval between new watchers, and their maximum stay, in milliseconds. */
@@ -43,7 +45,7 @@ export async function soak(minutes: number, share: number): Promise<void> {
     },
   });
   try {
-    const runs = createRuns(executor);
+    const runs = createRuns(executor, benchGraph(NODES));
     await runs.run();
     const isFlat = await soakHosts(hosts!, runs, minutes * 60_000, share);
     if (!isFlat) throw new Error('what is not flat grows');

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { launchChromium } from '../testing/chromium.ts';
-import type { Sample } from './node-services.ts';
+import type { Sample } from './node-sample.ts';
 
 const ROOT = join(import.meta.dirname!, '..');
 

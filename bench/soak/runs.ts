@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { wordsOfHash } from '../../src/base/random/seeds.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
+import type { Graph } from '../../src/graph/graph.ts';
 import type { HostConfiguration } from '../../src/model/index.ts';
 import {
   createExecutor,
@@ -9,9 +10,7 @@ import {
   type RecordingSetup,
   recordRounds,
 } from '../../src/simulation/index.ts';
-import { benchGraph } from '../workload.ts';
 
-const NODES = 100;
 /** Number of runs before the hosts are configured again. */
 const RUNS_A_SETUP = 64;
 const SETTINGS: readonly Partial<HostConfiguration>[] = [
@@ -34,10 +33,10 @@ export interface Runs {
 }
 
 /** Number of runs that this executor has executed, with their histories. */
-export function createRuns(executor: Executor): Runs {
+export function createRuns(executor: Executor, graph: Graph): Runs {
   const memory = recordRounds(createExecutor());
   const elsewhere = recordRounds(executor);
-  const setups = SETTINGS.map(setupOf);
+  const setups = SETTINGS.map((settings) => setupOf(graph, settings));
   let count = 0;
   return {
     get count() {
@@ -58,8 +57,7 @@ export function createRuns(executor: Executor): Runs {
   };
 }
 
-function setupOf(settings: Partial<HostConfiguration>): RecordingSetup {
-  const graph = benchGraph(NODES);
+function setupOf(graph: Graph, settings: Partial<HostConfiguration>): RecordingSetup {
   const host: HostConfiguration = {
     graph,
     graphWords: wordsOfHash(contentHash(graph)),

@@ -1,13 +1,14 @@
 /**
- * Repeats the measurements for src/simulation/estimate/costs.ts: node bench/needs.ts [--program FILE] [--memory] [--sockets]. FILE
- * is the measured program: bin/gossip.js, or that of a bundle (node build.ts), which the image contains and which needs
- * less memory. Prints each figure beside the estimate. Runs on Linux; CPU times need an idle machine.
+ * Repeats the measurements for src/simulation/estimate/costs.ts:
+ * node bench/needs/main.ts [--program FILE] [--memory] [--sockets].
+ * FILE is the measured program: bin/gossip.js, or that of a bundle (node build.ts), which the image contains and
+ * which needs less memory. Prints each figure beside the estimate. Runs on Linux; CPU times need an idle machine.
  */
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
-import { hosts } from './needs/hosts.ts';
-import { runners, workers } from './needs/runner.ts';
-import { sockets } from './needs/sockets.ts';
+import { hosts } from './hosts.ts';
+import { runners, workers } from './runner.ts';
+import { sockets } from './sockets.ts';
 
 const { values: flags } = parseArgs({
   options: {
