@@ -161,6 +161,25 @@ test('reports the import or folder that breaks each rule', async () => {
   assert.equal(problems.toSorted(), expected.toSorted());
 });
 
+test('reports circles of files and of folders in bench, also through types', async () => {
+  const planted = {
+    'bench/a.ts': "import './b.ts';",
+    'bench/b.ts': "import type { A } from './a.ts';",
+    'bench/soak.ts': "import './soak/runs.ts';\nimport './live/load.ts';",
+    'bench/soak/runs.ts': "import '../needs/hosts.ts';",
+    'bench/needs/hosts.ts': "import type { Graph } from '../workload.ts';",
+    'bench/live/load.ts': '',
+    'bench/workload.ts': '',
+  };
+  const { problems } = await inProject({ ...PROJECT, ...planted }, checkModules);
+  assert.equal(problems.toSorted(), [
+    'no circle of folders: bench/needs/hosts.ts → bench/workload.ts',
+    'no circle of folders: bench/soak.ts → bench/soak/runs.ts',
+    'no circle of folders: bench/soak/runs.ts → bench/needs/hosts.ts',
+    'no circular imports: bench/a.ts → bench/b.ts → bench/a.ts',
+  ]);
+});
+
 test('knip reports an unused file and an unused export', async () => {
   const files = {
     'package.json': '{"bin": "src/apps/cli/main.ts"}',
