@@ -44,10 +44,8 @@ export const NODE_SERVICE_ROWS: Readonly<Record<string, (checkout: string) => Pr
     return measureJob(graphs[0].graph, onNode(checkout));
   },
   '12-nodes-deno': (checkout) => measureJob(SMALL_GRAPH, onDeno(checkout)),
-  karate: (checkout) => measureKarate(checkout, []),
-  // Another checkout is measured with its default, because it may be unable to pack nodes.
-  'karate-packed': (checkout) =>
-    measureKarate(checkout, checkout === ROOT ? ['--nodes-per-host', '34'] : []),
+  karate: (checkout) => measureKarate(checkout, ['--nodes-per-host', '1']),
+  'karate-packed': (checkout) => measureKarate(checkout, ['--nodes-per-host', '34']),
   '1000-nodes': (checkout) => measureGnutella(checkout, 'default'),
   '1000-nodes-memory': (checkout) =>
     measureGnutella(checkout, 'betweenness_weighted_complex_memory'),

@@ -138,6 +138,30 @@ needs(test, 'POSIX')('the token of the web UI stops and restarts nodes that shar
   }),
 );
 
+needs(test, 'POSIX')('13 nodes share processes, and stopping one leaves the others up', () =>
+  withCommand('cluster --nodes 13', async ({ said }) => {
+    await until('it prints curl', () => /curl /.test(said.stderr));
+    assert.match(said.stderr, /13 node services in [1-4] process/);
+    const call = async (...args) => (await callCluster(said, ...args)).status;
+    assert.is(await call('StopNode', '0'), 200);
+    for (let node = 1; node < 13; node++) assert.is(await call('SendNews', `${node}`), 200);
+    assert.equal([await call('RestartNode', '0'), await call('SendNews', '0')], [200, 200]);
+    assert.is(said.stderr.match(/ down: /g).length, 1);
+  }),
+);
+
+needs(test, 'POSIX')('does not advise killing a frozen process that has all nodes', () =>
+  withCommand('cluster ring.txt --nodes-per-host 4', async ({ child, said }) => {
+    await until('it prints curl', () => /curl /.test(said.stderr));
+    const [only] = listChildren(child);
+    process.kill(only, 'SIGSTOP');
+    const response = await callCluster(said, 'StopNode', 'a').finally(() =>
+      process.kill(only, 'SIGKILL'),
+    );
+    assert.match((await response.json()).message, /try again, or start the cluster again$/);
+  }),
+);
+
 needs(test, 'POSIX')(
   'a frozen node restarts once its process is killed, as the error advises',
   () =>
@@ -148,7 +172,8 @@ needs(test, 'POSIX')(
       const response = await callCluster(said, 'RestartNode', 'a').finally(() =>
         process.kill(first, 'SIGKILL'),
       );
-      assert.match((await response.json()).message, `kill its process, ${first},`);
+      const advice = `kill its process, ${first}, and then restart all 2 nodes`;
+      assert.match((await response.json()).message, advice);
       await until('it reports the nodes', () => /1 other node are down/.test(said.stderr));
       assert.is((await callCluster(said, 'RestartNode', 'a')).status, 200);
     }),

@@ -75,8 +75,8 @@ await checkSame(
   `${LABELS} --strategies examples/strategies --algorithm overdue,overdue_betweenness,timetable,untold,untold_betweenness,least_recently_met_memory --start source --repetitions 5`,
 );
 await checkSame(
-  '101 nodes, which are packed without a flag',
-  '--nodes 101 --algorithm default,betweenness_weighted_complex_memory,overdue_reach --repetitions 3',
+  '13 nodes, which are packed without a flag',
+  '--nodes 13 --algorithm default,betweenness_weighted_complex_memory,overdue_reach --repetitions 3',
 );
 
 /** Runs the command on node services, with a hard limit on open files. */
@@ -91,8 +91,8 @@ function runWithFileLimit(limit, line) {
 await check('the limit on open files decides the number of processes', async () => {
   const karate = `${KARATE} --algorithm betweenness_weighted --repetitions 5`;
   for (const [limit, line, code, message] of [
-    [256, karate, 0, /^Ran 5 runs on 34 node services in 34 processes/m],
-    [150, karate, 0, /share processes.*^Ran 5 runs on 34 node services in [2-9] processes/ms],
+    [256, `${karate} --nodes-per-host 1`, 0, /^Ran 5 runs on 34 node services in 34 processes/m],
+    [150, karate, 0, /^Ran 5 runs on 34 node services in [2-9] processes/m],
     [1024, '--nodes 150 --repetitions 20', 0, /^Ran 20 runs on 150 node services in 4 processes/m],
     [
       256,

@@ -90,8 +90,16 @@ export function superviseNodes(
     // Killing the process here could take other nodes with it.
     throw new GossipError(
       'failed',
-      `node ${quoted(node.label)} does not answer, so it cannot be stopped: try again, or kill its process, ${home.pid}, and then restart it`,
+      `node ${quoted(node.label)} does not answer, so it cannot be stopped: try again, or ${adviseOn(home)}`,
     );
+  }
+
+  function adviseOn(frozen: Child): string {
+    const count = nodes.filter((node) => homes.get(node) === frozen).length;
+    // Without a node that is up, the cluster ends.
+    if (count === homes.size) return 'start the cluster again';
+    if (count === 1) return `kill its process, ${frozen.pid}, and then restart it`;
+    return `kill its process, ${frozen.pid}, and then restart all ${count} nodes that it holds`;
   }
 
   async function restart(node: SupervisedNode): Promise<void> {

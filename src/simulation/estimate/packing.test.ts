@@ -13,30 +13,34 @@ function pack(graphs, machine = {}, requested = undefined) {
   return [processes, nodesPerHost, note !== undefined];
 }
 
-test('each node gets a process while that fits', () => {
-  assert.equal(pack([ring(100)]), [100, 1, false]);
-  assert.equal(pack([complete(34), ring(5)], { openFiles: 256 }), [34, 1, false]);
+test('up to 12 nodes get a process each, and more only on request', () => {
+  assert.equal(pack([ring(12)]), [12, 1, false]);
+  assert.equal(pack([complete(34), ring(5)], { openFiles: 256 }, 1), [34, 1, false]);
   assert.equal(pack([ring(100)], {}, 30), [4, 30, false]);
 });
 
-test('too many nodes, too little memory or too few files pack them onto the free cores', () => {
-  assert.equal(pack([ring(5), ring(101)]), [1, 101, true]);
-  assert.equal(pack([ring(1000)], { cores: 3 }), [2, 500, true]);
-  assert.equal(pack([ring(1000)], { cores: 64 }), [4, 250, true]);
-  assert.equal(pack([ring(34)], { memory: 1e9 }), [1, 34, true]);
-  assert.equal(pack([ring(34)], { openFiles: 128 }), [3, 12, true]);
+test('more nodes are packed onto the free cores', () => {
+  assert.equal(pack([ring(5), ring(13)]), [1, 13, false]);
+  assert.equal(pack([ring(1000)], { cores: 3 }), [2, 500, false]);
+  assert.equal(pack([ring(1000)], { cores: 64 }), [4, 250, false]);
+  assert.equal(pack([ring(34)], { openFiles: 128 }), [3, 12, false]);
+});
+
+test('too little memory or too few files pack a few nodes too, with a note', () => {
+  assert.equal(pack([ring(12)], { memory: 5e8 }), [1, 12, true]);
+  assert.equal(pack([ring(12)], { openFiles: 70 }), [2, 6, true]);
 });
 
 test('sockets need more processes, most of all around a hub', () => {
-  assert.equal(pack([ring(1000)], { openFiles: 7024 }), [1, 1000, true]);
-  assert.equal(pack([ring(1000)], { openFiles: 7023 }), [2, 500, true]);
-  assert.equal(pack([ring(1000)], { openFiles: 4096 }), [2, 500, true]);
-  assert.equal(pack([star(1000)], { openFiles: 4096 }), [3, 334, true]);
+  assert.equal(pack([ring(1000)], { openFiles: 7024 }), [1, 1000, false]);
+  assert.equal(pack([ring(1000)], { openFiles: 7023 }), [2, 500, false]);
+  assert.equal(pack([ring(1000)], { openFiles: 4096 }), [2, 500, false]);
+  assert.equal(pack([star(1000)], { openFiles: 4096 }), [3, 334, false]);
 });
 
 test('a dense graph needs no more processes than one of degree 8', () => {
-  assert.equal(pack([complete(1000)]), [1, 1000, true]);
-  assert.equal(pack([complete(1000)], { openFiles: 4096 }), [5, 200, true]);
+  assert.equal(pack([complete(1000)]), [1, 1000, false]);
+  assert.equal(pack([complete(1000)], { openFiles: 4096 }), [5, 200, false]);
 });
 
 test('refuses what does not fit, and names what would', () => {

@@ -20,12 +20,12 @@ export interface Packing {
   readonly nodesPerHost: number;
   /** The number of processes, which the largest graph needs. */
   readonly processes: number;
-  /** Says why the nodes do not get a process each, if the user did not ask for that. */
+  /** Says which limit keeps a few nodes from getting a process each. */
   readonly note?: Message;
 }
 
-/** The most nodes that get a process each by default. */
-const MAX_UNPACKED_NODES = 100;
+/** The most nodes that get a process each by default. Starting a process costs far more than a node's turns. */
+export const MAX_UNPACKED_NODES = 12;
 /** One runner cannot keep more processes busy. */
 export const MAX_BUSY_PROCESSES = 4;
 /**
@@ -39,8 +39,8 @@ export const MAX_BUSY_PROCESSES = 4;
 const FILES = { process: 24, child: 3, node: 3, neighbor: 2, exchanges: 128 } as const;
 
 /**
- * Decides the packing for all graphs of a command. By default, each node gets a process. If that does not fit, the
- * nodes are spread over the cores that the runner leaves, or over more processes if their sockets need them.
+ * Decides the packing for all graphs of a command. By default, a few nodes get a process each, if that fits. Otherwise,
+ * the nodes are spread over the cores that the runner leaves, or over more processes if their sockets need them.
  *
  * @param requested the user's `nodesPerHost`
  * @throws GossipError `input` if that does not fit, or if nothing does
@@ -53,14 +53,12 @@ export function packNodeServices(
   const nodes = Math.max(...graphs.map(({ nodeCount }) => nodeCount));
   const findProblem = (nodesPerHost: number) => findShortage(graphs, nodesPerHost, machine);
   const isTooMany = requested === undefined && nodes > MAX_UNPACKED_NODES;
-  const problem = isTooMany
-    ? `there would be more than ${MAX_UNPACKED_NODES} processes`
-    : findProblem(requested ?? 1);
+  const problem = findProblem(requested ?? 1);
   const pack = (nodesPerHost: number): Packing => ({
     nodesPerHost,
     processes: Math.ceil(nodes / nodesPerHost),
   });
-  if (problem === null) return pack(requested ?? 1);
+  if (problem === null && !isTooMany) return pack(requested ?? 1);
   const candidates = listProcessCounts(nodes, machine.cores).map((count) =>
     Math.ceil(nodes / count),
   );
@@ -71,12 +69,13 @@ export function packNodeServices(
       msg`${formatCount(nodes, 'node service')} do not fit on this machine, however they are packed: with ${setting({ nodesPerHost: example })}, ${findProblem(example)!}. Raise that limit, or simulate them with ${setting({ deployment: 'memory' })}`,
     );
   }
+  if (isTooMany) return pack(fitting);
   if (requested === undefined) {
-    const note = msg`with a process for each node, ${problem}, so the nodes share processes as with ${setting({ nodesPerHost: fitting })}`;
+    const note = msg`with a process for each node, ${problem!}, so the nodes share processes as with ${setting({ nodesPerHost: fitting })}`;
     return { ...pack(fitting), note };
   }
   throw inputError(
-    msg`with ${setting({ nodesPerHost: requested })}, ${problem}: raise that limit, or set ${setting({ nodesPerHost: fitting })}`,
+    msg`with ${setting({ nodesPerHost: requested })}, ${problem!}: raise that limit, or set ${setting({ nodesPerHost: fitting })}`,
   );
 }
 

@@ -52,7 +52,7 @@ export function deploymentOptions(command: Command): Command {
     .addOption(
       createChoiceOption(
         '--deployment <how>',
-        '"node-services" starts a server of gossip.Gossip for each node, by default in its own process or pod; "memory" simulates whole runs in memory, on Kubernetes in worker pods; "hosts" spreads the nodes over host pods',
+        '"node-services" starts a server of gossip.Gossip for each node, in local processes or in pods; "memory" simulates whole runs in memory, on Kubernetes in worker pods; "hosts" spreads the nodes over host pods',
         DEPLOYMENTS,
         'on Kubernetes, hosts, or memory for timed simulations',
       ),

@@ -4,6 +4,7 @@ import { inputError, type Message } from '../../../base/errors/index.ts';
 import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses } from '../../../cluster/processes/on-processes.ts';
 import { MAX_LIVE_HOSTS } from '../../../model/time/settings.ts';
+import { MAX_UNPACKED_NODES } from '../../../simulation/estimate/packing.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
 import { checkOptions } from '../flags/check-flags.ts';
 import { type CodeFlags, codeArguments, codeFolders } from '../flags/code-folders.ts';
@@ -133,7 +134,7 @@ export function whereOptions(command: Command): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'with --on processes or --on kubernetes, the number of nodes per host; with --deployment node-services, per process or pod (default: 1, except that live runs, and local node services that would not fit, share a limited number of processes)',
+      `with --on processes or --on kubernetes, the number of nodes per host; with --deployment node-services, per process or pod (default: 1, except that live runs share a limited number of processes, as do local node services above ${MAX_UNPACKED_NODES} nodes or if they do not fit)`,
       integerFlag(1, 2 ** 32),
     )
     .option(
