@@ -140,6 +140,6 @@ function status(): void {
   report('rejected: an unknown state', words.test(unknown) ? [] : [unknown]);
 
   const header = attempt(['get', 'sim', '-o', 'wide']).said.split('\n')[0];
-  const columns = /^NAME +STATE +PROGRESS +ALGORITHM +AGE +SEED +RESULTS +MESSAGE *$/;
+  const columns = /^NAME +STATE +PROGRESS +ALGORITHM +AGE +DEPLOYMENT +SEED +RESULTS +MESSAGE *$/;
   report('kubectl get sim has its columns', columns.test(header) ? [] : [header]);
 }

@@ -1,3 +1,4 @@
+export { chooseDeployment } from './choose-deployment.ts';
 export type { Pods } from './cluster.ts';
 export { keepsObjects } from './events.ts';
 export type { Limits } from './fit.ts';

@@ -144,7 +144,7 @@ export const deploymentSpec = z.strictObject({
     .enum(DEPLOYMENTS)
     .optional()
     .describe(
-      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node serves gossip.Gossip, in a pod or, outside a cluster, in a process (default: hosts)',
+      'how to use the cluster: with "hosts", the nodes run in pods that communicate over the network; with "memory", each worker pod simulates whole runs in memory; with "node-services", each node serves gossip.Gossip, in a pod or, outside a cluster, in a process (default: in a cluster, node-services if they are known to run the Simulation and tls is not set to true, otherwise hosts; see status.deployment)',
     ),
   keep: amountIn('duration', KEEP_RANGE)
     .optional()
@@ -170,7 +170,7 @@ export const deploymentSpec = z.strictObject({
     .preprocess((value) => (value === 'off' ? false : value === 'on' ? true : value), z.boolean())
     .optional()
     .describe(
-      'encrypt the traffic between the pods, except the exchanges of node services (default: true)',
+      'encrypt the traffic between the pods, except the exchanges of node services; without "deployment", setting it to true selects hosts (default: true)',
     ),
   suspend: z
     .boolean()

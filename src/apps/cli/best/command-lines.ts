@@ -4,8 +4,8 @@ import { toConfirmation } from '../../../analysis/best/search.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { fitsNodeServices } from '../../../simulation/plan/node-services.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { fitsNodeServices } from './fits-node-services.ts';
 import { formatClusterCommand, type SearchArguments } from './real-cluster.ts';
 
 /** How to run the winner of a search again. */

@@ -5,10 +5,10 @@ import type { Settings } from '../../../base/schema/record.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { fitsNodeServices } from '../../../simulation/plan/node-services.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
 import { MAX_DOWN, MAX_RUNNING_FOR } from '../cluster/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { fitsNodeServices } from './fits-node-services.ts';
 
 /** The command line of a search. */
 export interface SearchArguments {

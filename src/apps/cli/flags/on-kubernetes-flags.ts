@@ -54,7 +54,7 @@ export function deploymentOptions(command: Command): Command {
         '--deployment <how>',
         '"node-services" starts a server of gossip.Gossip for each node, in local processes or in pods; "memory" simulates whole runs in memory, on Kubernetes in worker pods; "hosts" spreads the nodes over host pods',
         DEPLOYMENTS,
-        'on Kubernetes, hosts, or memory for timed simulations',
+        'on Kubernetes, node-services where possible, otherwise hosts, or memory for timed simulations',
       ),
     )
     .option(

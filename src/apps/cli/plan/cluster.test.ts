@@ -36,7 +36,7 @@ test('checks the quotas and machines of a cluster, and reports which it could re
       list(machine),
       [],
       2,
-      /^Does not fit: it needs 34 hosts, but .*: set --nodes-per-host 2\.$/m,
+      /^Does not fit: it needs 34 node services, but .*: set --nodes-per-host 2\.$/m,
     ],
     [
       'enough',

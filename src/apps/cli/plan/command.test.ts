@@ -116,7 +116,15 @@ test('estimates the number of stored objects exactly', async () => {
 test('counts pods on Kubernetes, and reports what does not fit', async () => {
   const fits = await gossip(...ON_KUBERNETES, '--nodes-per-host', '10');
   assert.is(fits.code, 0);
-  assert.match(lineOf(fits.stdout, 'hosts'), / 4 pods {2}10 nodes each; /);
+  assert.match(lineOf(fits.stdout, 'node service pods'), / 4 pods {2}10 nodes each; /);
+  for (const flags of [
+    [KARATE, '--deployment', 'hosts'],
+    [KARATE, '--fan-out', '2'],
+    ['--nodes', '34', '--algorithm', 'default'],
+  ]) {
+    const { stdout } = await gossip('plan', ...flags, '--on', 'kubernetes');
+    assert.match(lineOf(stdout, 'hosts'), / 34 pods /, flags.join(' '));
+  }
   assert.match(
     lineOf(fits.stdout, 'API objects'),
     /5 Pods, 2 Jobs, 1 Service, 1 EndpointSlice, 1 Secret, 1 NetworkPolicy$/,
@@ -136,7 +144,8 @@ test('uses the deployment of a Simulation, which flags override', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-plan-'));
   try {
     const file = join(folder, 'simulation.yaml');
-    const spec = '{ graphSelector: { matchLabels: { name: karate } }, nodesPerHost: 17 }';
+    const spec =
+      '{ graphSelector: { matchLabels: { name: karate } }, nodesPerHost: 17, tls: true }';
     writeFileSync(
       file,
       `apiVersion: gossip.io/v1\nkind: Simulation\nmetadata: { name: s }\nspec: ${spec}\n`,

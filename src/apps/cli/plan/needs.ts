@@ -3,7 +3,9 @@ import { type Message, render } from '../../../base/errors/index.ts';
 import { readSources } from '../../../base/plugins/sources.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
 import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
+import { toGeneratedResource } from '../../../graph/formats/index.ts';
 import {
+  chooseDeployment,
   computeSimulationSizes,
   type ExecutionTarget,
   estimateNeeds,
@@ -39,15 +41,19 @@ export interface Planned {
 export function resolvePlacements(
   requested: readonly PlannedSimulation[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
+  { quotas }: Limits,
 ): Planned[] {
   if (flags.on === 'kubernetes') {
-    return requested.map((planned) => ({
-      plan: planned.plan,
-      way: {
-        on: 'kubernetes',
-        deployment: { ...resolveDeployment(planned, flags), ...resolveModuleFields(planned) },
-      },
-    }));
+    return requested.map((planned) => {
+      const { plan } = planned;
+      const fields = { ...resolveDeployment(planned, flags), ...resolveModuleFields(planned) };
+      const isGenerated =
+        plan.spec.nodes !== undefined ||
+        plan.graphs.some(({ given }) => toGeneratedResource(given));
+      // Of these limits, the operator is sure to know only the quotas.
+      const deployment = chooseDeployment(plan, fields, { quotas }, isGenerated);
+      return { plan, way: { on: 'kubernetes', deployment: { ...fields, deployment } } };
+    });
   }
   const way = resolveLocalPlacement(requested, flags);
   return requested.map(({ plan }) => ({ plan, way }));

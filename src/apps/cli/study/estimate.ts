@@ -22,7 +22,7 @@ export async function estimateStudy(
   const { until, history } = study.spec;
   const { limits } = await resolveCapacity(flags);
   const all: { readonly name: string; readonly needs: Needs<string> }[] = [];
-  const planned = resolvePlacements(simulations, flags);
+  const planned = resolvePlacements(simulations, flags, limits);
   for await (const { plan, needs } of estimateEach(planned, { ...flags, history }, limits, spell)) {
     all.push({ name: plan.name, needs });
   }

@@ -1,13 +1,14 @@
 import { getObjectKey, type Job, type KubernetesObject, SIMULATION } from '../api/index.ts';
 import {
   createObjectNames,
+  DEPLOYMENT_ANNOTATION,
   findQueueName,
   LABELS,
   SEED_ANNOTATION,
   START_ANNOTATION,
 } from './names.ts';
 import { hasHosts, type ParsedSimulation } from './simulation.ts';
-import type { SimulationStatus } from './status.ts';
+import { type SimulationStatus, simulationStatus } from './status.ts';
 
 /** Whether a Job is being deleted. Such a Job continues to exist until its pods are gone. */
 export function isDeleting({ metadata }: Job): boolean {
@@ -99,6 +100,13 @@ export function readStartAnnotations(jobs: readonly Job[]): { seed?: number; sta
       return { seed: Number(seed), startTime };
   }
   return {};
+}
+
+/** Returns the kind of pods that a Simulation's Jobs have, if it has any, as `withAcceptedKind` would. */
+export function readStartedKind([job]: readonly Job[]): SimulationStatus['deployment'] {
+  if (job === undefined) return undefined;
+  const annotation = job.metadata?.annotations?.[DEPLOYMENT_ANNOTATION];
+  return simulationStatus.shape.deployment.safeParse(annotation).data ?? 'hosts';
 }
 
 function hasCondition({ status }: Job, type: string): boolean {

@@ -5,7 +5,7 @@ import { readGraphs } from './accept/read-graphs.ts';
 import { explainJob, readTerminationMessage } from './diagnose/explain.ts';
 import { findObstacle } from './diagnose/obstacle.ts';
 import { checkUnscheduled } from './diagnose/unscheduled.ts';
-import { currentJobs } from './jobs.ts';
+import { currentJobs, readStartedKind } from './jobs.ts';
 import type { Lookup, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
 import { resolveMeasurement } from './simulation.ts';
@@ -59,7 +59,9 @@ async function acceptance(
     const machines = checksMachines ? await listMachines(cluster, { signal }) : null;
     const limits = { hosts: settings.maxHosts, quotas, cluster: machines ?? undefined };
     const spec = { ...requested.spec, ...resolveMeasurement(simulation) };
-    return await accept({ name, namespace, ...requested, spec, selected, limits });
+    // A Simulation that has lost its status must continue with the pods that it has.
+    const deployment = { deployment: readStartedKind(jobs), ...requested.deployment };
+    return await accept({ name, namespace, deployment, spec, selected, limits });
   } catch (error) {
     if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
     // An error without a `reason` field comes from reading a Graph, so the default reason is InvalidGraph.

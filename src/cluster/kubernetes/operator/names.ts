@@ -121,11 +121,12 @@ export const VARIABLES_TLS_PORT = 8443;
 export const PROGRESS_PORT = 8080;
 
 /**
- * Job annotations that hold a Simulation's seed and start time. The operator uses them to restore the Simulation's
- * status if it is lost.
+ * Job annotations that hold a Simulation's seed, start time and kind of pods. The operator uses them to restore the
+ * Simulation's status if it is lost.
  */
 export const SEED_ANNOTATION = 'gossip.io/seed';
 export const START_ANNOTATION = 'gossip.io/start-time';
+export const DEPLOYMENT_ANNOTATION = 'gossip.io/deployment';
 
 /** Converts a Simulation's name to a label value. A name that is too long is truncated and suffixed with a hash. */
 export function simulationLabel(name: string): string {

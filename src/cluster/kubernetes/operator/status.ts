@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { SETTINGS } from '../../../model/settings.ts';
+import { DEPLOYMENTS, type DeploymentSpec } from '../../../simulation/requests/deployment.ts';
 import { MAXIMUM_SEED } from '../../../simulation/requests/index.ts';
 
 const MAX_NAME_LENGTH = 253;
@@ -69,6 +70,10 @@ export const simulationStatus = z.strictObject({
     .describe(
       'generation of the spec that this status describes; -1 if no operator has seen the Simulation',
     ),
+  deployment: z
+    .enum(DEPLOYMENTS)
+    .optional()
+    .describe('kind of pods: taken from the spec, or chosen when the Simulation was accepted'),
   seed: z
     .int()
     .min(0)
@@ -156,6 +161,17 @@ export const simulationStatus = z.strictObject({
 
 /** The type of `simulationStatus`. */
 export type SimulationStatus = z.infer<typeof simulationStatus>;
+
+/**
+ * Returns the deployment of an accepted Simulation, with its kind of pods. An operator that did not record the kind
+ * gave hosts to every Simulation that named none.
+ */
+export function withAcceptedKind(
+  requested: DeploymentSpec,
+  { deployment = 'hosts' }: SimulationStatus,
+): DeploymentSpec {
+  return { ...requested, deployment: requested.deployment ?? deployment };
+}
 
 /** Whether a Simulation's pods are starting or running. */
 export function holdsPods({ state }: { readonly state?: string }): boolean {

@@ -5,7 +5,7 @@ import { countRuns } from '../../../simulation/index.ts';
 import { podNoun } from '../../../simulation/requests/deployment.ts';
 import { type Cluster, type RawSimulation, SIMULATION, watchAll } from '../api/index.ts';
 import { parseRawSimulation, type SimulationStatus } from '../operator/index.ts';
-import { isFinal, NEXT_GRAPH } from '../operator/status.ts';
+import { isFinal, NEXT_GRAPH, withAcceptedKind } from '../operator/status.ts';
 import { deleteCommand } from './kubectl.ts';
 import type { Submitted } from './submit.ts';
 
@@ -62,7 +62,8 @@ export async function follow(
     progress.say(`gossip: ${simulations.length === 1 ? '' : `${name}: `}${line}`);
 
   function end(submitted: Submitted, status: SimulationStatus, { problem }: SimulationEnd): void {
-    ended.push({ ...submitted, status, problem });
+    const deployment = withAcceptedKind(submitted.deployment, status);
+    ended.push({ ...submitted, deployment, status, problem });
     states.delete(submitted.name);
     if (problem !== null) {
       progress.say(
@@ -86,7 +87,7 @@ export async function follow(
     const { plan } = one.asked;
     const done = runsDone(status, countRuns([plan]));
     for (; followed.runs < done; followed.runs++) progress.step();
-    const pods = `${podNoun(one.deployment)}s`;
+    const pods = `${podNoun(withAcceptedKind(one.deployment, status))}s`;
     for (const line of describeChange(before, status, pods)) report(name, line);
     followed.status = status;
     const how = readSimulationEnd(status);

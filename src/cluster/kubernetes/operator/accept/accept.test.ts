@@ -79,7 +79,56 @@ test('accepts the same plan as gossip run, with the same hashes and folder', asy
     ),
   );
   assert.is(acceptance.runs, 12);
-  assert.match(acceptance.message, /^2 graphs of 2 to 3 nodes, 3 hosts, 12 runs$/);
+  assert.match(acceptance.message, /^2 graphs of 2 to 3 nodes, 3 node services, 12 runs$/);
+});
+
+test('a Simulation without a deployment gets node services only if they are known to run it', async () => {
+  const kindOf = async (...requested) => (await accepted(...requested)).deployment;
+  const requests = { memory: '64Mi' };
+  for (const fields of [
+    {},
+    { tls: false },
+    { nodesPerHost: 2 },
+    { pod: { resources: { requests } } },
+  ])
+    assert.is(await kindOf({}, undefined, [], fields), 'node-services', JSON.stringify(fields));
+  for (const fields of [
+    { deployment: 'hosts' },
+    { tls: true },
+    { strategies: 'mine' },
+    { protocols: 'mine' },
+    { pod: { resources: { limits: requests } } },
+  ])
+    assert.is(await kindOf({}, undefined, [], fields), 'hosts', JSON.stringify(fields));
+  for (const spec of [
+    { fanOut: 2 },
+    { aggregate: 'mean' },
+    { algorithm: 'community_label_propagation' },
+  ])
+    assert.is(await kindOf(spec), 'hosts', JSON.stringify(spec));
+  const path = Array.from({ length: 1000 }, (_, node) => `${node} ${node + 1}`);
+  assert.is(
+    await kindOf({}, [graph('a'), graph('b', [...path, '1000'])], [], { nodesPerHost: 100 }),
+    'hosts',
+  );
+  assert.is(await kindOf({}, [graph('a')], [unlisted('b', 5)]), 'hosts');
+  assert.is(await kindOf({ nodes: 20, graphSelector: undefined }, []), 'hosts');
+  assert.is(await kindOf({}, undefined, [], { deployment: 'memory' }), 'memory');
+});
+
+test('a Simulation without a deployment gets hosts if only they fit into a quota', async () => {
+  const within = (memory: string) =>
+    accept({
+      name: 'sim',
+      namespace: 'n',
+      spec: specOf(),
+      deployment: {},
+      selected: { graphs: [graph('a')], unlisted: [] },
+      limits: { quotas: [{ name: 'q', hard: { 'requests.memory': memory } }] },
+    });
+  assert.is((await within('1Gi')).deployment, 'node-services');
+  assert.is((await within('350Mi')).deployment, 'hosts');
+  assert.is((await within('100Mi')).reason, 'DoesNotFit');
 });
 
 for (const [what, fields, graphs, reason, words] of [

@@ -19,6 +19,7 @@ import {
   type Strategies,
 } from '../../../../model/strategies/index.ts';
 import {
+  chooseDeployment,
   computeSimulationSizes,
   estimateNeeds,
   type Limits,
@@ -51,6 +52,7 @@ import type { SelectedGraphs } from './read-graphs.ts';
 export type Acceptance =
   | {
       readonly accepted: true;
+      readonly deployment: DeploymentSpec['deployment'];
       readonly graphs: readonly AcceptedGraph[];
       /** Total number of runs on all graphs, or null if only the runner can determine it. */
       readonly runs: number | null;
@@ -95,15 +97,17 @@ export function toRejection(error: GossipError, reason = 'InvalidSpec'): Accepta
 }
 
 async function validate(request: AcceptRequest): Promise<Acceptance> {
-  const { spec, deployment } = request;
+  const { spec, limits } = request;
   const strategies = openStrategies();
-  const known = await isKnownAlgorithm(spec, deployment, strategies);
-  const isProtocolKnown = isKnownProtocol(spec, deployment, strategies);
+  const known = await isKnownAlgorithm(spec, request.deployment, strategies);
+  const isProtocolKnown = isKnownProtocol(spec, request.deployment, strategies);
   const plannableSpec = known ? spec : withoutAlgorithm(spec);
   const { plan, warnings, unlisted } = isProtocolKnown
     ? await planSpec(plannableSpec, request, strategies)
     : await planWithCustomProtocol(plannableSpec, request, strategies);
-  if (hasNodeServices(deployment)) {
+  const kind = chooseDeployment(plan, request.deployment, limits, unlisted.length > 0);
+  const deployment = { ...request.deployment, deployment: kind };
+  if (hasNodeServices(request.deployment)) {
     // The plan has a stand-in for a custom protocol.
     validateForNodeServices({ ...plan, spec: { ...plan.spec, protocol: spec.protocol } });
     for (const { name, nodes } of unlisted) validateNodeCount(name, nodes);
@@ -116,7 +120,7 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
   if (onHosts(deployment))
     rejectUnsplittable(plan, 'set "deployment: memory", without "nodesPerHost" and "tls"');
   const accepted = acceptedGraphs(plan, unlisted);
-  const exceededLimits = findExceededLimits(plan, accepted, request);
+  const exceededLimits = findExceededLimits(plan, accepted, deployment, limits);
   if (exceededLimits.length > 0)
     return {
       accepted: false,
@@ -129,9 +133,14 @@ async function validate(request: AcceptRequest): Promise<Acceptance> {
       Object.values(spec.parameters).flat().length === Object.keys(spec.parameters).length);
   const runs = isCounted ? accepted.length * plan.executions.length * spec.repetitions : null;
   const isFullyPlanned = known && isProtocolKnown && unlisted.length === 0;
-  const summary = formatSummary(accepted, resolveDeployment(request, accepted), runs);
+  const summary = formatSummary(
+    accepted,
+    resolveDeployment({ spec, deployment }, { accepted }),
+    runs,
+  );
   return {
     accepted: true,
+    deployment: kind,
     graphs: accepted,
     runs,
     folder: isFullyPlanned ? (seed) => withSeed(plan, seed).folder : null,
@@ -210,7 +219,8 @@ async function planWithCustomProtocol(
 function findExceededLimits(
   plan: SimulationPlan,
   accepted: readonly AcceptedGraph[],
-  { deployment, limits }: AcceptRequest,
+  deployment: DeploymentSpec,
+  limits: Limits,
 ): readonly Message[] {
   const sizes = computeSimulationSizes(plan);
   const graphs = accepted.map((graph) => {

@@ -154,6 +154,7 @@ const simulationDefinition = createDefinition({
     { name: 'Progress', jsonPath: '.status.progress', type: 'string' },
     { name: 'Algorithm', jsonPath: '.spec.algorithm', type: 'string' },
     { name: 'Age', jsonPath: '.metadata.creationTimestamp', type: 'date' },
+    { name: 'Deployment', jsonPath: '.status.deployment', type: 'string', wide: true },
     { name: 'Seed', jsonPath: '.status.seed', type: 'integer', wide: true },
     { name: 'Results', jsonPath: '.status.results', type: 'string', wide: true },
     {

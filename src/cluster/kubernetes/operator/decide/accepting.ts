@@ -63,7 +63,7 @@ function decideAccepted(
 ): Decision {
   const { simulation, jobs, now, drawnSeed, results } = observed;
   const { status: before, requested } = simulation;
-  const { graphs, runs, folder, message } = acceptance;
+  const { deployment, graphs, runs, folder, message } = acceptance;
   const specSeed = typeof requested === 'string' ? undefined : requested.spec.seed;
   const begun = readStartAnnotations(jobs);
   const seed = begun.seed ?? before.seed ?? specSeed ?? drawnSeed;
@@ -72,6 +72,7 @@ function decideAccepted(
     graphs.length - 1,
   );
   const changes: Partial<SimulationStatus> = {
+    deployment,
     seed,
     ...resolveMeasurement(simulation),
     startTime: begun.startTime ?? before.startTime ?? now.toISOString(),

@@ -18,6 +18,7 @@ test('the status shows each step from accepted to complete', () => {
     graphs: { done: 0, total: 1 },
     runs: { done: 0, total: 1 },
     results: 's3://simulations/folder-7',
+    deployment: 'hosts',
   });
   assert.equal(
     conditions?.map(({ type, status, reason, message }) => [type, status, reason, message]),

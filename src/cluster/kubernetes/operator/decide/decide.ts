@@ -62,11 +62,7 @@ export function decide(observed: Observation): Decision {
       message: requested,
     });
   }
-  const context = createDecisionContext(
-    observed,
-    status,
-    resolveDeployment(requested, status.accepted),
-  );
+  const context = createDecisionContext(observed, status, resolveDeployment(requested, status));
   const ended = ending(context);
   if (ended !== null) return ended;
   if (requested.deployment.suspend === true) return decideSuspended(context);

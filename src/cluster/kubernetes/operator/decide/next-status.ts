@@ -1,7 +1,7 @@
 import { type DeploymentSpec, podNoun } from '../../../../simulation/requests/deployment.ts';
 import { onHosts } from '../objects/blueprint.ts';
 import type { Observation } from '../observation.ts';
-import type { SimulationStatus } from '../status.ts';
+import { isAccepted, type SimulationStatus, withAcceptedKind } from '../status.ts';
 
 type Condition = NonNullable<SimulationStatus['conditions']>[number];
 type State = NonNullable<SimulationStatus['state']>;
@@ -63,15 +63,15 @@ function buildConditions(
   const refused = state === 'Refused';
   const last = found('Accepted');
   const reported = last?.status === 'True' ? last.message : '';
-  const isAccepted = condition(
+  const acceptance = condition(
     'Accepted',
     !refused,
     refused ? why : { reason: 'Accepted', message: accepted ?? reported },
   );
-  const age = Date.parse(time) - Date.parse(isAccepted.lastTransitionTime);
+  const age = Date.parse(time) - Date.parse(acceptance.lastTransitionTime);
   const isAwaitingGraph = refused && reason === 'NoGraph' && age < GRAPH_GRACE_MS;
   return [
-    isAccepted,
+    acceptance,
     condition('Running', state === 'Running', { reason, message: refused ? '' : message }),
     ifTrue('Complete', state === 'Complete'),
     ifTrue('Failed', state === 'Failed'),
@@ -144,9 +144,13 @@ export function buildStatus(
     ),
   };
   const { requested } = simulation;
-  const deployment = typeof requested === 'string' ? {} : requested.deployment;
+  const deployment = withAcceptedKind(
+    typeof requested === 'string' ? {} : requested.deployment,
+    status,
+  );
   return omitUndefined({
     ...status,
+    deployment: isAccepted(status) ? deployment.deployment : undefined,
     progress: formatProgressLine(status, { reason, message: truncatedMessage }, deployment),
   });
 }

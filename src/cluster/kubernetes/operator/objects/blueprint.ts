@@ -9,6 +9,7 @@ import type { DeploymentSpec } from '../../../../simulation/requests/index.ts';
 import type { Metadata } from '../../api/index.ts';
 import {
   createObjectNames,
+  DEPLOYMENT_ANNOTATION,
   LABELS,
   MANAGER,
   nodeServicePorts,
@@ -18,7 +19,7 @@ import {
   simulationLabel,
 } from '../names.ts';
 import type { OperatorSettings } from '../settings.ts';
-import type { SimulationStatus } from '../status.ts';
+import { type AcceptedStatus, type SimulationStatus, withAcceptedKind } from '../status.ts';
 
 /** A graph of a Simulation, as it was when the Simulation was accepted. */
 export type AcceptedGraph = NonNullable<SimulationStatus['accepted']>[number];
@@ -80,11 +81,13 @@ export function onHosts({ deployment }: Pick<DeploymentSpec, 'deployment'>): boo
  * the size of its largest graph.
  */
 export function resolveDeployment(
-  { spec: { live }, deployment }: Pick<Blueprint, 'deployment'> & { readonly spec: SimulationSpec },
-  graphs: readonly AcceptedGraph[],
+  requested: Pick<Blueprint, 'deployment'> & { readonly spec: SimulationSpec },
+  status: Pick<AcceptedStatus, 'accepted' | 'deployment'>,
 ): DeploymentSpec {
+  const { live } = requested.spec;
+  const deployment = withAcceptedKind(requested.deployment, status);
   if (!live) return deployment;
-  const maxNodes = Math.max(...graphs.map(({ nodes }) => nodes));
+  const maxNodes = Math.max(...status.accepted.map(({ nodes }) => nodes));
   return { ...deployment, nodesPerHost: resolveNodesPerHost({ ...deployment, live }, maxNodes) };
 }
 
@@ -147,7 +150,7 @@ export function ownedMetadata(blueprint: Blueprint, name: string): Metadata {
   };
 }
 
-/** Returns the metadata for a Job, including annotations with the Simulation's seed and start time. */
+/** Returns the metadata for a Job, including annotations with the Simulation's seed, start time and kind of pods. */
 export function jobMetadata(blueprint: Blueprint, name: string): Metadata {
   const metadata = ownedMetadata(blueprint, name);
   return {
@@ -156,6 +159,7 @@ export function jobMetadata(blueprint: Blueprint, name: string): Metadata {
     annotations: {
       [SEED_ANNOTATION]: String(blueprint.spec.seed),
       [START_ANNOTATION]: blueprint.startTime,
+      [DEPLOYMENT_ANNOTATION]: blueprint.deployment.deployment ?? 'hosts',
     },
   };
 }

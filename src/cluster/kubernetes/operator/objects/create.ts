@@ -42,7 +42,7 @@ export function createBlueprint(
   if (typeof requested === 'string') return null;
   const { spec } = requested;
   const { seed, startTime, accepted } = status;
-  const deployment = resolveDeployment(requested, accepted);
+  const deployment = resolveDeployment(requested, status);
   const assignedGraphs = onHosts(deployment) ? [accepted[graph]] : accepted;
   const size = largest(assignedGraphs);
   const isModule = deployment.moduleSha256 !== undefined;
