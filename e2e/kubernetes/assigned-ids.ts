@@ -58,7 +58,7 @@ try {
   kubectl(['-n', NAMESPACE, 'delete', 'deployment/minio', 'pvc/minio', WAIT]);
   install(DISKS[1], ['../openshift']);
   await check(`operator, page, runner and hosts run as ${ID}:0`, async () => {
-    const spec = { nodesPerHost: 17, repetitions: 100_000 };
+    const spec = { deployment: 'hosts', nodesPerHost: 17, repetitions: 100_000 };
     apply(KARATE, simulationOf('ids-endless', { name: 'karate' }, spec));
     await until('it plays', PATIENCE, () => simulation('ids-endless').status?.runs?.done);
     const ids = ['operator', 'page', 'runner', 'host'].map((one) => `${one} ${idsOf(one)}`);
@@ -66,11 +66,17 @@ try {
     return ids.filter((line) => !line.endsWith(` ${ID}:0`));
   });
   await check('a Simulation on hosts completes with assigned ids, and is fetched', () =>
-    sameAsInMemory('ids-hosts', '--nodes-per-host', '12'),
+    sameAsInMemory('ids-hosts', '--deployment', 'hosts', '--nodes-per-host', '12'),
   );
   await check('without its Jobs, a Simulation is fetched with --storage-secret', async () => {
     kubectl(['-n', NAMESPACE, 'delete', 'jobs', '-l', 'gossip.io/simulation']);
-    const wrong = await sameAsInMemory('ids-hosts', '--nodes-per-host', '12');
+    const wrong = await sameAsInMemory(
+      'ids-hosts',
+      '--deployment',
+      'hosts',
+      '--nodes-per-host',
+      '12',
+    );
     const found = [admitted().at(-1), simulation('ids-hosts-default').status.runner?.storageSecret];
     return found.join() === `fetch ${NAME},${NAME}` ? wrong : [...wrong, found.join()];
   });

@@ -20,7 +20,7 @@ import {
 import { check, exitCode } from '../../testing/report.ts';
 
 const SECRET = 'gossip-storage';
-const SPEC = { nodesPerHost: 10 };
+const SPEC = { deployment: 'hosts', nodesPerHost: 10 };
 
 apply('examples/karate.yaml');
 const { data } = read<{ data: Record<string, string> }>('get', 'secret', SECRET);

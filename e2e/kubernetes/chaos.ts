@@ -40,6 +40,7 @@ const LINE = {
 /** Number of runs, which take a quiet machine some seconds. If all finish too early, a larger Simulation is used. */
 const RUNS = 300;
 const SPEC = {
+  deployment: 'hosts',
   nodesPerHost: 8,
   // Little memory, so that the shared memory of 64 MiB is too much beside a host.
   pod: { resources: { requests: { memory: '64Mi' }, limits: { memory: '96Mi' } } },

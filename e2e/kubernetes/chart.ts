@@ -49,7 +49,7 @@ await check('helm install takes over an installation of kustomize', async () => 
 
 await check('a Simulation keeps its pods during an upgrade, and completes', async () => {
   apply('examples/karate.yaml');
-  const spec = { nodesPerHost: 17, repetitions: 2000 };
+  const spec = { deployment: 'hosts', nodesPerHost: 17, repetitions: 2000 };
   apply(simulationOf('upgraded', { name: 'karate' }, spec));
   await until('it plays', SECONDS, () => (simulation('upgraded').status?.runs?.done ?? 0) > 0);
   const before = jobs();

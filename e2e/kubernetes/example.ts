@@ -56,7 +56,7 @@ if (existsSync(PUBLISHED)) {
     resources: [graphs[0], `${PUBLISHED}/simulation-weighted-complex-memory.yaml`],
   });
   cases.push({
-    what: 'a series of three graphs, 10 nodes a host',
+    what: 'a series of three graphs, 10 node services in a pod',
     name: 'series',
     resources: [
       ...graphs,

@@ -59,7 +59,12 @@ async function measure(size: number): Promise<Costs | null> {
     async () => {
       apply(circle(name, size));
       let memory = 0;
-      const spec = { nodesPerHost: 1, startDeadlineSeconds: START, pod: ON_FAKE_NODES };
+      const spec = {
+        deployment: 'hosts',
+        nodesPerHost: 1,
+        startDeadlineSeconds: START,
+        pod: ON_FAKE_NODES,
+      };
       const start = await costOf(async () => {
         apply(simulationOf(name, { name }, spec));
         memory = await memoryUntil(name, ({ hosts, state }) => {
@@ -90,7 +95,7 @@ async function missing(size: number): Promise<void> {
     async () => {
       apply(circle(name, size));
       const pod = { nodeSelector: { type: 'none' } };
-      const spec = { nodesPerHost: 1, startDeadlineSeconds: SHORT_START, pod };
+      const spec = { deployment: 'hosts', nodesPerHost: 1, startDeadlineSeconds: SHORT_START, pod };
       let memory = 0;
       const cost = await costOf(async () => {
         apply(simulationOf(name, { name }, spec));

@@ -42,7 +42,11 @@ const large = Array.from({ length: 200_000 }, (_, node) => `${node} ${node + 1}`
 
 try {
   await check('one graph, 7 hosts, a drawn seed', () =>
-    sameAsInMemory('one', [KARATE, '--repetitions', '10'], ['--nodes-per-host', '5']),
+    sameAsInMemory(
+      'one',
+      [KARATE, '--repetitions', '10'],
+      ['--deployment', 'hosts', '--nodes-per-host', '5'],
+    ),
   );
   await check('three graphs in different formats, two algorithms, three workers', () =>
     sameAsInMemory(
@@ -77,7 +81,7 @@ try {
       ['--nodes-per-host', '3'],
     ),
   );
-  await check('a Simulation from a file', () =>
+  await check('a Simulation from a file, on node services', () =>
     sameAsInMemory('villages', ['examples/kubernetes/villages.yaml'], ['--nodes-per-host', '10']),
   );
   await check(
@@ -103,6 +107,8 @@ async function sameAsInMemory(
   const first = await gossip([...command, '--results', there]).ended;
   if (first.code !== 0) return [`exit code ${first.code}`, ...first.stderr.split('\n')];
   const wrong: string[] = [];
+  if (name === 'villages' && !/^Ran on 20 node services in 2 pods/m.test(first.stderr))
+    wrong.push(first.stderr);
   const seed = /; seed (\d+)\.$/m.exec(first.stdout)?.[1];
   if (seed === undefined) return [`no single seed in ${first.stdout}`];
   const local = await gossip([...args, ...named, '--seed', seed, '--results', here]).ended;
@@ -124,7 +130,7 @@ async function sameAsInMemory(
 async function leaves(): Promise<string[]> {
   const path = file('slow.txt', ring.join('\n'));
   const args = [path, ...ON, '--start', 'source', '--repetitions', '20', '--seed', '5'];
-  const command = [...args, '--nodes-per-host', '250'];
+  const command = [...args, '--deployment', 'hosts', '--nodes-per-host', '250'];
   const results = ['--results', join(folder, 'slow')];
   const { child, ended } = gossip([...command, ...results]);
   await until('it has begun', PATIENCE, () => hasBegun('slow-default'));

@@ -17,8 +17,10 @@ import { check, exitCode } from '../../testing/report.ts';
 
 const hosts = Number(process.argv[2] ?? 400);
 const memory = process.argv[3];
-const spec =
-  memory === undefined ? {} : { pod: { resources: { requests: { memory }, limits: { memory } } } };
+const spec = {
+  deployment: 'hosts',
+  ...(memory !== undefined && { pod: { resources: { requests: { memory }, limits: { memory } } } }),
+};
 const NAME = `circle-${hosts}`;
 const ENDS = 900;
 

@@ -25,7 +25,7 @@ const NODES = 40;
 /** Number of pods that the queue admits at the same time, which is enough for one Simulation. */
 const PODS = 5;
 const GRAPH = circle('circle', NODES);
-const HOSTS = { nodesPerHost: NODES / PODS };
+const HOSTS = { deployment: 'hosts', nodesPerHost: NODES / PODS };
 const WORKERS = { deployment: 'memory', parallelism: PODS };
 
 if (!kubectl(['api-resources', '--api-group=kueue.x-k8s.io', '-o', 'name']).includes('localqueues'))

@@ -52,7 +52,11 @@ async function hosts(
   bare: number | null,
   more: object = {},
 ): Promise<void> {
-  const resource = simulationOf(name, { name }, { nodesPerHost, repetitions: 20, ...more });
+  const resource = simulationOf(
+    name,
+    { name },
+    { deployment: 'hosts', nodesPerHost, repetitions: 20, ...more },
+  );
   await check(
     `${name}, ${nodesPerHost} nodes per host: the same objects as in memory`,
     async () => {

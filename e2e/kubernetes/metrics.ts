@@ -37,7 +37,7 @@ await check('/metrics of operator, page, runner and worker: 200, the documented 
     // The number of runs is so large that they are executed until the Simulation is deleted.
     const repetitions = 20_000;
     apply(
-      simulationOf('scraped-hosts', club, { repetitions, nodesPerHost: 17 }),
+      simulationOf('scraped-hosts', club, { repetitions, deployment: 'hosts', nodesPerHost: 17 }),
       simulationOf('scraped-workers', club, { repetitions, deployment: 'memory' }),
     );
     const wrong: string[] = [];

@@ -24,7 +24,7 @@ await check('hosts larger than any machine are rejected if the operator may list
   withMachinesRead(async () => {
     apply('examples/karate.yaml');
     const resources = { requests: { memory: '1Pi' } };
-    apply(simulationOf('giant', { name: 'karate' }, { pod: { resources } }));
+    apply(simulationOf('giant', { name: 'karate' }, { deployment: 'hosts', pod: { resources } }));
     const { status } = await ended('giant', PATIENCE);
     await remove('giant');
     const said = status?.conditions?.find(({ type }) => type === 'Accepted');
@@ -37,7 +37,13 @@ await check(
   () =>
     withQuota(50, async () => {
       apply(circle('circle-200', 200));
-      apply(simulationOf('too-large', { name: 'circle-200' }, { startDeadlineSeconds: 20 }));
+      apply(
+        simulationOf(
+          'too-large',
+          { name: 'circle-200' },
+          { deployment: 'hosts', startDeadlineSeconds: 20 },
+        ),
+      );
       const { status } = await ended('too-large', PATIENCE);
       const said = (status?.conditions ?? []).map(({ message }) => message).join(' ');
       const wrong: string[] = [];
@@ -71,7 +77,11 @@ async function runTwo(names: readonly string[], deployment: object = {}): Promis
   apply('examples/karate.yaml');
   for (const name of names)
     apply(
-      simulationOf(name, { name: 'karate' }, { nodesPerHost: 7, repetitions: 5, ...deployment }),
+      simulationOf(
+        name,
+        { name: 'karate' },
+        { deployment: 'hosts', nodesPerHost: 7, repetitions: 5, ...deployment },
+      ),
     );
   const both = await Promise.all(names.map((name) => ended(name, PATIENCE)));
   await remove(...names);

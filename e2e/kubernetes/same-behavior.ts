@@ -30,7 +30,7 @@ const { chosen } = await combinations((await readResources([KARATE])).graphs, co
 const maps = { strategies: 'example-strategies', protocols: 'example-protocols' };
 const simulations = chosen.slice(0, count).map((fields, index) => {
   const name = `combination-${index}`;
-  const spec = { ...specOf(fields), ...maps, nodesPerHost: NODES };
+  const spec = { ...specOf(fields), ...maps, deployment: 'hosts', nodesPerHost: NODES };
   return { name, fields, resource: simulationOf(name, { name: 'karate' }, spec) };
 });
 const flags = ['--strategies', CODE.strategies, '--protocols', CODE.protocols];

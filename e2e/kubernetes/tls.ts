@@ -54,7 +54,13 @@ apply(KARATE);
 const beside = check('tls: off is reported, and gives the same objects as in memory', unencrypted);
 try {
   // The number of runs is so large that it is executed until it is deleted.
-  apply(simulationOf(NAME, { name: 'karate' }, { nodesPerHost: 17, repetitions: 20_000 }));
+  apply(
+    simulationOf(
+      NAME,
+      { name: 'karate' },
+      { deployment: 'hosts', nodesPerHost: 17, repetitions: 20_000 },
+    ),
+  );
   apply(idle('stranger', 1));
   await check('a pod with only the token cannot control a host or send it a value', refused);
   await check('a host can be inspected as documented, and has the documented metrics', inspect);
@@ -142,7 +148,7 @@ async function unencrypted(): Promise<string[]> {
   try {
     const file = join(folder, 'simulation.yaml');
     // Users write `off`, which is false for kubectl and text for gossip.
-    const spec = { nodesPerHost: 17, repetitions: 3, tls: 'off' };
+    const spec = { deployment: 'hosts', nodesPerHost: 17, repetitions: 3, tls: 'off' };
     writeFileSync(file, stringify(simulationOf(name, { name: 'karate' }, spec)));
     apply(file);
     const done = await ended(name, PATIENCE);

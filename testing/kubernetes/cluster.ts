@@ -26,6 +26,7 @@ export interface Simulation {
   readonly metadata: { readonly name: string; readonly uid: string };
   readonly status?: {
     readonly state?: string;
+    readonly deployment?: string;
     readonly seed?: number;
     readonly measurement?: string;
     readonly lateRuns?: number;
