@@ -1,5 +1,5 @@
 # Two villages of ten houses each, connected by two roads. A rumor starts at house 0. Does it spread faster if people prefer
-# to talk to the other village? On a cluster, each house is a pod, and the pods exchange values over the network:
+# to talk to the other village? On a cluster, each house is a node service in its own pod:
 #   kubectl -n gossip apply -f examples/kubernetes/villages.yaml
 # The same in memory: gossip run examples/kubernetes/villages.yaml
 apiVersion: gossip.io/v1
@@ -47,5 +47,6 @@ spec:
   start: source
   source: 0
   seed: 1 # default: a random seed, reported in status.seed
+  # deployment: hosts would give hosts, which are faster and encrypt exchanges, but do not serve gossip.Gossip.
   nodesPerHost: 1 # gives 20 pods; 5 would give 4
   startDeadlineSeconds: 300 # if a pod is not ready by then, all pods are deleted
