@@ -1,18 +1,7 @@
 import { parseQuantity } from '../../base/schema/index.ts';
-import {
-  type DeploymentSpec,
-  hasNodeServices,
-  resolveNodesPerHost,
-} from '../requests/deployment.ts';
+import { type DeploymentSpec, resolveNodesPerHost } from '../requests/deployment.ts';
 import { ETCD, SECRET } from './costs.ts';
-import {
-  hostResources,
-  liveResources,
-  nodeServiceResources,
-  type PodResources,
-  runnerResources,
-  workerResources,
-} from './pods.ts';
+import { estimatePods, type PodResources } from './pods.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 /**
@@ -68,20 +57,15 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const { parallelism = 1, pod } = deployment;
   const isLive = sizes.live !== undefined;
   const nodesPerHost = resolveNodesPerHost({ ...deployment, live: isLive }, largest.nodes);
-  const isModule = deployment.moduleSha256 !== undefined;
-  const live = isLive
-    ? liveResources(largest, nodesPerHost, sizes.named?.views, isModule)
-    : undefined;
+  const estimated = estimatePods(
+    largest,
+    { ...deployment, nodesPerHost },
+    { ...sizes.named, isLive },
+  );
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
-  const special = hasNodeServices(deployment) ? nodeServiceResources(largest, nodesPerHost) : live;
-  const estimated = onHosts
-    ? (special?.host ?? hostResources(largest, nodesPerHost))
-    : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views, isModule);
-  const holders = { count, ...mergeResources(estimated, pod?.resources) };
-  const runner = onHosts
-    ? { count: 1, ...(special?.runner ?? runnerResources(largest, count)) }
-    : null;
+  const holders = { count, ...mergeResources(estimated.host, pod?.resources) };
+  const runner = onHosts ? { count: 1, ...estimated.runner } : null;
   const all = runner === null ? [holders] : [holders, runner];
   const pods = all.reduce((sum, { count }) => sum + count, 0);
   const slices = onHosts ? Math.ceil(count / ENDPOINTS_PER_SLICE) : 0;

@@ -5,14 +5,7 @@ export type { Limits } from './fit.ts';
 export { bytesText, coresText, countText, secondsText } from './format.ts';
 export { liveTimeText } from './live.ts';
 export { type ExecutionTarget, estimateNeeds, type Needs } from './needs.ts';
-export {
-  hostResources,
-  liveResources,
-  nodeOptions,
-  type PodResources,
-  runnerResources,
-  workerResources,
-} from './pods.ts';
+export { estimatePods, nodeOptions, type PodResources } from './pods.ts';
 export { modelGraphRounds, type RoundsEstimate } from './rounds.ts';
 export { computeSimulationSizes, hasUnknownQueues, type SimulationSizes } from './sizes.ts';
 export { measureSlowdown } from './slowdown.ts';

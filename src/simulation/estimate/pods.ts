@@ -1,5 +1,6 @@
 import { parseQuantity } from '../../base/schema/index.ts';
 import { concurrentRunsFor } from '../plan/index.ts';
+import { type DeploymentSpec, hasNodeServices } from '../requests/deployment.ts';
 import { HOST, NODE_SERVICE, RUNNER, TIMED_RUN_BYTES, WORKER } from './costs.ts';
 import { type ViewSizes, viewBytes } from './views.ts';
 
@@ -66,6 +67,23 @@ function moduleBytes(nodes: number): number {
   return MODULE_BYTES.code + nodes * MODULE_BYTES.node;
 }
 
+/** Returns the resources of each pod that holds nodes or executes whole runs, and of the runner, which workers lack. */
+export function estimatePods(
+  graph: PodGraph,
+  deployment: DeploymentSpec,
+  run: { readonly isLive: boolean; readonly keepsObjects?: boolean; readonly views?: ViewSizes },
+): { readonly host: PodResources; readonly runner: PodResources } {
+  const { nodesPerHost = 1 } = deployment;
+  const isModule = deployment.moduleSha256 !== undefined;
+  if (hasNodeServices(deployment)) return nodeServiceResources(graph, nodesPerHost);
+  if (run.isLive) return liveResources(graph, nodesPerHost, run.views, isModule);
+  const host =
+    deployment.deployment === 'memory'
+      ? workerResources(graph, run.keepsObjects, run.views, isModule)
+      : hostResources(graph, nodesPerHost);
+  return { host, runner: runnerResources(graph, Math.ceil(graph.nodes / nodesPerHost)) };
+}
+
 /**
  * Returns the resource requests and limits of a host pod. Such a pod stores the whole graph, and simulates
  * `nodesPerHost` of the graph's nodes.
@@ -76,7 +94,7 @@ export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
 }
 
 /** Returns the resources of each pod with node services, and of their runner. */
-export function nodeServiceResources(
+function nodeServiceResources(
   graph: PodGraph,
   nodesPerHost = 1,
 ): { readonly host: PodResources; readonly runner: PodResources } {
@@ -117,7 +135,7 @@ export function runnerResources(graph: PodGraph, hosts: number): PodResources {
 }
 
 /** Returns the resources of each host pod of a live simulation, and of their runner. */
-export function liveResources(
+function liveResources(
   graph: PodGraph,
   nodesPerHost: number,
   views?: ViewSizes,
@@ -144,7 +162,7 @@ export function liveResources(
  * @param keepsObjects whether the simulation uses a timed protocol that stores its state in objects. Other timed
  * protocols need no more memory than a simulation in rounds.
  */
-export function workerResources(
+function workerResources(
   graph: PodGraph,
   keepsObjects = false,
   views?: ViewSizes,

@@ -1,14 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import {
-  hostResources,
-  keepsObjects,
-  liveResources,
-  namedViews,
-  runnerResources,
-  workerResources,
-} from '../../../../simulation/estimate/index.ts';
-import { nodeServiceResources } from '../../../../simulation/estimate/pods.ts';
-import { hasNodeServices } from '../../../../simulation/requests/deployment.ts';
+import { estimatePods, keepsObjects, namedViews } from '../../../../simulation/estimate/index.ts';
 import type { Certificates } from '../../../tls/credentials.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { readClusterDomain } from '../../runner/dns.ts';
@@ -20,7 +11,6 @@ import type { AcceptedStatus } from '../status.ts';
 import {
   type AcceptedGraph,
   type Blueprint,
-  countPods,
   estimateEdgeCount,
   namesFor,
   onHosts,
@@ -44,14 +34,11 @@ export function createBlueprint(
   const { seed, startTime, accepted } = status;
   const deployment = resolveDeployment(requested, status);
   const assignedGraphs = onHosts(deployment) ? [accepted[graph]] : accepted;
-  const size = largest(assignedGraphs);
-  const isModule = deployment.moduleSha256 !== undefined;
-  const live = spec.live
-    ? liveResources(size, deployment.nodesPerHost!, namedViews(spec), isModule)
-    : null;
-  const special = hasNodeServices(deployment)
-    ? nodeServiceResources(size, deployment.nodesPerHost)
-    : live;
+  const { host, runner } = estimatePods(largest(assignedGraphs), deployment, {
+    isLive: spec.live === true,
+    keepsObjects: keepsObjects(spec),
+    views: namedViews(spec),
+  });
   return {
     ...settings,
     simulation: { name, namespace, uid },
@@ -62,10 +49,8 @@ export function createBlueprint(
     graphs: accepted,
     graph,
     startTime,
-    resources: onHosts(deployment)
-      ? (special?.host ?? hostResources(size, deployment.nodesPerHost))
-      : workerResources(size, keepsObjects(spec), namedViews(spec), isModule),
-    runnerResources: special?.runner ?? runnerResources(size, countPods(deployment, size.nodes)),
+    resources: host,
+    runnerResources: runner,
   };
 }
 
