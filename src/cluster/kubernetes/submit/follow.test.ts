@@ -99,6 +99,18 @@ test('follows all simulations until they finish, and counts their runs together'
     assert.match(said.at(-1) ?? '', /^gossip: path-default: it failed/);
   }));
 
+test('takes the kind of pods from the status, and assumes hosts if an older operator names none', () =>
+  following(async ({ cluster, ended, over }) => {
+    const complete = { state: 'Complete' };
+    cluster.setStatus(SIMULATION, 'path-default', { ...complete, deployment: 'node-services' });
+    cluster.setStatus(SIMULATION, 'path-default-memory', complete);
+    await over;
+    assert.equal(
+      ended.map(({ deployment }) => deployment.deployment),
+      ['node-services', 'hosts'],
+    );
+  }));
+
 test('reports a deleted Simulation as failed, even if it is created again', () =>
   following(async ({ cluster, ended, over, seen }) => {
     await cluster.delete(SIMULATION, { name: 'path-default', namespace: 'n' });
