@@ -52,9 +52,11 @@ test('deno check covers the source', () => {
   assert.match(said, 'Check src/apps/cli/main.ts');
 });
 
-test('deno task start names the best algorithm', () => {
-  assert.match(deno(['task', 'start']), /^On gnutella, .* is fastest/m);
-  assert.ok(readdirSync(join(cwd, 'results')).some((name) => name.startsWith('gnutella-default')));
+test('deno task start ranks algorithms on node services', () => {
+  const said = deno(['task', 'start']);
+  assert.match(said, /^On karate, .*fastest.*^Ran 45 runs on 34 node services/ms);
+  assert.match(said, /^ {2}deno run -A bin\/gossip.js run --keep 10min /m);
+  assert.ok(readdirSync(join(cwd, 'results')).some((name) => name.startsWith('karate-default')));
 });
 
 test('gossip run uses processes, and folders outside the checkout', () => {

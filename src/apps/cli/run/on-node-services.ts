@@ -18,6 +18,7 @@ import {
 import { listServeArguments } from '../serve/arguments.ts';
 import { withInterruption } from '../terminal/interruption.ts';
 import type { NodesUi } from './nodes-ui.ts';
+import { formatRepeatCommand } from './repeat-command.ts';
 import type { CommandExecutors } from './run-planned.ts';
 
 /**
@@ -96,7 +97,10 @@ export function onLocalNodeServices(
     },
     describe: () => provider!.describe(),
     async finish() {
-      if (keep === undefined) return 0;
+      if (keep === undefined) {
+        if (provider !== undefined) adviseKeep();
+        return 0;
+      }
       const { keepNodes } = await import('./keep-nodes.ts');
       return withInterruption((signal) =>
         keepNodes(provider!, { duration: keep, ui, serveArguments }, signal),
@@ -106,4 +110,9 @@ export function onLocalNodeServices(
       await Promise.all([ui?.stop(), provider?.close()]);
     },
   };
+}
+
+function adviseKeep(): void {
+  console.error('To watch and step the nodes in a browser, run this, and open the URL it prints:');
+  console.error(`  ${formatRepeatCommand('--keep', '10min')}`);
 }
