@@ -1,4 +1,4 @@
-/** Summarizes timed news. `NewsAnswer` is the JSON of `gossip cluster --news`, so its fields must stay. */
+/** Summarizes timed news. The JSON of `gossip cluster --news` has the fields of `NewsAnswer`, so they must stay. */
 import {
   type Interval,
   MIN_VALUES_FOR_INTERVAL,

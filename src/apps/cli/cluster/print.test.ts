@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { complete } from '../../../graph/generators/index.ts';
 import { captureOutput } from '../command.fixture.ts';
 import { summarizeTimings } from './answer.ts';
-import { listHeadline, printNews } from './print.ts';
+import { createNewsAnswer, printNews } from './print.ts';
 
 const HEALTHY = { seed: 1, down: [], reachable: [0, 1, 2, 3], sources: [0] };
 const SLOW = [6, 6.2, 5.8, 6.1, 5.9];
@@ -25,6 +25,8 @@ function summarize(times, { missed = 0, scenario = HEALTHY, before = [], paramet
   return summarizeTimings({ source, seed: 1, periodMs: 200, processes: 4, scenarios, algorithms });
 }
 
+const listHeadline = (news) => createNewsAnswer(news).headline;
+
 test('has an interval from two starts on', () => {
   assert.is(summarize({ default: [4] }).algorithms[0].interval, null);
   const { low, high } = summarize({ default: [4, 4.2] }).algorithms[0].interval;
@@ -33,14 +35,29 @@ test('has an interval from two starts on', () => {
 
 test('compares with default, and claims only what the intervals support', () => {
   const close = [5, 6.8, 5.1, 6.6, 5.5];
-  const [time, faster, unclear] = listHeadline(summarize({ fast: FAST, default: SLOW, close }));
+  const [time, faster] = listHeadline(summarize({ fast: FAST, default: SLOW, close }));
   assert.is(
     time,
     'On four, news reached all 4 nodes in 6.00 periods with default; 5.00 were predicted.',
   );
   assert.match(faster, /^fast was 2\.00 times as fast as default \(95 % CI 1\.\d\d to 2\.\d\d\)/);
-  assert.match(unclear, 'no clear difference from default for close:');
+  const [, unclear] = listHeadline(summarize({ default: SLOW, close }));
+  assert.match(unclear, 'No algorithm was clearly faster than default: a larger --news');
   assert.match(listHeadline(summarize({ a: FAST, b: SLOW }))[1], 'b was slower than a: 0.50 times');
+});
+
+test('names only the fastest of many algorithms, and has each speed-up in its table', async () => {
+  const scale = (factor) => FAST.map((periods) => factor * periods);
+  const news = summarize({ default: SLOW, fair: scale(1.5), fast: FAST, slow: scale(3) });
+  const { headline, tables } = createNewsAnswer(news);
+  assert.is(headline.length, 2);
+  assert.match(headline[1], /^fast was 2\.00 times as fast/);
+  const at = tables[0].columns.findIndex(({ id }) => id === 'speed_up');
+  assert.equal(
+    tables[0].rows.map((cells) => cells[at].lines[0]),
+    ['-', '1.33', '2.00', '0.67'],
+  );
+  assert.not.match((await captureOutput(async () => printNews(news))).stdout, '--explain');
 });
 
 test('compares nothing with under five starts', () => {
