@@ -2,14 +2,14 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
 import { inputError } from '../../../base/errors/index.ts';
+import { SETTINGS } from '../../../model/settings.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import { STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
 import { parsePeriodFlag } from '../flags/period-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { settingOptions } from '../flags/setting-flags.ts';
-import { TOPICS } from '../help/topics.ts';
+import { createSettingOption, settingOptions } from '../flags/setting-flags.ts';
 
 /** The flags, as commander parses them. */
 export interface ClusterFlags extends Omit<RunFlags, 'format' | 'jobs'> {
@@ -32,12 +32,14 @@ export const MAX_DOWN = 0.9;
 const MAX_NEWS = 1000;
 
 /** The help of the settings whose usual one mentions what this command lacks. */
-const DESCRIPTIONS: Readonly<Record<string, string>> = {
-  '--algorithm':
+const OWN_HELP = {
+  algorithm:
     'the strategy that chooses a node\'s partner, or with --news, several; "gossip strategies" lists them (default: default)',
-  '--parameter': 'another parameter of the strategy',
-  '--nodes': 'start this many nodes that all know each other, without a graph file',
-  '--connect':
+  factor: `weight of the neighbors that --favor selects; others have weight 1 (default: ${SETTINGS.factor.assumed})`,
+  priorPartnerFactor: `for algorithms with memory, multiplies the weight of a previous partner, from 0 to 1 (default: ${SETTINGS.priorPartnerFactor.assumed})`,
+  weightingParamA: `in a mix with a centrality, the share of the community-based weights, from 0 to 1 (default: ${SETTINGS.weightingParamA.assumed})`,
+  nodes: 'start this many nodes that all know each other, without a graph file',
+  connect:
     'how to handle a disconnected graph: "largest" keeps only the largest connected component; "edges" joins the components with random edges (default: largest)',
 };
 
@@ -78,21 +80,11 @@ export function clusterOptions(command: Command): Command {
     .addOption(
       createChoiceOption('--format <format>', 'output format', ['table', 'json'], 'table'),
     );
-  settingOptions(command, 'algorithms', [
-    'algorithm',
-    'factor',
-    'favor',
-    'priorPartnerFactor',
-    'weightingParamA',
-  ]).option(...STRATEGIES_FLAG);
-  settingOptions(command, 'messages', ['parameters']);
-  readingOptions(settingOptions(command, 'graphs', ['nodes', 'connect', 'communities']));
-  for (const option of command.options) {
-    option.description =
-      DESCRIPTIONS[option.long!] ?? option.description.replace(/; multiple values[^(]*/, ' ');
-    if (option.long === '--parameter') option.helpGroup(TOPICS.algorithms);
-  }
-  return command;
+  const only = ['favor', 'communities', ...Object.keys(OWN_HELP)];
+  settingOptions(command, 'algorithms', only, OWN_HELP)
+    .option(...STRATEGIES_FLAG)
+    .addOption(createSettingOption('parameter', 'another parameter of the strategy'));
+  return readingOptions(settingOptions(command, 'graphs', only, OWN_HELP));
 }
 
 /** Throws GossipError `input` if a flag needs --news, which is missing. */

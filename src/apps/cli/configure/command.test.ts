@@ -241,7 +241,10 @@ test('the help omits what node services refuse, whose defaults are still accepte
     assert.not.match(help, `\n  ${flag} `);
   for (const flag of ['--factor', '--parameter', '--start', '--max-rounds', '--columns'])
     assert.match(help, `\n  ${flag} `);
-  await succeed('configure', GRAPH, '--fan-out', '1');
+  const defaults =
+    '--protocol push-pull --aggregate minimum --fan-out 1 --schedule ascending --loss 0 --join 0 --jitter 0ms --upload unlimited --uplink fair --until up --live false';
+  await succeed('configure', GRAPH, ...defaults.split(' '));
+  assert.not.match((await gossip('cluster', '--loss')).stderr, 'gossip configure');
 });
 
 test('--first-port moves all ports on the machine', async () => {
@@ -419,7 +422,7 @@ test('with --period, refuses what needs a runner', async () => {
     ['--period manual', 'a duration from 10ms to 1h'],
     ['--period 1s,2s', 'a duration from 10ms to 1h'],
     ['--period 1s --format kubernetes', 'use --format compose, env or json'],
-    ['--period 1s --latency 5ms', 'do not support timed simulations'],
+    ['--period 1s --latency 5ms', "'--latency'; it is a flag of gossip run"],
     ['--period 1s --algorithm weighted_factor --factor 1,2', 'only one value for factor'],
     ...[
       '--repetitions 2',

@@ -3,9 +3,10 @@ import { inputError } from '../../../base/errors/index.ts';
 import { isName } from '../../../base/schema/index.ts';
 import { HOST_PORT } from '../../../cluster/kubernetes/operator/names.ts';
 import { PERIOD_RANGE } from '../../../cluster/node-service/clock/period.ts';
+import { namesWhere, type SettingName } from '../../../model/settings.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import type { PlannedGraph, SimulationPlan } from '../../../simulation/plan/index.ts';
-import { requireOneGraph, UNSUPPORTED_SETTINGS } from '../../../simulation/plan/node-services.ts';
+import { requireOneGraph, SUPPORTED_SETTINGS } from '../../../simulation/plan/node-services.ts';
 import { toFlag } from '../../../simulation/requests/to-flags.ts';
 import type { MeasuredPlanGraph } from '../../../simulation/run/executors/executor.ts';
 import { isFolder } from '../../../simulation/storage/open.ts';
@@ -15,7 +16,7 @@ import { createChoiceOption, integerFlag } from '../flags/flags.ts';
 import { deploymentFlags, parseKeepFlag } from '../flags/on-kubernetes-flags.ts';
 import { parsePeriodFlag } from '../flags/period-flag.ts';
 import { type RunFlags, simulationOptions } from '../flags/run-flags.ts';
-import { listAttributeNames, settingOptions } from '../flags/setting-flags.ts';
+import { createSettingOption, listAttributeNames, settingOptions } from '../flags/setting-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { TOPICS } from '../help/topics.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
@@ -69,6 +70,23 @@ const FORMATS_OF_FLAGS: Readonly<Partial<Record<keyof ConfigureFlags, readonly F
   tls: ['kubernetes'],
 };
 
+/**
+ * Node services support these settings only at their defaults, which can override those of a Simulation. So the help
+ * omits their flags.
+ */
+const DEFAULT_ONLY: readonly SettingName[] = [
+  'protocol',
+  'aggregate',
+  'fanOut',
+  'schedule',
+  'faults',
+  'jitter',
+  'upload',
+  'uplink',
+  'until',
+  'live',
+];
+
 const DEFAULT_FOLDER = 'nodes';
 
 /** Creates the command `gossip configure`, which writes the configuration of a graph's node services. */
@@ -101,27 +119,23 @@ export function configureCommand(done: (code: number) => void): Command {
         '--keep': 'how long pods stay up, such as 10min',
       },
     });
-  simulationOptions(command).option(...STRATEGIES_FLAG);
+  const only = [...namesWhere(({ role }) => role === 'parameter'), ...SUPPORTED_SETTINGS];
+  simulationOptions(command, only)
+    .option(
+      '--period <duration>',
+      `with --format compose, env or json, write nodes that take their own turns, and no runner; the time between two turns of a node is ${PERIOD_RANGE} (default: a runner starts each turn)`,
+      parsePeriodFlag,
+    )
+    .option(...STRATEGIES_FLAG)
+    .optionsGroup(TOPICS.algorithms)
+    .addOption(createSettingOption('parameter', 'parameter of a custom strategy'));
+  for (const name of DEFAULT_ONLY.flatMap(listAttributeNames))
+    command.addOption(createSettingOption(name).hideHelp());
   settingOptions(command, 'output');
-  adaptSettings(command);
   return formatOptions(command).action(async (paths: string[], flags: ConfigureFlags) => {
     await configure(paths, flags);
     done(0);
   });
-}
-
-/** Hidden flags are still parsed, so that their defaults are accepted, and other values get a reason. */
-function adaptSettings({ options }: Command): void {
-  const unsupported = UNSUPPORTED_SETTINGS.flatMap(([name]) => listAttributeNames(name));
-  for (const option of options) {
-    if (option.long === '--period') {
-      option.description = `with --format compose, env or json, write nodes that take their own turns, and no runner; the time between two turns of a node is ${PERIOD_RANGE} (default: a runner starts each turn)`;
-      option.argParser(parsePeriodFlag).helpGroup(TOPICS.runs);
-    } else if (option.long === '--parameter') {
-      option.description = 'parameter of a custom strategy';
-      option.helpGroup(TOPICS.algorithms);
-    } else if (unsupported.includes(option.attributeName())) option.hideHelp();
-  }
 }
 
 function formatOptions(command: Command): Command {

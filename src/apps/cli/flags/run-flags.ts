@@ -89,32 +89,38 @@ export function runOptions(
     .option(...FORCE_FLAG);
 }
 
-/** Adds the options that define a simulation. */
-export function simulationOptions(command: Command): Command {
-  readingOptions(settingOptions(command, 'graphs'));
-  settingOptions(command, 'algorithms');
-  settingOptions(command, 'messages');
-  settingOptions(command, 'values').option(
+/** Adds the options that define a simulation. `only` and `help` are those of `settingOptions`. */
+export function simulationOptions(
+  command: Command,
+  only?: readonly string[],
+  help?: Readonly<Record<string, string>>,
+): Command {
+  readingOptions(settingOptions(command, 'graphs', only, help));
+  for (const topic of ['algorithms', 'messages', 'values'] as const)
+    settingOptions(command, topic, only, help);
+  command.option(
     '--values <which>',
     'start values: a table file with the value of each node, or the name of a node attribute; implies --start values',
   );
-  settingOptions(command, 'faults');
-  settingOptions(command, 'network');
-  settingOptions(command, 'workload');
-  return settingOptions(command, 'runs').option(
+  for (const topic of ['faults', 'network', 'workload', 'runs'] as const)
+    settingOptions(command, topic, only, help);
+  return command.option(
     '--name <name>',
     'name of the simulation (default: derived from the first path)',
   );
 }
 
 /** Adds the options for custom code, betweenness and threads. */
-export function preparingOptions(command: Command): Command {
+export function preparingOptions(
+  command: Command,
+  sampleHelp = 'estimate betweenness from k nodes',
+): Command {
   return command
     .optionsGroup(TOPICS.code)
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .option('--exact', 'compute exact betweenness, even if it takes over 10 minutes')
-    .option('--sample <k>', 'estimate betweenness from k nodes', integerFlag(1, 2 ** 32))
+    .option('--sample <k>', sampleHelp, integerFlag(1, 2 ** 32))
     .addOption(createJobsOption());
 }
 

@@ -84,8 +84,14 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
 
 const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
 
+const FLAGS = new Map(
+  WITH_FLAGS.flatMap(([name, setting]) => SYNTAX[name] ?? [plainFlag(name, setting)]).map(
+    (flag) => [new Option(flag[0]).attributeName(), flag],
+  ),
+);
+
 /** The attribute names under which commander stores the setting flags. */
-export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => listAttributeNames(name));
+export const SETTING_FLAGS = [...FLAGS.keys()];
 
 /** The settings to show under each help topic. A setting that is not listed here appears under the topic `runs`. */
 const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>> = {
@@ -123,24 +129,29 @@ const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>
  * Adds the setting flags that belong to a help topic. Options that the caller adds afterwards appear under the same
  * topic.
  *
- * @param only the settings that the command has. Default: all
+ * @param only the attribute names of the flags that the command has, such as `fanOut` and `loss`
+ * @param help by the same names, for flags that mean something else than in `gossip run`
  */
 export function settingOptions(
   command: Command,
   topic: Topic,
-  only?: readonly SettingName[],
+  only: readonly string[] = SETTING_FLAGS,
+  help: Readonly<Record<string, string>> = {},
 ): Command {
   const listed = Object.values(SETTINGS_BY_TOPIC).flat();
   const names =
     SETTINGS_BY_TOPIC[topic] ??
     WITH_FLAGS.map(([name]) => name).filter((name) => !listed.includes(name));
   command.optionsGroup(TOPICS[topic]);
-  for (const name of names.filter((setting) => only?.includes(setting) ?? true)) {
-    for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, SETTINGS[name])]) {
-      command.addOption(new Option(flag, help).argParser(parse as (text: string) => unknown));
-    }
-  }
+  for (const name of names.flatMap(listAttributeNames))
+    if (only.includes(name)) command.addOption(createSettingOption(name, help[name]));
   return command;
+}
+
+/** Creates the setting flag with this attribute name. */
+export function createSettingOption(name: string, ownHelp?: string): Option {
+  const [flag, help, parse] = FLAGS.get(name)!;
+  return new Option(flag, ownHelp ?? help).argParser(parse as (text: string) => unknown);
 }
 
 /** Converts the flags to the settings of a request. It is the inverse of `toFlags`. */

@@ -37,7 +37,7 @@ export async function describeUsageError(
   );
   const owners = (dashes === '' ? [] : await loadCommands())
     .filter(({ options }) =>
-      options.some(({ short, long }) => [short, long].includes(dashes + word)),
+      options.some(({ short, long, hidden }) => !hidden && [short, long].includes(dashes + word)),
     )
     .map(formatCommandPath);
   const sentence = [
