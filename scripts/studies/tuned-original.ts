@@ -15,7 +15,6 @@ import type { GraphSource } from '../../src/graph/index.ts';
 import { isIncludedInAll } from '../../src/model/strategies/algorithms.ts';
 import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
 import { createExecutor } from '../../src/simulation/run/executors/executor.ts';
-import { createRunSetup } from '../../src/simulation/run/run-setup.ts';
 import { select } from './tables.ts';
 
 /** The trial runs of one race. */
@@ -55,11 +54,8 @@ async function measureWinner(
   const conditions = { runningFor, faults, start, redraw, repetitions, seed };
   const call = await planCall(graph, { ...conditions, algorithm, maxRounds: MAX_ROUNDS });
   const context = { measurer: createMeasurer({}, () => {}), notice() {} };
-  const trials = createTrials({
-    executors: [{ executeAll: createExecutor().executeAll! }],
-    createSetup: (plan) =>
-      createRunSetup(plan, { history: 'none' }, 0, 0, context, false, (work) => work()),
-  });
+  const executors = [{ executeAll: createExecutor().executeAll! }];
+  const trials = createTrials({ executors, measurer: context.measurer });
   const plans = listEntrants(CANDIDATES, call.plans).map(({ plan }) => plan);
   const { winner } = await race(plans, BUDGET, {
     draw: async (alive, runs) =>

@@ -16,7 +16,7 @@ import { isInPool, rateKnowledge, toParameterSettings } from './candidates.ts';
 import { adviseOnUnfinished } from './conditions.ts';
 import type { Candidate, Race, Search } from './public.ts';
 import { LEVEL, type RaceRules, race } from './race.ts';
-import { countTrialsPerCluster, shareClusters } from './shared-clusters.ts';
+import { countTrialsPerCluster } from './shared-clusters.ts';
 import {
   countUnfinished,
   createTrials,
@@ -38,8 +38,8 @@ export const MAX_EFFORT = 1000;
 export interface SearchOptions extends TrialExecution {
   /** Multiplies the budget. */
   readonly effort: number;
-  /** Called after each trial, with the share of the budget that is spent. The search can end before it reaches 1. */
-  readonly onProgress?: (share: number) => void;
+  /** Called with each further percent of the budget that is spent. The search can end before it reaches 100. */
+  readonly onPercent?: (percent: number) => void;
 }
 
 /** A candidate, and a plan whose only execution has its parameters. */
@@ -98,10 +98,13 @@ export async function searchBest(
   );
 
   let spent = 0;
-  const trials = createTrials(shareClusters(options), (plan, { rounds }) => {
+  let percent = 0;
+  function spend(plan: SimulationPlan, { rounds }: Trial): void {
     spent += costOf(plan, rounds);
-    options.onProgress?.(Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original)));
-  });
+    const share = Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original));
+    for (; percent + 1 <= 100 * share; percent++) options.onPercent?.(percent + 1);
+  }
+  const trials = createTrials(options, spend, countTrialsPerCluster);
   const rules = createRules(trials, baseline, usualRounds);
   const listPool = (name: Race) =>
     entrants.filter(({ candidate, plan }) =>

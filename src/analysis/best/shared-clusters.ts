@@ -1,7 +1,6 @@
 /** Lets trials share the earlier rounds of a running cluster, which cost more than the news itself. */
 import { hasRandomStart } from '../../simulation/networks/start.ts';
 import type { SimulationPlan } from '../../simulation/plan/plan.ts';
-import type { TrialExecution } from './trials.ts';
 
 const TRIALS_PER_CLUSTER = 4;
 
@@ -16,16 +15,4 @@ export function countTrialsPerCluster({
   if (!spec.runningFor || spec.redraw !== 'run' || !hasRandomStart(source, spec)) return 1;
   if (faults !== null && faults.outages.length + faults.partitions.length > 0) return 1;
   return TRIALS_PER_CLUSTER;
-}
-
-/** Returns an execution whose trials share clusters. */
-export function shareClusters(execution: TrialExecution): TrialExecution {
-  return {
-    ...execution,
-    async createSetup(plan) {
-      const setup = await execution.createSetup(plan);
-      const runsPerCluster = countTrialsPerCluster(plan);
-      return runsPerCluster === 1 ? setup : { ...setup, host: { ...setup.host, runsPerCluster } };
-    },
-  };
 }

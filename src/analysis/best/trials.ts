@@ -4,12 +4,13 @@ import type { CompletedRun } from '../../simulation/record/history.ts';
 import type { OnResult } from '../../simulation/run/executors/execute-run.ts';
 import type { RecordingSetup } from '../../simulation/run/executors/recording-executor.ts';
 import type { RunResult } from '../../simulation/run/executors/tally.ts';
+import { createRunSetup, type DoWork, type SetupOptions } from '../../simulation/run/run-setup.ts';
 
 /** A simulation has at most 1,000,000 repetitions, so none shares a run with the trials. */
 const FIRST_REPETITION = 1_000_001;
 
 /** How trials are executed. */
-export interface TrialExecution {
+export interface TrialExecution extends Pick<SetupOptions, 'measurer'> {
   /** They execute different plans at the same time. */
   readonly executors: readonly {
     executeAll(
@@ -18,8 +19,10 @@ export interface TrialExecution {
       done: OnResult<RunResult | CompletedRun>,
     ): Promise<void>;
   }[];
-  /** Returns the setup of a plan's first execution on its first graph. */
-  readonly createSetup: (plan: SimulationPlan) => Promise<RecordingSetup>;
+  /** Whether the executors are other threads. */
+  readonly hasThreads?: boolean;
+  /** Calls the code of strategies. Default: directly */
+  readonly doWork?: DoWork;
   readonly signal?: AbortSignal;
 }
 
@@ -46,12 +49,21 @@ export interface Trials {
   readonly known: ReadonlyMap<SimulationPlan, readonly Trial[]>;
 }
 
-/** Creates trials. `onTrial` is called after each run. */
+/** Creates trials of plans with the same graph and seed. `onTrial` is called after each run. */
 export function createTrials(
-  { executors, createSetup, signal }: TrialExecution,
+  { executors, measurer, hasThreads = false, doWork = (work) => work(), signal }: TrialExecution,
   onTrial: (plan: SimulationPlan, trial: Trial) => void = () => {},
+  countPerCluster: (plan: SimulationPlan) => number = () => 1,
 ): Trials {
   const known = new Map<SimulationPlan, Trial[]>();
+  // Notices about the weights of a candidate matter only if it is picked, and its new runs repeat them.
+  const quiet = { measurer, notice() {}, latest: {} };
+
+  async function createSetup(plan: SimulationPlan): Promise<RecordingSetup> {
+    const setup = await createRunSetup(plan, { history: 'none' }, 0, 0, quiet, hasThreads, doWork);
+    const runsPerCluster = countPerCluster(plan);
+    return runsPerCluster === 1 ? setup : { ...setup, host: { ...setup.host, runsPerCluster } };
+  }
 
   async function extend(plan: SimulationPlan, runs: number, executor: (typeof executors)[number]) {
     const trials = known.get(plan) ?? [];

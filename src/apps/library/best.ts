@@ -11,7 +11,6 @@ import { MAX_EFFORT, searchBest, warnOfEntrants } from '../../analysis/best/sear
 import { type Message, spellOption } from '../../base/errors/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
 import { createExecutor } from '../../simulation/run/executors/executor.ts';
-import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import { checkOptions } from './check-options.ts';
 import type { SimulateOptions } from './options.ts';
 import { strategiesWith } from './plugins.ts';
@@ -79,15 +78,8 @@ export async function best(
   const entrants = await planEntrants(planner, strategies);
   warnings.push(...warnOfEntrants(entrants));
   const measurer = createMeasurer({ sample, signal }, (text: Message) => void warnings.push(text));
-  const { executeAll } = createExecutor();
-  const quiet = { measurer, notice() {}, latest: {} };
-  const search = await searchBest(entrants, {
-    effort,
-    signal,
-    executors: [{ executeAll: executeAll! }],
-    createSetup: (plan) =>
-      createRunSetup(plan, { history: 'none' }, 0, 0, quiet, false, (work) => work()),
-  });
+  const executors = [{ executeAll: createExecutor().executeAll! }];
+  const search = await searchBest(entrants, { effort, signal, executors, measurer });
 
   const plans = (await planFinalists(planner, search)).map(({ plan }) => plan);
   const { completed, simulation } = await runPlans(

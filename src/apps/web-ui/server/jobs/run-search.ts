@@ -9,7 +9,6 @@ import { type Message, render } from '../../../../base/errors/index.ts';
 import type { Settings } from '../../../../base/schema/record.ts';
 import {
   createExecutor,
-  createInterruptibleSetup,
   createMeasurer,
   type Measurer,
   recordRounds,
@@ -84,22 +83,17 @@ async function runTrials(
   post: Post,
   signal: AbortSignal,
 ): Promise<Search> {
-  // Notices about the weights of a candidate matter only if it is picked, and its new runs repeat them.
-  const quiet = { measurer, notice() {}, latest: {} };
   let percent = 0;
   post({ kind: 'measured' });
   const search = await searchBest(entrants, {
     effort: 1,
     signal,
     executors: [recordRounds(createExecutor())],
-    async createSetup(plan) {
-      // Lets the message that cancels the search arrive.
-      await setImmediate();
-      return createInterruptibleSetup(plan, { history: 'none' }, 0, 0, quiet, false);
-    },
-    onProgress(share) {
-      if (100 * share < percent + 1) return;
-      percent = Math.floor(100 * share);
+    measurer,
+    // Lets the message that cancels the search arrive.
+    doWork: (work) => setImmediate().then(work),
+    onPercent(reached) {
+      percent = reached;
       post({ kind: 'trials', percent, hasFinalists: false });
     },
   });
