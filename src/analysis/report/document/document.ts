@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
 import type { Spelling } from '../../../base/errors/index.ts';
@@ -8,6 +7,7 @@ import { LIGHT_DARK } from '../charts/palette.ts';
 import { type FigureData, partsWithFigures } from '../figures.ts';
 import { formatReportTitle, renderContent } from './content.ts';
 import { type Html, html } from './html.ts';
+import { createPolicy } from './policy.ts';
 
 /** Data that a report shows in addition to the comparison. */
 export interface ReportData extends FigureData {
@@ -29,31 +29,19 @@ export async function reportText(
 
 const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as const;
 
-/**
- * Returns a self-contained HTML document. Its Content-Security-Policy allows only its own script and style, and no
- * requests.
- */
+/** Returns a self-contained HTML document. */
 async function renderDocument(title: string, content: Html): Promise<string> {
   const read = (path: string) =>
     readFile(resolveProgramFile(`src/analysis/report/document/${path}`), 'utf8');
   const fonts = await Promise.all(Object.entries(FONTS).map(fontFace));
   const style = [...fonts, colors(), await read('page.css')].join('\n');
   const script = await read('page.js');
-  const policy = [
-    "default-src 'none'",
-    `script-src '${computeCspHash(script)}'`,
-    `style-src '${computeCspHash(style)}'`,
-    'font-src data:',
-    'img-src data: blob:',
-    "base-uri 'none'",
-    "form-action 'none'",
-  ].join('; ');
   return html`<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="generator" content="Gossip">
-<meta http-equiv="Content-Security-Policy" content="${{ html: policy }}">
+<meta http-equiv="Content-Security-Policy" content="${{ html: createPolicy(script, style) }}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title>
 <style>${{ html: style }}</style>
@@ -75,8 +63,4 @@ async function fontFace([weight, file]: [string, string]): Promise<string> {
 function colors(): string {
   const lines = Object.entries(LIGHT_DARK).map(([name, color]) => `--${name}: ${color};`);
   return `:root { ${lines.join(' ')} }`;
-}
-
-function computeCspHash(text: string): string {
-  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }

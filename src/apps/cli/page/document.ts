@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import { createPolicy } from '../../../analysis/report/document/policy.ts';
 import type { Exported } from '../../web-ui/web/offline/exported.ts';
 import { EXPORTED_ID } from '../../web-ui/web/offline/unpack.ts';
 
@@ -36,18 +36,8 @@ function renderDocument(parts: PageParts, data: string): string {
   if (/<\/style|\r/i.test(style)) {
     throw new Error('the stylesheet contains an end tag or a carriage return');
   }
-  const policy = [
-    "default-src 'none'",
-    `script-src '${computeCspHash(script)}'`,
-    `style-src '${computeCspHash(style)}'`,
-    'img-src data: blob:',
-    'font-src data:',
-    // The script starts workers from its own source text.
-    'worker-src blob:',
-    "connect-src 'none'",
-    "base-uri 'none'",
-    "form-action 'none'",
-  ].join('; ');
+  // The script starts workers from its own source text.
+  const policy = `${createPolicy(script, style)}; worker-src blob:; connect-src 'none'`;
   return `<!doctype html>
 <html lang="en">
   <head>
@@ -76,8 +66,4 @@ function escapeForScript(text: string): string {
     throw new Error('a script contains the start of an HTML comment or a carriage return');
   }
   return text.replaceAll(/<\/(script)/gi, '<\\/$1');
-}
-
-function computeCspHash(text: string): string {
-  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }
