@@ -79,13 +79,3 @@ export function createCameraLink(): CameraLink {
     },
   };
 }
-
-/**
- * The zoom buttons. Each entry has three elements: the keyboard key that the button passes to `moveCamera`, the
- * button's visible label, and its accessible name.
- */
-export const ZOOMS = [
-  ['+', '+', 'Zoom in'],
-  ['-', '−', 'Zoom out'],
-  ['0', 'Fit', 'Fit the whole graph'],
-] as const;

@@ -78,20 +78,20 @@ export function drawFlight(
       const x = from.x + (to.x - from.x) * along;
       const y = from.y + (to.y - from.y) * along;
       const color = rgb(carries[side] ? colors.news : colors.edge);
+      context.fillStyle = color;
       if (isLost && part >= 0.5) drawCross(context, x, y, size, color);
-      else drawDot(context, x, y, carries[side] ? size : 0.6 * size, color);
+      else drawDisc(context, x, y, carries[side] ? size : 0.6 * size);
     }
   }
 }
 
-function drawDot(
+/** Fills one disc. Filling discs one at a time is much faster than filling a single path with many discs. */
+export function drawDisc(
   context: CanvasRenderingContext2D,
   x: number,
   y: number,
   radius: number,
-  color: string,
 ): void {
-  context.fillStyle = color;
   context.beginPath();
   context.arc(x, y, radius, 0, 2 * Math.PI);
   context.fill();

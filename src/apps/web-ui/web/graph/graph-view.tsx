@@ -2,7 +2,7 @@ import './graph.css';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
-import { type CameraLink, moveCamera, ZOOMS } from './camera.ts';
+import { type CameraLink, moveCamera } from './camera.ts';
 import { resolveGraphTheme } from './colors.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
 import type { Flash } from './flashes.ts';
@@ -12,6 +12,7 @@ import { shortName } from './names.ts';
 import type { Paint } from './paint.ts';
 import type { NeighborPick } from './picks.ts';
 import { drawStill } from './still.ts';
+import { Zoom } from './zoom.tsx';
 
 export interface GraphViewProps {
   /** The graph. Passing a new object redraws the graph from scratch. */
@@ -167,13 +168,7 @@ export function GraphView(props: GraphViewProps) {
           </button>
         </p>
       )}
-      <div class="graph-zoom">
-        {ZOOMS.map(([key, sign, name]) => (
-          <button type="button" key={key} aria-label={name} title={name} onClick={() => move(key)}>
-            {sign}
-          </button>
-        ))}
-      </div>
+      <Zoom onKey={move} />
     </div>
   );
 }

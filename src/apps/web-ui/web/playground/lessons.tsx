@@ -42,6 +42,13 @@ const rounds = (experiment: Experiment, side = 0) => meanRounds(experiment.sides
 const busiest = ({ sides: [{ rows }] }: Experiment) =>
   (rows.reduce((sum, row) => sum + row.max_load, 0) / rows.length).toFixed(0);
 
+const HUBS: GraphChoices = {
+  family: 'barabasi-albert',
+  parameters: { nodeCount: 200, newEdges: 2 },
+  seed: 1,
+};
+const onGraphs = (graphs: Record<string, GraphChoices>, sides: ExperimentChoices['sides']) =>
+  Object.entries(graphs).map(([label, graph]) => ({ label, choices: { graph, sides } }));
 /** The round-based lessons, in the order in which they are presented. */
 export const ROUND_LESSONS: readonly Lesson[] = [
   {
@@ -87,14 +94,7 @@ export const ROUND_LESSONS: readonly Lesson[] = [
     ),
     question: 'Which network?',
     variants: [
-      {
-        label: 'With hubs',
-        choices: plain({
-          family: 'barabasi-albert',
-          parameters: { nodeCount: 200, newEdges: 2 },
-          seed: 1,
-        }),
-      },
+      { label: 'With hubs', choices: plain(HUBS) },
       { label: 'Without hubs', choices: plain(regular(200, 4)) },
     ],
     result: (experiment) =>
@@ -143,25 +143,17 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'Which network?',
-    variants: (
-      [
-        ['Communities', villages(0.002)],
-        ['Ring', { family: 'ring', parameters: { nodeCount: 60 }, seed: 1 }],
-        [
-          'Hubs',
-          { family: 'barabasi-albert', parameters: { nodeCount: 200, newEdges: 2 }, seed: 1 },
-        ],
-      ] as const
-    ).map(([label, graph]) => ({
-      label,
-      choices: {
-        graph,
-        sides: [
-          { label: 'no memory', options: { ...RUMOR, algorithm: 'default' } },
-          { label: 'memory', options: { ...RUMOR, algorithm: 'default_complex_memory' } },
-        ],
+    variants: onGraphs(
+      {
+        Communities: villages(0.002),
+        Ring: { family: 'ring', parameters: { nodeCount: 60 }, seed: 1 },
+        Hubs: HUBS,
       },
-    })),
+      [
+        { label: 'no memory', options: { ...RUMOR, algorithm: 'default' } },
+        { label: 'memory', options: { ...RUMOR, algorithm: 'default_complex_memory' } },
+      ],
+    ),
     result: (experiment) =>
       `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds without memory, and ${rounds(experiment, 1)} with memory.`,
   },
@@ -182,21 +174,16 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       </>
     ),
     question: 'Which network?',
-    variants: (
-      [
-        ['Grid', { family: 'grid', parameters: { rows: 10, columns: 14 }, seed: 1 }],
-        ['Random', regular(200, 4)],
-      ] as const
-    ).map(([label, graph]) => ({
-      label,
-      choices: {
-        graph,
-        sides: [
-          { label: 'in turn', options: { ...RUMOR, schedule: 'ascending' } },
-          { label: 'all at once', options: { ...RUMOR, schedule: 'synchronous' } },
-        ],
+    variants: onGraphs(
+      {
+        Grid: { family: 'grid', parameters: { rows: 10, columns: 14 }, seed: 1 },
+        Random: regular(200, 4),
       },
-    })),
+      [
+        { label: 'in turn', options: { ...RUMOR, schedule: 'ascending' } },
+        { label: 'all at once', options: { ...RUMOR, schedule: 'synchronous' } },
+      ],
+    ),
     result: (experiment) =>
       `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds if nodes take turns, and ${rounds(experiment, 1)} if they all call at once.`,
   },

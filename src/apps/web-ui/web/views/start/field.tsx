@@ -150,6 +150,22 @@ export function Pills({
   );
 }
 
+/** Radio buttons that look like `Pills`, for the inside of a fieldset. */
+export function Radios<T extends { readonly title: string }>(props: {
+  options: readonly T[];
+  chosen: T;
+  onChange: (option: T) => void;
+}) {
+  const { options, chosen, onChange } = props;
+  const id = useId();
+  return options.map((option) => (
+    <label key={option.title} class="pill">
+      <input type="radio" name={id} checked={option === chosen} onChange={() => onChange(option)} />
+      {option.title}
+    </label>
+  ));
+}
+
 /** A button that opens files. */
 export function FileButton({
   label,

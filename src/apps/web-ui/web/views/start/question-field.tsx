@@ -1,4 +1,4 @@
-import { useId } from 'preact/hooks';
+import { Radios } from './field.tsx';
 import { QUESTIONS, type Question } from './questions.ts';
 
 /** Selects the question. */
@@ -9,23 +9,12 @@ export function QuestionField({
   chosen: Question;
   onChange: (question: Question) => void;
 }) {
-  const id = useId();
   return (
     <fieldset class="pills step">
       <legend>
         <b>Question</b> <span class="quiet">Choosing one resets the settings below.</span>
       </legend>
-      {QUESTIONS.map((question) => (
-        <label key={question.name} class="pill">
-          <input
-            type="radio"
-            name={id}
-            checked={question === chosen}
-            onChange={() => onChange(question)}
-          />
-          {question.title}
-        </label>
-      ))}
+      <Radios options={QUESTIONS} chosen={chosen} onChange={onChange} />
     </fieldset>
   );
 }

@@ -6,6 +6,7 @@ import { MessageFate, type RecordedFault } from '../../../../../base/gen/gossip/
 import { hasNode } from '../../../replay/affected.ts';
 import { CRASHED, LEAVING, LEFT, PAUSED, UP } from '../../../replay/time/statuses.ts';
 import { resolveColor, seriesStyle } from '../../charts/colors.ts';
+import { drawDisc } from '../../graph/flight.ts';
 import { shortName } from '../../graph/names.ts';
 import type { Guide } from './arrangement.ts';
 import { hasMarkedPeers } from './faults.ts';
@@ -83,13 +84,6 @@ function addLine(context: Context, { x, y }: Projection, from: number, to: numbe
 function addDisc(context: Context, x: number, y: number, radius: number): void {
   context.moveTo(x + radius, y);
   context.arc(x, y, radius, 0, 2 * Math.PI);
-}
-
-/** Fills one disc. Filling discs one at a time is much faster than filling a single path with many discs. */
-function drawDisc(context: Context, x: number, y: number, radius: number): void {
-  context.beginPath();
-  context.arc(x, y, radius, 0, 2 * Math.PI);
-  context.fill();
 }
 
 function addCross(context: Context, x: number, y: number, size: number): void {

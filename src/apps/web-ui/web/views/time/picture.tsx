@@ -2,8 +2,9 @@ import '../../graph/graph.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useTheme } from '../../charts/colors.ts';
-import { type Movable, moveCamera, ZOOMS } from '../../graph/camera.ts';
+import { type Movable, moveCamera } from '../../graph/camera.ts';
 import { computeBounds, computeRadii, nodeAt } from '../../graph/geometry.ts';
+import { Zoom } from '../../graph/zoom.tsx';
 import type { Arrangement } from './arrangement.ts';
 import { drawAbove, drawBelow, type Moment, type Projection, resolvePalette } from './draw.ts';
 import { countUpTo } from './scene.ts';
@@ -121,19 +122,7 @@ export function Picture({
         <canvas />
       </div>
       {children}
-      <div class="graph-zoom">
-        {ZOOMS.slice(0, section.ratio < 1 ? 3 : 2).map(([key, sign, name]) => (
-          <button
-            type="button"
-            key={key}
-            aria-label={name}
-            title={name}
-            onClick={() => moveCamera(camera, key)}
-          >
-            {sign}
-          </button>
-        ))}
-      </div>
+      <Zoom hasFit={section.ratio < 1} onKey={(key) => moveCamera(camera, key)} />
     </div>
   );
 }

@@ -5,7 +5,6 @@ import { ROUNDS } from '../../../playback/scales.ts';
 import type { Position } from '../run-params.ts';
 import { type LoadedExchanges, useExchangesNear } from './exchanges.ts';
 import {
-  type CountExchanges,
   clampPosition,
   positionAt,
   positionToTime,
@@ -24,7 +23,6 @@ export interface Moments {
   /** Selects a moment and pauses playback. */
   go(position: Position): void;
   readonly clock: Clock;
-  readonly countOf: CountExchanges;
   readonly exchanges: LoadedExchanges;
   /** Whether playback is paused or slow enough to animate individual messages. */
   readonly isSlow: boolean;
@@ -95,7 +93,7 @@ export function useMoments(settings: MomentsSettings): Moments {
     setSince(0);
     move(next);
   };
-  return { position, time, last, go, clock, countOf: countExchanges, exchanges, isSlow };
+  return { position, time, last, go, clock, exchanges, isSlow };
 }
 
 /** Returns the run's last round or, if that is not known yet, the latest round loaded so far. */

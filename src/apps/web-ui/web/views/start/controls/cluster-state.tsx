@@ -1,4 +1,7 @@
-import { useId } from 'preact/hooks';
+import { Radios } from '../field.tsx';
+
+const RUNNING = { title: 'Running cluster', schedule: '' };
+const COLD = { title: 'Cold start', schedule: 'ascending' };
 
 /** Chooses between a running cluster and a cold start. */
 export function ClusterState({
@@ -8,25 +11,16 @@ export function ClusterState({
   isRunning: boolean;
   onChange: (fields: { runningFor: string; schedule: string }) => void;
 }) {
-  const id = useId();
-  const option = (title: string, isChecked: boolean, schedule: string) => (
-    <label class="pill">
-      <input
-        type="radio"
-        name={id}
-        checked={isChecked}
-        onChange={() => onChange({ runningFor: '', schedule })}
-      />
-      {title}
-    </label>
-  );
   return (
     <fieldset class="pills">
       <legend>
         <b>State of the cluster</b>
       </legend>
-      {option('Running cluster', isRunning, '')}
-      {option('Cold start', !isRunning, 'ascending')}
+      <Radios
+        options={[RUNNING, COLD]}
+        chosen={isRunning ? RUNNING : COLD}
+        onChange={({ schedule }) => onChange({ runningFor: '', schedule })}
+      />
     </fieldset>
   );
 }

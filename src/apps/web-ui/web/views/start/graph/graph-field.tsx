@@ -1,6 +1,5 @@
-import { useId } from 'preact/hooks';
 import { openFiles } from '../../../files.ts';
-import { Field, FileButton } from '../field.tsx';
+import { Field, FileButton, Radios } from '../field.tsx';
 import { type GraphChoice, graphParam, parseGraph } from '../form.ts';
 import { type GeneratedGraph, generatedGraph, PAGE_FAMILIES } from './generated.ts';
 import type { GraphOptions } from './graph-options.ts';
@@ -80,7 +79,6 @@ export function Sliders({
   graph: GeneratedGraph;
   onChange: (graph: GeneratedGraph) => void;
 }) {
-  const id = useId();
   const family = PAGE_FAMILIES.find(({ name }) => name === graph.family)!;
   const { parameters } = graph;
   const change = (name: string, value: number) =>
@@ -89,17 +87,11 @@ export function Sliders({
     <div class="generated">
       <fieldset class="pills">
         <legend class="unseen">Kind of graph</legend>
-        {PAGE_FAMILIES.map((option) => (
-          <label key={option.name} class="pill">
-            <input
-              type="radio"
-              name={id}
-              checked={option === family}
-              onChange={() => onChange(generatedGraph(option))}
-            />
-            {option.title}
-          </label>
-        ))}
+        <Radios
+          options={PAGE_FAMILIES}
+          chosen={family}
+          onChange={(option) => onChange(generatedGraph(option))}
+        />
       </fieldset>
       <p class="quiet">{family.summary}</p>
       {family.sliders.map(({ name, label, low, high, step }) => (
