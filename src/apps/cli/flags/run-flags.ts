@@ -111,16 +111,14 @@ export function simulationOptions(
 }
 
 /** Adds the options for custom code, betweenness and threads. */
-export function preparingOptions(
-  command: Command,
-  sampleHelp = 'estimate betweenness from k nodes',
-): Command {
+export function preparingOptions(command: Command, sampleDefault?: string): Command {
+  const shown = sampleDefault ? ` (default: ${sampleDefault})` : '';
   return command
     .optionsGroup(TOPICS.code)
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .option('--exact', 'compute exact betweenness, even if it takes over 10 minutes')
-    .option('--sample <k>', sampleHelp, integerFlag(1, 2 ** 32))
+    .option('--sample <k>', `estimate betweenness from k nodes${shown}`, integerFlag(1, 2 ** 32))
     .addOption(createJobsOption());
 }
 

@@ -3,14 +3,12 @@ import { setImmediate } from 'node:timers/promises';
 import { warnings as toWarningNotes } from '../../../../analysis/answer/answer.ts';
 import { createBestAnswer } from '../../../../analysis/best/answer.ts';
 import { planEntrants, planFinalists } from '../../../../analysis/best/plan-search.ts';
-import type { Search } from '../../../../analysis/best/public.ts';
-import { type Entrant, searchBest, warnOfEntrants } from '../../../../analysis/best/search.ts';
+import { searchBest, warnOfEntrants } from '../../../../analysis/best/search.ts';
 import { type Message, render } from '../../../../base/errors/index.ts';
 import type { Settings } from '../../../../base/schema/record.ts';
 import {
   createExecutor,
   createMeasurer,
-  type Measurer,
   recordRounds,
   runSimulations,
 } from '../../../../simulation/index.ts';
@@ -47,7 +45,22 @@ export async function runSearch(
     planConditions({ ...conditions, ...further }, sources, strategies, warnings);
   const entrants = await planEntrants(planner, strategies);
   const measurer = createMeasurer({ jobs, exact: false, sample, signal, notice });
-  const search = await runTrials(entrants, measurer, post, signal);
+
+  let percent = 0;
+  post({ kind: 'measured' });
+  const search = await searchBest(entrants, {
+    effort: 1,
+    signal,
+    executors: [recordRounds(createExecutor())],
+    measurer,
+    // Lets the message that cancels the search arrive.
+    doWork: (work) => setImmediate().then(work),
+    onPercent(reached) {
+      percent = reached;
+      post({ kind: 'trials', percent, hasFinalists: false });
+    },
+  });
+  post({ kind: 'trials', percent, hasFinalists: true });
 
   const plans = (await planFinalists(planner, search)).map(({ plan }) => plan);
   const completed = await runSimulations(plans, {
@@ -74,29 +87,4 @@ export async function runSearch(
       ...formatWinnerCommands(answer, completed, request.search),
     },
   });
-}
-
-/** Races the entrants, and posts each further percent of the budget. */
-async function runTrials(
-  entrants: readonly Entrant[],
-  measurer: Measurer,
-  post: Post,
-  signal: AbortSignal,
-): Promise<Search> {
-  let percent = 0;
-  post({ kind: 'measured' });
-  const search = await searchBest(entrants, {
-    effort: 1,
-    signal,
-    executors: [recordRounds(createExecutor())],
-    measurer,
-    // Lets the message that cancels the search arrive.
-    doWork: (work) => setImmediate().then(work),
-    onPercent(reached) {
-      percent = reached;
-      post({ kind: 'trials', percent, hasFinalists: false });
-    },
-  });
-  post({ kind: 'trials', percent, hasFinalists: true });
-  return search;
 }
