@@ -65,9 +65,6 @@ const fields = generated.map((name): [string, Schema] => {
 const defaults = Object.entries(defaultValues())
   .filter(([, value]) => value !== 'false' && value !== 'unlimited')
   .map(([name, value]) => `  ${name}: '${value}',\n`);
-const parameterFields = settingsWhere(({ role }) => role === 'parameter')
-  .filter(([name]) => name !== 'algorithm' && name !== 'parameters')
-  .map(([name]) => `  '${name}',\n`);
 const texts = settingsWhere(() => true).flatMap(([name, setting]) => {
   const { term, topic, placeInTitles, phrase, valuePhrases, absentText } = setting;
   const declared = { term, topic, placeInTitles, phrase, valuePhrases, absentText };
@@ -114,10 +111,6 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
 ${settingsWhere(() => true)
   .map(([name, { flag }]) => `  ${name}: ${flag !== null},\n`)
   .join('')}};
-
-/** The strategy parameters that every Simulation has as fields, outside of \`parameters\`. */
-export const PARAMETER_FIELDS: readonly string[] = [
-${parameterFields.join('')}];
 
 /** The defaults of the parameters of the built-in algorithms. */
 export const PARAMETER_DEFAULTS: Readonly<Record<string, number | string>> = {

@@ -1,5 +1,5 @@
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { validatePlansForProcesses } from '../src/cluster/index.ts';
+import { validatePlansForProcesses } from '../src/cluster/processes/on-processes.ts';
 import { simulationSpec } from '../src/model/settings.ts';
 import type { SimulationPlan } from '../src/simulation/plan/index.ts';
 import { planOne } from '../src/simulation/plan/plan.fixture.ts';

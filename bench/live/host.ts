@@ -1,8 +1,8 @@
 /** The work of load.ts as a live run: one host process, with this process as its runner. */
 import { fileURLToPath } from 'node:url';
+import { processorTime } from '../../src/cluster/processes/activity.ts';
 import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
-import { processorTime } from '../../src/cluster/processes/remote-process.ts';
 import { simulationSpec } from '../../src/model/settings.ts';
 import { createCodeFromPlan, loadSetup } from '../../src/model/setup.ts';
 import { planResources } from '../../src/simulation/plan/index.ts';

@@ -16,7 +16,7 @@ import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
 import { parseGraphResource } from '../../src/graph/formats/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
 import { readResources } from '../../src/simulation/requests/index.ts';
-import { RUN_COLUMNS } from '../../src/simulation/storage/index.ts';
+import { RUN_COLUMNS } from '../../src/simulation/storage/formats.ts';
 
 async function withHosts(
   tokens: readonly string[],

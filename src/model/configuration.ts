@@ -3,20 +3,10 @@ import type { FaultSettings } from './faults/settings.ts';
 import type { Aggregate } from './node/aggregate.ts';
 import type { BehaviorSettings } from './node/settings.ts';
 import type { Start } from './node/start.ts';
-import type { MemoryKind } from './partners/memory.ts';
+import type { ChoiceSettings } from './partners/choice.ts';
 import type { TimedProtocol } from './protocols/timed-protocol.ts';
 import type { Schedule } from './schedule/schedule.ts';
 import type { TimeSettings } from './time/settings.ts';
-
-/** How nodes weight their neighbors: the initial weights (null means all 1), and how exchanges change those weights. */
-export interface ChoiceSettings {
-  readonly weights: Float64Array | null;
-  readonly memory: MemoryKind;
-  /** The factor, in [0, 1], by which an exchange multiplies the partner's weight. Ignored without memory. */
-  readonly priorPartnerFactor: number;
-  /** Set for stored simulations whose complex memory lets its weights underflow to 0, instead of rescaling them. */
-  readonly underflows?: true;
-}
 
 /** The configuration of a host for a simulation. It stays the same for all runs. */
 export interface HostConfiguration extends ChoiceSettings {

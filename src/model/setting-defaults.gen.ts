@@ -93,14 +93,6 @@ export const HAS_FLAG: Readonly<Record<string, boolean>> = {
   simulationProperties: false,
 };
 
-/** The strategy parameters that every Simulation has as fields, outside of `parameters`. */
-export const PARAMETER_FIELDS: readonly string[] = [
-  'factor',
-  'priorPartnerFactor',
-  'weightingParamA',
-  'favor',
-];
-
 /** The defaults of the parameters of the built-in algorithms. */
 export const PARAMETER_DEFAULTS: Readonly<Record<string, number | string>> = {
   priorPartnerFactor: 0.5,

@@ -5,6 +5,7 @@ import { settingOptions } from '../apps/cli/flags/setting-flags.ts';
 import { simulate } from '../apps/library/index.ts';
 import { splitCamelCase } from '../base/text/index.ts';
 import { namesWhere, SETTINGS, settingsWhere, simulationSpec } from './settings.ts';
+import { PARAMETER_FIELDS } from './strategies/parameter-fields.ts';
 
 const RING = '0 1\n1 2\n2 3\n3 0';
 const rowOf = async (options) =>
@@ -76,6 +77,13 @@ test('every setting has a flag with its name, its help and its default', () => {
   const fanOut = options.find(({ long }) => long === '--fan-out');
   assert.is(fanOut.description, `${SETTINGS.fanOut.help} (default: 1)`);
   assert.is(fanOut.parseArg('1000'), 1000);
+});
+
+test('strategies know which of their parameters are fields of a Simulation', () => {
+  assert.equal(
+    namesWhere(({ role }) => role === 'parameter'),
+    ['algorithm', ...PARAMETER_FIELDS, 'parameters'],
+  );
 });
 
 test.run();

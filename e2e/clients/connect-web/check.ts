@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Browser } from 'playwright-core';
 import { wordsOfHash } from '../../../src/base/random/seeds.ts';
-import { createHostClient, type HostClient } from '../../../src/cluster/host/client/index.ts';
+import { createHostClient, type HostClient } from '../../../src/cluster/host/client/host-client.ts';
 import { configureRequest } from '../../../src/cluster/host/converters/setup-message.ts';
 import { FLOODED, liveDriverOf, liveFlood } from '../../../src/cluster/host/server/live.fixture.ts';
 import { type Processes, startProcesses } from '../../../src/cluster/processes/processes.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { VERSION } from '../../../src/base/runtime/index.ts';
 import { withHosts } from '../../../src/cluster/host/server/host.fixture.ts';
 import { serveNode } from '../../../src/cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../src/cluster/node-service/transport.ts';
+import { createMemoryTransport } from '../../../src/cluster/node-service/memory.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { keep } from '../kept.ts';
 import { clickStep, selectNode, showsMoment } from '../nodes-screen.ts';

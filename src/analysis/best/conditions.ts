@@ -8,7 +8,7 @@ import { findTimedOnlyFault } from '../../model/faults/fault-spec.ts';
 import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS } from '../../model/settings.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import { getComponents } from '../../simulation/networks/connected-graph.ts';
 import { MAX_COMPLETE_NODES } from '../../simulation/networks/nodes-graph.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';

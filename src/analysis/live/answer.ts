@@ -4,7 +4,7 @@ import type { Message, Spelling } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
-import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
+import type { Cell as CsvCell } from '../../simulation/storage/formats.ts';
 import {
   type Answer,
   type Cell,

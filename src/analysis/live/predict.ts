@@ -12,12 +12,8 @@ import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import { openTrace } from '../../simulation/run/live.ts';
-import type {
-  PartialRunRow,
-  RunCurve,
-  RunRecord,
-  Storage,
-} from '../../simulation/storage/index.ts';
+import type { PartialRunRow, RunCurve, RunRecord } from '../../simulation/storage/formats.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
 import type { Sample } from '../compare/index.ts';
 
 /** The stored row of a live run, plus the data derived from its trace. */

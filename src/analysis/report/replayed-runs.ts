@@ -8,7 +8,7 @@ import { rulesOf, timedKindOf } from '../../simulation/manifests/index.ts';
 import { listPossibleConfigurations } from '../../simulation/plan/rules.ts';
 import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
-import type { PartialRunRow } from '../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../simulation/storage/formats.ts';
 import type { ComparedRow, Comparison } from '../compare/index.ts';
 import { estimateIn } from '../compare/questions/summarize.ts';
 import { createLaneRecorder } from '../membership/lanes.ts';

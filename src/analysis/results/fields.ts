@@ -1,7 +1,7 @@
 import { SWEEPS } from '../../model/settings.ts';
 import { describeRuns } from '../../simulation/index.ts';
 import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
-import type { Cell } from '../../simulation/storage/index.ts';
+import type { Cell } from '../../simulation/storage/formats.ts';
 import { NONE } from '../compare/data/distinguish/fields.ts';
 import type { StoredSimulation } from './simulations.ts';
 

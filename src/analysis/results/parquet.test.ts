@@ -8,7 +8,7 @@ import {
   type DescribedRow,
   type PartialRunRow,
   RUN_COLUMNS,
-} from '../../simulation/storage/index.ts';
+} from '../../simulation/storage/formats.ts';
 import { writeParquet } from './parquet.ts';
 import { row } from './storage.fixture.ts';
 

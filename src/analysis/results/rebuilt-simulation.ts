@@ -1,5 +1,5 @@
 import type { Message } from '../../base/errors/index.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
 import {
   createInterruptibleSetup,
@@ -15,7 +15,8 @@ import {
   rejectUnavailableCode,
 } from '../../simulation/manifests/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { manifestKey, type Storage } from '../../simulation/storage/index.ts';
+import { manifestKey } from '../../simulation/storage/formats.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
 import { type GivenGraphs, loadManifestGraphs } from './graphs.ts';
 
 /** Options for rebuilding a simulation. */

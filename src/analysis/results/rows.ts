@@ -16,8 +16,8 @@ import {
   type RunName,
   rowOfRecord,
   runsCsvKey,
-  type Storage,
-} from '../../simulation/storage/index.ts';
+} from '../../simulation/storage/formats.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
 import type { StoredSimulation } from './simulations.ts';
 import { isInLayout, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, rowOfSummary } from './summary.ts';

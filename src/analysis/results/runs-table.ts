@@ -24,8 +24,8 @@ import {
   RUN_COLUMNS,
   runsCsvHeader,
   runsCsvLine,
-  type Storage,
-} from '../../simulation/storage/index.ts';
+} from '../../simulation/storage/formats.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
 import { differingFields } from '../compare/data/distinguish/fields.ts';
 import { collectFields, formatFields } from './fields.ts';
 import { loadManifestGraph } from './graphs.ts';

@@ -7,8 +7,8 @@ import {
   parseRunObject,
   runAt,
   runsCsvKey,
-  type Storage,
-} from '../../simulation/storage/index.ts';
+} from '../../simulation/storage/formats.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
 import { isInLayout, publishedFolder, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary } from './summary.ts';
 

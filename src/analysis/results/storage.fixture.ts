@@ -1,11 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import {
-  type Content,
-  type RunRow,
-  runObject,
-  type Storage,
-} from '../../simulation/storage/index.ts';
+import { type RunRow, runObject } from '../../simulation/storage/formats.ts';
+import type { Content, Storage } from '../../simulation/storage/index.ts';
 import { compareKeys } from '../../simulation/storage/storage.ts';
 
 /** For tests: creates a storage in memory, and records the keys that are read. */

@@ -1,11 +1,7 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { type Manifest, runsPerBlockOf } from '../../simulation/manifests/index.ts';
-import {
-  blockAtPosition,
-  blockKey,
-  parseBlockKey,
-  type Storage,
-} from '../../simulation/storage/index.ts';
+import { blockAtPosition, blockKey, parseBlockKey } from '../../simulation/storage/formats.ts';
+import type { Storage } from '../../simulation/storage/index.ts';
 
 /** A run, identified by the key of one of its objects. */
 export interface StoredRun {

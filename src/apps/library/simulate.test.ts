@@ -12,7 +12,7 @@ import { planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
 import { formatStoredCsv } from '../../simulation/record/rows.ts';
 import { parseRequest, plainSimulation } from '../../simulation/requests/index.ts';
-import { runsCsv } from '../../simulation/storage/index.ts';
+import { runsCsv } from '../../simulation/storage/formats.ts';
 import { filesBelow, gossip, inFolder } from '../cli/command.fixture.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
 

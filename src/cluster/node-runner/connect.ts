@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText, GossipError, msg } from '../../base/errors/index.ts';
 import { quoted } from '../../base/text/index.ts';
-import { type Identity, resolveAll } from '../host/client/index.ts';
+import { type Identity, resolveAll } from '../host/client/caller.ts';
 import {
   allOrClose,
   CALL_DEADLINE,

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { pythonJson } from '../../simulation/storage/index.ts';
+import { pythonJson } from '../../simulation/storage/formats.ts';
 import { readRunnerEnvironment } from './environment.ts';
 
 /** Environment variables like those of the published operator. */

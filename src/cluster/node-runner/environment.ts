@@ -9,7 +9,7 @@ import {
   float,
   type PythonValue,
   simulationFolder,
-} from '../../simulation/storage/index.ts';
+} from '../../simulation/storage/formats.ts';
 import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../node-service/names.ts';
 import { describeNearMisses, rejectNearMisses } from '../node-service/near-misses.ts';
 import { listProblems } from '../node-service/settings.ts';

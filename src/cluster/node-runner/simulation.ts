@@ -1,7 +1,7 @@
 import type { NodeState } from '../../base/gen/gossip/v1/node_pb.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
-import type { Summary } from '../../simulation/storage/index.ts';
+import type { Summary } from '../../simulation/storage/formats.ts';
 import type { ConnectedNode } from '../node-service/client.ts';
 
 /** A simulation on node services. environment.ts reads one from variables, and from-graph.ts asks the nodes. */

@@ -17,7 +17,7 @@ import {
   createCaller,
   MAX_MESSAGE_BYTES,
   type Unary,
-} from '../host/client/index.ts';
+} from '../host/client/caller.ts';
 import { createAgent } from '../http/agent.ts';
 import { parseEndpoint, toBaseUrl } from '../transport/endpoint.ts';
 import { rejectOtherProtocol } from '../transport/protocol.ts';

@@ -2,7 +2,7 @@
 import { Code } from '@connectrpc/connect';
 import { errorText, GossipError, inputError, msg } from '../../base/errors/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
-import type { Identity } from '../host/client/index.ts';
+import type { Identity } from '../host/client/caller.ts';
 import { explainTlsError } from '../tls/explain-error.ts';
 import { parseEndpoint } from '../transport/endpoint.ts';
 import {

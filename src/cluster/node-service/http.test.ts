@@ -5,11 +5,11 @@ import { listenOn } from '../transport/listening.ts';
 import { timedTest } from '../transport/within.fixture.ts';
 import { readNodeOptions } from './environment.ts';
 import { createHttpTransport, EXCHANGE_PATH, postWithFetch } from './http.ts';
+import { createMemoryTransport } from './memory.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { withNode } from './served-node.fixture.ts';
 import { createService, WEB_PLATFORM } from './service.ts';
 import { resolveOptions } from './settings.ts';
-import { createMemoryTransport } from './transport.ts';
 
 const REPLY = '{"name":"b","value":1}';
 const respond = (status, body, headers) => (response) =>

@@ -4,7 +4,7 @@ import { toRecord } from '../../base/schema/record.ts';
 import { visibleLine } from '../../base/text/index.ts';
 import type { Endpoint } from '../transport/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../transport/token.ts';
-import type { NodeSettings } from './settings.ts';
+import type { PeerSettings } from './transport.ts';
 import {
   EXCHANGE_DEADLINE,
   isPeerMessage,
@@ -59,7 +59,7 @@ export interface HttpTransport extends PeerTransport {
  * @param deadline for a whole exchange, in milliseconds
  */
 export function createHttpTransport(
-  { neighbors, peerToken }: NodeSettings,
+  { neighbors, peerToken }: PeerSettings,
   post: PostExchange,
   others: PeerTransport | null,
   deadline = EXCHANGE_DEADLINE,

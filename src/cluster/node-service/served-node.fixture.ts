@@ -9,6 +9,7 @@ import { Gossip } from '../../base/gen/gossip/gossip_pb.ts';
 import type { Address } from '../transport/address.ts';
 import { within } from '../transport/within.fixture.ts';
 import { readNodeOptions } from './environment.ts';
+import { createMemoryTransport } from './memory.ts';
 import type { GossipNode } from './node.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
@@ -17,7 +18,7 @@ import { type ServedNode, serveNode } from './serve-node.ts';
 import { resolveOptions } from './settings.ts';
 import { createTcpClient } from './tcp/client.ts';
 import { createTcpTransport } from './tcp/tcp.ts';
-import { createMemoryTransport, type PeerTransport } from './transport.ts';
+import type { PeerTransport } from './transport.ts';
 
 /** For tests: environment variables like those of the published operator. */
 export const NODE: Readonly<Record<string, string>> = {

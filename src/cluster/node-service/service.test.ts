@@ -4,9 +4,9 @@ import { createGrpcTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NewsService } from '../../base/gen/gossip/v1/node_pb.ts';
+import { createMemoryTransport } from './memory.ts';
 import { testInTime, withNode } from './served-node.fixture.ts';
 import { createService, WEB_PLATFORM } from './service.ts';
-import { createMemoryTransport } from './transport.ts';
 
 const errorOf = (promise) => promise.then(assert.unreachable, (error) => error);
 

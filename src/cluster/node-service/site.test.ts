@@ -21,10 +21,10 @@ import {
 import { ServerReflection } from '../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { fetchHandler } from '../http/connect/fetch.ts';
 import { readNodeOptions } from './environment.ts';
+import { createMemoryTransport } from './memory.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { NODE, runnerOf, sendRaw, testInTime, withNode } from './served-node.fixture.ts';
 import { createService } from './service.ts';
-import { createMemoryTransport } from './transport.ts';
 
 const ORIGIN = 'http://localhost:8080';
 

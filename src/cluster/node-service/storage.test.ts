@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { createMemoryTransport } from './memory.ts';
 import { createService, WEB_PLATFORM } from './service.ts';
-import { createMemoryTransport } from './transport.ts';
 
 const VERSION_1 = readFileSync('testing/data/saved-nodes/version-1.json', 'utf8');
 const OPTIONS = {

@@ -4,11 +4,12 @@ import * as assert from 'uvu/assert';
 import { listenOn } from '../transport/listening.ts';
 import { timedTest } from '../transport/within.fixture.ts';
 import { createHttpTransport, postWithFetch } from './http.ts';
+import { createMemoryTransport } from './memory.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { withNode } from './served-node.fixture.ts';
 import { resolveOptions } from './settings.ts';
 import { createTcpTransport } from './tcp/tcp.ts';
-import { createMemoryTransport, MAX_VALUE, MIN_VALUE } from './transport.ts';
+import { MAX_VALUE, MIN_VALUE } from './transport.ts';
 
 const settingsFor = (address) => resolveOptions({ name: 'a', neighbors: [`b=${address}`] });
 const overHttp = (post) => (port) =>

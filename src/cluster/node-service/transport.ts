@@ -1,4 +1,5 @@
-import { inputError } from '../../base/errors/index.ts';
+import type { Log } from '../http/log.ts';
+import type { NamedAddress } from './names.ts';
 
 /** What a node says in an exchange. */
 export interface PeerMessage {
@@ -32,6 +33,19 @@ export interface PeerTransport {
   exchange(neighbor: string, message: PeerMessage, signal?: AbortSignal): Promise<PeerReply>;
 }
 
+/** What a transport knows of its node. The node's options of the same names describe the fields. */
+export interface PeerSettings {
+  readonly name: string;
+  readonly neighbors: readonly NamedAddress[];
+  readonly period?: string;
+  readonly peerHost?: string;
+  readonly peerPort?: number;
+  readonly peerFraming?: boolean;
+  readonly peerToken?: string;
+  readonly log: Log;
+  readonly nameOption: (option: string) => string;
+}
+
 /** A node's end of a transport. */
 export interface PeerListener {
   /** The port on which it listens, if the transport has ports. */
@@ -42,25 +56,6 @@ export interface PeerListener {
 
 /** How long an exchange over TCP or HTTP may take, in milliseconds. */
 export const EXCHANGE_DEADLINE = 5000;
-
-/** Creates a transport within one process. Pass the same transport to all nodes of a graph. */
-export function createMemoryTransport(): PeerTransport {
-  const nodes = new Map<string, (message: unknown) => PeerMessage | null>();
-  return {
-    async listen(name, answer) {
-      if (nodes.has(name))
-        throw inputError(`the transport already has a node ${name}: give each node its own name`);
-      nodes.set(name, answer);
-      return { close: async () => void nodes.delete(name) };
-    },
-    async exchange(neighbor, message) {
-      const reply = nodes.get(neighbor)?.(message);
-      return reply
-        ? { kind: 'reply', message: reply }
-        : { kind: 'unreachable', reason: `the transport has no node ${neighbor}` };
-    },
-  };
-}
 
 /** The range of a node's value, which is an int32 in gossip.Gossip. */
 export const MIN_VALUE = -(2 ** 31);

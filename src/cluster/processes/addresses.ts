@@ -2,7 +2,8 @@ import { errorText, GossipError, type Message, msg, setting } from '../../base/e
 import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
-import type { HostClient, Identity } from '../host/client/index.ts';
+import type { Identity } from '../host/client/caller.ts';
+import type { HostClient } from '../host/client/host-client.ts';
 import { explainTlsError } from '../tls/explain-error.ts';
 import { formatAddress } from '../transport/address.ts';
 import { parseEndpoint } from '../transport/endpoint.ts';
@@ -30,7 +31,8 @@ export async function openHosts(
   identity: Identity,
   signal?: AbortSignal,
 ): Promise<Processes> {
-  const { createHostClient, resolveAll } = await loadClient();
+  const { createHostClient } = await loadClient();
+  const { resolveAll } = await import('../host/client/caller.ts');
   await resolveAll(addresses);
   signal?.throwIfAborted();
   const clients = addresses.map((address) => createHostClient(address, identity, CALL_DEADLINE));
@@ -82,7 +84,7 @@ export async function stopHosts(
 
 /** Loads the host client on demand. */
 function loadClient() {
-  return import('../host/client/index.ts');
+  return import('../host/client/host-client.ts');
 }
 
 /**

@@ -6,8 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { GossipError, type Message, msg } from '../../base/errors/index.ts';
 import { resolveProgramFile } from '../../base/runtime/index.ts';
+import { createCpuActivityCheck } from './activity.ts';
 import { createOutputTail } from './output-tail.ts';
-import { createCpuActivityCheck } from './remote-process.ts';
 
 /** What the children are. */
 export interface ChildKind {

@@ -13,7 +13,7 @@ import { createJudge, type LiveMeasurements } from '../../engine/live/judge.ts';
 import type { Lateness, TraceSoFar } from '../../engine/live/trace.ts';
 import type { TimedConfiguration } from '../../model/index.ts';
 import { decodeErrorMessage } from '../host/client/caller.ts';
-import type { HostClient } from '../host/client/index.ts';
+import type { HostClient } from '../host/client/host-client.ts';
 import type { ProcessWatcher } from './liveness.ts';
 
 /** Executes live runs on configured hosts, one at a time. */

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readStat } from './remote-process.ts';
+import { readStat } from './activity.ts';
 
 const started: ChildProcess[] = [];
 subscribe('child_process', (message) =>

@@ -1,7 +1,8 @@
 import { msg, setting } from '../../base/errors/index.ts';
-import { createHostClient } from '../host/client/index.ts';
+import { createHostClient } from '../host/client/host-client.ts';
+import { createCpuActivityCheck } from './activity.ts';
 import { type ChildKind, type ChildOptions, startChildren } from './children.ts';
-import { createCpuActivityCheck, type RemoteProcess } from './remote-process.ts';
+import type { RemoteProcess } from './remote-process.ts';
 
 /** A set of host processes, each of which runs some of the graph's nodes. */
 export interface Processes {

@@ -4,7 +4,7 @@ import { deriveKey, sequence } from '../../base/random/index.ts';
 import { graphFromEdges } from '../../graph/csr.ts';
 import type { Graph } from '../../graph/graph.ts';
 import { reverseEdges } from '../../graph/graph.ts';
-import type { ChoiceSettings } from '../../model/configuration.ts';
+import type { ChoiceSettings } from '../../model/partners/choice.ts';
 import { createChoice, pickOne } from '../../model/partners/choice.ts';
 import { remember } from '../../model/partners/memory.ts';
 import { explainPick } from './explain.ts';

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { toRecord } from '../../base/schema/record.ts';
 import { NODE_FAULTS } from '../faults/fault-list.ts';
-import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
+import { PARAMETER_FIELDS } from '../strategies/parameter-fields.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';

@@ -1,8 +1,13 @@
 /** The strategies that learn whose rules kernel/fast/learning.ts repeats. */
-import type { BuiltinRule } from '../node/settings.ts';
 import { BUILTIN_STRATEGIES } from './builtin-strategies.gen.ts';
-import { rateByBetweenness, rateByReach, rateEqually } from './importance.ts';
+import { type Rate, rateByBetweenness, rateByReach, rateEqually } from './importance.ts';
 import type { Strategy } from './strategy.ts';
+
+/** How a built-in strategy that learns weighs neighbors, for a loop that does not call the strategy's code. */
+export interface BuiltinRule {
+  readonly name: 'overdue' | 'timetable' | 'untold';
+  readonly rate: Rate;
+}
 
 const RULES: ReadonlyMap<Strategy, BuiltinRule> = new Map([
   [BUILTIN_STRATEGIES.overdue, { name: 'overdue', rate: rateEqually }],

@@ -1,9 +1,26 @@
 import { fingerprint } from '../../base/plugins/hashes.ts';
+import type { CodeOrigin } from '../../base/plugins/registry.ts';
 import type { Graph } from '../../graph/index.ts';
-import type { LearningOrigin } from '../index.ts';
 import type { LoadedStrategy } from './algorithms.ts';
 import type { Parameters } from './strategy.ts';
 import { createView, type NodeData } from './view.ts';
+
+/** A serializable description of a strategy that learns from exchanges, for sending to threads and hosts. */
+export interface LearningOrigin {
+  readonly strategy: CodeOrigin;
+  readonly parameters: Readonly<Record<string, number | string>>;
+  /**
+   * The graph measures (such as degree) that the strategy reads about a node's neighbors, keyed by name. Each array has
+   * one entry per slot (position in the graph's `neighbors`).
+   */
+  readonly measures: Readonly<Record<string, Float64Array>>;
+  /** The numeric node attributes that the strategy reads, in the same layout as `measures`. */
+  readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** The edge attributes that the strategy reads, if any, in the same layout as `measures`. */
+  readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
+  /** Each node's numeric id in the graph file; null if the ids equal the node indices. */
+  readonly numbers: Float64Array | null;
+}
 
 /**
  * Collects all the data that a strategy needs to learn from exchanges. Returns null if the strategy does not learn. The

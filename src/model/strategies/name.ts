@@ -1,6 +1,6 @@
 import { inputError } from '../../base/errors/index.ts';
 import { nearest } from '../../base/text/index.ts';
-import type { MemoryKind } from '../index.ts';
+import type { MemoryKind } from '../partners/memory.ts';
 
 /** A parsed algorithm name: the base name of the strategy's file, and the kind of memory. */
 export interface AlgorithmName {

@@ -2,8 +2,8 @@ import * as z from 'zod';
 import { inputError, joinMessages, type Message, msg, setting } from '../../base/errors/index.ts';
 import { isObject } from '../../base/schema/record.ts';
 import { nearest } from '../../base/text/index.ts';
-import { PARAMETER_FIELDS } from '../setting-defaults.gen.ts';
 import { quoted } from './name.ts';
+import { PARAMETER_FIELDS } from './parameter-fields.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 
 /**

@@ -2,7 +2,7 @@
 
 import { canDieOut } from '../../model/setting-values.ts';
 import { hasOutcome, OUTCOME, type OutcomeName } from '../record/outcomes.ts';
-import type { PartialRunRow } from '../storage/index.ts';
+import type { PartialRunRow } from '../storage/formats.ts';
 import {
   endsAtRandom,
   hasEndingFault,

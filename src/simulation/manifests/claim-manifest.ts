@@ -3,7 +3,8 @@ import { fingerprint } from '../../base/plugins/hashes.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { LATEST_RULES } from '../plan/rules.ts';
 import { pickIdFields } from '../plan/simulation-id.ts';
-import { manifestKey, type Storage } from '../storage/index.ts';
+import { manifestKey } from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 import { formatContinueCommand } from './continue-command.ts';
 import { endsCutOff, type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
 

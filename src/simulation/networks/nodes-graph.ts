@@ -16,7 +16,7 @@ import type { Graph, GraphSource } from '../../graph/index.ts';
 import { parseNodeTable, tableLabels } from '../../graph/node-data/node-table.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import { canStartAtSource, DEFAULT_LATENCY, inferModeWith } from '../plan/model/time-settings.ts';
 import type { Lists } from '../requests/lists.ts';
 import type { SimulationSource } from '../requests/simulation.ts';

@@ -1,4 +1,5 @@
-import { type Content, gexfKey, gifKey, pngKey, type RunPlace } from '../storage/index.ts';
+import { gexfKey, gifKey, pngKey, type RunPlace } from '../storage/formats.ts';
+import type { Content } from '../storage/index.ts';
 import { colorRun, type Goal } from './coloring.ts';
 import { backgroundSvg, type Drawing, GRAPH_BOX } from './frame.ts';
 import { createGexf, type GexfSettings } from './gexf.ts';

@@ -1,4 +1,4 @@
-import type { RunRow } from '../storage/index.ts';
+import type { RunRow } from '../storage/formats.ts';
 import type { SimulationPlan } from './plan.ts';
 
 /**

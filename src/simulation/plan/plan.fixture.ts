@@ -1,5 +1,5 @@
 import type { GraphSource } from '../../graph/index.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import type { SimulationSource } from '../requests/simulation.ts';
 import type { SimulationPlan } from './plan.ts';
 import { planResources } from './plan-resources.ts';

@@ -7,7 +7,7 @@ import { hasNonDefaultBehavior } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import { CORRECTIONS } from '../plan/rules.ts';
 import type { RunResult } from '../run/executors/tally.ts';
-import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
+import type { RunPlace, RunRecord, Summary } from '../storage/formats.ts';
 import {
   isPooled,
   namedOutcomes,

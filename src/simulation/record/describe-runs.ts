@@ -1,5 +1,4 @@
 import { splitCamelCase } from '../../base/text/index.ts';
-import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   describeEntries,
   hasRandomEdges,
@@ -10,6 +9,7 @@ import {
   settingText,
   toNumericColumn,
 } from '../../model/settings.ts';
+import { PARAMETER_FIELDS } from '../../model/strategies/parameter-fields.ts';
 import { connectionOf, type Manifest, runGraphsOf } from '../manifests/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';

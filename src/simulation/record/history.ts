@@ -3,7 +3,7 @@ import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import type { HistoryKind } from '../manifests/index.ts';
 import type { OnRound } from '../run/executors/execute-run.ts';
 import type { RunResult } from '../run/executors/tally.ts';
-import { historyWriter } from '../storage/index.ts';
+import { historyWriter } from '../storage/formats.ts';
 
 /** Specifies what to record for each round of a run. */
 export interface RoundsToRecord {

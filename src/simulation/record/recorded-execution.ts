@@ -2,7 +2,7 @@ import { adjacencyText, type GraphSource, numberOf } from '../../graph/index.ts'
 import type { HistoryKind, Manifest } from '../manifests/index.ts';
 import type { SimulationPlan } from '../plan/index.ts';
 import { executionAt } from '../plan/part.ts';
-import type { RowForm, RunPlace, Summary } from '../storage/index.ts';
+import type { RowForm, RunPlace, Summary } from '../storage/formats.ts';
 import { listRunOutcomes, type RowsOrigin, toConfiguredAlgorithm } from './create-record.ts';
 import { resolveRowForm } from './describe-runs.ts';
 

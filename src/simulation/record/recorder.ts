@@ -18,10 +18,10 @@ import {
   rowOfRecord,
   runKey,
   runObject,
-  type Storage,
   summaryKey,
   summaryObject,
-} from '../storage/index.ts';
+} from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 import { createRunRecord } from './create-record.ts';
 import type { CompletedRun } from './history.ts';
 import type { Drawer } from './pictures.ts';

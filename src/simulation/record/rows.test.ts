@@ -7,7 +7,8 @@ import { executeAssignment } from '../../cluster/kubernetes/runner/execute-assig
 import { readAssignedGraphs } from '../../cluster/kubernetes/runner/graphs.ts';
 import { parseManifest } from '../manifests/manifest.ts';
 import { planOn } from '../plan/plan.ts';
-import { createDirectoryStorage, manifestKey, type RunRow, runKey } from '../storage/index.ts';
+import { manifestKey, type RunRow, runKey } from '../storage/formats.ts';
+import { createDirectoryStorage } from '../storage/index.ts';
 import { runPlaceAt } from './recorded-execution.ts';
 import { readStoredRows } from './recorder.ts';
 import { coarseToFine, writeSharedObjects } from './rows.ts';

@@ -15,8 +15,8 @@ import {
   type RunRow,
   runsCsv,
   runsCsvKey,
-  type Storage,
-} from '../storage/index.ts';
+} from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 import {
   type Cells,
   type Column,

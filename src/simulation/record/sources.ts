@@ -6,7 +6,8 @@ import { type GraphSource, numberOf } from '../../graph/index.ts';
 import { type CustomCode, listCustomCode, type Manifest } from '../manifests/index.ts';
 import { oncePerSource } from '../networks/per-source.ts';
 import type { SimulationPlan } from '../plan/index.ts';
-import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
+import { codeObjects, csvField, graphKey, nodesKey } from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 
 /** Maximum size of a serialized graph that is stored with its simulation, in bytes. */
 const MAX_STORED_GRAPH_BYTES = 2 ** 20;

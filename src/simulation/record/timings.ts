@@ -1,5 +1,6 @@
 import type { RunTiming } from '../run/executors/tally.ts';
-import { type RunPlace, type Storage, timingsCsvKey } from '../storage/index.ts';
+import { type RunPlace, timingsCsvKey } from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 
 /** Identifies a run whose wall-clock timing was measured. */
 type TimedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;

@@ -1,10 +1,7 @@
 /** Resolves the algorithms that users name: other spellings, and the keyword `all`. */
 import { isIncludedInAll } from '../../model/strategies/algorithms.ts';
-import {
-  isAllKeyword,
-  resolveAlgorithmName,
-  type Strategies,
-} from '../../model/strategies/index.ts';
+import { isAllKeyword, resolveAlgorithmName } from '../../model/strategies/index.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import type { Overrides } from './overrides.ts';
 import type { SimulationSource } from './simulation.ts';
 

@@ -14,9 +14,9 @@ import {
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { isObject, type Settings } from '../../base/schema/record.ts';
 import { withDefaultStagger } from '../../model/faults/rollout.ts';
-import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import { appliesIn, describeFields, SETTINGS, type SettingName } from '../../model/settings.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import { PARAMETER_FIELDS } from '../../model/strategies/parameter-fields.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import { describeUnknownParameter, hasParameter } from '../plan/model/executions.ts';
 import {
   asksForAll,

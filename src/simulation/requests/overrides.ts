@@ -2,14 +2,14 @@
 import { inputError, msg, placeText, setting, withErrorPlace } from '../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { withoutControls } from '../../model/faults/amounts.ts';
-import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   LIVE_REPETITIONS,
   SETTINGS,
   type SimulationSpec,
   simulationSpec,
 } from '../../model/settings.ts';
-import type { Strategies } from '../../model/strategies/index.ts';
+import { PARAMETER_FIELDS } from '../../model/strategies/parameter-fields.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import { withEpidemic } from '../plan/model/epidemic.ts';
 import { hasParameter, type SimulationCode } from '../plan/model/executions.ts';
 import { parseValue } from './list-values.ts';

@@ -10,7 +10,6 @@ import { GossipError, inputError, joinErrors, msg, setting } from '../../base/er
 import { isRecord, type Settings, toRecord } from '../../base/schema/record.ts';
 import { quoted } from '../../base/text/index.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
-import { PARAMETER_FIELDS } from '../../model/setting-defaults.gen.ts';
 import {
   type NamesWith,
   namesWhere,
@@ -20,6 +19,7 @@ import {
   SWEEPS,
   unwrapSchema,
 } from '../../model/settings.ts';
+import { PARAMETER_FIELDS } from '../../model/strategies/parameter-fields.ts';
 import {
   expandEach,
   findUnknownFields,

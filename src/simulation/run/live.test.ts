@@ -9,7 +9,8 @@ import { judgeTrace } from '../../engine/live/judge.ts';
 import { FACT } from '../../engine/live/trace.ts';
 import { parseManifest } from '../manifests/index.ts';
 import { traceFile } from '../record/trace-file.ts';
-import { manifestKey, openStorage, traceKey } from '../storage/index.ts';
+import { manifestKey, traceKey } from '../storage/formats.ts';
+import { openStorage } from '../storage/index.ts';
 import { evaluateStoredTrace, openTrace, storeTrace } from './live.ts';
 
 const FLOOD = fileURLToPath(

@@ -1,7 +1,8 @@
 import type { Message } from '../../base/errors/index.ts';
 import type { HistoryKind, Manifest } from '../manifests/index.ts';
 import type { Part, SimulationPlan } from '../plan/index.ts';
-import type { RunPlace, RunRow, Storage } from '../storage/index.ts';
+import type { RunPlace, RunRow } from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 import type { OnRound } from './executors/execute-run.ts';
 import type { Executor } from './executors/executor.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';

@@ -4,7 +4,7 @@ import type { Manifest } from '../manifests/index.ts';
 import type { Part, SimulationPlan } from '../plan/index.ts';
 import { createRunRecord } from '../record/create-record.ts';
 import { recordedExecution } from '../record/recorded-execution.ts';
-import type { RunRow } from '../storage/index.ts';
+import type { RunRow } from '../storage/formats.ts';
 import { rowOfRecord } from '../storage/run-record.ts';
 import type { OnResult } from './executors/execute-run.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';

@@ -22,7 +22,7 @@ import {
   findRunKey,
   type Recorder,
 } from '../record/recorder.ts';
-import { manifestKey, recordLine, rowOfRecord, runObject } from '../storage/index.ts';
+import { manifestKey, recordLine, rowOfRecord, runObject } from '../storage/formats.ts';
 import { describeRun } from '../storage/run-record.ts';
 import type { RecordingExecutor } from './executors/recording-executor.ts';
 import { createInterruptibleSetup } from './interruptible-setup.ts';

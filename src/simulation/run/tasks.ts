@@ -22,7 +22,8 @@ import {
 } from '../record/recorder.ts';
 import { writeAverage, writeSharedObjects } from '../record/rows.ts';
 import { recordCode, recordGraph } from '../record/sources.ts';
-import type { RunRow, Storage } from '../storage/index.ts';
+import type { RunRow } from '../storage/formats.ts';
+import type { Storage } from '../storage/index.ts';
 import type { RecordingSetup } from './executors/recording-executor.ts';
 import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { RunOptions } from './run-options.ts';

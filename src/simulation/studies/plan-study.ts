@@ -16,11 +16,8 @@ import {
 import { locateField } from '../../graph/formats/index.ts';
 import type { FileContext } from '../../graph/formats/tables/table-file.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import {
-  isAllKeyword,
-  resolveAlgorithmName,
-  type Strategies,
-} from '../../model/strategies/index.ts';
+import { isAllKeyword, resolveAlgorithmName } from '../../model/strategies/index.ts';
+import type { Strategies } from '../../model/strategies/with-protocols.ts';
 import {
   findFileOrderGraphs,
   type PlannedSimulation,

@@ -13,7 +13,7 @@ import type { SimulationPlan } from '../../../simulation/plan/plan.ts';
 import { missingCorrections } from '../../../simulation/plan/rules.ts';
 import { isTimedRow, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
-import type { PartialRunRow } from '../../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../../simulation/storage/formats.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
 import { type Inputs, readInputs } from './inputs.ts';

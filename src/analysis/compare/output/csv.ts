@@ -3,7 +3,7 @@
 import { splitCamelCase } from '../../../base/text/index.ts';
 import { describeEnd } from '../../../simulation/plan/model/until.ts';
 import { absentCell, originCells, valueCells } from '../../../simulation/record/tidy-runs.ts';
-import { type Cell, guardedField } from '../../../simulation/storage/index.ts';
+import { type Cell, guardedField } from '../../../simulation/storage/formats.ts';
 import type { Objection } from '../data/claim.ts';
 import { isPlain } from '../data/combination.ts';
 import type { Estimate } from '../data/estimate.ts';

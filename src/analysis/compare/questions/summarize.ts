@@ -10,7 +10,7 @@ import {
   type OutcomeName,
   type RunOutcome,
 } from '../../../simulation/record/outcomes.ts';
-import type { PartialRunRow } from '../../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../../simulation/storage/formats.ts';
 import type { Experiment } from '../data/claim.ts';
 import { type Estimate, estimate, measuredPart } from '../data/estimate.ts';
 import { kindOf } from '../data/kinds/index.ts';

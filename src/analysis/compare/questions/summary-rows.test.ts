@@ -7,7 +7,7 @@ import { createManifest } from '../../../simulation/manifests/create-manifest.ts
 import { planOne } from '../../../simulation/plan/plan.fixture.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import type { CompletedSimulation } from '../../../simulation/run/run.ts';
-import type { RunRow } from '../../../simulation/storage/index.ts';
+import type { RunRow } from '../../../simulation/storage/formats.ts';
 import { buildCompletedSamples } from '../data/samples.ts';
 import { compare } from './comparison.ts';
 import { resolveBaseline } from './groups.ts';

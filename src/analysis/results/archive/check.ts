@@ -16,7 +16,7 @@ import {
   parseRunsCsv,
   type RunRow,
   simulationFolder,
-} from '../../../simulation/storage/index.ts';
+} from '../../../simulation/storage/formats.ts';
 import { runOfKey } from '../stored-run.ts';
 import { parseSummary } from '../summary.ts';
 import { readArchive } from './archive.ts';

@@ -21,7 +21,7 @@ import {
   summaryKey,
   timingsCsvKey,
   traceKey,
-} from '../../../simulation/storage/index.ts';
+} from '../../../simulation/storage/formats.ts';
 
 const MIB = 2 ** 20;
 

@@ -8,8 +8,8 @@ import {
   parseBlockKey,
   parseLeaseKey,
   runsCsvKey,
-  type Storage,
-} from '../../../simulation/storage/index.ts';
+} from '../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import { writeArchive } from './archive.ts';
 import { type ArchivedSimulation, createObjectClassifier } from './object-kind.ts';
 

@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { fingerprint } from '../../../base/plugins/hashes.ts';
 import { codeFromFiles, openCode, openProtocols } from '../../../simulation/plugins/index.ts';
-import { codeObjects } from '../../../simulation/storage/index.ts';
+import { codeObjects } from '../../../simulation/storage/formats.ts';
 import { filesBelow, gossip, inFolder, wordsOf } from '../command.fixture.ts';
 
 const FILES = {

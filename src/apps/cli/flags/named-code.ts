@@ -1,4 +1,4 @@
-import type { Strategies } from '../../../model/strategies/index.ts';
+import type { Strategies } from '../../../model/strategies/with-protocols.ts';
 import {
   openProtocols,
   openStrategies,

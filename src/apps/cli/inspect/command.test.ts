@@ -17,7 +17,7 @@ import {
 } from '../../../cluster/host/server/host.fixture.ts';
 import { FLOODED, liveDriverOf, until } from '../../../cluster/host/server/live.fixture.ts';
 import { serveNode } from '../../../cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../cluster/node-service/transport.ts';
+import { createMemoryTransport } from '../../../cluster/node-service/memory.ts';
 import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
 import { gossip, inFolder, KARATE, startGossip } from '../command.fixture.ts';
 import { liveLine, liveText } from '../terminal/live-status.ts';

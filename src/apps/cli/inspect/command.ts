@@ -16,7 +16,7 @@ import {
 import { type NodeState, NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { visibleLine } from '../../../base/text/index.ts';
-import type { Identity } from '../../../cluster/host/client/index.ts';
+import type { Identity } from '../../../cluster/host/client/caller.ts';
 import { createInspector, type Inspector } from '../../../cluster/host/client/inspector.ts';
 import { type ConnectedNode, pollNode } from '../../../cluster/node-service/client.ts';
 import { findNodeServices } from '../../../cluster/node-service/find.ts';

@@ -23,7 +23,7 @@ import {
 import { simulationLabel } from '../../../cluster/kubernetes/operator/names.ts';
 import { hasHosts } from '../../../cluster/kubernetes/operator/simulation.ts';
 import { isFinal } from '../../../cluster/kubernetes/operator/status.ts';
-import { logsFolder } from '../../../simulation/storage/index.ts';
+import { logsFolder } from '../../../simulation/storage/formats.ts';
 import { CONTEXT_FLAG } from '../flags/on-kubernetes-flags.ts';
 import { DocumentedCommand } from '../help/documented-command.ts';
 import { createPrinter, notice, type Printer } from '../terminal/print.ts';

@@ -24,7 +24,7 @@ import { announceBetweenness } from '../../../simulation/index.ts';
 import { connectionText, prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
 import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
 import { plainSimulation, readResources } from '../../../simulation/requests/index.ts';
-import { guardedField, pythonFloat } from '../../../simulation/storage/index.ts';
+import { guardedField, pythonFloat } from '../../../simulation/storage/formats.ts';
 import { createChoiceOption, integerFlag, listFlag, MEASURES_FLAG } from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';

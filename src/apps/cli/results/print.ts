@@ -28,7 +28,7 @@ import { nameTables } from '../../../model/table-names.ts';
 import { connectionNote } from '../../../simulation/networks/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
-import type { DescribedRow } from '../../../simulation/storage/index.ts';
+import type { DescribedRow } from '../../../simulation/storage/formats.ts';
 import { MARKS } from '../output/kinds.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
 import { writeTexts } from '../output/write-texts.ts';

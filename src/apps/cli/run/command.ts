@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { inputError, type Message } from '../../../base/errors/index.ts';
-import type { ProcessSettings } from '../../../cluster/index.ts';
 import { onProcesses } from '../../../cluster/processes/on-processes.ts';
+import type { ProcessSettings } from '../../../cluster/processes/process-executor.ts';
 import { MAX_LIVE_HOSTS } from '../../../model/time/settings.ts';
 import { MAX_UNPACKED_NODES } from '../../../simulation/estimate/packing.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';

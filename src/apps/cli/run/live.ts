@@ -9,7 +9,8 @@ import {
   sumLiveRuns,
 } from '../../../simulation/estimate/live.ts';
 import { partOfAllRuns, type SimulationPlan, sizeOfPart } from '../../../simulation/plan/index.ts';
-import { parseBlockKey, type Storage } from '../../../simulation/storage/index.ts';
+import { parseBlockKey } from '../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { checkOutputs } from '../output/kinds.ts';
 

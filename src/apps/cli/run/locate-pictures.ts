@@ -4,7 +4,8 @@ import type { FinishedSimulation } from '../../../simulation/index.ts';
 import { isDrawn, maxPicturedRounds } from '../../../simulation/pictures/limits.ts';
 import { executionAt } from '../../../simulation/plan/part.ts';
 import { runPlaceAt } from '../../../simulation/record/recorded-execution.ts';
-import { gexfKey, gifKey, type RunPlace, type Storage } from '../../../simulation/storage/index.ts';
+import { gexfKey, gifKey, type RunPlace } from '../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** A run of a simulation with `visualize`. */
 export interface VisualizedRun {

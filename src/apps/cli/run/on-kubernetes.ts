@@ -33,11 +33,8 @@ import {
 import { describeNodeServices } from '../../../simulation/plan/node-services.ts';
 import { hasNodeServices } from '../../../simulation/requests/deployment.ts';
 import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import {
-  openStorageToWrite,
-  type RunRow,
-  type Storage,
-} from '../../../simulation/storage/index.ts';
+import type { RunRow } from '../../../simulation/storage/formats.ts';
+import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
 import { codeFolders } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import {

@@ -4,7 +4,8 @@ import { GossipError, spellError } from '../../../base/errors/index.ts';
 import { createLogTail, type Log } from '../../../cluster/http/index.ts';
 import type { AssignmentResult, ProgressTracker } from '../../../cluster/index.ts';
 import type { TerminationMessage } from '../../../cluster/kubernetes/operator/runner-messages.ts';
-import { logsFolder, openStorage } from '../../../simulation/storage/index.ts';
+import { logsFolder } from '../../../simulation/storage/formats.ts';
+import { openStorage } from '../../../simulation/storage/index.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
 import { spellInPod } from './spelling.ts';
 

@@ -9,7 +9,7 @@ import {
   withoutRepeats,
 } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
-import type { Identity } from '../../../cluster/host/client/index.ts';
+import type { Identity } from '../../../cluster/host/client/caller.ts';
 import {
   type Log,
   metricsPage,
@@ -39,7 +39,7 @@ import {
 import { metricsText } from '../../../cluster/telemetry/metrics.ts';
 import { openTracing } from '../../../cluster/telemetry/tracing.ts';
 import type { Credentials } from '../../../cluster/tls/credentials.ts';
-import type { Strategies } from '../../../model/strategies/index.ts';
+import type { Strategies } from '../../../model/strategies/with-protocols.ts';
 import { type Assignment, parseAssignment } from '../../../simulation/manifests/index.ts';
 import { MODULE_FOLDER } from '../../../simulation/requests/deployment.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';

@@ -3,7 +3,7 @@ import { resolveBaseline } from '../../../analysis/compare/index.ts';
 import { GossipError, inputError, withPlace } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { locateField } from '../../../graph/formats/index.ts';
-import type { Strategies } from '../../../model/strategies/index.ts';
+import type { Strategies } from '../../../model/strategies/with-protocols.ts';
 import { pathFrom } from '../../../simulation/studies/graphs.ts';
 import { type PlannedStudy, planStudy } from '../../../simulation/studies/plan-study.ts';
 import { readStudy, type StudyFile } from '../../../simulation/studies/spec.ts';

@@ -5,7 +5,7 @@ import type {
   InspectedNode,
   WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
-import type { Identity } from '../../../cluster/host/client/index.ts';
+import type { Identity } from '../../../cluster/host/client/caller.ts';
 import { createInspector } from '../../../cluster/host/client/inspector.ts';
 import {
   type ConnectedNode,

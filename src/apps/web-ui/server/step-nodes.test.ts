@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { serveNode } from '../../../cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../cluster/node-service/transport.ts';
+import { createMemoryTransport } from '../../../cluster/node-service/memory.ts';
 import { withServer } from './server.fixture.ts';
 
 const NODE_TOKEN = 'the-token-of-the-nodes';

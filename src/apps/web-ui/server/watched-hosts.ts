@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import pLimit from 'p-limit';
 import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { Identity } from '../../../cluster/host/client/index.ts';
+import type { Identity } from '../../../cluster/host/client/caller.ts';
 import type { NodeClient } from '../../../cluster/node-service/client.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import type { HostsGraph } from './host-graph.ts';

@@ -24,6 +24,14 @@ import { type ClientCredentials, ROLE_NAMES } from '../../tls/credentials.ts';
 import { formatAddress } from '../../transport/address.ts';
 import { type Endpoint, parseEndpoint, usesTls } from '../../transport/endpoint.ts';
 
+/** The credentials that a caller presents to hosts and node services. */
+export interface Identity {
+  /** The token that the hosts require, or an empty string if they require none. */
+  readonly token: string;
+  /** If present, calls to an address use TLS. For a URL, its scheme decides. */
+  readonly credentials?: ClientCredentials;
+}
+
 /** Error fields for a stream that the server closed without an error. */
 const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() };
 /** Maximum message size in bytes: large enough for a graph with a million edges. */

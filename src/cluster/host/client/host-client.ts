@@ -2,20 +2,17 @@ import type { MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { GossipError } from '../../../base/errors/index.ts';
 import { HostService, type PlayRequest } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { Health } from '../../../base/gen/grpc/health/v1/health_pb.ts';
-import type { ClientCredentials } from '../../tls/credentials.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
-import { createCaller, type Stream, type StreamEvents, type Unary } from './caller.ts';
+import {
+  createCaller,
+  type Identity,
+  type Stream,
+  type StreamEvents,
+  type Unary,
+} from './caller.ts';
 
 type Methods = typeof HostService.method;
 type PlayResult = MessageShape<Methods['play']['output']>;
-
-/** The credentials that a caller presents to hosts and node services. */
-export interface Identity {
-  /** The token that the hosts require, or an empty string if they require none. */
-  readonly token: string;
-  /** If present, calls to an address use TLS. For a URL, its scheme decides. */
-  readonly credentials?: ClientCredentials;
-}
 
 /** A gRPC client for a host. Calls throw GossipError `failed` with the host's address and error message. */
 export interface HostClient {

@@ -14,7 +14,7 @@ import { explainTlsError } from '../../tls/explain-error.ts';
 import { parseEndpoint, toBaseUrl } from '../../transport/endpoint.ts';
 import { rejectOtherProtocol } from '../../transport/protocol.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
-import type { Identity } from './host-client.ts';
+import type { Identity } from './caller.ts';
 
 /** A read-only client for inspecting the state of a host. Calls throw GossipError. */
 export interface Inspector {

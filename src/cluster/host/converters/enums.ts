@@ -9,9 +9,9 @@ import type {
   Aggregate as AggregateName,
   Duration,
   DeliveryResult as FateName,
-  MemoryKind,
   Schedule as ScheduleName,
 } from '../../../model/index.ts';
+import type { MemoryKind } from '../../../model/partners/memory.ts';
 
 /** Maps aggregate names, which specs and hosts use, to their protobuf enum values. */
 export const AGGREGATE_CODES = {

@@ -13,10 +13,10 @@ import type {
   Duration,
   FaultSettings,
   HostConfiguration,
-  LearningOrigin,
   Selection,
 } from '../../../model/index.ts';
 import { parseSetup, type Setup, toSetup } from '../../../model/setup.ts';
+import type { LearningOrigin } from '../../../model/strategies/learning-origin.ts';
 import {
   AGGREGATE_CODES,
   DURATION_CODES,

@@ -5,7 +5,7 @@ import { inFolder } from '../../../apps/cli/command.fixture.ts';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { ring } from '../../../graph/generators/index.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
-import { csvRecords } from '../../../simulation/storage/index.ts';
+import { csvRecords } from '../../../simulation/storage/formats.ts';
 import { createRemoteHosts } from '../../processes/remote-host.ts';
 import { timedTest } from '../../transport/within.fixture.ts';
 import { accepted, comparable, dependencies, NAMESPACE, runAtOnce } from './assignment.fixture.ts';

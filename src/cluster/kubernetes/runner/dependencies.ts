@@ -1,7 +1,7 @@
 import type { Message } from '../../../base/errors/index.ts';
-import type { Strategies } from '../../../model/strategies/index.ts';
+import type { Strategies } from '../../../model/strategies/with-protocols.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
-import type { Identity } from '../../host/client/index.ts';
+import type { Identity } from '../../host/client/caller.ts';
 import type { ClusterHosts } from './cluster-hosts.ts';
 import type { ReadGraph } from './graphs.ts';
 import type { ProgressTracker } from './progress.ts';

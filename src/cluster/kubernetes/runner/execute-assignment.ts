@@ -21,12 +21,8 @@ import { withCanonicalAlgorithm } from '../../../simulation/requests/algorithm-l
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
 import { repeatsStoredRuns } from '../../../simulation/run/stored-runs.ts';
-import {
-  csvRecords,
-  type RunRow,
-  runsCsvKey,
-  type Storage,
-} from '../../../simulation/storage/index.ts';
+import { csvRecords, type RunRow, runsCsvKey } from '../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 import { LATE_FIX } from '../operator/runner-messages.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { readAssignedGraphs } from './graphs.ts';

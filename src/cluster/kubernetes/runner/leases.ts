@@ -37,8 +37,8 @@ import {
   leasesPrefix,
   parseLeaseKey,
   runsCsvKey,
-  type Storage,
-} from '../../../simulation/storage/index.ts';
+} from '../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** The simulation that workers share, and the index of this worker. */
 export interface LeaseOptions {

@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { archiveOf } from '../../../analysis/results/archive/archive.fixture.ts';
 import { memoryStorage, ownObjects } from '../../../analysis/results/storage.fixture.ts';
 import { render, spellOption } from '../../../base/errors/index.ts';
-import { manifestKey, runsCsv, runsCsvKey } from '../../../simulation/storage/index.ts';
+import { manifestKey, runsCsv, runsCsvKey } from '../../../simulation/storage/formats.ts';
 import { storeDownload } from './store-download.ts';
 
 const { folder, objects, rows } = ownObjects('own', ['a'], 2);

@@ -1,6 +1,7 @@
 import { ArchiveConflictError, unpackSimulation } from '../../../analysis/results/archive/index.ts';
 import { inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
-import { runsCsvKey, type Storage } from '../../../simulation/storage/index.ts';
+import { runsCsvKey } from '../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** The results come from the user's own cluster, so their size has no limit. */
 const NO_LIMIT = Number.POSITIVE_INFINITY;

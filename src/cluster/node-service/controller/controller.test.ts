@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { createMemoryTransport } from '../memory.ts';
 import { createService, WEB_PLATFORM } from '../service.ts';
-import { createMemoryTransport } from '../transport.ts';
 
 async function call(node, method, message = {}) {
   const headers = { 'content-type': 'application/json' };

@@ -2,7 +2,7 @@ import { lookup } from 'node:dns/promises';
 import { throttleLog } from '../../http/index.ts';
 import { isLoopback } from '../../transport/address.ts';
 import { listenOn } from '../../transport/listening.ts';
-import type { NodeSettings } from '../settings.ts';
+import type { PeerSettings } from '../transport.ts';
 import { EXCHANGE_DEADLINE, type PeerTransport } from '../transport.ts';
 import type { SocketBudget } from './budget.ts';
 import { createTcpClient } from './client.ts';
@@ -15,17 +15,17 @@ const ORIGINAL_PORT = 90;
 const LOCAL_PORT = 50052;
 
 /** Whether the node's neighbors are all on this machine, at ports of their own. Then it needs no public address. */
-function isLocalNode({ neighbors }: NodeSettings): boolean {
+function isLocalNode({ neighbors }: PeerSettings): boolean {
   return neighbors.every(({ address }) => address !== null && isLoopback(address.host));
 }
 
 /** Returns the default address of the port for the node's callers, or undefined for all addresses. */
-export function findCallerHost(settings: NodeSettings): string | undefined {
+export function findCallerHost(settings: PeerSettings): string | undefined {
   return isLocalNode(settings) ? '127.0.0.1' : undefined;
 }
 
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
-export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget): PeerTransport {
+export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget): PeerTransport {
   const { neighbors, nameOption, peerFraming = true } = settings;
   // A node without a period speaks the wire of the original, which has no token. `Reset` undoes its exchanges.
   const token = settings.period === undefined ? undefined : settings.peerToken;
@@ -83,7 +83,7 @@ export function createTcpTransport(settings: NodeSettings, budget?: SocketBudget
 }
 
 /** Returns the address at which the neighbors expect the node, or undefined for all addresses. */
-async function findPeerHost(settings: NodeSettings): Promise<string | undefined> {
+async function findPeerHost(settings: PeerSettings): Promise<string | undefined> {
   if (isLocalNode(settings) && !isLoopback(settings.name)) return '127.0.0.1';
   const found = await lookup(settings.name, { family: 4 }).catch(() => undefined);
   return found?.address;

@@ -1,4 +1,4 @@
-import { learn } from '../../../model/node/exchange.ts';
+import { learn } from '../../../model/partners/memory.ts';
 import { createLastExchanges, type LastExchanges } from './last-exchanges.ts';
 import type { Picks } from './picks.ts';
 import type { Rounds } from './rounds.ts';

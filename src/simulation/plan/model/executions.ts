@@ -13,9 +13,9 @@ import {
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
 import { isTimedProtocol, type TimedParameter } from '../../../model/protocols/timed-protocol.ts';
-import { PARAMETER_FIELDS } from '../../../model/setting-defaults.gen.ts';
 import { type SimulationSpec, SWEEPS } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
+import { PARAMETER_FIELDS } from '../../../model/strategies/parameter-fields.ts';
 import {
   executions,
   MAX_EXECUTIONS,

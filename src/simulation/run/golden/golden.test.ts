@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder, KARATE } from '../../../apps/cli/command.fixture.ts';
 import { SCHEDULES } from '../../../model/schedule/schedule.ts';
-import { RUN_COLUMNS } from '../../storage/index.ts';
+import { RUN_COLUMNS } from '../../storage/formats.ts';
 
 /**
  * The results of one algorithm on the karate club graph: the rounds of three repetitions, and the SHA-256 of their rows

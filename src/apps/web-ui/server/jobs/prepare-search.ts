@@ -13,7 +13,7 @@ import {
 } from '../../../../base/errors/index.ts';
 import type { Settings } from '../../../../base/schema/record.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import type { Strategies } from '../../../../model/strategies/index.ts';
+import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
 import { type PlannedSimulation, summarizeReadGraphs } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { openInMemory } from '../../../../simulation/requests/index.ts';

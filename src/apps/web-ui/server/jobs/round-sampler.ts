@@ -1,6 +1,6 @@
 import { computeRunStart, type FaultsConfiguration } from '../../../../model/index.ts';
 import type { OnRound, RunSetup } from '../../../../simulation/index.ts';
-import type { RunPlace } from '../../../../simulation/storage/index.ts';
+import type { RunPlace } from '../../../../simulation/storage/formats.ts';
 
 /**
  * Index into the Int32Array that the worker thread shares with the server. This element counts the followers, which are

@@ -7,7 +7,8 @@ import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
 import { planOn } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import type { SimulationSource } from '../../../../simulation/requests/index.ts';
-import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
+import type { RunRow } from '../../../../simulation/storage/formats.ts';
+import { openStorageToWrite } from '../../../../simulation/storage/index.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { createRoundSampler, type RoundSamplerEvent } from './round-sampler.ts';
 

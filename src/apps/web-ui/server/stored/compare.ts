@@ -15,7 +15,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quantile } from '../../../../base/statistics/index.ts';
 import type { KnowledgeLookup } from '../../../../model/strategies/index.ts';
-import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../../../simulation/storage/formats.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { describeFaults } from './fault-texts.ts';
 import { checkGraphExists, checkIsRoundBased, type FindSimulation } from './find.ts';

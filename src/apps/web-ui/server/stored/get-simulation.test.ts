@@ -3,12 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
-import {
-  createDirectoryStorage,
-  csvRecords,
-  runsCsvKey,
-  type Storage,
-} from '../../../../simulation/storage/index.ts';
+import { csvRecords, runsCsvKey } from '../../../../simulation/storage/formats.ts';
+import { createDirectoryStorage, type Storage } from '../../../../simulation/storage/index.ts';
 import { asStored, gossip, inFolder, KARATE } from '../../../cli/command.fixture.ts';
 import { runsCsv } from '../../web/views/simulations/runs-csv.ts';
 import { inResults, reader, runInto } from './reading.fixture.ts';

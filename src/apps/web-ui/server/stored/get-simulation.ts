@@ -26,8 +26,8 @@ import {
   type DescribedRow,
   type PartialRunRow,
   runsCsvLine,
-  type Storage,
-} from '../../../../simulation/storage/index.ts';
+} from '../../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { FindSimulation } from './find.ts';
 import { simulationMessage, summaryMessage, uint32, wellFormed } from './messages.ts';
 import { type LoadRows, simulationCacheKey } from './rows.ts';

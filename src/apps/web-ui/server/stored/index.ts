@@ -6,8 +6,8 @@ import type {
   SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
+import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
 import { createFeedReader, type FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { OpenRun } from '../../replay/index.ts';

@@ -20,7 +20,8 @@ import {
   settingsWhere,
   simulationSpec,
 } from '../../../../model/settings.ts';
-import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
+import { describeStrategy } from '../../../../model/strategies/index.ts';
+import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
 import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
 import {
   EPIDEMIC_SETTINGS,

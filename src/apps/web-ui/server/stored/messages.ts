@@ -14,7 +14,7 @@ import type {
 import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
 import { timedKindOf } from '../../../../simulation/manifests/index.ts';
 import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
-import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../../../simulation/storage/formats.ts';
 import { outcomeFields } from '../../run-outcomes.ts';
 import { describeFaults } from './fault-texts.ts';
 

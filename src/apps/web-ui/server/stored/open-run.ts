@@ -9,12 +9,8 @@ import { inputError } from '../../../../base/errors/index.ts';
 import type { RunPlace as AskedPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { readRow } from '../../../../simulation/index.ts';
 import { runsPerBlockOf } from '../../../../simulation/manifests/index.ts';
-import {
-  changesKey,
-  historyKey,
-  type RunPlace,
-  type Storage,
-} from '../../../../simulation/storage/index.ts';
+import { changesKey, historyKey, type RunPlace } from '../../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
 import { createReplay, type OpenedRun, type OpenRun, openReplay } from '../../replay/index.ts';
 import { checkGraphExists, checkIsRoundBased, type FindSimulation } from './find.ts';
 import type { PrepareRuns } from './prepared-runs.ts';

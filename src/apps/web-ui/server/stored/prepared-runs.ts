@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import type { Strategies } from '../../../../model/strategies/index.ts';
+import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
 import { createStrategies } from '../../../../model/strategies/with-protocols.ts';
 import { createInterruptibleSetup, type RunSetup } from '../../../../simulation/index.ts';
 import {
@@ -13,7 +13,7 @@ import {
   planFromManifest,
 } from '../../../../simulation/manifests/index.ts';
 import { toFlag } from '../../../../simulation/requests/to-flags.ts';
-import { manifestKey } from '../../../../simulation/storage/index.ts';
+import { manifestKey } from '../../../../simulation/storage/formats.ts';
 import { spellLabel } from '../../web/labels.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import type { StoredGraph } from './stored-graphs.ts';

@@ -14,7 +14,7 @@ import * as assert from 'uvu/assert';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { simulationSpec } from '../../../../model/settings.ts';
-import type { Strategies } from '../../../../model/strategies/index.ts';
+import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
 import { createMeasurer, type FinishedSimulation } from '../../../../simulation/index.ts';
 import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
 import { planOne } from '../../../../simulation/plan/plan.fixture.ts';

@@ -8,12 +8,8 @@ import { parseRounds } from '../../../../analysis/results/index.ts';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
 import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
-import {
-  changesKey,
-  historyKey,
-  manifestKey,
-  type Storage,
-} from '../../../../simulation/storage/index.ts';
+import { changesKey, historyKey, manifestKey } from '../../../../simulation/storage/formats.ts';
+import type { Storage } from '../../../../simulation/storage/index.ts';
 import { createHistoryDecoder } from '../../replay/history-decoder.ts';
 import { inResults, karate, reader, refused, runInto } from './reading.fixture.ts';
 

@@ -8,7 +8,7 @@ import { planResources } from '../../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { formatStoredCsv } from '../../../../simulation/record/rows.ts';
 import { parseRequest, plainSimulation } from '../../../../simulation/requests/index.ts';
-import { runsCsv } from '../../../../simulation/storage/index.ts';
+import { runsCsv } from '../../../../simulation/storage/formats.ts';
 import { BUILTIN_CODE } from '../../replay/builtin-code.ts';
 import { createReplay } from '../../replay/index.ts';
 import type { ExperimentChoices } from './experiment.ts';

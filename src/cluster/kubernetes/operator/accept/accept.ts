@@ -13,11 +13,8 @@ import {
 import { EPIDEMICS } from '../../../../model/protocols/epidemics.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere, type SimulationSpec } from '../../../../model/settings.ts';
-import {
-  isEstablished,
-  resolveAlgorithmName,
-  type Strategies,
-} from '../../../../model/strategies/index.ts';
+import { isEstablished, resolveAlgorithmName } from '../../../../model/strategies/index.ts';
+import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
 import {
   chooseDeployment,
   computeSimulationSizes,

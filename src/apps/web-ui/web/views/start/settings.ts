@@ -4,7 +4,7 @@
  */
 import { GossipError, spellError } from '../../../../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../../../../base/schema/record.ts';
-import { PARAMETER_FIELDS } from '../../../../../model/setting-defaults.gen.ts';
+import { PARAMETER_FIELDS } from '../../../../../model/strategies/parameter-fields.ts';
 import { splitLatencies } from '../../../../../model/time/latency-list.ts';
 import {
   countCombinations,

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
-import { createCpuActivityCheck } from './remote-process.ts';
+import { createCpuActivityCheck } from './activity.ts';
 
 test('a program that only waits for a check does not end before its answer', () => {
-  const script = `import('${import.meta.resolve('./remote-process.ts')}')
+  const script = `import('${import.meta.resolve('./activity.ts')}')
     .then(({ createCpuActivityCheck }) => createCpuActivityCheck(1)(200))
     .then(() => console.log('answered'))`;
   const args = ['Deno' in globalThis ? 'eval' : '--eval', script];
