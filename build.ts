@@ -21,7 +21,7 @@ import { buildLibrary, EXPORTS, errorsOfLibrary, NODE_ONLY, OUTPUT } from './scr
 import { copyManual } from './scripts/manual.ts';
 import { collectLicenses } from './src/apps/licenses/collect.ts';
 import { trackBundledFiles } from './src/apps/licenses/plugin.ts';
-import { BUILTIN_FOLDER, findBuiltinNames } from './src/simulation/plugins/builtin-folder.ts';
+import { BUILTIN_FOLDER, findBuiltinNames } from './src/strategies/files/builtin-folder.ts';
 
 const DIST = 'dist';
 const { '#cli': CLI, '#host': HOST } = manifest.imports;
@@ -33,12 +33,12 @@ const ASSETS = [
   'LICENSE',
   'bin/gossip.js',
   'proto',
-  'src/simulation/pictures/font/inter-400.woff2',
-  'src/simulation/pictures/font/inter-latin-400.woff',
-  'src/simulation/pictures/font/inter-latin-400.woff2',
-  'src/simulation/pictures/font/inter-latin-600.woff2',
-  'src/simulation/pictures/font/unifont-400.woff2',
-  'src/simulation/pictures/font/OFL.txt',
+  'src/simulator/pictures/font/inter-400.woff2',
+  'src/simulator/pictures/font/inter-latin-400.woff',
+  'src/simulator/pictures/font/inter-latin-400.woff2',
+  'src/simulator/pictures/font/inter-latin-600.woff2',
+  'src/simulator/pictures/font/unifont-400.woff2',
+  'src/simulator/pictures/font/OFL.txt',
   'src/analysis/report/document/page.css',
   'src/analysis/report/document/page.js',
   'src/apps/web-ui/web/dist',

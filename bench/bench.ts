@@ -173,7 +173,7 @@ function tableOf(flags: {
   const beside = flags.beside && resolve(process.env.INIT_CWD ?? '', flags.beside);
   if (
     beside !== undefined &&
-    !['src/simulation', 'node_modules'].every((path) => existsSync(join(beside, path)))
+    !['src/apps', 'node_modules'].every((path) => existsSync(join(beside, path)))
   ) {
     throw new Error(`--beside ${flags.beside}: name a checkout of Gossip in which npm ci has run`);
   }

@@ -4,11 +4,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { wordsOfHash } from '../src/base/random/seeds.ts';
-import { startProcesses } from '../src/cluster/processes/processes.ts';
-import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { graphFromEdges } from '../src/graph/csr.ts';
-import type { HostConfiguration } from '../src/model/index.ts';
+import { startProcesses } from '../src/hosts/runner/processes.ts';
+import { createRemoteHosts } from '../src/hosts/runner/remote-host.ts';
+import type { HostConfiguration } from '../src/simulator/model/index.ts';
 import { readCpuTime } from '../testing/process-figures.ts';
 
 const COUNT = 3000;

@@ -7,7 +7,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Needs } from '../src/simulation/estimate/index.ts';
+import type { Needs } from '../src/simulator/estimate/index.ts';
 import { benchGraph } from './workload.ts';
 
 const FACTOR = 2;

@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { nextTurn } from '../src/base/runtime/next-turn.ts';
 import { median } from '../src/base/statistics/index.ts';
-import { broadcastOf } from '../src/engine/events/run.fixture.ts';
-import { createTimedRun, type TimedMeasurements } from '../src/engine/index.ts';
 import type { Graph } from '../src/graph/index.ts';
-import type { HostConfiguration } from '../src/model/index.ts';
-import flood from '../src/model/protocols/builtin/flood.ts';
-import { createDelay } from '../src/model/time/latency.ts';
+import { broadcastOf } from '../src/simulator/engine/events/run.fixture.ts';
+import { createTimedRun, type TimedMeasurements } from '../src/simulator/engine/index.ts';
+import type { HostConfiguration } from '../src/simulator/model/index.ts';
+import flood from '../src/simulator/model/protocols/builtin/flood.ts';
+import { createDelay } from '../src/simulator/model/time/latency.ts';
 import { type CLoop, compile, describeC, writeWords } from './c-loop.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import { benchGraph, DEGREE, processorSeconds, REPETITION } from './workload.ts';

@@ -10,7 +10,7 @@ import { createHistoryEncoder, createReplay } from '../src/apps/web-ui/replay/in
 import { ReadHistoryResponseSchema } from '../src/base/gen/gossip/v1/simulation_pb.ts';
 import { ring } from '../src/graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../src/graph/index.ts';
-import type { HostConfiguration } from '../src/model/index.ts';
+import type { HostConfiguration } from '../src/simulator/model/index.ts';
 
 const { values: flags } = parseArgs({
   options: {

@@ -1,4 +1,4 @@
-import { createExecutor } from '../src/simulation/index.ts';
+import { createExecutor } from '../src/simulator/index.ts';
 import { benchConfiguration, benchGraph, DEGREE, processorSeconds, speed } from './workload.ts';
 
 const NODES = 10_000_000;

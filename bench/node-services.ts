@@ -1,10 +1,10 @@
 /** Measures node services on the job of the original Python implementation, on Linux. */
 import { join } from 'node:path';
 import { median } from '../src/base/statistics/summary.ts';
-import { findNodeServices } from '../src/cluster/node-service/find.ts';
 import { complete } from '../src/graph/generators/index.ts';
 import { type Graph, graphFromEdges } from '../src/graph/index.ts';
-import { readResources } from '../src/simulation/requests/index.ts';
+import { findNodeServices } from '../src/node/find.ts';
+import { readResources } from '../src/simulator/requests/index.ts';
 import { startMinio } from '../testing/minio.ts';
 import { type Program, startNodeGraph } from '../testing/node-graph.ts';
 import { readCpuTime, readPeakMemory } from '../testing/process-figures.ts';

@@ -6,11 +6,11 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildExample, gossip } from '../e2e/programs/examples.ts';
-import { broadcastOf } from '../src/engine/events/run.fixture.ts';
-import { createTimedRun } from '../src/engine/events/run.ts';
-import type { PolledProtocol } from '../src/model/protocols/polled-protocol.ts';
-import { generateNodesGraph } from '../src/simulation/networks/nodes-graph.ts';
-import { loadWasmProtocol } from '../src/simulation/programs/index.ts';
+import { broadcastOf } from '../src/simulator/engine/events/run.fixture.ts';
+import { createTimedRun } from '../src/simulator/engine/events/run.ts';
+import type { PolledProtocol } from '../src/simulator/model/protocols/polled-protocol.ts';
+import { generateNodesGraph } from '../src/simulator/networks/nodes-graph.ts';
+import { loadWasmProtocol } from '../src/simulator/programs/index.ts';
 import { exitCode, report } from '../testing/report.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 

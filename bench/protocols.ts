@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { median } from '../src/base/statistics/index.ts';
-import { csvRecords } from '../src/simulation/storage/formats.ts';
+import { csvRecords } from '../src/simulator/results/index.ts';
 import { row } from './events.ts';
 
 /** The flags of `gossip run` for each row. */

@@ -2,10 +2,11 @@
  * A process that executes one row of rounds.ts. Its arguments: the checkout whose sources it uses, a file for the input of
  * rounds.c, and the arguments of `gossip run`. It answers each number n with the repetitions 1 to n.
  */
+import { globSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { RunResult } from '../src/simulation/run/executors/tally.ts';
+import type { RunResult } from '../src/simulator/run/executors/tally.ts';
 import { writeWords } from './c-loop.ts';
 
 /** The results of the repetitions from 1, and the processor time of all in seconds. */
@@ -23,11 +24,13 @@ const runCommand = await COMMANDS.run();
 const { planFromFlags }: typeof import('../src/apps/cli/run/plan-from-flags.ts') = await load(
   'apps/cli/run/plan-from-flags.ts',
 );
+// --beside may name a release in which the folder has its earlier name.
+const [simulator] = globSync('{simulator,simulation}/index.ts', { cwd: join(checkout, 'src') });
 const {
   createMeasurer,
   createExecutor,
   createInterruptibleSetup,
-}: typeof import('../src/simulation/index.ts') = await load('simulation/index.ts');
+}: typeof import('../src/simulator/index.ts') = await load(simulator);
 
 const command = runCommand(() => {})
   .action(() => {})

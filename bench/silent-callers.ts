@@ -9,7 +9,7 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { parseAddress } from '../src/cluster/transport/address.ts';
+import { parseAddress } from '../src/server/address.ts';
 
 /** Numbers of opened and closed connections. */
 export interface SilentSaid {

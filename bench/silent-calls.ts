@@ -8,9 +8,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { Health } from '../src/base/gen/grpc/health/v1/health_pb.ts';
-import { createCaller } from '../src/cluster/host/client/caller.ts';
-import { openSilentCalls } from '../src/cluster/http/silent-calls.fixture.ts';
-import { freePort } from '../src/cluster/transport/free-port.fixture.ts';
+import { createCaller } from '../src/server/caller.ts';
+import { freePort } from '../src/server/free-port.fixture.ts';
+import { openSilentCalls } from '../src/server/http/silent-calls.fixture.ts';
 import { figuresOf } from '../testing/process-figures.ts';
 
 const CALLS = 80_000;

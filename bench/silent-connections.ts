@@ -6,8 +6,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { createHostClient } from '../src/cluster/host/client/host-client.ts';
-import { createTcp, exchange, type TransportError } from '../src/cluster/transport/index.ts';
+import { createHostClient } from '../src/hosts/client/host-client.ts';
+import { createTcp, exchange, type TransportError } from '../src/hosts/transport/index.ts';
 import { type Figures, figuresOf } from '../testing/process-figures.ts';
 import { beginRunning, type Running } from '../testing/running.ts';
 import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { wordsOfHash } from '../src/base/random/seeds.ts';
-import { startProcesses } from '../src/cluster/processes/processes.ts';
-import { createRemoteHosts } from '../src/cluster/processes/remote-host.ts';
-import { createHost, type Host } from '../src/engine/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import type { Graph } from '../src/graph/graph.ts';
-import type { HostConfiguration } from '../src/model/index.ts';
-import { readResources } from '../src/simulation/requests/index.ts';
+import { startProcesses } from '../src/hosts/runner/processes.ts';
+import { createRemoteHosts } from '../src/hosts/runner/remote-host.ts';
+import { createHost, type Host } from '../src/simulator/engine/index.ts';
+import type { HostConfiguration } from '../src/simulator/model/index.ts';
+import { readResources } from '../src/simulator/requests/index.ts';
 import { costs } from './costs.ts';
 import { benchGraph } from './workload.ts';
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { createHost } from '../src/engine/index.ts';
+import { createHost } from '../src/simulator/engine/index.ts';
 import { benchGraph, DEGREE } from './workload.ts';
 
 const NODES = 200;

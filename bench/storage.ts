@@ -8,7 +8,7 @@ import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { openStorage, type Storage } from '../src/simulation/storage/index.ts';
+import { openStorage, type Storage } from '../src/storage/index.ts';
 import { startMinio } from '../testing/minio.ts';
 
 const { values: flags } = parseArgs({

@@ -9,12 +9,12 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
-import { simulationSpec } from '../src/model/settings.ts';
-import { createMeasurer, runSimulations, simulateRows } from '../src/simulation/index.ts';
-import { planOne } from '../src/simulation/plan/plan.fixture.ts';
-import { openStrategies } from '../src/simulation/plugins/index.ts';
-import { readResources } from '../src/simulation/requests/index.ts';
-import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
+import { createMeasurer, runSimulations, simulateRows } from '../src/simulator/index.ts';
+import { simulationSpec } from '../src/simulator/model/settings.ts';
+import { planOne } from '../src/simulator/plan/plan.fixture.ts';
+import { openStrategies } from '../src/simulator/plugins/index.ts';
+import { readResources } from '../src/simulator/requests/index.ts';
+import { createDirectoryStorage } from '../src/storage/index.ts';
 import { benchGraph } from './workload.ts';
 
 const { values: flags } = parseArgs({

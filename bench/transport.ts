@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { createTcp, type Transport, TransportError } from '../src/cluster/transport/index.ts';
+import { createTcp, type Transport, TransportError } from '../src/hosts/transport/index.ts';
 
 const { values: flags } = parseArgs({
   options: {

@@ -2,7 +2,7 @@ import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import type { Graph } from '../src/graph/graph.ts';
-import type { HostConfiguration } from '../src/model/index.ts';
+import type { HostConfiguration } from '../src/simulator/model/index.ts';
 
 export const DEGREE = 8;
 const SEED = 1;

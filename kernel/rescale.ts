@@ -1,6 +1,6 @@
 /** Keeps the weights of complex memory from underflowing, for the fast loop and for lanes. */
 
-/** As in src/model/partners/memory.ts: 2^-512 and 2^448. */
+/** As in src/strategies/partners/memory.ts: 2^-512 and 2^448. */
 export const FADED: f64 = 7.458340731200207e-155;
 const SCALE: f64 = 7.268387242956069e134;
 
@@ -10,7 +10,7 @@ function isFaded(weight: f64, start: f64): bool {
 }
 
 /**
- * Does the same as rescale in src/model/partners/memory.ts. `row` is the address of the node's offset, and `weights` and
+ * Does the same as rescale in src/strategies/partners/memory.ts. `row` is the address of the node's offset, and `weights` and
  * `start` are those of all slots.
  */
 export function rescale(weights: usize, start: usize, row: usize, slot: u32, before: f64): void {

@@ -1,11 +1,11 @@
 /** The pick by changing weights, for the fast loop and for lanes. */
 
-/** As in src/model/partners/sampling.ts. */
+/** As in src/strategies/partners/sampling.ts. */
 export const LARGE_DEGREE: u32 = 64;
 export const REJECTIONS: u32 = 4;
 
 /**
- * Does the same as pickByScan in src/model/partners/sampling.ts, with the node's weights at the address `own`, and room for
+ * Does the same as pickByScan in src/strategies/partners/sampling.ts, with the node's weights at the address `own`, and room for
  * their running sums at `sums`. Returns the place among the node's neighbors.
  *
  * It takes four weights at a time, since the processor cannot predict the end of a loop over single ones. Up to three of

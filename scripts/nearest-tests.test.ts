@@ -24,7 +24,7 @@ test('a changed test selects itself', () => {
 
 test('finds tests for a folder without any, and for workers', () => {
   const importers = readImporters();
-  const files = globSync('src/simulation/{manifests/*,run/**/*.worker}.ts');
+  const files = globSync('src/simulator/{manifests/*,run/**/*.worker}.ts');
   assert.ok(files.length > 5);
   for (const file of files)
     assert.ok(selectTests([file.replaceAll('\\', '/')], importers).length > 0, file);

@@ -7,9 +7,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import * as z from 'zod';
 import { LIBRARY_SETTINGS } from '../src/apps/library/check-options.ts';
 import { splitCamelCase } from '../src/base/text/index.ts';
-import { partsOf, textsOfPart } from '../src/model/setting-parts.ts';
-import type { FormTexts } from '../src/model/setting-texts.ts';
-import { defaultValues } from '../src/model/setting-values.ts';
+import { partsOf, textsOfPart } from '../src/simulator/model/setting-parts.ts';
+import type { FormTexts } from '../src/simulator/model/setting-texts.ts';
+import { defaultValues } from '../src/simulator/model/setting-values.ts';
 import {
   formatSettingHelp,
   namesWhere,
@@ -17,10 +17,10 @@ import {
   settingsWhere,
   toNumericColumn,
   unwrapSchema,
-} from '../src/model/settings.ts';
-import { priorPartnerFactor } from '../src/model/strategies/algorithms.ts';
-import { BUILTIN_STRATEGIES } from '../src/model/strategies/builtin-strategies.gen.ts';
-import { LISTABLE_SETTINGS } from '../src/simulation/requests/parse-request.ts';
+} from '../src/simulator/model/settings.ts';
+import { LISTABLE_SETTINGS } from '../src/simulator/requests/parse-request.ts';
+import { priorPartnerFactor } from '../src/strategies/algorithms.ts';
+import { BUILTIN_STRATEGIES } from '../src/strategies/builtin-strategies.gen.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
@@ -87,11 +87,11 @@ for (const { parameters } of Object.values(BUILTIN_STRATEGIES)) {
 }
 
 const FILES = {
-  'model/setting-texts.gen.ts': `/** How the settings are presented: see setting-texts.ts. */
+  'simulator/model/setting-texts.gen.ts': `/** How the settings are presented: see setting-texts.ts. */
 export const SETTING_TEXTS = [
 ${texts.join('')}] as const;
 `,
-  'model/form-texts.gen.ts': `/** The labels and hints of settings and their parts, by path: see setting-texts.ts. */
+  'simulator/model/form-texts.gen.ts': `/** The labels and hints of settings and their parts, by path: see setting-texts.ts. */
 export const FORM_TEXTS = {
 ${formTexts.join('')}};
 `,
@@ -102,7 +102,7 @@ export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fr
 export type ListedSetting =
 ${LISTABLE_SETTINGS.map((name) => `  | '${name}'`).join('\n')};
 `,
-  'model/setting-defaults.gen.ts': `/** The defaults of settings as texts, by the names of their columns. */
+  'simulator/model/notation/setting-defaults.gen.ts': `/** The defaults of settings as texts, by the names of their columns. */
 export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {
 ${defaults.join('')}};
 
@@ -124,7 +124,7 @@ ${network.join('')}] as const;
 
 for (const [path, content] of Object.entries(FILES)) {
   const file = new URL(`../src/${path}`, import.meta.url);
-  const text = `// Generated from src/model/settings.ts by \`npm run generate\`. Do not edit.\n\n${content}`;
+  const text = `// Generated from src/simulator/model/settings.ts by \`npm run generate\`. Do not edit.\n\n${content}`;
   if (!process.argv.includes('--check')) writeFileSync(file, text);
   else if (readFileSync(file, 'utf8') !== text) {
     console.error(`src/${path} is out of date: run npm run generate`);

@@ -3,10 +3,10 @@
  * browsers. `npm run generate` and the builds run it. With --check, fails if the list is out of date.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { ESTABLISHED_STRATEGIES } from '../src/model/strategies/builtin-names.ts';
-import { findBuiltinNames } from '../src/simulation/plugins/builtin-folder.ts';
+import { ESTABLISHED_STRATEGIES } from '../src/strategies/builtin-names.ts';
+import { findBuiltinNames } from '../src/strategies/files/builtin-folder.ts';
 
-const PATH = 'src/model/strategies/builtin-strategies.gen.ts';
+const PATH = 'src/strategies/builtin-strategies.gen.ts';
 
 // The other strategies follow alphabetically.
 const names = [...new Set([...ESTABLISHED_STRATEGIES, ...findBuiltinNames()])];

@@ -1,9 +1,9 @@
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { validatePlansForProcesses } from '../src/cluster/processes/on-processes.ts';
-import { simulationSpec } from '../src/model/settings.ts';
-import type { SimulationPlan } from '../src/simulation/plan/index.ts';
-import { planOne } from '../src/simulation/plan/plan.fixture.ts';
-import { openProtocols, openStrategies } from '../src/simulation/plugins/index.ts';
+import { validatePlansForProcesses } from '../src/hosts/runner/on-processes.ts';
+import { simulationSpec } from '../src/simulator/model/settings.ts';
+import type { SimulationPlan } from '../src/simulator/plan/index.ts';
+import { planOne } from '../src/simulator/plan/plan.fixture.ts';
+import { openProtocols, openStrategies } from '../src/simulator/plugins/index.ts';
 
 type Graphs = Parameters<typeof planOne>[1];
 

@@ -27,7 +27,7 @@ import {
   UNEQUAL_SWEEPS,
   WITHOUT_HISTOGRAMS,
 } from '../src/apps/cli/across-commands/corrected.fixture.ts';
-import { moduleFromText } from '../src/simulation/programs/programs.fixture.ts';
+import { moduleFromText } from '../src/simulator/programs/programs.fixture.ts';
 
 /**
  * Older manifests contain the paths of graph and strategy files, so these files are in a folder that no machine uses
@@ -503,7 +503,7 @@ function leaveHalf(
 
 /** Writes results of the published system, which we did not create. */
 function published(results: string): void {
-  const objects = new URL('../src/simulation/storage/fixtures/', import.meta.url);
+  const objects = new URL('../src/simulator/results/fixtures/', import.meta.url);
   rmSync(results, { recursive: true, force: true });
   for (const run of [1, 2]) {
     const to = join(

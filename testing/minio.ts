@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Client } from 'minio';
-import { freePort } from '../src/cluster/transport/free-port.fixture.ts';
+import { freePort } from '../src/server/free-port.fixture.ts';
 
 export interface MinioServer {
   readonly port: number;

@@ -1,7 +1,7 @@
-import { createNaive } from '../src/engine/testing/naive.ts';
-import { createFaults } from '../src/model/index.ts';
-import { createOrder } from '../src/model/schedule/turns.ts';
-import { type Executor, executeRun } from '../src/simulation/index.ts';
+import { createNaive } from '../src/simulator/engine/testing/naive.ts';
+import { type Executor, executeRun } from '../src/simulator/index.ts';
+import { createFaults } from '../src/simulator/model/index.ts';
+import { createOrder } from '../src/simulator/model/schedule/turns.ts';
 
 /**
  * Creates an executor whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not

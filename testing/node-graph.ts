@@ -2,8 +2,8 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 import pMap from 'p-map';
-import { findFreePorts } from '../src/cluster/transport/free-ports.ts';
 import { adjacencyText, type Graph } from '../src/graph/index.ts';
+import { findFreePorts } from '../src/server/free-ports.ts';
 
 /** A program and its first arguments, such as `node bin/gossip.js`. */
 export type Program = readonly string[];

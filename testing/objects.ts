@@ -1,4 +1,4 @@
-import type { Storage } from '../src/simulation/storage/index.ts';
+import type { Storage } from '../src/storage/index.ts';
 
 /** Number of concurrent reads. */
 const GETS = 16;

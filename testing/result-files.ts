@@ -2,11 +2,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Message, render, spellOption } from '../src/base/errors/index.ts';
-import { onProcesses } from '../src/cluster/processes/on-processes.ts';
-import { startProcesses } from '../src/cluster/processes/processes.ts';
-import { createMeasurer, runSimulations } from '../src/simulation/index.ts';
-import type { SimulationPlan } from '../src/simulation/plan/index.ts';
-import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
+import { onProcesses } from '../src/hosts/runner/on-processes.ts';
+import { startProcesses } from '../src/hosts/runner/processes.ts';
+import { createMeasurer, runSimulations } from '../src/simulator/index.ts';
+import type { SimulationPlan } from '../src/simulator/plan/index.ts';
+import { createDirectoryStorage } from '../src/storage/index.ts';
 
 /** The command of this program on Node. */
 export const NODE: readonly string[] = [process.execPath, 'bin/gossip.js'];

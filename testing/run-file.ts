@@ -2,7 +2,7 @@
 import module from 'node:module';
 import { resolve } from 'node:path';
 import { run } from 'uvu/run';
-import { patchDenoHttp2 } from '../src/cluster/http/deno-http2.ts';
+import { patchDenoHttp2 } from '../src/server/http/deno-http2.ts';
 
 // Tests open HTTP/2 servers and clients of their own.
 patchDenoHttp2();

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
 import { wordsOfHash } from '../src/base/random/seeds.ts';
-import { configureRequest } from '../src/cluster/host/converters/setup-message.ts';
-import type { RemoteProcess } from '../src/cluster/processes/remote-process.ts';
-import { createHost } from '../src/engine/index.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
-import type { HostConfiguration } from '../src/model/index.ts';
+import { configureRequest } from '../src/hosts/converters/setup-message.ts';
+import type { RemoteProcess } from '../src/hosts/runner/remote-process.ts';
+import { createHost } from '../src/simulator/engine/index.ts';
+import type { HostConfiguration } from '../src/simulator/model/index.ts';
 
 const NODES = 100;
 const DEGREE = 8;

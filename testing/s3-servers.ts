@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { retry } from '../src/base/runtime/index.ts';
-import { freePort } from '../src/cluster/transport/free-port.fixture.ts';
-import { startS3Server } from '../src/simulation/storage/s3-server.fixture.ts';
+import { freePort } from '../src/server/free-port.fixture.ts';
+import { startS3Server } from '../src/storage/s3-server.fixture.ts';
 import { startMinio } from './minio.ts';
 
 /** A running server. */

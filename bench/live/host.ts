@@ -1,13 +1,13 @@
 /** The work of load.ts as a live run: one host process, with this process as its runner. */
 import { fileURLToPath } from 'node:url';
-import { processorTime } from '../../src/cluster/processes/activity.ts';
-import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
-import { startProcesses } from '../../src/cluster/processes/processes.ts';
-import { simulationSpec } from '../../src/model/settings.ts';
-import { createCodeFromPlan, loadSetup } from '../../src/model/setup.ts';
-import { planResources } from '../../src/simulation/plan/index.ts';
-import { plannedSetup } from '../../src/simulation/plan/plan.ts';
-import { openProtocols, openStrategies } from '../../src/simulation/plugins/index.ts';
+import { createProcessExecutor } from '../../src/hosts/runner/process-executor.ts';
+import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { processorTime } from '../../src/runner/processes/activity.ts';
+import { simulationSpec } from '../../src/simulator/model/settings.ts';
+import { createCodeFromPlan, loadSetup } from '../../src/simulator/model/setup.ts';
+import { planResources } from '../../src/simulator/plan/index.ts';
+import { plannedSetup } from '../../src/simulator/plan/plan.ts';
+import { openProtocols, openStrategies } from '../../src/simulator/plugins/index.ts';
 import { BYTES, batchOf, DURATION, NODES, type Probe, WAIT, WARM_UP } from './load.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('protocols', import.meta.url));

@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { wordsOfHash } from '../../src/base/random/seeds.ts';
-import { configureRequest } from '../../src/cluster/host/converters/setup-message.ts';
-import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
-import type { HostConfiguration } from '../../src/model/index.ts';
-import type { MemoryKind } from '../../src/model/partners/memory.ts';
-import { hostBytes } from '../../src/simulation/estimate/pods.ts';
-import { concurrentRunsFor } from '../../src/simulation/plan/sharing.ts';
+import { configureRequest } from '../../src/hosts/converters/setup-message.ts';
+import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { hostBytes } from '../../src/simulator/estimate/pods.ts';
+import type { HostConfiguration } from '../../src/simulator/model/index.ts';
+import { concurrentRunsFor } from '../../src/simulator/plan/sharing.ts';
+import type { MemoryKind } from '../../src/strategies/partners/memory.ts';
 import { benchGraph, DEGREE, randomWeights } from '../workload.ts';
 
 /** A host to measure, on a graph of degree 8. */

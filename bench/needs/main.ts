@@ -1,5 +1,5 @@
 /**
- * Repeats the measurements for src/simulation/estimate/costs.ts:
+ * Repeats the measurements for src/simulator/estimate/costs.ts:
  * node bench/needs/main.ts [--program FILE] [--memory] [--sockets].
  * FILE is the measured program: bin/gossip.js, or that of a bundle (node build.ts), which the image contains and
  * which needs less memory. Prints each figure beside the estimate. Runs on Linux; CPU times need an idle machine.

@@ -1,7 +1,7 @@
 /** Serves COUNT hosts in this process and prints their addresses: node bench/needs/many-hosts.ts COUNT. */
 
 import { VERSION } from '../../src/base/runtime/version.ts';
-import { serveHost } from '../../src/cluster/host/server/serve-host.ts';
+import { serveHost } from '../../src/hosts/server/serve-host.ts';
 
 const count = Number(process.argv[2]);
 const served = [];

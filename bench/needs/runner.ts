@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Graph } from '../../src/graph/index.ts';
-import { memoryBytes, runnerBytes } from '../../src/simulation/estimate/pods.ts';
+import { memoryBytes, runnerBytes } from '../../src/simulator/estimate/pods.ts';
 import { benchGraph, DEGREE } from '../workload.ts';
 import { memoryOf } from './hosts.ts';
 

@@ -1,13 +1,13 @@
 import { wordsOfHash } from '../../src/base/random/seeds.ts';
-import { startProcesses } from '../../src/cluster/processes/processes.ts';
-import { createRemoteHosts } from '../../src/cluster/processes/remote-host.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
-import type { HostConfiguration } from '../../src/model/index.ts';
-import type { MemoryKind } from '../../src/model/partners/memory.ts';
-import type { SimulationSizes } from '../../src/simulation/estimate/index.ts';
-import { configureSeconds, runOnHosts, type Work } from '../../src/simulation/estimate/work.ts';
-import { concurrentRunsFor } from '../../src/simulation/plan/sharing.ts';
-import { executeRun } from '../../src/simulation/run/executors/execute-run.ts';
+import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { createRemoteHosts } from '../../src/hosts/runner/remote-host.ts';
+import type { SimulationSizes } from '../../src/simulator/estimate/index.ts';
+import { configureSeconds, runOnHosts, type Work } from '../../src/simulator/estimate/work.ts';
+import type { HostConfiguration } from '../../src/simulator/model/index.ts';
+import { concurrentRunsFor } from '../../src/simulator/plan/sharing.ts';
+import { executeRun } from '../../src/simulator/run/executors/execute-run.ts';
+import type { MemoryKind } from '../../src/strategies/partners/memory.ts';
 import { readCpuTime } from '../../testing/process-figures.ts';
 import { benchGraph, DEGREE } from '../workload.ts';
 
@@ -33,7 +33,7 @@ const CASES: readonly Case[] = [
 const WARM_UP = 1;
 const RUNS = 3;
 
-/** Prints both times, beside the estimate of src/simulation/estimate/costs.ts. */
+/** Prints both times, beside the estimate of src/simulator/estimate/costs.ts. */
 export async function sockets(program: readonly string[]): Promise<void> {
   console.log('\nSeconds of CPU time, runner + hosts');
   console.log(

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { wordsOfHash } from '../../src/base/random/seeds.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
 import type { Graph } from '../../src/graph/graph.ts';
-import type { HostConfiguration } from '../../src/model/index.ts';
 import {
   createExecutor,
   type Executor,
   type RecordedRun,
   type RecordingSetup,
   recordRounds,
-} from '../../src/simulation/index.ts';
+} from '../../src/simulator/index.ts';
+import type { HostConfiguration } from '../../src/simulator/model/index.ts';
 
 /** Number of runs before the hosts are configured again. */
 const RUNS_A_SETUP = 64;

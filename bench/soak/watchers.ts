@@ -7,8 +7,8 @@ import {
   Http2SessionManager,
 } from '@connectrpc/connect-node';
 import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
-import { parseAddress } from '../../src/cluster/transport/address.ts';
-import { TOKEN_HEADER } from '../../src/cluster/transport/token.ts';
+import { parseAddress } from '../../src/server/address.ts';
+import { TOKEN_HEADER } from '../../src/server/token.ts';
 
 /** Watchers of hosts. They connect, watch for a while, and disconnect in different ways. */
 export interface Watchers {

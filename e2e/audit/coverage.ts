@@ -1,6 +1,6 @@
 /** Holds the audit to what the source declares, so that nothing new goes untested. */
-import { EPIDEMICS } from '../../src/model/protocols/epidemics.ts';
-import { namesWhere } from '../../src/model/settings.ts';
+import { EPIDEMICS } from '../../src/simulator/model/protocols/epidemics.ts';
+import { namesWhere } from '../../src/simulator/model/settings.ts';
 import { FAULT_KINDS, FORMS } from './faults.ts';
 import { PROTOCOLS, type Request } from './request.ts';
 import { VALUES } from './settings.ts';

@@ -1,6 +1,6 @@
 /** Draws requests whose runs often end badly. Those of `drawRequest` rarely do, because their faults are brief. */
-import type { FaultKind } from '../../src/model/faults/fault-list.ts';
-import { TIMED_PROTOCOLS } from '../../src/model/protocols/timed-protocols.ts';
+import type { FaultKind } from '../../src/simulator/model/faults/fault-list.ts';
+import { TIMED_PROTOCOLS } from '../../src/simulator/model/protocols/timed-protocols.ts';
 import { drawFaultOf, FAULT_KINDS, type Fault } from './faults.ts';
 import type { Random } from './random.ts';
 import { type Flags, MEMBERSHIPS, PROTOCOLS, type Request } from './request.ts';

@@ -1,5 +1,5 @@
-import type { FaultKind } from '../../src/model/faults/fault-list.ts';
-import { scheduleEntry, TIMED_ONLY_FAULTS } from '../../src/model/faults/fault-spec.ts';
+import type { FaultKind } from '../../src/simulator/model/faults/fault-list.ts';
+import { scheduleEntry, TIMED_ONLY_FAULTS } from '../../src/simulator/model/faults/fault-spec.ts';
 import type { Random } from './random.ts';
 
 /** A fault flag. Times are in milliseconds, and those of a rolling restart are the latest of its last batch. */

@@ -1,10 +1,13 @@
 import { microseconds } from '../../src/base/schema/units.ts';
-import { BUILTIN_PROTOCOLS, findsMean } from '../../src/model/protocols/builtin-protocols.ts';
-import { EPIDEMICS } from '../../src/model/protocols/epidemics.ts';
-import { isMembership } from '../../src/model/protocols/timed-protocol.ts';
-import { TIMED_PROTOCOLS } from '../../src/model/protocols/timed-protocols.ts';
-import { appliesIn, type Mode, namesWhere } from '../../src/model/settings.ts';
-import { toFlag } from '../../src/simulation/requests/to-flags.ts';
+import { toFlag } from '../../src/simulator/model/notation/to-flags.ts';
+import {
+  BUILTIN_PROTOCOLS,
+  findsMean,
+} from '../../src/simulator/model/protocols/builtin-protocols.ts';
+import { EPIDEMICS } from '../../src/simulator/model/protocols/epidemics.ts';
+import { isMembership } from '../../src/simulator/model/protocols/timed-protocol.ts';
+import { TIMED_PROTOCOLS } from '../../src/simulator/model/protocols/timed-protocols.ts';
+import { appliesIn, type Mode, namesWhere } from '../../src/simulator/model/settings.ts';
 import { drawFault, type Fault, findLastChange } from './faults.ts';
 import type { Random } from './random.ts';
 import { COMPANIONS, EPIDEMIC_VALUES, VALUES } from './settings.ts';

@@ -1,4 +1,4 @@
-import type { SettingName } from '../../src/model/settings.ts';
+import type { SettingName } from '../../src/simulator/model/settings.ts';
 
 const DRAWN_APART = 'drawRequest chooses it';
 const WEIGHTS = 'it only tunes the weights of partners';

@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { parse } from 'yaml';
-import { kubeConfig } from '../../src/cluster/kubernetes/api/api-server.fixture.ts';
-import { createObjectNames, LABELS } from '../../src/cluster/kubernetes/operator/names.ts';
-import { GRAPHS } from '../../src/cluster/kubernetes/runner/assignment.fixture.ts';
-import { spansOf } from '../../src/cluster/telemetry/collector.fixture.ts';
+import { kubeConfig } from '../../src/kubernetes/api/api-server.fixture.ts';
+import { createObjectNames, LABELS } from '../../src/kubernetes/operator/names.ts';
+import { GRAPHS } from '../../src/kubernetes/runner/assignment.fixture.ts';
+import { spansOf } from '../../src/server/telemetry/collector.fixture.ts';
 
 /** An API server of a cluster with Graphs and one finished Simulation. It also collects traces. */
 export interface ApiServer {

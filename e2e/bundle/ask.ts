@@ -5,7 +5,7 @@ import { createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { exposed } from '../../src/cluster/telemetry/exposed.fixture.ts';
+import { exposed } from '../../src/server/telemetry/exposed.fixture.ts';
 
 /** Maximum time until a server listens on a busy machine, in milliseconds. */
 const STARTED = 120_000;

@@ -11,8 +11,8 @@ import {
   KARATE,
   startGossip,
 } from '../../src/apps/cli/command.fixture.ts';
-import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
-import { timedTest, within } from '../../src/cluster/transport/within.fixture.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
+import { timedTest, within } from '../../src/server/within.fixture.ts';
 
 const RUN = [KARATE, '--seed', '3', '--repetitions', '3', '--format', 'csv'];
 /** A token of characters that HTTP/2 does not compress, so that it would be visible in the traffic. */

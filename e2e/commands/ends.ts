@@ -11,8 +11,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, gossip, KARATE } from '../../src/apps/cli/command.fixture.ts';
 import { COMMANDS } from '../../src/apps/cli/main.ts';
-import { kubeConfig } from '../../src/cluster/kubernetes/api/api-server.fixture.ts';
-import { within } from '../../src/cluster/transport/within.fixture.ts';
+import { kubeConfig } from '../../src/kubernetes/api/api-server.fixture.ts';
+import { within } from '../../src/server/within.fixture.ts';
 import { BUSY, type BusyPlace, MANY_RUNS } from './busy.ts';
 
 /** Number of concurrent commands. */

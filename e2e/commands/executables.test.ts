@@ -10,7 +10,7 @@ import {
   protocolYaml,
   readPids,
   writeScript,
-} from '../../src/simulation/programs/process-program.fixture.ts';
+} from '../../src/simulator/programs/process-program.fixture.ts';
 
 /** Windows runs no executables. */
 const onUnix = process.platform === 'win32' ? test.skip : test;

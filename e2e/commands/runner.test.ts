@@ -11,12 +11,12 @@ import {
 } from '../../src/apps/cli/command.fixture.ts';
 import { withPublishedNodes } from '../../src/apps/cli/runner/published-nodes.fixture.ts';
 import { VERSION } from '../../src/base/runtime/version.ts';
-import { type ServedHost, serveHost } from '../../src/cluster/host/server/serve-host.ts';
-import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
 import { parseGraphResource } from '../../src/graph/formats/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
-import { RUN_COLUMNS } from '../../src/simulation/storage/formats.ts';
+import { type ServedHost, serveHost } from '../../src/hosts/server/serve-host.ts';
+import { timedTest } from '../../src/server/within.fixture.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
+import { RUN_COLUMNS } from '../../src/simulator/results/index.ts';
 
 async function withHosts(
   tokens: readonly string[],

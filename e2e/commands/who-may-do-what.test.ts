@@ -7,10 +7,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, gossip, inFolder } from '../../src/apps/cli/command.fixture.ts';
-import { requestStatus } from '../../src/cluster/http/status.fixture.ts';
-import { ROLE_NAMES } from '../../src/cluster/tls/credentials.ts';
-import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
-import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
+import { requestStatus } from '../../src/server/http/status.fixture.ts';
+import { ROLE_NAMES } from '../../src/server/tls/credentials.ts';
+import { timedTest } from '../../src/server/within.fixture.ts';
 
 const TOKEN = '0123456789abcdef';
 const NETWORK = '--host=0.0.0.0';

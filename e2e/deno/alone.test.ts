@@ -7,8 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, timeless } from '../../src/apps/cli/command.fixture.ts';
-import { NODE, runnerOf } from '../../src/cluster/node-service/served-node.fixture.ts';
-import { freePort } from '../../src/cluster/transport/free-port.fixture.ts';
+import { NODE, runnerOf } from '../../src/node/served-node.fixture.ts';
+import { freePort } from '../../src/server/free-port.fixture.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 
 /** How long a node may take to start and stop, in milliseconds. */
@@ -48,7 +48,7 @@ test('deno install', () => {
 
 test('deno check covers the source', () => {
   const said = deno(['check']);
-  assert.match(said, 'Check src/cluster/node-service/deno-serve.ts');
+  assert.match(said, 'Check src/node/deno-serve.ts');
   assert.match(said, 'Check src/apps/cli/main.ts');
 });
 

@@ -2,8 +2,8 @@
 // because the workaround of one would also protect the other.
 import { createInterface } from 'node:readline';
 import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
-import { createCaller } from '../../src/cluster/host/client/caller.ts';
-import { createInspector } from '../../src/cluster/host/client/inspector.ts';
+import { createInspector } from '../../src/hosts/client/inspector.ts';
+import { createCaller } from '../../src/server/caller.ts';
 
 const [name, address] = process.argv.slice(2);
 

@@ -1,4 +1,4 @@
-/** Ends many gRPC connections of servers and clients on Deno, which crash without src/cluster/http/deno-http2.ts. */
+/** Ends many gRPC connections of servers and clients on Deno, which crash without src/server/http/deno-http2.ts. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,9 +8,9 @@ import { createInterface } from 'node:readline';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { Client, credentials } from '@grpc/grpc-js';
 import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
-import { ROLE_NAMES } from '../../src/cluster/tls/credentials.ts';
-import { PROTOCOL } from '../../src/cluster/transport/protocol.ts';
-import { within } from '../../src/cluster/transport/within.fixture.ts';
+import { PROTOCOL } from '../../src/server/protocol.ts';
+import { ROLE_NAMES } from '../../src/server/tls/credentials.ts';
+import { within } from '../../src/server/within.fixture.ts';
 import { DENO, startServer } from './entries.ts';
 
 /** Makes glibc overwrite freed memory, so that a use after free crashes. */

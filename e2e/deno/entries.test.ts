@@ -7,8 +7,8 @@ import { createConnectTransport } from '@connectrpc/connect-web';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Gossip } from '../../src/apps/library/client.ts';
-import { withPeer } from '../../src/cluster/node-service/served-node.fixture.ts';
-import { timedTest } from '../../src/cluster/transport/within.fixture.ts';
+import { withPeer } from '../../src/node/served-node.fixture.ts';
+import { timedTest } from '../../src/server/within.fixture.ts';
 import { startEntry } from './entries.ts';
 
 const describe = ({ port }) => ({ HOSTNAME: 'a', NEIGHBORS: `b=127.0.0.1:${port}` });

@@ -6,9 +6,9 @@ import {
   over,
   simulation,
   world,
-} from '../../src/cluster/kubernetes/operator/decide/decide.fixture.ts';
-import type { ParsedSimulation } from '../../src/cluster/kubernetes/operator/simulation.ts';
-import { UNSEEN } from '../../src/cluster/kubernetes/operator/status.ts';
+} from '../../src/kubernetes/operator/decide/decide.fixture.ts';
+import type { ParsedSimulation } from '../../src/kubernetes/operator/simulation.ts';
+import { UNSEEN } from '../../src/kubernetes/operator/status.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 /** The expected results of kstatus for a Simulation in consecutive states. */

@@ -13,7 +13,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossipWith } from '../../src/apps/cli/command.fixture.ts';
 import { Gossip, NewsService } from '../../src/apps/library/client.ts';
-import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { auditPage } from '../page/audit-page.ts';

@@ -2,9 +2,9 @@ import { create, toBinary } from '@bufbuild/protobuf';
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 import { PeerFrameSchema, PeerRequestSchema } from '../../src/base/gen/gossip/v1/peer_pb.ts';
-import { encodeEnvelope } from '../../src/cluster/host/converters/envelope.ts';
-import { RUN_ID } from '../../src/cluster/host/server/live.fixture.ts';
-import { writeHello, writeMessage } from '../../src/cluster/transport/frames.ts';
+import { encodeEnvelope } from '../../src/hosts/converters/envelope.ts';
+import { RUN_ID } from '../../src/hosts/server/live.fixture.ts';
+import { writeHello, writeMessage } from '../../src/hosts/transport/frames.ts';
 import { spoiled } from './bytes.ts';
 import { anyMessage } from './messages.ts';
 

@@ -4,7 +4,7 @@ import {
   frame,
   GREETING,
   packed,
-} from '../../src/cluster/http/http2-frames.fixture.ts';
+} from '../../src/server/http/http2-frames.fixture.ts';
 
 /** Returns a request as bytes. */
 export interface Request {

@@ -3,11 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError } from '@connectrpc/connect';
 import fc from 'fast-check';
 import { LivePreparationSchema } from '../../src/base/gen/gossip/v1/host_pb.ts';
-import {
-  parsePlainData,
-  stringifyPlainData,
-} from '../../src/cluster/host/converters/plain-data.ts';
-import { clock } from '../../src/cluster/host/server/clock.ts';
+import { parsePlainData, stringifyPlainData } from '../../src/hosts/converters/plain-data.ts';
+import { clock } from '../../src/hosts/server/clock.ts';
 import {
   FLOODED,
   liveDriverOf,
@@ -17,7 +14,7 @@ import {
   prepare,
   type Step,
   until,
-} from '../../src/cluster/host/server/live.fixture.ts';
+} from '../../src/hosts/server/live.fixture.ts';
 import { anyMessage } from './messages.ts';
 
 const nodes = { kind: 'random', count: 2 } as const;

@@ -6,7 +6,7 @@ import {
   frame,
   GREETING,
   packed,
-} from '../../src/cluster/http/http2-frames.fixture.ts';
+} from '../../src/server/http/http2-frames.fixture.ts';
 
 /** Number of concurrent connections, each from a different address. */
 const CONNECTIONS = 10;

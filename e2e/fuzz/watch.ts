@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { processorTime } from '../../src/cluster/processes/activity.ts';
+import { processorTime } from '../../src/runner/processes/activity.ts';
 import { readPeakMemory } from '../../testing/process-figures.ts';
 
 /** Maximum resources of a server. */

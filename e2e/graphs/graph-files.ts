@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GraphSource } from '../../src/graph/index.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

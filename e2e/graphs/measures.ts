@@ -7,7 +7,7 @@ import { type FamilyParameters, generate } from '../../src/graph/generators/inde
 import { type Graph, type GraphSource, numberOf } from '../../src/graph/index.ts';
 import { measureGraph, measureNodes } from '../../src/graph/measures/index.ts';
 import { iterateEdges } from '../../src/graph/writers.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

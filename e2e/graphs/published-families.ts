@@ -2,7 +2,7 @@
 // them, it draws 50 graphs with the same parameters. If both have the same model, the rank of the published graph among
 // ours is uniformly distributed. Exits with 1 if these ranks are too high or too low overall.
 import { existsSync } from 'node:fs';
-import { readResources } from '../../src/simulation/requests/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 import { publicData } from '../../testing/public-data.ts';
 import { drawNumbers, measure, NAMES } from './families/draw-numbers.ts';
 

@@ -12,8 +12,8 @@ import {
   LEASE,
   NAMESPACE,
   openCluster,
-} from '../../src/cluster/kubernetes/api/index.ts';
-import { freePort } from '../../src/cluster/transport/free-port.fixture.ts';
+} from '../../src/kubernetes/api/index.ts';
+import { freePort } from '../../src/server/free-port.fixture.ts';
 import { check, exitCode, report } from '../../testing/report.ts';
 
 const KUBE = fileURLToPath(new URL('../../../shared/kube/', import.meta.url));

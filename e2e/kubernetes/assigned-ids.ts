@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { stringify } from 'yaml';
 import { kustomized } from '../../scripts/kustomized.ts';
-import { makeCertificates } from '../../src/cluster/tls/make-certificates.ts';
-import { openStorage } from '../../src/simulation/storage/index.ts';
+import { makeCertificates } from '../../src/server/tls/make-certificates.ts';
+import { openStorage } from '../../src/storage/index.ts';
 import {
   apply,
   idle,

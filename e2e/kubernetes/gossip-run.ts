@@ -5,7 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openStorage } from '../../src/simulation/storage/index.ts';
+import { openStorage } from '../../src/storage/index.ts';
 import {
   kubectl,
   leftOf,

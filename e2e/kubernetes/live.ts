@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { csvRecords } from '../../src/simulation/storage/formats.ts';
-import { openStorage, type Storage } from '../../src/simulation/storage/index.ts';
+import { csvRecords } from '../../src/simulator/results/index.ts';
+import { openStorage, type Storage } from '../../src/storage/index.ts';
 import {
   ended,
   kubectl,

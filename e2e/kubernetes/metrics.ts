@@ -3,7 +3,7 @@
 // every 5 s, and prints the durations.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { documented, exposed } from '../../src/cluster/telemetry/exposed.fixture.ts';
+import { documented, exposed } from '../../src/server/telemetry/exposed.fixture.ts';
 import {
   apply,
   ended,

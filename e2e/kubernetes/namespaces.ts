@@ -8,11 +8,11 @@ import { mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hostNames } from '../../src/cluster/kubernetes/runner/dns.ts';
-import { simulationSpec } from '../../src/model/settings.ts';
-import { runnerResources } from '../../src/simulation/estimate/pods.ts';
-import type { Assignment } from '../../src/simulation/manifests/assignment.ts';
-import { openStorage } from '../../src/simulation/storage/index.ts';
+import { hostNames } from '../../src/kubernetes/runner/dns.ts';
+import { runnerResources } from '../../src/simulator/estimate/pods.ts';
+import type { Assignment } from '../../src/simulator/manifests/assignment.ts';
+import { simulationSpec } from '../../src/simulator/model/settings.ts';
+import { openStorage } from '../../src/storage/index.ts';
 import {
   circle,
   NAMESPACE,

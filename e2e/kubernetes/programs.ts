@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { floodModule } from '../../src/simulation/programs/programs.fixture.ts';
+import { floodModule } from '../../src/simulator/programs/programs.fixture.ts';
 import {
   apply,
   ended,

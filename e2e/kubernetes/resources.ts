@@ -2,9 +2,9 @@
 // names accepts and rejects. Applies the CRDs in deploy/base/crds first. Needs no operator.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { simulationStatus } from '../../src/cluster/kubernetes/operator/status.ts';
 import { graphResource } from '../../src/graph/formats/index.ts';
-import { simulationResource } from '../../src/simulation/requests/index.ts';
+import { simulationStatus } from '../../src/kubernetes/operator/status.ts';
+import { simulationResource } from '../../src/simulator/requests/index.ts';
 import { publicData } from '../../testing/public-data.ts';
 import { exitCode, report, skip } from '../../testing/report.ts';
 import {

@@ -3,7 +3,7 @@
 // `gossip run` in memory with the same seed.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readResources } from '../../src/simulation/requests/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 import { CODE, combinations, specOf } from '../../testing/combinations.ts';
 import {
   apply,

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { openStorage } from '../../src/simulation/storage/index.ts';
+import { openStorage } from '../../src/storage/index.ts';
 import {
   apply,
   ended,

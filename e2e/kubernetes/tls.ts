@@ -4,16 +4,16 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { HOST_PORT, PEER_PORT } from '../../src/cluster/kubernetes/operator/names.ts';
+import { writeHello, writeRequest } from '../../src/hosts/transport/frames.ts';
+import { request } from '../../src/hosts/transport/request.fixture.ts';
+import { answersIn, bytesOf } from '../../src/hosts/transport/stranger.fixture.ts';
+import { HOST_PORT, PEER_PORT } from '../../src/kubernetes/operator/names.ts';
 import {
   documented as documentedMetrics,
   exposed,
-} from '../../src/cluster/telemetry/exposed.fixture.ts';
-import { makeCertificates } from '../../src/cluster/tls/make-certificates.ts';
-import { writeHello, writeRequest } from '../../src/cluster/transport/frames.ts';
-import { request } from '../../src/cluster/transport/request.fixture.ts';
-import { answersIn, bytesOf } from '../../src/cluster/transport/stranger.fixture.ts';
-import { TOKEN_HEADER } from '../../src/cluster/transport/token.ts';
+} from '../../src/server/telemetry/exposed.fixture.ts';
+import { makeCertificates } from '../../src/server/tls/make-certificates.ts';
+import { TOKEN_HEADER } from '../../src/server/token.ts';
 import {
   apply,
   ended,

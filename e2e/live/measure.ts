@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs, promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { commandLine } from '../../src/apps/cli/command.fixture.ts';
-import type { TraceHead } from '../../src/engine/live/trace.ts';
+import type { TraceHead } from '../../src/simulator/engine/live/trace.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { rowsOf } from '../real-libraries/simulate.ts';
 

@@ -6,7 +6,7 @@ import {
   CRASH_COMPARED,
   withoutSuspicions,
 } from '../../src/apps/web-ui/web/views/ask/outcome-charts.ts';
-import { OUTCOME } from '../../src/simulation/record/outcomes.ts';
+import { OUTCOME } from '../../src/simulator/record/outcomes.ts';
 
 /**
  * Runs the commands that a page shows, and returns the numbers of the page that they do not print.

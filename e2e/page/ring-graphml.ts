@@ -1,4 +1,4 @@
-import { xmlText } from '../../src/simulation/pictures/xml.ts';
+import { xmlText } from '../../src/simulator/pictures/xml.ts';
 
 /** Returns a GraphML file of a ring of nodes with these names, which may contain any characters. */
 export function ringGraphml(names: readonly string[]): string {

@@ -1,11 +1,11 @@
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { mean, normalQuantile } from '../../src/base/statistics/index.ts';
-import { createHost } from '../../src/engine/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
 import { components, type Graph } from '../../src/graph/index.ts';
-import { PLAIN } from '../../src/model/node/settings.ts';
-import labelPropagation from '../../src/model/strategies/builtin/community_label_propagation.ts';
-import { createLearnerFactory } from '../../src/model/strategies/learner.ts';
+import { createHost } from '../../src/simulator/engine/index.ts';
+import { PLAIN } from '../../src/simulator/model/node/settings.ts';
+import labelPropagation from '../../src/strategies/builtin/community_label_propagation.ts';
+import { createLearnerFactory } from '../../src/strategies/learner.ts';
 
 /** A published network of Sirocchi and Bogliolo: the parameters of FARZ, and a number for our seeds. */
 export interface Network {

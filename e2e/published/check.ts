@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Command, CommanderError } from 'commander';
 import { integerFlag, wordFlag } from '../../src/apps/cli/flags/flags.ts';
 import { inputError } from '../../src/base/errors/errors.ts';
-import { MAXIMUM_SEED, readResources } from '../../src/simulation/requests/index.ts';
+import { MAXIMUM_SEED, readResources } from '../../src/simulator/requests/index.ts';
 import { compare, LIMIT, UNUSUAL } from './compare.ts';
 import { WRONG, type Wrong } from './replay.ts';
 import { replayAll } from './replay-all.ts';

@@ -10,8 +10,8 @@ import {
   startNode,
   testInTime,
   withPeer,
-} from '../../src/cluster/node-service/served-node.fixture.ts';
-import { listenOn } from '../../src/cluster/transport/listening.ts';
+} from '../../src/node/served-node.fixture.ts';
+import { listenOn } from '../../src/server/listening.ts';
 
 const HERE = ['--host', '127.0.0.1', '--port', '0', '--peer-port', '0'];
 

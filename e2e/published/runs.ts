@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { inputError } from '../../src/base/errors/errors.ts';
-import { parseAlgorithmName } from '../../src/model/strategies/index.ts';
+import { parseAlgorithmName } from '../../src/strategies/index.ts';
 
 /** Published runs that only differ in graph and repetition. */
 export interface Group {

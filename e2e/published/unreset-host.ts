@@ -1,7 +1,7 @@
-import type { Host } from '../../src/engine/host.ts';
-import type { Engine } from '../../src/engine/rounds/engine.ts';
-import { createGeneral } from '../../src/engine/rounds/general.ts';
-import type { HostConfiguration } from '../../src/model/configuration.ts';
+import type { Host } from '../../src/simulator/engine/host.ts';
+import type { Engine } from '../../src/simulator/engine/rounds/engine.ts';
+import { createGeneral } from '../../src/simulator/engine/rounds/general.ts';
+import type { HostConfiguration } from '../../src/simulator/model/configuration.ts';
 
 /** A deliberately wrong host: `reset` restores the start values, but keeps the memory. */
 export function createUnresetHost(): Host {

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Graph } from '../../src/graph/index.ts';
-import { weigh } from '../../src/model/strategies/index.ts';
-import type { NodeMeasures } from '../../src/model/strategies/view.ts';
-import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
+import type { SimulationPlan } from '../../src/simulator/plan/index.ts';
+import { weigh } from '../../src/strategies/index.ts';
+import type { NodeMeasures } from '../../src/strategies/view.ts';
 
 /** Weights by slot, and the indices of the partitions that lead to them. Their runs can be executed together. */
 interface SharedWeights {

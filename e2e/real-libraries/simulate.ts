@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { csvField } from '../../src/simulation/storage/csv-field.ts';
+import { csvField } from '../../src/simulator/results/csv-field.ts';
 
 /** A row of a CSV file, by the names of its columns. */
 export type Row = Record<string, string>;

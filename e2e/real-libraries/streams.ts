@@ -1,10 +1,10 @@
 /** Steady streams of messages against Linux TCP and quic-go. */
 import { readFileSync } from 'node:fs';
 import { mean } from '../../src/base/statistics/index.ts';
-import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
-import { createTimedRun } from '../../src/engine/index.ts';
 import { complete } from '../../src/graph/generators/index.ts';
-import flood from '../../src/model/protocols/builtin/flood.ts';
+import { broadcastOf } from '../../src/simulator/engine/events/run.fixture.ts';
+import { createTimedRun } from '../../src/simulator/engine/index.ts';
+import flood from '../../src/simulator/model/protocols/builtin/flood.ts';
 import { nearestRank, percent, type Row, rowsOf, type Section, shown, table } from './simulate.ts';
 
 /** The number of connections that are simulated for a lossy case. */

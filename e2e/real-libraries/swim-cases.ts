@@ -1,6 +1,6 @@
 /** Runs the cases of swim.csv. The library `simulate` plans them as `gossip run` does, without a process for each. */
 import { simulate, type TimedRow } from '../../src/apps/library/index.ts';
-import swim from '../../src/model/protocols/builtin/swim/swim.ts';
+import swim from '../../src/simulator/model/protocols/builtin/swim/swim.ts';
 
 /** The columns of swim.csv that describe a case. */
 export type Case = Readonly<Record<string, string>>;

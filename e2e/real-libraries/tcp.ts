@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { mean, median } from '../../src/base/statistics/index.ts';
-import { broadcastOf } from '../../src/engine/events/run.fixture.ts';
-import { createTimedRun } from '../../src/engine/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
+import { broadcastOf } from '../../src/simulator/engine/events/run.fixture.ts';
+import { createTimedRun } from '../../src/simulator/engine/index.ts';
 import {
   casesCsv,
   nearestRank,

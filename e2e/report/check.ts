@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright-core';
-import { openStrategies } from '../../src/simulation/plugins/index.ts';
+import { openStrategies } from '../../src/simulator/plugins/index.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 
 const PICTURES = 'artifacts/report';

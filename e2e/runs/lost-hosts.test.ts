@@ -2,21 +2,21 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../src/base/errors/errors.ts';
-import type { HostClient } from '../../src/cluster/host/client/host-client.ts';
-import type { ProcessSettings } from '../../src/cluster/processes/process-executor.ts';
-import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
-import { gone } from '../../src/cluster/processes/processes.fixture.ts';
-import { type Processes, startProcesses } from '../../src/cluster/processes/processes.ts';
-import { within } from '../../src/cluster/transport/within.fixture.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
 import { ring } from '../../src/graph/generators/index.ts';
-import type { RecordedRun } from '../../src/simulation/record/history.ts';
-import { createExecutor } from '../../src/simulation/run/executors/executor.ts';
+import type { HostClient } from '../../src/hosts/client/host-client.ts';
+import type { ProcessSettings } from '../../src/hosts/runner/process-executor.ts';
+import { createProcessExecutor } from '../../src/hosts/runner/process-executor.ts';
+import { gone } from '../../src/hosts/runner/processes.fixture.ts';
+import { type Processes, startProcesses } from '../../src/hosts/runner/processes.ts';
+import { within } from '../../src/server/within.fixture.ts';
+import type { RecordedRun } from '../../src/simulator/record/history.ts';
+import { createExecutor } from '../../src/simulator/run/executors/executor.ts';
 import {
   type RecordingExecutor,
   type RecordingSetup,
   recordRounds,
-} from '../../src/simulation/run/executors/recording-executor.ts';
+} from '../../src/simulator/run/executors/recording-executor.ts';
 
 const NODES = 300;
 const graph = ring(NODES);

@@ -1,7 +1,7 @@
 // node e2e/runs/node-memory.ts: checks that a million exchanges in one run leave two node services' memory flat, on Linux.
 import assert from 'node:assert/strict';
-import { findNodeServices } from '../../src/cluster/node-service/find.ts';
 import { complete } from '../../src/graph/generators/index.ts';
+import { findNodeServices } from '../../src/node/find.ts';
 import { startNodeGraph } from '../../testing/node-graph.ts';
 import { figuresOf } from '../../testing/process-figures.ts';
 

@@ -2,8 +2,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../src/base/needs.fixture.ts';
-import { startNode } from '../../src/cluster/node-service/served-node.fixture.ts';
-import { findFreePorts } from '../../src/cluster/transport/free-ports.ts';
+import { startNode } from '../../src/node/served-node.fixture.ts';
+import { findFreePorts } from '../../src/server/free-ports.ts';
 import { until } from '../../testing/until.ts';
 
 /** News from a can reach z through any of the three nodes between them. */

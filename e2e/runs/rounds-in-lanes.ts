@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { mix } from '../../src/base/random/index.ts';
-import { createHost, createLanes, loadRoundsKernel } from '../../src/engine/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
-import { BASE, randomWeights } from '../../src/model/configuration.fixture.ts';
-import type { HostConfiguration } from '../../src/model/index.ts';
+import { createHost, createLanes, loadRoundsKernel } from '../../src/simulator/engine/index.ts';
+import { BASE, randomWeights } from '../../src/simulator/model/configuration.fixture.ts';
+import type { HostConfiguration } from '../../src/simulator/model/index.ts';
 import {
   executeInLanes,
   executeRun,
   type OnRound,
-} from '../../src/simulation/run/executors/execute-run.ts';
+} from '../../src/simulator/run/executors/execute-run.ts';
 
 /** Limits nodes times repetitions, since large cases take long in JavaScript. */
 const MAX_NODES = 40_000;

@@ -4,17 +4,17 @@
 // COUNT, also runs them on a graph of 200 nodes. Each epidemic then runs with each kind of fault; `epidemics` runs only
 // these, on both graphs. Needs deno.
 import { isDeepStrictEqual } from 'node:util';
-import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
-import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { generate } from '../../src/graph/generators/index.ts';
+import { createProcessExecutor } from '../../src/hosts/runner/process-executor.ts';
+import { startProcesses } from '../../src/hosts/runner/processes.ts';
 import {
   createExecutor,
   createInterruptibleSetup,
   createMeasurer,
   type RecordedRun,
   recordRounds,
-} from '../../src/simulation/index.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
+} from '../../src/simulator/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 import { CODE, combinations, planOf } from '../../testing/combinations.ts';
 import { createNaiveExecutor } from '../../testing/naive-executor.ts';
 import { DENO, NODE } from '../../testing/result-files.ts';

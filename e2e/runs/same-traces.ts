@@ -2,11 +2,11 @@
 // and a published graph of 1,000 nodes in 4, on Node, on Deno and on a mix of both, and compares every file with those
 // from memory. Needs deno.
 
-import { simulationSpec } from '../../src/model/settings.ts';
-import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
-import { planOne } from '../../src/simulation/plan/plan.fixture.ts';
-import { openStrategies } from '../../src/simulation/plugins/index.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
+import { simulationSpec } from '../../src/simulator/model/settings.ts';
+import type { SimulationPlan } from '../../src/simulator/plan/index.ts';
+import { planOne } from '../../src/simulator/plan/plan.fixture.ts';
+import { openStrategies } from '../../src/simulator/plugins/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 import { DENO, NODE, runAndReadFiles } from '../../testing/result-files.ts';
 
 const ALGORITHMS = ['default', 'community_probabilities_complex_memory', 'low_degree'];

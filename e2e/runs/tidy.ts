@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { publishedObjects } from '../../src/analysis/results/storage.fixture.ts';
-import { OUTCOMES } from '../../src/simulation/record/outcomes.ts';
+import { OUTCOMES } from '../../src/simulator/record/outcomes.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

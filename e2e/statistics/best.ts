@@ -12,8 +12,8 @@ import { best } from '../../src/apps/library/index.ts';
 import { planCall } from '../../src/apps/library/simulate-with.ts';
 import { mean } from '../../src/base/statistics/index.ts';
 import { generate } from '../../src/graph/generators/index.ts';
-import { createStrategies } from '../../src/model/strategies/with-protocols.ts';
-import { createMeasurer, simulateRows } from '../../src/simulation/index.ts';
+import { createMeasurer, simulateRows } from '../../src/simulator/index.ts';
+import { createStrategies } from '../../src/simulator/model/strategies.ts';
 import { exitCode, report } from '../../testing/report.ts';
 
 const SEEDS = Number(process.argv[2] ?? 20);

@@ -5,17 +5,17 @@ import { buildCompletedSamples, type Sample } from '../../src/analysis/compare/i
 import { evaluateRequirement } from '../../src/analysis/compare/questions/choice/evaluate.ts';
 import { parseRequirement } from '../../src/analysis/compare/questions/choice/requirement.ts';
 import { seededDraw } from '../../src/base/statistics/seeded-draw.fixture.ts';
-import { createHost } from '../../src/engine/index.ts';
-import { simulationSpec } from '../../src/model/settings.ts';
+import { createHost } from '../../src/simulator/engine/index.ts';
 import {
   createInterruptibleSetup,
   createMeasurer,
   executeRun,
   simulateRows,
-} from '../../src/simulation/index.ts';
-import { planOn, planResources, type SimulationPlan } from '../../src/simulation/plan/index.ts';
-import { openStrategies } from '../../src/simulation/plugins/index.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
+} from '../../src/simulator/index.ts';
+import { simulationSpec } from '../../src/simulator/model/settings.ts';
+import { planOn, planResources, type SimulationPlan } from '../../src/simulator/plan/index.ts';
+import { openStrategies } from '../../src/simulator/plugins/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 
 const quiet = () => {};
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: quiet });

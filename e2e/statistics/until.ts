@@ -11,11 +11,11 @@ import type { Comparison } from '../../src/analysis/compare/index.ts';
 import { computeAccuracy, nextRepetitions } from '../../src/apps/cli/study/repetitions.ts';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { mean, pairedMeans, ratioInterval } from '../../src/base/statistics/index.ts';
-import { simulationSpec } from '../../src/model/settings.ts';
-import { createMeasurer, simulateRows } from '../../src/simulation/index.ts';
-import { planOn } from '../../src/simulation/plan/index.ts';
-import { openStrategies } from '../../src/simulation/plugins/index.ts';
-import { readResources } from '../../src/simulation/requests/index.ts';
+import { createMeasurer, simulateRows } from '../../src/simulator/index.ts';
+import { simulationSpec } from '../../src/simulator/model/settings.ts';
+import { planOn } from '../../src/simulator/plan/index.ts';
+import { openStrategies } from '../../src/simulator/plugins/index.ts';
+import { readResources } from '../../src/simulator/requests/index.ts';
 
 const POPULATION = 40_000;
 const CONFIDENCE = 0.95;

@@ -1,7 +1,7 @@
 // node e2e/storage/conformance.ts: runs the tests for all storages with the server that the environment names,
 // for a missing bucket, and for a prefix in a bucket with other objects.
-import { openStorage } from '../../src/simulation/storage/index.ts';
-import { storageConformance } from '../../src/simulation/storage/storage.conformance.ts';
+import { openStorage } from '../../src/storage/index.ts';
+import { storageConformance } from '../../src/storage/storage.conformance.ts';
 
 let count = 0;
 const newBucket = () => `conformance-${process.pid}-${++count}`;

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
-import { openStorage, type Storage } from '../../src/simulation/storage/index.ts';
+import { openStorage, type Storage } from '../../src/storage/index.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 import { S3_SERVERS } from '../../testing/s3-servers.ts';
 

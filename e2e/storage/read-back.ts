@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { asStored } from '../../src/apps/cli/command.fixture.ts';
-import { createDirectoryStorage } from '../../src/simulation/storage/index.ts';
+import { createDirectoryStorage } from '../../src/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 import { publicData } from '../../testing/public-data.ts';

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { AssumeRoleProvider } from 'minio/dist/esm/AssumeRoleProvider.mjs';
-import { openStorage } from '../../src/simulation/storage/index.ts';
-import { startS3Server } from '../../src/simulation/storage/s3-server.fixture.ts';
+import { openStorage } from '../../src/storage/index.ts';
+import { startS3Server } from '../../src/storage/s3-server.fixture.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { S3_SERVERS } from '../../testing/s3-servers.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The rules of src/model/strategies/overdue-rule.ts, untold-rule.ts and builtin/timetable.ts, with the ties of `pickHighest`.
- * src/engine/rounds/fast-learning.ts describes their arrays.
+ * The rules of src/strategies/overdue-rule.ts, untold-rule.ts and builtin/timetable.ts, with the ties of `pickHighest`.
+ * src/simulator/engine/rounds/fast-learning.ts describes their arrays.
  */
 import { REPLY, REQUEST } from './exchange';
 import {

@@ -1,6 +1,6 @@
 /**
  * Plays rounds in which nodes take the greater of two codes. `npm run kernel` compiles this AssemblyScript to
- * src/base/gen/kernel.ts. src/engine/rounds/lanes calls it, and documents its functions and the areas of its memory.
+ * src/base/gen/kernel.ts. src/simulator/engine/rounds/lanes calls it, and documents its functions and the areas of its memory.
  *
  * A round has three steps for each block of nodes: draw, pick, exchange. Short loops let the processor overlap many
  * multiplications and many reads of memory.

@@ -1,4 +1,4 @@
-/** The caller sets these variables. src/engine/rounds/lanes/layout.ts describes them. Addresses are in bytes. */
+/** The caller sets these variables. src/simulator/engine/rounds/lanes/layout.ts describes them. Addresses are in bytes. */
 export let nodeCount: u32 = 0;
 export let lanes: u32 = 0;
 export let codeBytes: u32 = 0;

@@ -21,7 +21,7 @@ function pickBlock(from: u32, to: u32, bits: u32, isWeighted: bool): void {
   else pickInLanes(from, to, bits, 32, isWeighted);
 }
 
-/** Returns the slot that pickAll in src/model/partners/choice.ts picks. */
+/** Returns the slot that pickAll in src/strategies/partners/choice.ts picks. */
 @inline
 function pickSlot(word: u32, node: u32, lane: u32, begin: u32, degree: u32, isWeighted: bool): u32 {
   const scaled = <u64>word * degree;
@@ -34,7 +34,7 @@ function pickSlot(word: u32, node: u32, lane: u32, begin: u32, degree: u32, isWe
   return select(slot, load<u32>(alias + (slot << 2)), fraction < limit);
 }
 
-/** Does the same as pickByAlias in src/model/partners/sampling.ts. */
+/** Does the same as pickByAlias in src/strategies/partners/sampling.ts. */
 export function pickByAlias(unit: f64, begin: u32, degree: u32): u32 {
   const scaled = unit * <f64>degree;
   const column = <u32>scaled;

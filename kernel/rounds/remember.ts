@@ -15,7 +15,7 @@ function pickByScan(unit: f64, begin: u32, degree: u32): u32 {
   return begin + scan(weights + (begin << 3), sums, degree, unit);
 }
 
-/** Does the same as pickByRejection in src/model/partners/sampling.ts. */
+/** Does the same as pickByRejection in src/strategies/partners/sampling.ts. */
 function pickByRejection(node: u32, begin: u32, degree: u32): u32 {
   for (let attempt: u32 = 0; attempt < REJECTIONS; attempt++) {
     const slot = pickByAlias(drawUnit(node, 0, 2 * attempt), begin, degree);
@@ -50,7 +50,7 @@ function lower(node: u32, slot: u32, old: f64): void {
   if (weight <= FADED && isForgetful) rescale(weights, startWeights, offsets + (node << 2), slot, old);
 }
 
-/** Picks the partners of a block and makes its exchanges, as src/engine/rounds/general.ts does. */
+/** Picks the partners of a block and makes its exchanges, as src/simulator/engine/rounds/general.ts does. */
 export function remember(from: u32, to: u32): void {
   if (codeBytes == 1) rememberAs<u8>(from, to);
   else if (codeBytes == 2) rememberAs<u16>(from, to);

@@ -17,28 +17,28 @@ const PROJECT: Files = {
   'src/graph/index.ts': "export type { Graph } from './graph.ts';",
   'src/graph/graph.ts': "import '../base/errors/index.ts';\nexport type Graph = 1;",
   'src/graph/measures/index.ts': "import 'node:fs';",
-  'src/engine/index.ts': "export type { Graph as Host } from '../graph/index.ts';",
-  'src/engine/host.fixture.ts': "import '../graph/graph.ts';",
-  'src/engine/host.test.ts': "import 'node:fs';\nimport './host.fixture.ts';",
-  'src/simulation/index.ts': '',
-  'src/simulation/requests/to-flags.ts': "export const spellFlag = (name) => '--no-' + name;",
-  'src/simulation/hints.ts':
+  'src/simulator/engine/index.ts': "export type { Graph as Host } from '../../graph/index.ts';",
+  'src/simulator/engine/host.fixture.ts': "import '../../graph/graph.ts';",
+  'src/simulator/engine/host.test.ts': "import 'node:fs';\nimport './host.fixture.ts';",
+  'src/simulator/index.ts': '',
+  'src/simulator/model/notation/to-flags.ts': "export const spellFlag = (name) => '--no-' + name;",
+  'src/simulator/hints.ts':
     "// See --exact.\nexport const hints = (n) => [--n, 'a -- b', 'run gossip measure --exact', '--expose-gc'];",
   'src/apps/cli/run.ts': "export const flag = '--start';",
-  'bench/bench.ts': "import '../src/engine/index.ts';",
+  'bench/bench.ts': "import '../src/simulator/engine/index.ts';",
 };
 
 /** For each rule, files that break it, and the expected message. */
 const BREACHES: readonly (readonly [rule: string, files: Files, message: string])[] = [
   [
     'graph may not import',
-    { 'src/graph/up.ts': "import type { Host } from '../engine/index.ts';" },
-    'src/graph/up.ts → src/engine/index.ts',
+    { 'src/graph/up.ts': "import type { Host } from '../simulator/engine/index.ts';" },
+    'src/graph/up.ts → src/simulator/engine/index.ts',
   ],
   [
-    'engine may not import',
-    { 'src/engine/lazy.ts': "import('../simulation/index.ts');" },
-    'src/engine/lazy.ts → src/simulation/index.ts',
+    'simulator/engine may not import',
+    { 'src/simulator/engine/lazy.ts': "import('../index.ts');" },
+    'src/simulator/engine/lazy.ts → src/simulator/index.ts',
   ],
   [
     'compare/data may not import',
@@ -56,11 +56,11 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
   [
     'no circular imports',
     {
-      'src/cluster/tls/a.ts': "import type { B } from './b.ts';",
-      'src/cluster/tls/b.ts': "export type { C } from './c.ts';",
-      'src/cluster/tls/c.ts': "import('./a.ts');",
+      'src/server/tls/a.ts': "import type { B } from './b.ts';",
+      'src/server/tls/b.ts': "export type { C } from './c.ts';",
+      'src/server/tls/c.ts': "import('./a.ts');",
     },
-    'src/cluster/tls/a.ts → src/cluster/tls/b.ts → src/cluster/tls/c.ts → src/cluster/tls/a.ts',
+    'src/server/tls/a.ts → src/server/tls/b.ts → src/server/tls/c.ts → src/server/tls/a.ts',
   ],
   [
     'no Node modules in a browser',
@@ -70,37 +70,36 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
   [
     'no Node modules in a browser',
     {
-      'src/engine/read.ts': "import '../graph/measures/index.ts';",
-      'src/engine/type.ts': "import type {} from '../graph/measures/index.ts';",
+      'src/simulator/engine/read.ts': "import '../../graph/measures/index.ts';",
+      'src/simulator/engine/type.ts': "import type {} from '../../graph/measures/index.ts';",
     },
-    'src/engine/read.ts → src/graph/measures/index.ts → fs',
+    'src/simulator/engine/read.ts → src/graph/measures/index.ts → fs',
   ],
   [
     'a node service loads only its core',
     {
-      'src/cluster/node-service/main.ts':
-        "import './node.ts';\nimport type {} from '../../graph/graph.ts';",
-      'src/cluster/node-service/node.ts': "import('../../engine/index.ts');",
+      'src/node/main.ts': "import './node.ts';\nimport type {} from '../graph/graph.ts';",
+      'src/node/node.ts': "import('../simulator/engine/index.ts');",
     },
-    'src/cluster/node-service/node.ts → src/engine/index.ts',
+    'src/node/node.ts → src/simulator/engine/index.ts',
   ],
   [
     'built-in protocols import only gossip/protocols',
-    { 'src/model/protocols/builtin/wide.ts': "import '../../../graph/graph.ts';" },
-    'src/model/protocols/builtin/wide.ts → src/graph/graph.ts',
+    { 'src/simulator/model/protocols/builtin/wide.ts': "import '../../../../graph/graph.ts';" },
+    'src/simulator/model/protocols/builtin/wide.ts → src/graph/graph.ts',
   ],
   [
     'no knowledge of a built-in protocol',
-    { 'src/analysis/imports.ts': "import '../model/protocols/builtin/wide.ts';" },
-    'src/analysis/imports.ts → src/model/protocols/builtin/wide.ts',
+    { 'src/analysis/imports.ts': "import '../simulator/model/protocols/builtin/wide.ts';" },
+    'src/analysis/imports.ts → src/simulator/model/protocols/builtin/wide.ts',
   ],
   [
     'no knowledge of a built-in protocol',
     {
-      'src/cluster/named.ts':
+      'src/runner/named.ts':
         '// Unlike flood.\nexport const probes = (name) => /^swim/.test(name);',
     },
-    'src/cluster/named.ts names swim',
+    'src/runner/named.ts names swim',
   ],
   [
     'no flags below apps, use setting()',
@@ -114,18 +113,21 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
   ],
   [
     'no flags below apps, use setting()',
-    { 'src/analysis/note.ts': "import { spellFlag } from '../simulation/requests/to-flags.ts';" },
+    {
+      'src/analysis/note.ts':
+        "import { spellFlag } from '../simulator/model/notation/to-flags.ts';",
+    },
     'src/analysis/note.ts imports spellFlag',
   ],
   [
     'only tests import test files',
-    { 'src/engine/tried.ts': "import './host.fixture.ts';" },
-    'src/engine/tried.ts → src/engine/host.fixture.ts',
+    { 'src/simulator/engine/tried.ts': "import './host.fixture.ts';" },
+    'src/simulator/engine/tried.ts → src/simulator/engine/host.fixture.ts',
   ],
   [
     'src/ imports no other folder',
-    { 'src/engine/slow.test.ts': "import '../../bench/bench.ts';" },
-    'src/engine/slow.test.ts → bench/bench.ts',
+    { 'src/simulator/engine/slow.test.ts': "import '../../../bench/bench.ts';" },
+    'src/simulator/engine/slow.test.ts → bench/bench.ts',
   ],
   [
     'at most 25 files in a folder',
@@ -183,9 +185,9 @@ test('reports circles of files and of folders in bench, also through types', asy
 test('knip reports an unused file and an unused export', async () => {
   const files = {
     'package.json': '{"bin": "src/apps/cli/main.ts"}',
-    'src/apps/cli/main.ts': "import '../../cluster/tls/used.ts';",
-    'src/cluster/tls/used.ts': 'export const unused = 1;',
-    'src/cluster/tls/alone.ts': '',
+    'src/apps/cli/main.ts': "import '../../server/tls/used.ts';",
+    'src/server/tls/used.ts': 'export const unused = 1;',
+    'src/server/tls/alone.ts': '',
   };
   const { stdout, status } = await inProject(files, (folder) =>
     spawnSync(
@@ -194,8 +196,8 @@ test('knip reports an unused file and an unused export', async () => {
       { encoding: 'utf8' },
     ),
   );
-  assert.match(stdout, /Unused files.*\n.*src\/cluster\/tls\/alone\.ts/);
-  assert.match(stdout, /Unused exports.*\n.*src\/cluster\/tls\/used\.ts: unused/);
+  assert.match(stdout, /Unused files.*\n.*src\/server\/tls\/alone\.ts/);
+  assert.match(stdout, /Unused exports.*\n.*src\/server\/tls\/used\.ts: unused/);
   assert.is(status, 1);
 });
 

@@ -1,7 +1,7 @@
 /** The reference of the command line, from the commands that parse it. */
 import type { Command } from 'commander';
 import { COMMANDS } from '../../src/apps/cli/main.ts';
-import { createProgram } from '../../src/apps/cli/program.ts';
+import { createProgram } from '../../src/apps/cli/program/program.ts';
 import { code, sentence, table, text } from './markdown.ts';
 
 /** A flag as the help of one command shows it. */

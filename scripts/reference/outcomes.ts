@@ -5,11 +5,11 @@ import {
   type OutcomeName,
   type RunOutcome,
   TIMED_OUTCOME_LIST,
-} from '../../src/simulation/record/outcomes.ts';
+} from '../../src/simulator/record/outcomes.ts';
 import type {
   TimedKind,
   TimedOutcomeDeclaration,
-} from '../../src/simulation/record/timed-outcomes.ts';
+} from '../../src/simulator/record/timed-outcomes.ts';
 import { code, table, text } from './markdown.ts';
 
 const spellCode: Spelling = (setting) => spellYaml(setting).replaceAll('"', '`');

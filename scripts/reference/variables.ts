@@ -1,7 +1,7 @@
 /** The reference of the environment variables of node services and their runner, from their schemas. */
 import type { ZodObject } from 'zod';
-import { RUNNER_VARIABLES } from '../../src/cluster/node-runner/environment.ts';
-import { NODE_VARIABLES } from '../../src/cluster/node-service/variables.ts';
+import { NODE_VARIABLES } from '../../src/node/variables.ts';
+import { RUNNER_VARIABLES } from '../../src/runner/environment.ts';
 import { code, table } from './markdown.ts';
 
 /** Returns the blocks of the page. */

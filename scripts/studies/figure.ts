@@ -6,7 +6,7 @@ import { svgText } from '../../src/analysis/report/charts/canvas.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
 import { answerFigures } from '../../src/analysis/report/figures.ts';
-import { spellFlag } from '../../src/simulation/requests/to-flags.ts';
+import { spellFlag } from '../../src/simulator/model/notation/to-flags.ts';
 
 /** A comparison as `gossip study --format json` prints it. */
 export type Answered = Comparison & { readonly answer: Answer };

@@ -12,9 +12,9 @@ import { createMeasurer, runPlans } from '../../src/apps/library/run-plans.ts';
 import { planCall } from '../../src/apps/library/simulate-with.ts';
 import { mean } from '../../src/base/statistics/index.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
-import { isIncludedInAll } from '../../src/model/strategies/algorithms.ts';
-import type { SimulationPlan } from '../../src/simulation/plan/index.ts';
-import { createExecutor } from '../../src/simulation/run/executors/executor.ts';
+import type { SimulationPlan } from '../../src/simulator/plan/index.ts';
+import { createExecutor } from '../../src/simulator/run/executors/executor.ts';
+import { isIncludedInAll } from '../../src/strategies/algorithms.ts';
 import { select } from './tables.ts';
 
 /** The trial runs of one race. */

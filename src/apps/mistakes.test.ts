@@ -3,8 +3,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
 import { spellOption, spellResource, spellYaml } from '../base/errors/index.ts';
-import { flattenPaths, nestPaths } from '../simulation/requests/lists.ts';
-import { spellFlag } from '../simulation/requests/to-flags.ts';
+import { flattenPaths, nestPaths } from '../simulator/model/notation/lists.ts';
+import { spellFlag } from '../simulator/model/notation/to-flags.ts';
 import { INTERFACES } from './interfaces.fixture.ts';
 import { spellLabel } from './web-ui/web/labels.ts';
 

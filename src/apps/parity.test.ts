@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { flattenPaths, nestPaths } from '../simulation/requests/lists.ts';
-import { toFlags } from '../simulation/requests/to-flags.ts';
-import { toYaml } from '../simulation/requests/to-yaml.ts';
+import { flattenPaths, nestPaths } from '../simulator/model/notation/lists.ts';
+import { toFlags } from '../simulator/model/notation/to-flags.ts';
+import { toYaml } from '../simulator/requests/to-yaml.ts';
 import { INTERFACES, planArguments, planFile } from './interfaces.fixture.ts';
 import { formatLineupCommands } from './web-ui/web/views/ask/command-lines.ts';
 import { parseQuestionInput } from './web-ui/web/views/ask/question-input.ts';

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deriveKey } from '../base/random/index.ts';
-import { readResources } from '../simulation/requests/index.ts';
+import { readResources } from '../simulator/requests/index.ts';
 import { contentHash, sourceHash } from './content-hash.ts';
 import { erdosRenyi } from './generators/families/erdos-renyi.ts';
 import type { GraphSource } from './source.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { openStorage, type Storage } from '../../src/simulation/storage/index.ts';
+import { openStorage, type Storage } from '../../src/storage/index.ts';
 import { objectsOf } from '../objects.ts';
 
 /** The namespace of deploy/try. */

@@ -3,7 +3,7 @@ import { execFileSync, type StdioOptions } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '../../src/cluster/transport/free-port.fixture.ts';
+import { freePort } from '../../src/server/free-port.fixture.ts';
 
 const KUBE = '../shared/kube';
 /** The output of scripts is not part of the figures. */

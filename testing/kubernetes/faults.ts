@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { MANAGER } from '../../src/cluster/kubernetes/operator/names.ts';
+import { MANAGER } from '../../src/kubernetes/operator/names.ts';
 import { kubectl, NAMESPACE, PATIENCE, read, until } from './cluster.ts';
 
 const OPERATOR = 'app.kubernetes.io/component=operator';

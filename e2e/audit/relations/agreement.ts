@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { isMembership } from '../../../src/model/protocols/timed-protocol.ts';
-import { TIMED_PROTOCOLS } from '../../../src/model/protocols/timed-protocols.ts';
+import { isMembership } from '../../../src/simulator/model/protocols/timed-protocol.ts';
+import { TIMED_PROTOCOLS } from '../../../src/simulator/model/protocols/timed-protocols.ts';
 import type { Check, Row } from '../answer.ts';
 import { drawRequest, withFlags } from '../request.ts';
 import { type Pair, readPairs } from '../trace.ts';

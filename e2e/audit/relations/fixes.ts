@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Mode } from '../../../src/model/settings.ts';
-import { toFlag } from '../../../src/simulation/requests/to-flags.ts';
+import { toFlag } from '../../../src/simulator/model/notation/to-flags.ts';
+import type { Mode } from '../../../src/simulator/model/settings.ts';
 import type { Objection } from '../answer.ts';
 import { type Client, Refusal } from '../client.ts';
 import {

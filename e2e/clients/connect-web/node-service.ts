@@ -2,7 +2,7 @@
 // history and offers it a value, on each entry. Without the token, or from an origin that is not allowed, it must neither
 // read nor change it. Needs Chromium and Deno on PATH.
 import * as assert from 'node:assert/strict';
-import { withPeer } from '../../../src/cluster/node-service/served-node.fixture.ts';
+import { withPeer } from '../../../src/node/served-node.fixture.ts';
 import { launchChromium } from '../../../testing/chromium.ts';
 import { ENTRIES, startEntry } from '../../deno/entries.ts';
 import { openPage } from './open-page.ts';

@@ -2,8 +2,8 @@
 // leader, it prints a line with the time every few milliseconds.
 import { writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connectKubernetes, openCluster } from '../../../src/cluster/kubernetes/api/index.ts';
-import { campaign } from '../../../src/cluster/kubernetes/operator/lead/election.ts';
+import { connectKubernetes, openCluster } from '../../../src/kubernetes/api/index.ts';
+import { campaign } from '../../../src/kubernetes/operator/lead/election.ts';
 
 const PAUSE = 20;
 const [namespace, identity] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-// node e2e/kubernetes/api/conformance.ts: tests src/cluster/kubernetes/api with the API server that KUBECONFIG names, in a separate
+// node e2e/kubernetes/api/conformance.ts: tests src/kubernetes/api with the API server that KUBECONFIG names, in a separate
 // namespace and with a separate kind of objects. Needs administrator permissions.
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -14,8 +14,8 @@ import {
   openCluster,
   SECRET,
   watchAll,
-} from '../../../src/cluster/kubernetes/api/index.ts';
-import { createRecorder } from '../../../src/cluster/kubernetes/operator/events.ts';
+} from '../../../src/kubernetes/api/index.ts';
+import { createRecorder } from '../../../src/kubernetes/operator/events.ts';
 import { check, exitCode } from '../../../testing/report.ts';
 
 interface Thing extends KubernetesObject {

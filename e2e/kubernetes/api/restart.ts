@@ -10,8 +10,8 @@ import {
   getObjectKey,
   openCluster,
   watchAll,
-} from '../../../src/cluster/kubernetes/api/index.ts';
-import { campaign } from '../../../src/cluster/kubernetes/operator/lead/election.ts';
+} from '../../../src/kubernetes/api/index.ts';
+import { campaign } from '../../../src/kubernetes/operator/lead/election.ts';
 import { check, exitCode } from '../../../testing/report.ts';
 
 const RESTART = fileURLToPath(new URL('../../../../shared/kube/restart', import.meta.url));

@@ -2,8 +2,8 @@
 // and the token of a pod. Reports this on standard output, and exits when standard input closes.
 
 import { VERSION } from '../../../src/base/runtime/version.ts';
-import { serveHost } from '../../../src/cluster/host/server/serve-host.ts';
-import { HOST_PORT, PEER_PORT } from '../../../src/cluster/kubernetes/operator/names.ts';
+import { serveHost } from '../../../src/hosts/server/serve-host.ts';
+import { HOST_PORT, PEER_PORT } from '../../../src/kubernetes/operator/names.ts';
 
 for (const host of process.argv.slice(2)) {
   await serveHost({

@@ -6,13 +6,13 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import pMap from 'p-map';
-import { HOST_PORT, PEER_PORT } from '../../../src/cluster/kubernetes/operator/names.ts';
+import { HOST_PORT, PEER_PORT } from '../../../src/kubernetes/operator/names.ts';
 import {
   hostBytes,
   hostResources,
   nodeOptions,
   type PodGraph,
-} from '../../../src/simulation/estimate/pods.ts';
+} from '../../../src/simulator/estimate/pods.ts';
 import { machineName, onMachine } from './machines.ts';
 
 export interface HostsToStart {

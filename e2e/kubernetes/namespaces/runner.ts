@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RunnerProgress } from '../../../src/cluster/kubernetes/runner/progress.ts';
-import { nodeOptions } from '../../../src/simulation/estimate/pods.ts';
-import type { Assignment } from '../../../src/simulation/manifests/assignment.ts';
+import type { RunnerProgress } from '../../../src/kubernetes/runner/progress.ts';
+import { nodeOptions } from '../../../src/simulator/estimate/pods.ts';
+import type { Assignment } from '../../../src/simulator/manifests/assignment.ts';
 import { type Figures, figuresOf } from '../../../testing/process-figures.ts';
 import { onMachine, RUNNERS } from './machines.ts';
 

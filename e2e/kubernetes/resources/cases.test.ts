@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { simulationResource } from '../../../src/simulation/requests/index.ts';
+import { simulationResource } from '../../../src/simulator/requests/index.ts';
 import { VALUES } from './cases.ts';
 
 test('every field of a Simulation has values to try on a cluster', () => {

@@ -1,5 +1,5 @@
 /** Specs that an API server accepts and rejects, with the expected messages. */
-import type { SimulationStatus } from '../../../src/cluster/kubernetes/operator/status.ts';
+import type { SimulationStatus } from '../../../src/kubernetes/operator/status.ts';
 
 type Good = readonly [what: string, spec: object, name?: string];
 type Bad = readonly [what: string, spec: object, said: RegExp];

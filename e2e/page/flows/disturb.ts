@@ -1,7 +1,7 @@
 /** Sends news to nodes that take their own turns, and stops and restarts one, from the view Nodes. */
 import type { Page } from 'playwright-core';
-import { serveNodes } from '../../../src/cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../src/cluster/node-service/memory.ts';
+import { serveNodes } from '../../../src/node/index.ts';
+import { createMemoryTransport } from '../../../src/transport/memory.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { startCluster } from '../cluster.ts';
 import { actOnNode, selectNode, showsMoment } from '../nodes-screen.ts';

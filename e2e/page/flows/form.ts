@@ -4,7 +4,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Locator, Page } from 'playwright-core';
-import { createDirectoryStorage } from '../../../src/simulation/storage/index.ts';
+import { createDirectoryStorage } from '../../../src/storage/index.ts';
 import { differences, objectsOf } from '../../../testing/objects.ts';
 import { auditPage } from '../audit-page.ts';
 import { ALGORITHMS, CLUB, CLUBS, inTab, type Stage } from '../stage.ts';

@@ -1,7 +1,7 @@
 /** Plain HTTP on another host is not a secure context: it lacks crypto.randomUUID, crypto.subtle and navigator.clipboard. */
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { freePort } from '../../../src/cluster/transport/free-port.fixture.ts';
+import { freePort } from '../../../src/server/free-port.fixture.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 

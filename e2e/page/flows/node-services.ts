@@ -1,9 +1,9 @@
 /** The Nodes view follows three node services in a path, nodes that draw no partners, and a simulation on a host. */
 import { join } from 'node:path';
 import { VERSION } from '../../../src/base/runtime/index.ts';
-import { withHosts } from '../../../src/cluster/host/server/host.fixture.ts';
-import { serveNode } from '../../../src/cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../src/cluster/node-service/memory.ts';
+import { withHosts } from '../../../src/hosts/server/host.fixture.ts';
+import { serveNode } from '../../../src/node/index.ts';
+import { createMemoryTransport } from '../../../src/transport/memory.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { keep } from '../kept.ts';
 import { clickStep, selectNode, showsMoment } from '../nodes-screen.ts';

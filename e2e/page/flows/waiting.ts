@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { edgeList } from '../../../src/apps/cli/command.fixture.ts';
-import { readResources } from '../../../src/simulation/requests/index.ts';
+import { readResources } from '../../../src/simulator/requests/index.ts';
 import { auditPage, findClipped, PICTURES } from '../audit-page.ts';
 import { runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';

@@ -1,5 +1,5 @@
 // swim, with only the events that the real library has: a suspected member is reported as alive.
-import swim from '../../../src/model/protocols/builtin/swim/swim.ts';
+import swim from '../../../src/simulator/model/protocols/builtin/swim/swim.ts';
 
 type Node = Parameters<typeof swim.receive>[0];
 

@@ -4,7 +4,7 @@
  */
 import { type Message, render, type Spelling } from '../../base/errors/index.ts';
 import type { Interval } from '../../base/statistics/summary.ts';
-import type { Priority } from '../../simulation/record/outcome-declaration.ts';
+import type { Priority } from '../../simulator/record/outcome-declaration.ts';
 import { fitHeadline } from './headline.ts';
 import type { NoteId } from './note-id.ts';
 import { byPrecedence, ESSENTIAL, type Precedence } from './precedence.ts';

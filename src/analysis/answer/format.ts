@@ -2,7 +2,7 @@
 import { amountText } from '../../base/schema/units.ts';
 import { shareInterval } from '../../base/statistics/binomial.ts';
 import type { Interval } from '../../base/statistics/index.ts';
-import type { OutcomeDimension } from '../../simulation/record/outcome-declaration.ts';
+import type { OutcomeDimension } from '../../simulator/record/outcome-declaration.ts';
 import type { Cell } from './answer.ts';
 
 /** The properties of a quantity that determine how its numbers are formatted. */

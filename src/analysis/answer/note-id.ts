@@ -1,4 +1,4 @@
-import type { Subject } from '../../simulation/record/outcome-declaration.ts';
+import type { Subject } from '../../simulator/record/outcome-declaration.ts';
 
 /**
  * The topics of notes. They are in the JSON of answers, so programs may depend on them. A failure or a cost has the

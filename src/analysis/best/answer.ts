@@ -1,8 +1,8 @@
 /** Words the result of `gossip best`. */
 import { msg, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { KNOWLEDGE_LEVELS } from '../../model/strategies/describe-strategy.ts';
-import { findFavoredSide } from '../../model/strategies/favored-side.ts';
+import { KNOWLEDGE_LEVELS } from '../../strategies/describe-strategy.ts';
+import { findFavoredSide } from '../../strategies/favored-side.ts';
 import {
   type Answer,
   type Conclusion,

@@ -1,8 +1,8 @@
 /** What the runs of a search cost, and how much it may spend. The unit is an ordinary exchange. */
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { countEarlierRounds } from '../../simulation/plan/model/running-cluster.ts';
-import type { SimulationPlan } from '../../simulation/plan/plan.ts';
+import { countEarlierRounds } from '../../simulator/plan/model/running-cluster.ts';
+import type { SimulationPlan } from '../../simulator/plan/plan.ts';
 import { FIRST_RUNS } from './race.ts';
 import { RUNNING_FOR } from './running-cluster.ts';
 import { countTrialsPerCluster } from './shared-clusters.ts';

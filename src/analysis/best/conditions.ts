@@ -4,14 +4,14 @@ import { inputError, type Message, msg, partsOf, setting } from '../../base/erro
 import { drawSeed } from '../../base/random/seeds.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { findTimedOnlyFault } from '../../model/faults/fault-spec.ts';
-import { EPIDEMICS } from '../../model/protocols/epidemics.ts';
-import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { SETTINGS } from '../../model/settings.ts';
-import type { Strategies } from '../../model/strategies/with-protocols.ts';
-import { getComponents } from '../../simulation/networks/connected-graph.ts';
-import { MAX_COMPLETE_NODES } from '../../simulation/networks/nodes-graph.ts';
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import { findTimedOnlyFault } from '../../simulator/model/faults/fault-spec.ts';
+import { EPIDEMICS } from '../../simulator/model/protocols/epidemics.ts';
+import { isTimedProtocol } from '../../simulator/model/protocols/timed-protocol.ts';
+import { SETTINGS } from '../../simulator/model/settings.ts';
+import type { Strategies } from '../../simulator/model/strategies.ts';
+import { getComponents } from '../../simulator/networks/connected-graph.ts';
+import { MAX_COMPLETE_NODES } from '../../simulator/networks/nodes-graph.ts';
+import type { SimulationPlan } from '../../simulator/plan/index.ts';
 import { CONDITIONS } from './public.ts';
 import { chooseCluster } from './running-cluster.ts';
 

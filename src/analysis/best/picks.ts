@@ -1,6 +1,7 @@
 /** Decides among the finalists. The trials have far more runs than the table, so their winners stand unless refuted. */
-import type { Knowledge } from '../../model/strategies/describe-strategy.ts';
-import { OUTCOME } from '../../simulation/record/outcomes.ts';
+
+import { OUTCOME } from '../../simulator/record/outcomes.ts';
+import type { Knowledge } from '../../strategies/describe-strategy.ts';
 import { bonferroniLevel } from '../compare/data/contrast.ts';
 import {
   type ComparedGraph,

@@ -1,7 +1,7 @@
 /** Plans the trials and the new runs of a search, with the planner of the interface that asks for it. */
 import type { Settings } from '../../base/schema/record.ts';
-import type { Strategies } from '../../model/strategies/with-protocols.ts';
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import type { Strategies } from '../../simulator/model/strategies.ts';
+import type { SimulationPlan } from '../../simulator/plan/index.ts';
 import { isDefault, isWorthRacing, listCandidates } from './candidates.ts';
 import type { Search } from './public.ts';
 import { type Entrant, listEntrants, toConfirmation } from './search.ts';

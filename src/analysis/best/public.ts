@@ -1,7 +1,7 @@
 /** The inputs and results of a search. The library's types import this module, so it must not depend on the planner's. */
 import type { Interval } from '../../base/statistics/summary.ts';
-import type { SettingName } from '../../model/settings.ts';
-import type { Parameters } from '../../model/strategies/strategy.ts';
+import type { SettingName } from '../../simulator/model/settings.ts';
+import type { Parameters } from '../../strategies/strategy.ts';
 import type { Answer } from '../answer/answer.ts';
 
 /** The settings that the user may give. */

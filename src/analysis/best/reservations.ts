@@ -1,6 +1,6 @@
 /** Takes from the ranking of the finalists all that speaks against their numbers, so that `best` says what `compare` would. */
 import { msg } from '../../base/errors/index.ts';
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
+import type { SimulationPlan } from '../../simulator/plan/index.ts';
 import { type Conclusion, type DraftNote, warnings } from '../answer/answer.ts';
 import { byPrecedence, type Precedence } from '../answer/precedence.ts';
 import { rankingConclusions, rankingObjections, rowsIn } from '../compare/answers/ranking.ts';

@@ -1,6 +1,6 @@
 /** Lets trials share the earlier rounds of a running cluster, which cost more than the news itself. */
-import { hasRandomStart } from '../../simulation/networks/start.ts';
-import type { SimulationPlan } from '../../simulation/plan/plan.ts';
+import { hasRandomStart } from '../../simulator/networks/start.ts';
+import type { SimulationPlan } from '../../simulator/plan/plan.ts';
 
 const TRIALS_PER_CLUSTER = 4;
 

@@ -1,10 +1,10 @@
 /** Runs that only serve to choose among candidates, and are never stored. */
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import type { CompletedRun } from '../../simulation/record/history.ts';
-import type { OnResult } from '../../simulation/run/executors/execute-run.ts';
-import type { RecordingSetup } from '../../simulation/run/executors/recording-executor.ts';
-import type { RunResult } from '../../simulation/run/executors/tally.ts';
-import { createRunSetup, type DoWork, type SetupOptions } from '../../simulation/run/run-setup.ts';
+import type { SimulationPlan } from '../../simulator/plan/index.ts';
+import type { CompletedRun } from '../../simulator/record/history.ts';
+import type { OnResult } from '../../simulator/run/executors/execute-run.ts';
+import type { RecordingSetup } from '../../simulator/run/executors/recording-executor.ts';
+import type { RunResult } from '../../simulator/run/executors/tally.ts';
+import { createRunSetup, type DoWork, type SetupOptions } from '../../simulator/run/run-setup.ts';
 
 /** A simulation has at most 1,000,000 repetitions, so none shares a run with the trials. */
 const FIRST_REPETITION = 1_000_001;

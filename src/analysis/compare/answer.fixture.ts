@@ -1,5 +1,5 @@
 /** For tests: the parts of the answers of a comparison, as plain texts. */
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
 import { buildCaption as captionOfAnswer, headText, listNoteTexts } from '../answer/answer.ts';
 import { renderLatex } from '../answer/latex.ts';
 import { renderMarkdown } from '../answer/markdown.ts';

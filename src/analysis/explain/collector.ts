@@ -1,11 +1,12 @@
 /** Follows the trace of a run, and keeps the events that may explain a violation, in bounded memory. */
+
+import type { Violation } from '../../simulator/checks/properties.ts';
 import type {
   FaultEvent,
   MessageEvent,
   NodeEvent,
   TraceEvent,
-} from '../../engine/events/tracing/trace.ts';
-import type { Violation } from '../../simulation/checks/properties.ts';
+} from '../../simulator/engine/events/tracing/trace.ts';
 import { describeContent } from './content.ts';
 
 /** A message that stands for all that have the same sender, receiver, content and fate. */

@@ -1,9 +1,9 @@
 /** Shrinks and explains what a search has found. */
 import { inputError } from '../../base/errors/index.ts';
-import type { FuzzResult } from '../../simulation/fuzz/public.ts';
-import type { Finding } from '../../simulation/fuzz/run-case.ts';
-import { runVariant, shrink } from '../../simulation/fuzz/shrink.ts';
-import type { Target } from '../../simulation/fuzz/target.ts';
+import type { FuzzResult } from '../../simulator/fuzz/public.ts';
+import type { Finding } from '../../simulator/fuzz/run-case.ts';
+import { runVariant, shrink } from '../../simulator/fuzz/shrink.ts';
+import type { Target } from '../../simulator/fuzz/target.ts';
 import { drawDiagram } from './diagram.ts';
 import { explain } from './explanation.ts';
 import { formatSteps } from './steps.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { planRun } from '../../simulation/checks/checks.fixture.ts';
+import { planRun } from '../../simulator/checks/checks.fixture.ts';
 import { drawDiagram } from './diagram.ts';
 import { explain } from './explanation.ts';
 

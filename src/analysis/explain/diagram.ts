@@ -3,8 +3,8 @@
  * runs downward by one row per step, and so is not to scale. The text of each step stands at the right of its row.
  */
 import { visibleLine } from '../../base/text/index.ts';
-import type { FaultEvent } from '../../engine/events/tracing/trace.ts';
-import { xmlText } from '../../simulation/pictures/xml.ts';
+import type { FaultEvent } from '../../simulator/engine/events/tracing/trace.ts';
+import { xmlText } from '../../simulator/pictures/xml.ts';
 import type { Repeated } from './collector.ts';
 import type { Explanation } from './explanation.ts';
 import { formatSeconds, listSteps, type Step } from './steps.ts';

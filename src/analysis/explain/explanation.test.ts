@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { checkRun } from '../../simulation/checks/check-run.ts';
-import { planRun } from '../../simulation/checks/checks.fixture.ts';
+import { checkRun } from '../../simulator/checks/check-run.ts';
+import { planRun } from '../../simulator/checks/checks.fixture.ts';
 import { explain } from './explanation.ts';
 import { formatSteps } from './steps.ts';
 

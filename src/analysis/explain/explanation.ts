@@ -3,13 +3,17 @@
  * happened to the item or the belief, and one example of each kind of message on each link between two such events.
  */
 import { GossipError } from '../../base/errors/index.ts';
-import type { FaultEvent, NodeEvent, TraceEvent } from '../../engine/events/tracing/trace.ts';
-import type { HostConfiguration } from '../../model/index.ts';
-import { withRunGraph } from '../../model/time/run-graph.ts';
-import type { CheckedRun } from '../../simulation/checks/check-run.ts';
-import type { Violation } from '../../simulation/checks/properties.ts';
-import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
-import { HANDLER_LIMIT_MS } from '../../simulation/run/executors/watchdog.ts';
+import type { CheckedRun } from '../../simulator/checks/check-run.ts';
+import type { Violation } from '../../simulator/checks/properties.ts';
+import type {
+  FaultEvent,
+  NodeEvent,
+  TraceEvent,
+} from '../../simulator/engine/events/tracing/trace.ts';
+import type { HostConfiguration } from '../../simulator/model/index.ts';
+import { withRunGraph } from '../../simulator/model/time/run-graph.ts';
+import { executeTimedRun } from '../../simulator/run/executors/execute-run.ts';
+import { HANDLER_LIMIT_MS } from '../../simulator/run/executors/watchdog.ts';
 import {
   type Collected,
   createCollector,

@@ -3,9 +3,9 @@ import * as assert from 'uvu/assert';
 import { spellOption } from '../../base/errors/index.ts';
 import { needs } from '../../base/needs.fixture.ts';
 import { slow } from '../../base/slow.fixture.ts';
-import { createTarget, SEND_ONCE } from '../../simulation/fuzz/fuzz.fixture.ts';
-import { loadWasmProtocol } from '../../simulation/programs/index.ts';
-import { floodModule } from '../../simulation/programs/programs.fixture.ts';
+import { createTarget, SEND_ONCE } from '../../simulator/fuzz/fuzz.fixture.ts';
+import { loadWasmProtocol } from '../../simulator/programs/index.ts';
+import { floodModule } from '../../simulator/programs/programs.fixture.ts';
 import { createFuzzWorker, findViolation } from './finding.ts';
 
 async function find(handlers, faults, { settings = {}, ...options } = {}) {

@@ -1,13 +1,13 @@
 /** Runs a search for faults from start to end: it finds a failing case, shrinks it, and explains it. */
 import { msg, render, type Spelling, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { judgeCheck, type Objection } from '../../simulation/evidence/verdict.ts';
-import type { FuzzResult } from '../../simulation/fuzz/public.ts';
-import type { Finding } from '../../simulation/fuzz/run-case.ts';
-import { type SearchOptions, type SeriesWorker, search } from '../../simulation/fuzz/search.ts';
-import { isStateUnknown, runSeries, type Tried } from '../../simulation/fuzz/series.ts';
-import type { Target } from '../../simulation/fuzz/target.ts';
-import { toFlags } from '../../simulation/requests/to-flags.ts';
+import { judgeCheck, type Objection } from '../../simulator/evidence/verdict.ts';
+import type { FuzzResult } from '../../simulator/fuzz/public.ts';
+import type { Finding } from '../../simulator/fuzz/run-case.ts';
+import { type SearchOptions, type SeriesWorker, search } from '../../simulator/fuzz/search.ts';
+import { isStateUnknown, runSeries, type Tried } from '../../simulator/fuzz/series.ts';
+import type { Target } from '../../simulator/fuzz/target.ts';
+import { toFlags } from '../../simulator/model/notation/to-flags.ts';
 import { type Diagnosis, type DiagnosisRequest, diagnose } from './diagnosis.ts';
 
 /** The defaults of a search. The budget is in milliseconds. */

@@ -1,5 +1,5 @@
 /** Sorts messages by how much they are likely to say about a violation. */
-import type { Violation } from '../../simulation/checks/properties.ts';
+import type { Violation } from '../../simulator/checks/properties.ts';
 import { type Collected, isBreakdown, isInvolved, type Repeated } from './collector.ts';
 
 /** What the messages should explain. */

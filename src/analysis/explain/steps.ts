@@ -1,7 +1,7 @@
 /** Puts the events of an explanation into words, in the order of time. */
 import { formatCount, visibleLine } from '../../base/text/index.ts';
-import type { Drop, FaultEvent, NodeEvent } from '../../engine/events/tracing/trace.ts';
-import type { Violation } from '../../simulation/checks/properties.ts';
+import type { Violation } from '../../simulator/checks/properties.ts';
+import type { Drop, FaultEvent, NodeEvent } from '../../simulator/engine/events/tracing/trace.ts';
 import { isBreakdown, type Repeated } from './collector.ts';
 import type { Explanation } from './explanation.ts';
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
 import { timed } from '../compare/data/sample.fixture.ts';
 import { liveAnswer } from './answer.ts';
 import { liveSummary } from './summary.ts';

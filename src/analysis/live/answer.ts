@@ -2,9 +2,9 @@
 
 import type { Message, Spelling } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
-import { MAX_LATENESS } from '../../engine/events/measurements.ts';
-import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulation/record/outcomes.ts';
-import type { Cell as CsvCell } from '../../simulation/storage/formats.ts';
+import { MAX_LATENESS } from '../../simulator/engine/events/measurements.ts';
+import { OUTCOME, type OutcomeName, preferredOutcome } from '../../simulator/record/outcomes.ts';
+import type { Cell as CsvCell } from '../../simulator/results/index.ts';
 import {
   type Answer,
   type Cell,

@@ -1,19 +1,19 @@
 import type { Message } from '../../base/errors/index.ts';
-import { type TracedHost, withMeasuredLatencies } from '../../engine/live/trace.ts';
+import { type TracedHost, withMeasuredLatencies } from '../../simulator/engine/live/trace.ts';
 import {
   createInterruptibleSetup,
   createMeasurer,
   createRunRecord,
   recordedExecution,
-} from '../../simulation/index.ts';
-import { findBetweennessSample, type Manifest } from '../../simulation/manifests/index.ts';
-import { timedKindOf } from '../../simulation/manifests/manifest.ts';
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { listRunOutcomes } from '../../simulation/record/create-record.ts';
-import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
-import { openTrace } from '../../simulation/run/live.ts';
-import type { PartialRunRow, RunCurve, RunRecord } from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/index.ts';
+import { findBetweennessSample, type Manifest } from '../../simulator/manifests/index.ts';
+import { timedKindOf } from '../../simulator/manifests/manifest.ts';
+import type { SimulationPlan } from '../../simulator/plan/index.ts';
+import { listRunOutcomes } from '../../simulator/record/create-record.ts';
+import type { PartialRunRow, RunCurve, RunRecord } from '../../simulator/results/index.ts';
+import { executeTimedRun } from '../../simulator/run/executors/execute-run.ts';
+import { openTrace } from '../../simulator/run/live.ts';
+import type { Storage } from '../../storage/index.ts';
 import type { Sample } from '../compare/index.ts';
 
 /** The stored row of a live run, plus the data derived from its trace. */

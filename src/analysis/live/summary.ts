@@ -6,7 +6,7 @@ import {
   preferredOutcome,
   type RunOutcome,
   TIMED_OUTCOME_LIST,
-} from '../../simulation/record/outcomes.ts';
+} from '../../simulator/record/outcomes.ts';
 import { hasRates } from '../compare/answers/columns.ts';
 import { distinguishRows, withoutContained } from '../compare/data/distinguish/distinguish.ts';
 import { settingSentences, settingsLine } from '../compare/data/distinguish/settings.ts';

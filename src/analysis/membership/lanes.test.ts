@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NO_GRAPH, simulateWith } from '../../apps/library/simulate-with.ts';
-import { createDeliveries } from '../../engine/events/deliveries.ts';
-import { clusterOf, randomFaults } from '../../engine/events/membership.fixture.ts';
-import { createTimedRun } from '../../engine/events/run.ts';
-import { findBuiltIn } from '../../model/protocols/protocols.ts';
+import { createDeliveries } from '../../simulator/engine/events/deliveries.ts';
+import { clusterOf, randomFaults } from '../../simulator/engine/events/membership.fixture.ts';
+import { createTimedRun } from '../../simulator/engine/events/run.ts';
+import { findBuiltIn } from '../../simulator/model/protocols/protocols.ts';
 import { createLaneRecorder } from './lanes.ts';
 import { describeLanes } from './marks.ts';
 

@@ -2,10 +2,10 @@
  * Membership over time: a lane for each node, with what its peers believe about it and when it is really down. The
  * lanes are read from the meter that computes the outcomes, so the two cannot disagree.
  */
-import { ALIVE, DEAD, LEFT, SUSPECT } from '../../engine/events/membership/beliefs.ts';
-import { createViews, type Views } from '../../engine/events/membership/views.ts';
-import type { RunContext } from '../../engine/events/run-context.ts';
-import type { TimedFaults } from '../../model/time/faults.ts';
+import { ALIVE, DEAD, LEFT, SUSPECT } from '../../simulator/engine/events/membership/beliefs.ts';
+import { createViews, type Views } from '../../simulator/engine/events/membership/views.ts';
+import type { RunContext } from '../../simulator/engine/events/run-context.ts';
+import type { TimedFaults } from '../../simulator/model/time/faults.ts';
 import { DOWNTIME, type Lane, type MembershipLanes, type Span, type State } from './marks.ts';
 
 /** A larger cluster has lanes only for nodes with events. */

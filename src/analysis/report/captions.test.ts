@@ -1,7 +1,7 @@
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
 import { captionText } from '../answer/caption.ts';
 import { manyAlgorithms } from '../answer/ranking.fixture.ts';
 import { latexOf, markdownOf } from '../compare/answer.fixture.ts';

@@ -1,5 +1,5 @@
 import { parseHTML } from 'linkedom';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
 import { svgText } from './charts/canvas.ts';
 import { PAPER } from './charts/palette.ts';
 import { createFigures } from './figures.ts';

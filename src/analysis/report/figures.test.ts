@@ -1,8 +1,8 @@
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { settingValues } from '../../model/setting-values.ts';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
+import { settingValues } from '../../simulator/model/setting-values.ts';
 import { latexOf } from '../compare/answer.fixture.ts';
 import { behaviorTexts } from '../compare/data/combination.ts';
 import { sampleOf } from '../compare/data/sample.fixture.ts';

@@ -1,8 +1,8 @@
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { findBuiltIn } from '../../model/protocols/protocols.ts';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
+import { findBuiltIn } from '../../simulator/model/protocols/protocols.ts';
 import { cutUntil, timed } from '../compare/data/sample.fixture.ts';
 import { compare } from '../compare/index.ts';
 import { NOTHING, read } from './figures.fixture.ts';

@@ -1,4 +1,4 @@
-import type { Storage } from '../../simulation/storage/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { type Comparison, parametersText } from '../compare/index.ts';
 import { type RebuildOptions, readRecords, rebuildSimulation } from '../results/index.ts';
 import type { FigureData } from './figures.ts';

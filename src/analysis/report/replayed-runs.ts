@@ -1,14 +1,14 @@
 /** Chooses the runs whose membership a report shows over time. Results have no beliefs, so the runs are simulated again. */
 import { GossipError, inputError, type Message, msg, withPlace } from '../../base/errors/index.ts';
-import { createAgreement } from '../../engine/events/agreement.ts';
-import { createDeliveries } from '../../engine/events/deliveries.ts';
 import { type Graph, labelOf } from '../../graph/index.ts';
-import type { HostConfiguration } from '../../model/index.ts';
-import { rulesOf, timedKindOf } from '../../simulation/manifests/index.ts';
-import { listPossibleConfigurations } from '../../simulation/plan/rules.ts';
-import { listRunOutcomes } from '../../simulation/record/create-record.ts';
-import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
-import type { PartialRunRow } from '../../simulation/storage/formats.ts';
+import { createAgreement } from '../../simulator/engine/events/agreement.ts';
+import { createDeliveries } from '../../simulator/engine/events/deliveries.ts';
+import { rulesOf, timedKindOf } from '../../simulator/manifests/index.ts';
+import type { HostConfiguration } from '../../simulator/model/index.ts';
+import { listPossibleConfigurations } from '../../simulator/plan/rules.ts';
+import { listRunOutcomes } from '../../simulator/record/create-record.ts';
+import type { PartialRunRow } from '../../simulator/results/index.ts';
+import { executeTimedRun } from '../../simulator/run/executors/execute-run.ts';
 import type { ComparedRow, Comparison } from '../compare/index.ts';
 import { estimateIn } from '../compare/questions/summarize.ts';
 import { createLaneRecorder } from '../membership/lanes.ts';

@@ -2,7 +2,7 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../base/slow.fixture.ts';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
 import { sampleOf } from '../compare/data/sample.fixture.ts';
 import { type Comparison, compare } from '../compare/index.ts';
 import { type ReportData, renderFigures, reportText } from './index.ts';

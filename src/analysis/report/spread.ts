@@ -6,8 +6,8 @@ import {
   poolDelays,
   quantile,
 } from '../../base/statistics/index.ts';
-import { curveTime } from '../../engine/events/measurements.ts';
-import type { PartialRunRow, RunCurve } from '../../simulation/storage/formats.ts';
+import { curveTime } from '../../simulator/engine/events/measurements.ts';
+import type { PartialRunRow, RunCurve } from '../../simulator/results/index.ts';
 import { findOutbreaks, type OutbreakRun } from '../compare/data/kinds/outbreaks.ts';
 
 /** The 10th and 90th percentile of the runs at each point of their curves. */

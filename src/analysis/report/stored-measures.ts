@@ -7,8 +7,8 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../graph/measures/index.ts';
-import { withAllEdges } from '../../simulation/networks/nodes-graph.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+import { withAllEdges } from '../../simulator/networks/nodes-graph.ts';
+import type { Storage } from '../../storage/index.ts';
 import { columnName } from '../compare/data/parse-statistic.ts';
 import { readConditions } from '../compare/data/read-conditions.ts';
 import type { Sample } from '../compare/index.ts';

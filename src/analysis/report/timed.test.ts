@@ -1,7 +1,7 @@
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import gossipsub from '../../model/protocols/builtin/gossipsub.ts';
+import gossipsub from '../../simulator/model/protocols/builtin/gossipsub.ts';
 import { sampleOf, timed } from '../compare/data/sample.fixture.ts';
 import { compare } from '../compare/index.ts';
 import { NOTHING, read } from './figures.fixture.ts';

@@ -1,7 +1,7 @@
-import { SWEEPS } from '../../model/settings.ts';
-import { describeRuns } from '../../simulation/index.ts';
-import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
-import type { Cell } from '../../simulation/storage/formats.ts';
+import { describeRuns } from '../../simulator/index.ts';
+import { SWEEPS } from '../../simulator/model/settings.ts';
+import { CONNECTION_COLUMNS } from '../../simulator/record/describe-runs.ts';
+import type { Cell } from '../../simulator/results/index.ts';
 import { NONE } from '../compare/data/distinguish/fields.ts';
 import type { StoredSimulation } from './simulations.ts';
 

@@ -5,16 +5,16 @@ import { sourceHash } from '../../graph/content-hash.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { ReaderOptions } from '../../graph/formats/reading.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
-import { connectionOf, type Manifest } from '../../simulation/manifests/index.ts';
-import { prepareSimulatedGraph } from '../../simulation/networks/index.ts';
+import { connectionOf, type Manifest } from '../../simulator/manifests/index.ts';
+import { prepareSimulatedGraph } from '../../simulator/networks/index.ts';
 import {
   findFiles,
   parseResources,
   type Resources,
   readResources,
   unusedReading,
-} from '../../simulation/requests/index.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/requests/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { convertToUtf8 } from './other-encodings.ts';
 import { rebuildGraph } from './rebuilt-graph.ts';
 

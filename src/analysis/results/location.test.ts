@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Storage } from '../../simulation/storage/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { openResults } from './location.ts';
 import { memoryStorage, ownObjects, publishedObjects } from './storage.fixture.ts';
 

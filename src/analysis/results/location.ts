@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
-import { manifestKey } from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+import { manifestKey } from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { runOfKey } from './stored-run.ts';
 
 /** A storage, or the folder of one simulation in it. */

@@ -8,7 +8,7 @@ import {
   type DescribedRow,
   type PartialRunRow,
   RUN_COLUMNS,
-} from '../../simulation/storage/formats.ts';
+} from '../../simulator/results/index.ts';
 import { writeParquet } from './parquet.ts';
 import { row } from './storage.fixture.ts';
 

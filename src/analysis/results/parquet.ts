@@ -1,7 +1,7 @@
 import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
-import type { Column } from '../../simulation/index.ts';
-import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
-import type { Cell, RunRow } from '../../simulation/storage/formats.ts';
+import type { Column } from '../../simulator/index.ts';
+import { OUTCOMES, type OutcomeName } from '../../simulator/record/outcomes.ts';
+import type { Cell, RunRow } from '../../simulator/results/index.ts';
 import type { RunsTable } from './runs-table.ts';
 
 type Type = 'STRING' | 'BOOLEAN' | 'DOUBLE' | 'INT64';

@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
-import type { Manifest } from '../../simulation/manifests/index.ts';
-import { graphKey } from '../../simulation/storage/formats.ts';
+import type { Manifest } from '../../simulator/manifests/index.ts';
+import { graphKey } from '../../simulator/results/index.ts';
 import { rebuildGraph } from './rebuilt-graph.ts';
 import { memoryStorage } from './storage.fixture.ts';
 

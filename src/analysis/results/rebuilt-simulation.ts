@@ -1,22 +1,22 @@
 import type { Message } from '../../base/errors/index.ts';
-import type { Strategies } from '../../model/strategies/with-protocols.ts';
-import { rejectTooLarge } from '../../simulation/estimate/threads.ts';
+import { rejectTooLarge } from '../../simulator/estimate/threads.ts';
 import {
   createInterruptibleSetup,
   createMeasurer,
   type RecordedExecution,
   type RecordingSetup,
   recordedExecution,
-} from '../../simulation/index.ts';
+} from '../../simulator/index.ts';
 import {
   findBetweennessSample,
   type Manifest,
   planFromManifest,
   rejectUnavailableCode,
-} from '../../simulation/manifests/index.ts';
-import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { manifestKey } from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/manifests/index.ts';
+import type { Strategies } from '../../simulator/model/strategies.ts';
+import type { SimulationPlan } from '../../simulator/plan/index.ts';
+import { manifestKey } from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { type GivenGraphs, loadManifestGraphs } from './graphs.ts';
 
 /** Options for rebuilding a simulation. */

@@ -7,8 +7,8 @@ import {
   runObject,
   runsCsv,
   runsCsvKey,
-} from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { readRecords, readRows } from './rows.ts';
 import { findSimulations, finishedRuns, type SimulationFilter } from './simulations.ts';
 import { all, memoryStorage, ownObjects, publishedObjects } from './storage.fixture.ts';

@@ -1,7 +1,7 @@
 import { pMapIterable } from 'p-map';
 import { inputError } from '../../base/errors/index.ts';
-import type { Manifest } from '../../simulation/manifests/index.ts';
-import { resolveRowForm } from '../../simulation/record/describe-runs.ts';
+import type { Manifest } from '../../simulator/manifests/index.ts';
+import { resolveRowForm } from '../../simulator/record/describe-runs.ts';
 import {
   csvRecords,
   describeRun,
@@ -16,8 +16,8 @@ import {
   type RunName,
   rowOfRecord,
   runsCsvKey,
-} from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import type { StoredSimulation } from './simulations.ts';
 import { isInLayout, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, rowOfSummary } from './summary.ts';

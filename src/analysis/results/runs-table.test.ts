@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createDirectoryStorage } from '../../simulation/storage/directory.ts';
+import { createDirectoryStorage } from '../../storage/directory.ts';
 import { runsTable } from './runs-table.ts';
 import { findSimulations } from './simulations.ts';
 

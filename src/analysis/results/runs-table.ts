@@ -1,31 +1,31 @@
 import { inputError, type Message } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
-import { drawRunGraph } from '../../model/time/run-graph.ts';
 import {
   type Column,
   describeRuns,
   listLeadingColumns,
   mergeColumns,
-} from '../../simulation/index.ts';
-import { runGraphsOf, timedKindOf } from '../../simulation/manifests/manifest.ts';
-import { withAllEdges } from '../../simulation/networks/nodes-graph.ts';
-import { listRunOutcomes } from '../../simulation/record/create-record.ts';
-import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
+} from '../../simulator/index.ts';
+import { runGraphsOf, timedKindOf } from '../../simulator/manifests/manifest.ts';
+import { drawRunGraph } from '../../simulator/model/time/run-graph.ts';
+import { withAllEdges } from '../../simulator/networks/nodes-graph.ts';
+import { listRunOutcomes } from '../../simulator/record/create-record.ts';
+import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulator/record/describe-runs.ts';
 import {
   hasOutcome,
   OUTCOME,
   preferredOutcome,
   TIMED_OUTCOME_LIST,
-} from '../../simulation/record/outcomes.ts';
-import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
+} from '../../simulator/record/outcomes.ts';
+import type { TidyRuns } from '../../simulator/record/tidy-runs.ts';
 import {
   type DescribedRow,
   guardedField,
   RUN_COLUMNS,
   runsCsvHeader,
   runsCsvLine,
-} from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { differingFields } from '../compare/data/distinguish/fields.ts';
 import { collectFields, formatFields } from './fields.ts';
 import { loadManifestGraph } from './graphs.ts';

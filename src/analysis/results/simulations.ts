@@ -1,14 +1,14 @@
 import { pMapIterable } from 'p-map';
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { type Manifest, parseManifest } from '../../simulation/manifests/index.ts';
+import { type Manifest, parseManifest } from '../../simulator/manifests/index.ts';
 import {
   manifestKey,
   parseBlockKey,
   parseRunObject,
   runAt,
   runsCsvKey,
-} from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+} from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 import { isInLayout, publishedFolder, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary } from './summary.ts';
 

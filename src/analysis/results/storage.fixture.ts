@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { type RunRow, runObject } from '../../simulation/storage/formats.ts';
-import type { Content, Storage } from '../../simulation/storage/index.ts';
-import { compareKeys } from '../../simulation/storage/storage.ts';
+import { type RunRow, runObject } from '../../simulator/results/index.ts';
+import type { Content, Storage } from '../../storage/index.ts';
+import { compareKeys } from '../../storage/storage.ts';
 
 /** For tests: creates a storage in memory, and records the keys that are read. */
 export function memoryStorage(objects: Readonly<Record<string, string | Uint8Array>> = {}) {
@@ -52,7 +52,7 @@ export async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
 export function publishedObjects(folder: string, runs = 11): Record<string, string> {
   const object = (name: string) =>
     readFileSync(
-      new URL(`../../simulation/storage/fixtures/sim-wf_${name}.json.txt`, import.meta.url),
+      new URL(`../../simulator/results/fixtures/sim-wf_${name}.json.txt`, import.meta.url),
       'utf8',
     );
   const objects: Record<string, string> = {};

@@ -11,7 +11,7 @@ import {
   runKey,
   runsCsvKey,
   summaryKey,
-} from '../../simulation/storage/formats.ts';
+} from '../../simulator/results/index.ts';
 import { publishedFolder, runOfKey } from './stored-run.ts';
 
 // Names that look like other parts of a key.

@@ -1,7 +1,7 @@
 import { GossipError } from '../../base/errors/index.ts';
-import { type Manifest, runsPerBlockOf } from '../../simulation/manifests/index.ts';
-import { blockAtPosition, blockKey, parseBlockKey } from '../../simulation/storage/formats.ts';
-import type { Storage } from '../../simulation/storage/index.ts';
+import { type Manifest, runsPerBlockOf } from '../../simulator/manifests/index.ts';
+import { blockAtPosition, blockKey, parseBlockKey } from '../../simulator/results/index.ts';
+import type { Storage } from '../../storage/index.ts';
 
 /** A run, identified by the key of one of its objects. */
 export interface StoredRun {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
-import type { PartialRunRow } from '../../simulation/storage/formats.ts';
+import type { PartialRunRow } from '../../simulator/results/index.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /**

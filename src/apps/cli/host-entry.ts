@@ -3,7 +3,7 @@
  * processes may start at once, so it is bundled without the other commands.
  */
 import { hostCommand, loadNodeCommand } from './node/command.ts';
-import { runProcess } from './process.ts';
-import { runProgram } from './program.ts';
+import { runProcess } from './program/process.ts';
+import { runProgram } from './program/program.ts';
 
 runProcess((args) => runProgram({ node: loadNodeCommand, host: async () => hostCommand }, args));

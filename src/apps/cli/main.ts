@@ -1,6 +1,6 @@
-import { formatTopic, isTopic } from './help/topics.ts';
 import { protectFiles } from './output/protection.ts';
-import { type Commands, runProgram } from './program.ts';
+import { formatTopic, isTopic } from './program/help/topics.ts';
+import { type Commands, runProgram } from './program/program.ts';
 
 /** The commands. Each is loaded only when it is used, so that hosts start fast. */
 export const COMMANDS: Commands = {
@@ -57,7 +57,7 @@ export async function main(args: readonly string[]): Promise<number> {
 
 /** Returns the help for a word that is not a command, or null if there is none. */
 async function formatHelp(word: string): Promise<string | null> {
-  const { formatAbout, formatPages } = await import('./help/manual.ts');
+  const { formatAbout, formatPages } = await import('./program/help/manual.ts');
   if (word === 'about') return formatAbout();
   if (word === 'node-service') {
     const { formatNodeHelp } = await import('./node/help.ts');

@@ -1,7 +1,7 @@
 import { GossipError, type Message } from '../../base/errors/index.ts';
 import { retry } from '../../base/runtime/index.ts';
-import type { StorageProblem } from '../../cluster/index.ts';
-import { getRetryDelay, openStorage, type Storage } from '../../simulation/storage/index.ts';
+import type { StorageProblem } from '../../kubernetes/index.ts';
+import { getRetryDelay, openStorage, type Storage } from '../../storage/index.ts';
 
 /** How long to retry an unreachable storage at startup, in milliseconds. */
 const RETRY_TIMEOUT_MS = 300_000;

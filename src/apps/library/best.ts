@@ -10,7 +10,7 @@ import type { BestAnswer, CONDITIONS } from '../../analysis/best/public.ts';
 import { MAX_EFFORT, searchBest, warnOfEntrants } from '../../analysis/best/search.ts';
 import { type Message, spellOption } from '../../base/errors/index.ts';
 import type { Settings } from '../../base/schema/record.ts';
-import { createExecutor } from '../../simulation/run/executors/executor.ts';
+import { createExecutor } from '../../simulator/run/executors/executor.ts';
 import { checkOptions } from './check-options.ts';
 import type { SimulateOptions } from './options.ts';
 import { strategiesWith } from './plugins.ts';

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { isRecord, toRecord } from '../../base/schema/record.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
-import { namesWhere } from '../../model/settings.ts';
+import { namesWhere } from '../../simulator/model/settings.ts';
 
 /** The settings that the library has as options. */
 export const LIBRARY_SETTINGS = namesWhere(({ isInLibrary }) => isInLibrary !== false);

@@ -10,7 +10,7 @@ import {
 } from '../../analysis/compare/questions/comparison.ts';
 import { resolveBaseline } from '../../analysis/compare/questions/groups.ts';
 import { spellOption } from '../../base/errors/index.ts';
-import type { Verdict } from '../../simulation/evidence/verdict.ts';
+import type { Verdict } from '../../simulator/evidence/verdict.ts';
 import type { Sweep, SweepOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
 import { runPlans } from './run-plans.ts';

@@ -2,16 +2,16 @@
 export type { Answer, Cell, Column, Note, Table } from '../../analysis/answer/answer.ts';
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';
-export { onMembership } from '../../model/protocols/on-membership.ts';
+export type { Violation } from '../../simulator/checks/properties.ts';
+export type { FuzzResult } from '../../simulator/fuzz/public.ts';
+export { onMembership } from '../../simulator/model/protocols/on-membership.ts';
 export type {
   Belief,
   MembershipProtocol,
   Protocol,
   TimedProtocol,
-} from '../../model/protocols/protocol.ts';
-export type { Strategy } from '../../model/strategies/strategy.ts';
-export type { Violation } from '../../simulation/checks/properties.ts';
-export type { FuzzResult } from '../../simulation/fuzz/public.ts';
+} from '../../simulator/model/protocols/protocol.ts';
+export type { Strategy } from '../../strategies/strategy.ts';
 export { type BestOptions, type BestResult, best } from './best.ts';
 export { type CompareOptions, type ComparisonResult, compare } from './compare.ts';
 export { type FuzzOptions, fuzz } from './fuzz.ts';

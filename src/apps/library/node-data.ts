@@ -10,7 +10,7 @@ import {
 import { convertNodeTable } from '../../graph/node-data/node-records.ts';
 import { formatNodeTable } from '../../graph/node-data/node-table.ts';
 import { withValueAttribute, withValueTable } from '../../graph/node-data/values.ts';
-import { startWithValues } from '../../simulation/requests/parse-request.ts';
+import { startWithValues } from '../../simulator/requests/parse-request.ts';
 import type { SimulateOptions, SweepOptions } from './options.ts';
 
 /**

@@ -2,8 +2,8 @@ import type {
   MembershipProtocol,
   Protocol,
   TimedProtocol,
-} from '../../model/protocols/protocol.ts';
-import type { Strategy } from '../../model/strategies/strategy.ts';
+} from '../../simulator/model/protocols/protocol.ts';
+import type { Strategy } from '../../strategies/strategy.ts';
 import type { ListedSetting, SettingOptions } from './settings.gen.ts';
 
 /** A parameter of an algorithm: one value, or a list of values that are all simulated. */

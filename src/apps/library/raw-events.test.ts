@@ -3,11 +3,11 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { naiveMembership } from '../../engine/testing/naive-views.ts';
-import { runsOf } from '../../engine/theory.fixture.ts';
-import { withFlooding } from '../../model/protocols/protocols.ts';
-import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
-import { TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
+import { naiveMembership } from '../../simulator/engine/testing/naive-views.ts';
+import { runsOf } from '../../simulator/engine/theory.fixture.ts';
+import { withFlooding } from '../../simulator/model/protocols/protocols.ts';
+import { TIMED_PROTOCOLS } from '../../simulator/model/protocols/timed-protocols.ts';
+import { TIMED_OUTCOME_LIST } from '../../simulator/record/outcomes.ts';
 import { compare } from './index.ts';
 
 const WARM_UP = 5000;

@@ -5,7 +5,7 @@ import {
   type FileContents,
   readInputFile,
   unusedReading,
-} from '../../simulation/requests/read-file.ts';
+} from '../../simulator/requests/read-file.ts';
 
 /**
  * Parses the content of a file, which must contain exactly one graph. Throws GossipError `input` that names the file

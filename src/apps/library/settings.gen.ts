@@ -1,4 +1,4 @@
-// Generated from src/model/settings.ts by `npm run generate`. Do not edit.
+// Generated from src/simulator/model/settings.ts by `npm run generate`. Do not edit.
 
 /** The options of `simulate` that are settings of a Simulation. */
 export interface SettingOptions {

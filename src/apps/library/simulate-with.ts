@@ -10,12 +10,12 @@ import {
 } from '../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { nodesName } from '../../simulation/networks/nodes-graph.ts';
-import { fileOrderNotices } from '../../simulation/plan/notices.ts';
-import { planResources } from '../../simulation/plan/plan-resources.ts';
-import { summarizeReadGraphs } from '../../simulation/plan/read-summary.ts';
-import { parseRequest } from '../../simulation/requests/parse-request.ts';
-import { plainSimulation } from '../../simulation/requests/simulation.ts';
+import { nodesName } from '../../simulator/networks/nodes-graph.ts';
+import { fileOrderNotices } from '../../simulator/plan/notices.ts';
+import { planResources } from '../../simulator/plan/plan-resources.ts';
+import { summarizeReadGraphs } from '../../simulator/plan/read-summary.ts';
+import { parseRequest } from '../../simulator/requests/parse-request.ts';
+import { plainSimulation } from '../../simulator/requests/simulation.ts';
 import { checkOptions } from './check-options.ts';
 import { nodeTableText, withNodeData } from './node-data.ts';
 import type { SimulateOptions, SweepOptions } from './options.ts';

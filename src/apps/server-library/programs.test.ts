@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
-import { floodModule } from '../../simulation/programs/programs.fixture.ts';
+import { floodModule } from '../../simulator/programs/programs.fixture.ts';
 import { compare, GossipError, simulate } from '../library/index.ts';
 import { loadProgram } from './programs.ts';
 

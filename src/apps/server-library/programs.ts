@@ -1,8 +1,8 @@
 /** The public API of `gossip/programs`. It runs on Node and Deno, but not in browsers. */
 import { readFile } from 'node:fs/promises';
 import { inputError } from '../../base/errors/index.ts';
-import type { TimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { loadWasmProtocol } from '../../simulation/programs/index.ts';
+import type { TimedProtocol } from '../../simulator/model/protocols/timed-protocol.ts';
+import { loadWasmProtocol } from '../../simulator/programs/index.ts';
 
 /**
  * Turns a WASI preview 1 module into a timed protocol, for the option `protocols` of `simulate` and `compare`. This runs

@@ -1,6 +1,6 @@
 /** `gossip/service` on Node and Deno. */
-import { createNodePlatform } from '../../cluster/node-service/node-platform.ts';
-import { createService } from '../../cluster/node-service/service.ts';
+import { createNodePlatform } from '../../node/node-platform.ts';
+import { createService } from '../../node/service.ts';
 import type { EmbeddedNode, NodeServiceOptions } from '../library/service.ts';
 
 export * from '../library/service.ts';

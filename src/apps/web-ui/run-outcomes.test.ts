@@ -2,7 +2,7 @@ import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { RunSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
-import { OUTCOMES } from '../../simulation/record/outcomes.ts';
+import { OUTCOMES } from '../../simulator/record/outcomes.ts';
 import { outcomeFields, outcomeIn } from './run-outcomes.ts';
 
 const sent = (row: Parameters<typeof outcomeFields>[0]) =>

@@ -1,7 +1,7 @@
 /** Converts a run's outcomes to and from the protobuf message Run, which the server writes and the web UI reads. */
 import { type MessageInitShape, ScalarType } from '@bufbuild/protobuf';
 import { type Run, RunSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
-import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
+import { OUTCOMES, type OutcomeName } from '../../simulator/record/outcomes.ts';
 
 /**
  * The field descriptors of the protobuf message Run, by outcome name. An outcome that has no field of its own is stored

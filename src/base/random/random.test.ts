@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { chiSquareZ, LIMIT } from '../../engine/testing/chi-square.ts';
+import { chiSquareZ, LIMIT } from '../../simulator/engine/testing/chi-square.ts';
 import { deriveKey, integer, Purpose, seedWords, sequence, unit, word } from './random.ts';
 
 /** The parts of a draw's key, as the host combines them. */

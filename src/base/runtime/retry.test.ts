@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { timedTest } from '../../cluster/transport/within.fixture.ts';
+import { timedTest } from '../../server/within.fixture.ts';
 import { type RetryOptions, retry } from './retry.ts';
 
 const HOUR = 3_600_000;

@@ -14,7 +14,7 @@ for (const [what, end, said] of [
   test(`a thread that ${what} is an error in words`, async () => {
     const failed = Promise.withResolvers<unknown>();
     const thread = startThread(
-      'src/simulation/run/executors/thread-executor.worker',
+      'src/simulator/run/executors/thread-executor.worker',
       null,
       assert.unreachable,
       failed.resolve,

@@ -1,5 +1,5 @@
 import { GossipError, spellError } from '../../base/errors/index.ts';
-import { spellFlag } from '../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../simulator/model/notation/to-flags.ts';
 import { labelOf } from '../graph.ts';
 import { valuesByEntry } from '../listed-edges.ts';
 import { type GraphSource, spellSource } from '../source.ts';

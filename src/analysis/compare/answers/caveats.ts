@@ -4,10 +4,10 @@
  */
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
-import { hasWindow } from '../../../model/time/settings.ts';
-import { hasFault, STOPS } from '../../../simulation/evidence/faults.ts';
-import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasFault, STOPS } from '../../../simulator/evidence/faults.ts';
+import { SEGMENT_BYTES } from '../../../simulator/model/time/congestion.ts';
+import { hasWindow } from '../../../simulator/model/time/settings.ts';
+import { hasOutcome, type OutcomeName } from '../../../simulator/record/outcomes.ts';
 import { type DraftNote, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, listText, percentText, settingAmount } from '../../answer/format.ts';
 import { MISS_TOLERANCE } from '../data/claim.ts';

@@ -5,8 +5,8 @@ import {
   describeEvidence,
   sumEvidence,
   type Verdict,
-} from '../../../simulation/evidence/verdict.ts';
-import { OUTCOME, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+} from '../../../simulator/evidence/verdict.ts';
+import { OUTCOME, type RunOutcome } from '../../../simulator/record/outcomes.ts';
 import {
   type ColumnSpec,
   context,

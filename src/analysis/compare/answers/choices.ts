@@ -1,7 +1,7 @@
 /** Finds what a choice shows: which combination is chosen or comes closest, and what restricts that. */
 import { type Message, messageKey } from '../../../base/errors/index.ts';
-import { canDieOut } from '../../../model/setting-values.ts';
-import type { Subject } from '../../../simulation/record/outcome-declaration.ts';
+import { canDieOut } from '../../../simulator/model/setting-values.ts';
+import type { Subject } from '../../../simulator/record/outcome-declaration.ts';
 import { kindOf } from '../data/kinds/index.ts';
 import { explainUnrecorded } from '../data/missing-outcomes.ts';
 import { defaultStatistic, type Statistic } from '../data/statistic.ts';

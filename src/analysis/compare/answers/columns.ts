@@ -3,16 +3,16 @@
  * declarations.
  */
 import type { Interval } from '../../../base/statistics/index.ts';
-import { hasFaultOnAllNodes } from '../../../simulation/evidence/faults.ts';
-import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
+import { hasFaultOnAllNodes } from '../../../simulator/evidence/faults.ts';
+import { SUBJECTS } from '../../../simulator/record/outcome-declaration.ts';
 import {
   isPooled,
   OUTCOME,
   type OutcomeName,
   preferredOutcome,
   type RunOutcome,
-} from '../../../simulation/record/outcomes.ts';
-import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
+} from '../../../simulator/record/outcomes.ts';
+import type { Timed } from '../../../simulator/record/timed-outcomes.ts';
 import { type Cell, type ColumnSpec, type DraftNote, explanations } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
 import { type Estimate, estimateCell, measuredPart } from '../data/estimate.ts';

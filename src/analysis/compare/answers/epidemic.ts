@@ -1,6 +1,6 @@
 /** The sentences and columns that answer for the protocols sir, si and cascade. */
 import { formatCount } from '../../../base/text/index.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import {
   about,
   type Conclusion,

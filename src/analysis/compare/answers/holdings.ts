@@ -1,6 +1,6 @@
 /** Says what nodes hold at the end of their runs, and how long those that came back or joined took to catch up. */
-import { hasFault, hasRecoveries } from '../../../simulation/evidence/faults.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { hasFault, hasRecoveries } from '../../../simulator/evidence/faults.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import { type DraftNote, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText } from '../../answer/format.ts';
 import { findWorst } from '../data/distinguish/row-names.ts';

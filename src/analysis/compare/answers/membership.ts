@@ -2,7 +2,7 @@
 
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { formatCount, splitCamelCase } from '../../../base/text/index.ts';
-import { isTooMany } from '../../../simulation/evidence/bad-ends.ts';
+import { isTooMany } from '../../../simulator/evidence/bad-ends.ts';
 import {
   changesAddresses,
   endsAtRandom,
@@ -12,13 +12,9 @@ import {
   hasRecoveries,
   hasRollout,
   readFaults,
-} from '../../../simulation/evidence/faults.ts';
-import { faultWindows, listOccurrences } from '../../../simulation/evidence/timeline.ts';
-import {
-  OUTCOME,
-  type OutcomeName,
-  preferredOutcome,
-} from '../../../simulation/record/outcomes.ts';
+} from '../../../simulator/evidence/faults.ts';
+import { faultWindows, listOccurrences } from '../../../simulator/evidence/timeline.ts';
+import { OUTCOME, type OutcomeName, preferredOutcome } from '../../../simulator/record/outcomes.ts';
 import { about, type DraftNote, findings, warnings, withBriefs } from '../../answer/answer.ts';
 import { capitalized, formatValue, percentText, rateDigits } from '../../answer/format.ts';
 import type { NoteId } from '../../answer/note-id.ts';

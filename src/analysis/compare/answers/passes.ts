@@ -1,9 +1,9 @@
 /** Words a pass, with all that keeps readers from taking it for more than it is. */
 import { joinMessages, type Message, msg, setting } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { isTooMany } from '../../../simulation/evidence/bad-ends.ts';
-import { readWorkload } from '../../../simulation/evidence/timeline.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { isTooMany } from '../../../simulator/evidence/bad-ends.ts';
+import { readWorkload } from '../../../simulator/evidence/timeline.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import { formatValue, listText, percentText } from '../../answer/format.ts';
 import { isShort } from '../data/distinguish/row-names.ts';
 import { estimate } from '../data/estimate.ts';

@@ -2,9 +2,9 @@
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, minRunsForQuantile } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { hasFault } from '../../../simulation/evidence/faults.ts';
-import { readWorkload, timeText } from '../../../simulation/evidence/timeline.ts';
-import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasFault } from '../../../simulator/evidence/faults.ts';
+import { readWorkload, timeText } from '../../../simulator/evidence/timeline.ts';
+import type { OutcomeName } from '../../../simulator/record/outcomes.ts';
 import { context, type DraftNote, explanations, warnings } from '../../answer/answer.ts';
 import { capitalized, listText, NOT_REACHED } from '../../answer/format.ts';
 import { outlierShare, poolsRuns, readResolution } from '../data/pooled.ts';

@@ -1,9 +1,9 @@
 /** The table columns and sentences for round-based runs. */
 import { distinctMessages, joinMessages, msg, setting } from '../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, shareInterval } from '../../../base/statistics/index.ts';
-import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
-import { hasFault } from '../../../simulation/evidence/faults.ts';
-import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { hasFault } from '../../../simulator/evidence/faults.ts';
+import { findsMean } from '../../../simulator/model/protocols/builtin-protocols.ts';
+import { OUTCOME, OUTCOMES } from '../../../simulator/record/outcomes.ts';
 import {
   about,
   context,

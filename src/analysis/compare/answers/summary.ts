@@ -1,8 +1,8 @@
 /** Builds the answer of `gossip run`: the outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
 import type { Spelling } from '../../../base/errors/index.ts';
 import type { Interval } from '../../../base/statistics/index.ts';
-import { connectionSentences } from '../../../simulation/networks/connection.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { connectionSentences } from '../../../simulator/networks/connection.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import {
   type Answer,
   type ColumnSpec,

@@ -1,6 +1,6 @@
 /** Reads the findings of a ranking from its tables, so that the headline agrees with the ranks beside it. */
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import type { Conclusion } from '../../answer/answer.ts';
 import { joinWithOr } from '../../answer/format.ts';
 import { combinationKey } from '../data/combination.ts';

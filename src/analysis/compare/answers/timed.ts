@@ -6,12 +6,12 @@ import {
   hasAnyFault,
   hasRecoveries,
   isSteady,
-} from '../../../simulation/evidence/faults.ts';
+} from '../../../simulator/evidence/faults.ts';
 import {
   OUTCOME,
   type OutcomeName,
   TIMED_OUTCOME_LIST,
-} from '../../../simulation/record/outcomes.ts';
+} from '../../../simulator/record/outcomes.ts';
 import {
   about,
   type DraftNote,

@@ -3,10 +3,10 @@
  * claim).
  */
 
-import type { CounterDescription } from '../../../model/protocols/description.ts';
-import type { Scenario } from '../../../simulation/evidence/timeline.ts';
-import type { Objection } from '../../../simulation/evidence/verdict.ts';
-import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
+import type { Scenario } from '../../../simulator/evidence/timeline.ts';
+import type { Objection } from '../../../simulator/evidence/verdict.ts';
+import type { CounterDescription } from '../../../simulator/model/protocols/description.ts';
+import type { OutcomeDimension, Subject } from '../../../simulator/record/outcome-declaration.ts';
 import type { Conditions } from './conditions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { StatisticOutcome } from './traits.ts';
@@ -69,7 +69,7 @@ export type Accepted = Partial<Record<'misses' | 'split' | 'wrongValue' | 'forge
 /** The subjects of the claims that are about items. */
 export const ITEM_SUBJECTS: readonly Subject[] = ['delivery time', 'delivery share', 'item cost'];
 
-export type { Objection, Problem } from '../../../simulation/evidence/verdict.ts';
+export type { Objection, Problem } from '../../../simulator/evidence/verdict.ts';
 
 /** Looks for one reason why the experiments of a candidate do not support a claim. */
 export type SupportCheck = (experiments: readonly Experiment[], claim: Claim) => Objection | null;

@@ -1,12 +1,12 @@
 /** Defines `Combination`, which identifies a row of a comparison regardless of its graph, conditions and seed. */
 import { splitCamelCase } from '../../../base/text/index.ts';
-import type { SettingValues } from '../../../model/setting-values.ts';
+import type { SettingValues } from '../../../simulator/model/setting-values.ts';
 import {
   namesWhere,
   type SimulationSpec,
   settingsWhere,
   settingText,
-} from '../../../model/settings.ts';
+} from '../../../simulator/model/settings.ts';
 import { COMPARED_INPUTS } from './inputs.ts';
 
 /** The values of the settings under comparison, such as the protocol, as strings keyed by readable name. */

@@ -1,5 +1,5 @@
 import type { Origin } from '../../../graph/index.ts';
-import type { Connection } from '../../../simulation/networks/connection.ts';
+import type { Connection } from '../../../simulator/networks/connection.ts';
 
 /**
  * Everything that runs depend on except the algorithm and the random draws. Only runs with equal conditions are

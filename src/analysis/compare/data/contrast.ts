@@ -11,7 +11,7 @@ import {
   superiority,
   type TwoMeans,
 } from '../../../base/statistics/index.ts';
-import type { RunOutcome } from '../../../simulation/record/outcomes.ts';
+import type { RunOutcome } from '../../../simulator/record/outcomes.ts';
 import { isLive } from './late-runs.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import { outcomeIn } from './statistic.ts';

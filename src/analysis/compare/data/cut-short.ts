@@ -6,9 +6,8 @@
 import { type Message, msg, setting } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
-import { findBadEnd } from '../../../simulation/evidence/bad-ends.ts';
-import { readEnding } from '../../../simulation/evidence/ending.ts';
+import { findBadEnd } from '../../../simulator/evidence/bad-ends.ts';
+import { readEnding } from '../../../simulator/evidence/ending.ts';
 import {
   changesAddresses,
   EXAMPLE_FAULTS,
@@ -18,7 +17,7 @@ import {
   hasRecoveries,
   isRemoval,
   toTime,
-} from '../../../simulation/evidence/faults.ts';
+} from '../../../simulator/evidence/faults.ts';
 import {
   faultWindows,
   findLastChange,
@@ -26,8 +25,9 @@ import {
   readWorkload,
   timeText,
   unfinishedText,
-} from '../../../simulation/evidence/timeline.ts';
-import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+} from '../../../simulator/evidence/timeline.ts';
+import { DEFAULT_TAIL_MS, hasWindow } from '../../../simulator/model/time/settings.ts';
+import { hasOutcome, type OutcomeName } from '../../../simulator/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
 import {
   type Claim,

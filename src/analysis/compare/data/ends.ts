@@ -1,7 +1,7 @@
 /** Sentences that say when runs ended, and why some runs did not converge. */
 
-import { canDieOut } from '../../../model/setting-values.ts';
-import { cutOffText } from '../../../simulation/record/outcomes.ts';
+import { canDieOut } from '../../../simulator/model/setting-values.ts';
+import { cutOffText } from '../../../simulator/record/outcomes.ts';
 import { type EndFields, inferCutOffRule } from './conditions.ts';
 import type { DescribedSample } from './samples.ts';
 

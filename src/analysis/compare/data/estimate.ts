@@ -13,7 +13,7 @@ import {
   rateInterval,
   shareInterval,
 } from '../../../base/statistics/index.ts';
-import { hasOutcome, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome, type OutcomeName } from '../../../simulator/record/outcomes.ts';
 import type { Cell } from '../../answer/answer.ts';
 import {
   ALL_EQUAL_TEXT,

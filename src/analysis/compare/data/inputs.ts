@@ -4,9 +4,9 @@
  */
 import { fingerprint } from '../../../base/plugins/hashes.ts';
 import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
-import type { SettingValues } from '../../../model/setting-values.ts';
-import { SETTINGS, tableName } from '../../../model/settings.ts';
-import type { Manifest } from '../../../simulation/manifests/manifest.ts';
+import type { Manifest } from '../../../simulator/manifests/manifest.ts';
+import type { SettingValues } from '../../../simulator/model/setting-values.ts';
+import { SETTINGS, tableName } from '../../../simulator/model/settings.ts';
 import type { Conditions } from './conditions.ts';
 
 /** An input, and the value that a sample has for it. */

@@ -1,6 +1,6 @@
 /** Extends the outcomes of reach from a simulated component to its whole graph, whose other nodes are never reached. */
-import { canDieOut } from '../../../model/setting-values.ts';
-import { isTimedRow } from '../../../simulation/record/outcomes.ts';
+import { canDieOut } from '../../../simulator/model/setting-values.ts';
+import { isTimedRow } from '../../../simulator/record/outcomes.ts';
 import type { Claim, Experiment } from './claim.ts';
 import { countExpected, countLeftOutDeliveries } from './pooled.ts';
 import type { ComparedRun } from './samples.ts';

@@ -8,7 +8,7 @@ import {
   hasFault,
   hasRecoveries,
   hasReturns,
-} from '../../../simulation/evidence/faults.ts';
+} from '../../../simulator/evidence/faults.ts';
 import {
   hasOutcome,
   isPooled,
@@ -16,7 +16,7 @@ import {
   OUTCOMES,
   type OutcomeName,
   TIMED_OUTCOME_LIST,
-} from '../../../simulation/record/outcomes.ts';
+} from '../../../simulator/record/outcomes.ts';
 import { questionError } from './parse-statistic.ts';
 import { explainInapplicable } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';

@@ -1,10 +1,10 @@
 /** Reads from stored rows what their runs have tested. */
 
-import { readEnding } from '../../../simulation/evidence/ending.ts';
-import { STOPS } from '../../../simulation/evidence/faults.ts';
-import type { Observation, ObservedRun } from '../../../simulation/evidence/observation.ts';
-import { faultWindows, readWorkload } from '../../../simulation/evidence/timeline.ts';
-import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { readEnding } from '../../../simulator/evidence/ending.ts';
+import { STOPS } from '../../../simulator/evidence/faults.ts';
+import type { Observation, ObservedRun } from '../../../simulator/evidence/observation.ts';
+import { faultWindows, readWorkload } from '../../../simulator/evidence/timeline.ts';
+import { hasOutcome } from '../../../simulator/record/outcomes.ts';
 import { type Claim, type Experiment, ITEM_SUBJECTS } from './claim.ts';
 import { countExpected, findFastest } from './pooled.ts';
 import type { ComparedRun } from './samples.ts';

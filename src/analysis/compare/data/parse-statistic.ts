@@ -8,7 +8,7 @@ import {
   setting,
 } from '../../../base/errors/index.ts';
 import { excerpt, nearest, splitCamelCase, visibleLine } from '../../../base/text/index.ts';
-import { isPooled } from '../../../simulation/record/outcomes.ts';
+import { isPooled } from '../../../simulator/record/outcomes.ts';
 import { type DescribedRow, outcomeCaveats } from './protocol-descriptions.ts';
 import {
   createDefault,

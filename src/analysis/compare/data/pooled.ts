@@ -13,9 +13,9 @@ import {
   poolDelays,
   surroundingEdges,
 } from '../../../base/statistics/index.ts';
-import { readFaults } from '../../../simulation/evidence/faults.ts';
-import { readWorkload } from '../../../simulation/evidence/timeline.ts';
-import { hasOutcome } from '../../../simulation/record/outcomes.ts';
+import { readFaults } from '../../../simulator/evidence/faults.ts';
+import { readWorkload } from '../../../simulator/evidence/timeline.ts';
+import { hasOutcome } from '../../../simulator/record/outcomes.ts';
 import { settingAmount } from '../../answer/format.ts';
 import type { Claim, Experiment } from './claim.ts';
 import type { ComparedRun, Sample } from './samples.ts';

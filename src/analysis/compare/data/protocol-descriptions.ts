@@ -3,20 +3,20 @@
  * those descriptions that apply to given rows.
  */
 import { parseAmount } from '../../../base/schema/units.ts';
-import { NODE_FAULTS } from '../../../model/faults/fault-list.ts';
-import type {
-  Caveat,
-  ConditionalText,
-  RunConditions,
-} from '../../../model/protocols/description.ts';
-import type { StoredDescription } from '../../../model/protocols/stored-description.ts';
 import {
   changesAddresses,
   readFaults,
   type WithFaults,
-} from '../../../simulation/evidence/faults.ts';
-import { type OutcomeName, preferredOutcome } from '../../../simulation/record/outcomes.ts';
-import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
+} from '../../../simulator/evidence/faults.ts';
+import { NODE_FAULTS } from '../../../simulator/model/faults/fault-list.ts';
+import type {
+  Caveat,
+  ConditionalText,
+  RunConditions,
+} from '../../../simulator/model/protocols/description.ts';
+import type { StoredDescription } from '../../../simulator/model/protocols/stored-description.ts';
+import { type OutcomeName, preferredOutcome } from '../../../simulator/record/outcomes.ts';
+import type { TimedKind } from '../../../simulator/record/timed-outcomes.ts';
 import { listText } from '../../answer/format.ts';
 
 /** The row fields that determine which statements in a protocol's description apply. */

@@ -1,5 +1,6 @@
 import { splitCamelCase } from '../../../base/text/index.ts';
-import type { Start } from '../../../model/index.ts';
+import { endsCutOff, type Manifest, rulesOf } from '../../../simulator/manifests/manifest.ts';
+import type { Start } from '../../../simulator/model/index.ts';
 import {
   appliesIn,
   describeFields,
@@ -8,9 +9,8 @@ import {
   type SettingName,
   settingsWhere,
   settingText,
-} from '../../../model/settings.ts';
-import { endsCutOff, type Manifest, rulesOf } from '../../../simulation/manifests/manifest.ts';
-import { describeEnd } from '../../../simulation/plan/model/until.ts';
+} from '../../../simulator/model/settings.ts';
+import { describeEnd } from '../../../simulator/plan/model/until.ts';
 import type { Conditions } from './conditions.ts';
 import { describeStart } from './start-texts.ts';
 

@@ -1,4 +1,4 @@
-import { settingValues } from '../../../model/setting-values.ts';
+import { settingValues } from '../../../simulator/model/setting-values.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import type { Sample } from './samples.ts';
 

@@ -1,19 +1,19 @@
-import type { FaultSpec } from '../../../model/faults/fault-spec.ts';
-import { settingValues } from '../../../model/setting-values.ts';
-import type { Knowledge, Parameters } from '../../../model/strategies/index.ts';
-import { knowledge } from '../../../model/strategies/index.ts';
-import type { CompletedSimulation } from '../../../simulation/index.ts';
-import { createManifest } from '../../../simulation/manifests/create-manifest.ts';
+import type { CompletedSimulation } from '../../../simulator/index.ts';
+import { createManifest } from '../../../simulator/manifests/create-manifest.ts';
 import {
   type Manifest,
   resolveDescribedKind,
   rulesOf,
-} from '../../../simulation/manifests/manifest.ts';
-import type { SimulationPlan } from '../../../simulation/plan/plan.ts';
-import { missingCorrections } from '../../../simulation/plan/rules.ts';
-import { isTimedRow, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
-import type { PartialRunRow } from '../../../simulation/storage/formats.ts';
+} from '../../../simulator/manifests/manifest.ts';
+import type { FaultSpec } from '../../../simulator/model/faults/fault-spec.ts';
+import { settingValues } from '../../../simulator/model/setting-values.ts';
+import type { SimulationPlan } from '../../../simulator/plan/plan.ts';
+import { missingCorrections } from '../../../simulator/plan/rules.ts';
+import { isTimedRow, type OutcomeName } from '../../../simulator/record/outcomes.ts';
+import type { TimedKind } from '../../../simulator/record/timed-outcomes.ts';
+import type { PartialRunRow } from '../../../simulator/results/index.ts';
+import type { Knowledge, Parameters } from '../../../strategies/index.ts';
+import { knowledge } from '../../../strategies/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
 import { type Inputs, readInputs } from './inputs.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Start } from '../../../model/node/start.ts';
+import type { Start } from '../../../simulator/model/node/start.ts';
 import { describeStart } from './start-texts.ts';
 
 const WITH_VALUES = 'further runs on the same graph with the same start values';

@@ -1,7 +1,7 @@
 import { excerpt } from '../../../base/text/index.ts';
-import type { Start } from '../../../model/index.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
-import { hasOutages } from '../../../simulation/plan/model/running-cluster.ts';
+import type { Start } from '../../../simulator/model/index.ts';
+import type { SimulationSpec } from '../../../simulator/model/settings.ts';
+import { hasOutages } from '../../../simulator/plan/model/running-cluster.ts';
 
 /** Descriptions of how the runs of a simulation start on one graph. */
 export interface StartTexts {

@@ -1,14 +1,14 @@
 /** The catalog of statistics: the outcomes that runs can have, their default summaries, and their values. */
 
-import { canDieOut } from '../../../model/setting-values.ts';
-import { hasEndingFault, hasFault, hasReturns } from '../../../simulation/evidence/faults.ts';
-import { readWorkload } from '../../../simulation/evidence/timeline.ts';
+import { hasEndingFault, hasFault, hasReturns } from '../../../simulator/evidence/faults.ts';
+import { readWorkload } from '../../../simulator/evidence/timeline.ts';
+import { canDieOut } from '../../../simulator/model/setting-values.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
   OutcomeDimension,
   Subject,
-} from '../../../simulation/record/outcome-declaration.ts';
+} from '../../../simulator/record/outcome-declaration.ts';
 import {
   hasOutcome,
   isAtRoundLimit,
@@ -21,8 +21,8 @@ import {
   type RunOutcome,
   TIMED_OUTCOME_LIST,
   UNRESERVED,
-} from '../../../simulation/record/outcomes.ts';
-import { outcomesOfProtocol } from '../../../simulation/record/timed-outcomes.ts';
+} from '../../../simulator/record/outcomes.ts';
+import { outcomesOfProtocol } from '../../../simulator/record/timed-outcomes.ts';
 import type { Experiment, StatisticKind } from './claim.ts';
 import { extendToWholeGraph } from './left-out.ts';
 import { countExpected } from './pooled.ts';

@@ -1,6 +1,6 @@
 /** Looks up the traits of the outcome that a statistic or a claim is about. */
-import type { Subject, Trait } from '../../../simulation/record/outcome-declaration.ts';
-import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import type { Subject, Trait } from '../../../simulator/record/outcome-declaration.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulator/record/outcomes.ts';
 
 /** The outcomes that no column has under this name. */
 const DERIVED = {

@@ -1,5 +1,5 @@
 /** Finds the parameters that no column shows, although a row cannot be told from the untuned algorithm without them. */
-import { PARAMETER_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
+import { PARAMETER_DEFAULTS } from '../../../simulator/model/notation/setting-defaults.gen.ts';
 import { type Levels, namedLevels } from './variables.ts';
 
 const DEFAULTS = namedLevels(PARAMETER_DEFAULTS);

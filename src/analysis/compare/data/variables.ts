@@ -4,8 +4,8 @@
  */
 
 import { formatCount, splitCamelCase } from '../../../base/text/index.ts';
-import { FAULT_COLUMNS } from '../../../model/faults/fault-list.ts';
-import { textsOfColumn } from '../../../model/setting-texts.ts';
+import { FAULT_COLUMNS } from '../../../simulator/model/faults/fault-list.ts';
+import { textsOfColumn } from '../../../simulator/model/setting-texts.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
 import { columnName } from './parse-statistic.ts';

@@ -1,9 +1,9 @@
 /** Formats a comparison as a single CSV table with unrounded numbers. */
 
 import { splitCamelCase } from '../../../base/text/index.ts';
-import { describeEnd } from '../../../simulation/plan/model/until.ts';
-import { absentCell, originCells, valueCells } from '../../../simulation/record/tidy-runs.ts';
-import { type Cell, guardedField } from '../../../simulation/storage/formats.ts';
+import { describeEnd } from '../../../simulator/plan/model/until.ts';
+import { absentCell, originCells, valueCells } from '../../../simulator/record/tidy-runs.ts';
+import { type Cell, guardedField } from '../../../simulator/results/index.ts';
 import type { Objection } from '../data/claim.ts';
 import { isPlain } from '../data/combination.ts';
 import type { Estimate } from '../data/estimate.ts';

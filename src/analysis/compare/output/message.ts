@@ -5,7 +5,7 @@ import type {
   Question as QuestionMessage,
   SpeedUpSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { isPooled, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { isPooled, OUTCOME, type OutcomeName } from '../../../simulator/record/outcomes.ts';
 import {
   type Answer,
   buildCaption,

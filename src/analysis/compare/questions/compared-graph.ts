@@ -3,7 +3,7 @@ import {
   runsNeeded,
   standardDeviation,
 } from '../../../base/statistics/index.ts';
-import { OUTCOME, type OutcomeName, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName, type RunOutcome } from '../../../simulator/record/outcomes.ts';
 import type { Objection } from '../data/claim.ts';
 import type { Conditions } from '../data/conditions.ts';
 import {

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { settingValues } from '../../../model/setting-values.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { settingValues } from '../../../simulator/model/setting-values.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import { captionOf, conclusionsOf, headlineOf, tablesOf, warningsOf } from '../answer.fixture.ts';
 import { behaviorTexts } from '../data/combination.ts';
 import { sampleOf } from '../data/sample.fixture.ts';

@@ -5,7 +5,7 @@ import {
   msg,
   withPlace,
 } from '../../../base/errors/index.ts';
-import type { Verdict } from '../../../simulation/evidence/verdict.ts';
+import type { Verdict } from '../../../simulator/evidence/verdict.ts';
 import { PLAIN_TEXTS } from '../data/combination.ts';
 import { conditionsKey } from '../data/conditions.ts';
 import { kindOf } from '../data/kinds/index.ts';

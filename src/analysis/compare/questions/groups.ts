@@ -1,8 +1,8 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
-import { describeAmbiguity } from '../../../model/strategies/algorithms.ts';
-import { resolveAlgorithmName } from '../../../model/strategies/name.ts';
-import { OUTCOME, type RunOutcome } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME, type RunOutcome } from '../../../simulator/record/outcomes.ts';
+import { describeAmbiguity } from '../../../strategies/algorithms.ts';
+import { resolveAlgorithmName } from '../../../strategies/name.ts';
 import type { Objection } from '../data/claim.ts';
 import { isPlain, PLAIN_TEXTS, subjectOf } from '../data/combination.ts';
 import { type Conditions, conditionsKey } from '../data/conditions.ts';

@@ -1,5 +1,5 @@
 /** Derives the names of a ranking's rows and tables from the variables in which they differ. */
-import { connectionSentences } from '../../../simulation/networks/connection.ts';
+import { connectionSentences } from '../../../simulator/networks/connection.ts';
 import type { Cell } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
 import { type Combination, combinationKey, namingSubject, subjectOf } from '../data/combination.ts';

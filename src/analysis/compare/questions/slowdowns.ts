@@ -1,5 +1,5 @@
-import { describeEnd } from '../../../simulation/plan/model/until.ts';
-import type { RunOutcome } from '../../../simulation/record/outcomes.ts';
+import { describeEnd } from '../../../simulator/plan/model/until.ts';
+import type { RunOutcome } from '../../../simulator/record/outcomes.ts';
 import { type Combination, combinationKey } from '../data/combination.ts';
 import { conditionsKey } from '../data/conditions.ts';
 import { type Contrast, computeContrast } from '../data/contrast.ts';

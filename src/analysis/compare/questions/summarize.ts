@@ -1,16 +1,16 @@
 /** Estimates all outcomes of a set of runs, and maps the estimates to the fields of the JSON output. */
 import { type Interval, MIN_VALUES_FOR_INTERVAL, median } from '../../../base/statistics/index.ts';
-import type { Aggregate } from '../../../model/index.ts';
-import { rumorValue } from '../../../model/node/start.ts';
-import { readEnding } from '../../../simulation/evidence/ending.ts';
+import { readEnding } from '../../../simulator/evidence/ending.ts';
+import type { Aggregate } from '../../../simulator/model/index.ts';
+import { rumorValue } from '../../../simulator/model/node/start.ts';
 import {
   hasOutcome,
   isPooled,
   OUTCOME,
   type OutcomeName,
   type RunOutcome,
-} from '../../../simulation/record/outcomes.ts';
-import type { PartialRunRow } from '../../../simulation/storage/formats.ts';
+} from '../../../simulator/record/outcomes.ts';
+import type { PartialRunRow } from '../../../simulator/results/index.ts';
 import type { Experiment } from '../data/claim.ts';
 import { type Estimate, estimate, measuredPart } from '../data/estimate.ts';
 import { kindOf } from '../data/kinds/index.ts';

@@ -4,14 +4,14 @@ import {
   mean,
   meanInterval,
 } from '../../../base/statistics/index.ts';
-import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
-import { describeFields } from '../../../model/settings.ts';
-import type { CompletedSimulation } from '../../../simulation/index.ts';
-import type { Connection } from '../../../simulation/networks/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { describeEnd } from '../../../simulation/plan/model/until.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import type { CompletedSimulation } from '../../../simulator/index.ts';
+import { findsMean } from '../../../simulator/model/protocols/builtin-protocols.ts';
+import type { SimulationSpec } from '../../../simulator/model/settings.ts';
+import { describeFields } from '../../../simulator/model/settings.ts';
+import type { Connection } from '../../../simulator/networks/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { describeEnd } from '../../../simulator/plan/model/until.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import type { Objection } from '../data/claim.ts';
 import type { BehaviorTexts } from '../data/combination.ts';
 import { conditionsKey } from '../data/conditions.ts';

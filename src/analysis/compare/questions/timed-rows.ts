@@ -1,7 +1,7 @@
 /** The rows of `gossip run` for timed runs. */
 
 import type { Interval } from '../../../base/statistics/index.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import type { Objection } from '../data/claim.ts';
 import { distinguishRows } from '../data/distinguish/distinguish.ts';
 import { isLive, withoutLate } from '../data/late-runs.ts';

@@ -1,4 +1,4 @@
-import { KNOWLEDGE_LEVELS, type Knowledge } from '../../../model/strategies/describe-strategy.ts';
+import { KNOWLEDGE_LEVELS, type Knowledge } from '../../../strategies/describe-strategy.ts';
 import { type Canvas, textWidth } from './canvas.ts';
 import { knowledgeColor } from './palette.ts';
 

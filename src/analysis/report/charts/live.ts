@@ -1,8 +1,8 @@
 /** Figures that compare live runs with their predictions. */
 import { ruleX } from '@observablehq/plot';
 import { visibleLine } from '../../../base/text/index.ts';
-import { curveTime } from '../../../engine/events/measurements.ts';
-import { isPooled, OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { curveTime } from '../../../simulator/engine/events/measurements.ts';
+import { isPooled, OUTCOME, type OutcomeName } from '../../../simulator/record/outcomes.ts';
 import {
   hostSentences,
   isPredicted,

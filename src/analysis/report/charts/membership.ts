@@ -3,13 +3,13 @@
  * with one row per parameter combination.
  */
 
-import { hasEndingFault, isSteady } from '../../../simulation/evidence/faults.ts';
+import { hasEndingFault, isSteady } from '../../../simulator/evidence/faults.ts';
 import {
   OUTCOME,
   type OutcomeName,
   preferredOutcome,
   TIMED_OUTCOME_LIST,
-} from '../../../simulation/record/outcomes.ts';
+} from '../../../simulator/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
 import { differsFromFalseDeaths } from '../../compare/answers/columns.ts';
 import { rowsIn } from '../../compare/answers/ranking.ts';

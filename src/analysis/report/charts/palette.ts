@@ -1,4 +1,4 @@
-import type { Knowledge } from '../../../model/strategies/index.ts';
+import type { Knowledge } from '../../../strategies/index.ts';
 
 /** The CSS colors of a figure. */
 export interface FigurePalette {

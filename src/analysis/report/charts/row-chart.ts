@@ -1,5 +1,5 @@
 import { axisX, gridX, type Markish, rectY, ruleX, text } from '@observablehq/plot';
-import type { Knowledge } from '../../../model/strategies/index.ts';
+import type { Knowledge } from '../../../strategies/index.ts';
 import { MANY_ROWS } from '../../answer/arrange.ts';
 import { roundStep, tickText } from './axes.ts';
 import { type Canvas, canvasWidth, drawPlot, fittingSize, textWidth, wrapName } from './canvas.ts';

@@ -3,8 +3,8 @@
  * result table gets its own panel.
  */
 import { visibleLine } from '../../../base/text/index.ts';
-import { curveTime } from '../../../engine/events/measurements.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { curveTime } from '../../../simulator/engine/events/measurements.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
 import { distinguish } from '../../compare/data/distinguish/distinguish.ts';
 import { kindOf } from '../../compare/data/kinds/index.ts';

@@ -55,7 +55,7 @@ ${content}
 }
 
 async function fontFace([weight, file]: [string, string]): Promise<string> {
-  const data = await readFile(resolveProgramFile(`src/simulation/pictures/font/${file}`), 'base64');
+  const data = await readFile(resolveProgramFile(`src/simulator/pictures/font/${file}`), 'base64');
   return `@font-face { font-family: Inter; font-weight: ${weight}; src: url(data:font/woff2;base64,${data}) }`;
 }
 

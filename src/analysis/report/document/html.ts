@@ -1,5 +1,5 @@
 import { visible } from '../../../base/text/index.ts';
-import { xmlText } from '../../../simulation/pictures/xml.ts';
+import { xmlText } from '../../../simulator/pictures/xml.ts';
 import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
 import { arrangeTable, MAX_UNWRAPPED_LENGTH } from '../../answer/arrange.ts';
 import { captionText } from '../../answer/caption.ts';

@@ -1,6 +1,6 @@
-import { hasEndingFault, hasRecoveries } from '../../../simulation/evidence/faults.ts';
-import { hasOutcome } from '../../../simulation/record/outcomes.ts';
-import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
+import { hasEndingFault, hasRecoveries } from '../../../simulator/evidence/faults.ts';
+import { hasOutcome } from '../../../simulator/record/outcomes.ts';
+import type { Timed } from '../../../simulator/record/timed-outcomes.ts';
 import { isMeaningful } from '../../compare/data/protocol-descriptions.ts';
 import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
 import { detectedShare } from '../charts/membership.ts';

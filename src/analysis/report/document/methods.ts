@@ -1,6 +1,6 @@
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
+import { MAX_LATENESS } from '../../../simulator/engine/events/measurements.ts';
 import { listText, rangeText } from '../../answer/format.ts';
 import type { Estimate } from '../../compare/data/estimate.ts';
 import { kindOf } from '../../compare/data/kinds/index.ts';

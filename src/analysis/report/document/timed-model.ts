@@ -1,8 +1,3 @@
-import { DEFAULT_GRACE } from '../../../model/faults/settings.ts';
-import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
-import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
-import { hasWindow } from '../../../model/time/settings.ts';
 import {
   type Fault,
   hasFault,
@@ -11,10 +6,15 @@ import {
   readFaults,
   STOPS,
   toTime,
-} from '../../../simulation/evidence/faults.ts';
-import { CORRECTIONS, ignoresMtu } from '../../../simulation/plan/rules.ts';
-import { hasOutcome } from '../../../simulation/record/outcomes.ts';
-import type { Timed } from '../../../simulation/record/timed-outcomes.ts';
+} from '../../../simulator/evidence/faults.ts';
+import { DEFAULT_GRACE } from '../../../simulator/model/faults/settings.ts';
+import { citeProtocol } from '../../../simulator/model/protocols/join-declarations.ts';
+import type { SimulationSpec } from '../../../simulator/model/settings.ts';
+import { REGIONS_CREDIT } from '../../../simulator/model/time/regions.ts';
+import { hasWindow } from '../../../simulator/model/time/settings.ts';
+import { CORRECTIONS, ignoresMtu } from '../../../simulator/plan/rules.ts';
+import { hasOutcome } from '../../../simulator/record/outcomes.ts';
+import type { Timed } from '../../../simulator/record/timed-outcomes.ts';
 import { ranWithFormerWindows } from '../../compare/data/kinds/timed-levels.ts';
 import { methodSentences } from '../../compare/data/protocol-descriptions.ts';
 import { describeMembershipModel, type ModeledRow } from './membership-model.ts';

@@ -37,7 +37,7 @@ export async function renderFigures(
   );
   if (figureData.live) figures.unshift(...liveFigures(figureData.live));
   const font = await readFile(
-    resolveProgramFile('src/simulation/pictures/font/inter-latin-400.woff'),
+    resolveProgramFile('src/simulator/pictures/font/inter-latin-400.woff'),
   );
   const contents = new Map<string, string | Buffer>();
   for (const figure of figures) {

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { extract, pack } from 'tar-stream';
 import { GossipError, inputError, msg, setting } from '../../../base/errors/index.ts';
-import { keySegments } from '../../../simulation/storage/index.ts';
+import { keySegments } from '../../../storage/index.ts';
 
 /** An object in an archive. */
 export interface ArchivedObject {

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/errors.ts';
-import { runsCsv, runsCsvKey } from '../../../simulation/storage/formats.ts';
+import { runsCsv, runsCsvKey } from '../../../simulator/results/index.ts';
 import { findSimulations } from '../simulations.ts';
 import { all, memoryStorage, ownObjects } from '../storage.fixture.ts';
 import { archiveOf } from './archive.fixture.ts';

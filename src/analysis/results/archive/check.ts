@@ -4,9 +4,9 @@ import {
   listCustomCode,
   type Manifest,
   parseManifest,
-} from '../../../simulation/manifests/index.ts';
-import { resolveRowForm } from '../../../simulation/record/describe-runs.ts';
-import { readTraceFile } from '../../../simulation/record/trace-file.ts';
+} from '../../../simulator/manifests/index.ts';
+import { resolveRowForm } from '../../../simulator/record/describe-runs.ts';
+import { readTraceFile } from '../../../simulator/record/trace-file.ts';
 import {
   codeObjects,
   isCodeKey,
@@ -16,7 +16,7 @@ import {
   parseRunsCsv,
   type RunRow,
   simulationFolder,
-} from '../../../simulation/storage/formats.ts';
+} from '../../../simulator/results/index.ts';
 import { runOfKey } from '../stored-run.ts';
 import { parseSummary } from '../summary.ts';
 import { readArchive } from './archive.ts';

@@ -1,9 +1,9 @@
 import { isAbsolute } from 'node:path';
 import type { Message } from '../../../base/errors/index.ts';
-import { graphText, readCode } from '../../../simulation/index.ts';
-import { listCustomCode } from '../../../simulation/manifests/index.ts';
-import { codeKey, graphKey, listUnstoredFiles } from '../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import { graphText, readCode } from '../../../simulator/index.ts';
+import { listCustomCode } from '../../../simulator/manifests/index.ts';
+import { codeKey, graphKey, listUnstoredFiles } from '../../../simulator/results/index.ts';
+import type { Storage } from '../../../storage/index.ts';
 import { fromFile } from '../graphs.ts';
 import { rebuildGraph } from '../rebuilt-graph.ts';
 import type { StoredSimulation } from '../simulations.ts';

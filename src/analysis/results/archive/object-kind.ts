@@ -2,7 +2,7 @@ import {
   listCustomCode,
   MAX_MANIFEST_BYTES,
   type Manifest,
-} from '../../../simulation/manifests/index.ts';
+} from '../../../simulator/manifests/index.ts';
 import {
   averageKey,
   changesKey,
@@ -21,7 +21,7 @@ import {
   summaryKey,
   timingsCsvKey,
   traceKey,
-} from '../../../simulation/storage/formats.ts';
+} from '../../../simulator/results/index.ts';
 
 const MIB = 2 ** 20;
 

@@ -1,15 +1,15 @@
 import type { Writable } from 'node:stream';
 import { pMapIterable } from 'p-map';
 import type { Message } from '../../../base/errors/index.ts';
-import { manifestText, parseManifest, withoutPaths } from '../../../simulation/manifests/index.ts';
+import { manifestText, parseManifest, withoutPaths } from '../../../simulator/manifests/index.ts';
 import {
   logsFolder,
   manifestKey,
   parseBlockKey,
   parseLeaseKey,
   runsCsvKey,
-} from '../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+} from '../../../simulator/results/index.ts';
+import type { Storage } from '../../../storage/index.ts';
 import { writeArchive } from './archive.ts';
 import { type ArchivedSimulation, createObjectClassifier } from './object-kind.ts';
 

@@ -1,7 +1,7 @@
 import { GossipError, inputError, type Message, msg, setting } from '../../../base/errors/index.ts';
-import type { Manifest } from '../../../simulation/manifests/index.ts';
-import { timingsCsvKey } from '../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import type { Manifest } from '../../../simulator/manifests/index.ts';
+import { timingsCsvKey } from '../../../simulator/results/index.ts';
+import type { Storage } from '../../../storage/index.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
 import { checkObjects, simulationInArchive } from './check.ts';
 import { RANKS, rankOf, toArchived } from './pack.ts';

@@ -2,7 +2,7 @@
 import {
   TIMED_OUTCOMES,
   type TimedOutcomeDeclaration,
-} from '../../../simulation/record/timed-outcomes.ts';
+} from '../../../simulator/record/timed-outcomes.ts';
 
 const tail: TimedOutcomeDeclaration = {
   ...TIMED_OUTCOMES.mean_ms,

@@ -8,7 +8,7 @@ import { slow } from '../../../base/slow.fixture.ts';
 import { gossip, inFolder, startGossip } from '../command.fixture.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const SWIM = '../../../model/protocols/builtin/swim/';
+const SWIM = '../../../simulator/model/protocols/builtin/swim/';
 const EXAMPLES = fileURLToPath(new URL('../../../../examples/protocols', import.meta.url));
 
 /** The files of swim, as a user would copy them. The copy's name is as long, so that tables have the same widths. */

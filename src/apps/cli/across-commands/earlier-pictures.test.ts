@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
-import { PICTURE_STYLE } from '../../../simulation/manifests/manifest.ts';
+import { PICTURE_STYLE } from '../../../simulator/manifests/manifest.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
 // The results were written by earlier versions and committed (testing/make-results.ts).

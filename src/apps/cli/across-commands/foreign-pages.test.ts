@@ -2,12 +2,12 @@
 import { hostname } from 'node:os';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { serveHost } from '../../../cluster/host/server/serve-host.ts';
-import { servePages, textPage } from '../../../cluster/http/index.ts';
-import { requestStatus } from '../../../cluster/http/status.fixture.ts';
-import { serveNode } from '../../../cluster/node-service/serve-node.ts';
-import { ROLE_NAMES } from '../../../cluster/tls/credentials.ts';
-import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
+import { serveHost } from '../../../hosts/server/serve-host.ts';
+import { serveNode } from '../../../node/serve-node.ts';
+import { servePages, textPage } from '../../../server/http/index.ts';
+import { requestStatus } from '../../../server/http/status.fixture.ts';
+import { ROLE_NAMES } from '../../../server/tls/credentials.ts';
+import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { createMemoryTransport, createNodeService } from '../../server-library/service.ts';
 import { withServer } from '../../web-ui/server/server.fixture.ts';
 

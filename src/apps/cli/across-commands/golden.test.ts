@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { csvRecords } from '../../../simulation/storage/formats.ts';
+import { csvRecords } from '../../../simulator/results/index.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const DATA = fileURLToPath(new URL('../../../../testing/data', import.meta.url));

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { fingerprint } from '../../../base/plugins/hashes.ts';
-import { codeFromFiles, openCode, openProtocols } from '../../../simulation/plugins/index.ts';
-import { codeObjects } from '../../../simulation/storage/formats.ts';
+import { codeFromFiles, openCode, openProtocols } from '../../../simulator/plugins/index.ts';
+import { codeObjects } from '../../../simulator/results/index.ts';
 import { filesBelow, gossip, inFolder, wordsOf } from '../command.fixture.ts';
 
 const FILES = {

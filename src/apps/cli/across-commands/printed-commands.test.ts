@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test as suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
-import { deleteCommand } from '../../../cluster/kubernetes/submit/index.ts';
+import { deleteCommand } from '../../../kubernetes/submit/index.ts';
 import { formatRerunCommand } from '../../web-ui/web/views/run/words.ts';
 import { formatCommand } from '../../web-ui/web/views/start/command.ts';
 import { gossip, gossipFromShell, inFolder } from '../command.fixture.ts';

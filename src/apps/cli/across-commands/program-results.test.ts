@@ -4,8 +4,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
-import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
-import { csvRecords } from '../../../simulation/storage/formats.ts';
+import { floodModule } from '../../../simulator/programs/programs.fixture.ts';
+import { csvRecords } from '../../../simulator/results/index.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const withModules = needs(test, 'Node 24');

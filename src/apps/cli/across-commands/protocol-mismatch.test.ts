@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { HostService } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { NodeService } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
-import { PROTOCOL } from '../../../cluster/transport/protocol.ts';
+import { PROTOCOL } from '../../../server/protocol.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
 const SERVERS = {

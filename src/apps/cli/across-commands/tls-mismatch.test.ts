@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { VERSION } from '../../../base/runtime/version.ts';
-import { withHosts } from '../../../cluster/host/server/host.fixture.ts';
-import type { Credentials } from '../../../cluster/tls/credentials.ts';
-import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { withHosts } from '../../../hosts/server/host.fixture.ts';
+import type { Credentials } from '../../../server/tls/credentials.ts';
+import { makeCertificates } from '../../../server/tls/make-certificates.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const soon = new Date(Date.now() + 3_600_000);

@@ -3,9 +3,9 @@ import type { BestAnswer, Candidate } from '../../../analysis/best/public.ts';
 import { toConfirmation } from '../../../analysis/best/search.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { fitsNodeServices } from '../../../simulation/plan/node-services.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { fitsNodeServices } from '../../../simulator/plan/node-services.ts';
 import { formatClusterCommand, type SearchArguments } from './real-cluster.ts';
 
 /** How to run the winner of a search again. */

@@ -3,7 +3,7 @@ import { headText, numericColumns, type Table } from '../../../analysis/answer/a
 import { wrap } from '../../../analysis/answer/format.ts';
 import { createBestAnswer } from '../../../analysis/best/answer.ts';
 import type { Search } from '../../../analysis/best/public.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toSettings } from '../flags/setting-flags.ts';
 import { plainTable } from '../terminal/table.ts';

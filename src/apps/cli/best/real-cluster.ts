@@ -4,9 +4,9 @@ import { toConfirmation } from '../../../analysis/best/search.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { fitsNodeServices } from '../../../simulation/plan/node-services.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { fitsNodeServices } from '../../../simulator/plan/node-services.ts';
 import { MAX_DOWN, MAX_RUNNING_FOR } from '../cluster/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 

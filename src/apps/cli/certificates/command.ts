@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { shellWord } from '../../../base/text/index.ts';
-import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
+import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { integerFlag } from '../flags/flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 
 interface CertificatesFlags {
   readonly days: number;

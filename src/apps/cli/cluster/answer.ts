@@ -8,10 +8,10 @@ import {
   standardDeviation,
   studentQuantile,
 } from '../../../base/statistics/index.ts';
-import type { MeasuredStart, TimedPiece } from '../../../cluster/news/measure.ts';
-import { hasNews, type Scenario } from '../../../cluster/news/scenario.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
-import type { Parameters } from '../../../model/strategies/strategy.ts';
+import type { MeasuredStart, TimedPiece } from '../../../runner/news/measure.ts';
+import { hasNews, type Scenario } from '../../../runner/news/scenario.ts';
+import type { Parameters } from '../../../strategies/strategy.ts';
 
 /** What was measured and predicted with one algorithm. */
 interface TimedAlgorithm {

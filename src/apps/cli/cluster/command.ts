@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { GossipError, spellError } from '../../../base/errors/index.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { withInterruption } from '../terminal/interruption.ts';
 import { summarizeTimings } from './answer.ts';
 import { type ClusterFlags, clusterOptions, PERIODS, rejectTimingFlags } from './flags.ts';

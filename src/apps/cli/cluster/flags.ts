@@ -2,8 +2,8 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
 import { inputError } from '../../../base/errors/index.ts';
-import { SETTINGS } from '../../../model/settings.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { SETTINGS } from '../../../simulator/model/settings.ts';
 import { STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
 import { parsePeriodFlag } from '../flags/period-flag.ts';

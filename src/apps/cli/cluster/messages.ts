@@ -1,5 +1,5 @@
 import { type Message, render, type Spelling } from '../../../base/errors/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 
 /** Spells settings as flags. Advice to simulate in memory names `gossip run`, since this command has no --deployment. */
 export const spellForCluster: Spelling = (setting, entry) =>

@@ -1,7 +1,7 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { warnOfTimetable } from '../../../cluster/node-service/clock/period.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { warnOfTimetable } from '../../../node/clock/period.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import { openPlanner } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
 import type { ClusterFlags } from './flags.ts';

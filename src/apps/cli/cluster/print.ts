@@ -23,8 +23,8 @@ import {
 } from '../../../analysis/answer/format.ts';
 import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { hasNews } from '../../../cluster/news/scenario.ts';
-import { findFavoredSide } from '../../../model/strategies/favored-side.ts';
+import { hasNews } from '../../../runner/news/scenario.ts';
+import { findFavoredSide } from '../../../strategies/favored-side.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import type { NewsAnswer, NewsRow } from './answer.ts';
 import { spellForCluster } from './messages.ts';

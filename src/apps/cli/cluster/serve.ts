@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GossipError, type Message } from '../../../base/errors/index.ts';
-import { formatOfferCommand, formatOfferHeaders } from '../../../cluster/node-runner/access.ts';
-import { createLocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
-import type { ConnectedNode } from '../../../cluster/node-service/client.ts';
-import { createMeasurer } from '../../../simulation/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
+import type { ConnectedNode } from '../../../node/client.ts';
+import { formatOfferCommand, formatOfferHeaders } from '../../../runner/access.ts';
+import { createLocalNodes } from '../../../runner/local-nodes.ts';
+import { createMeasurer } from '../../../simulator/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { createDirectoryStorage } from '../../../storage/index.ts';
 import { codeFolders } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { serveNodesUi } from '../run/nodes-ui.ts';

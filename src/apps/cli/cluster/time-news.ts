@@ -9,19 +9,19 @@ import {
   withErrorPlace,
 } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
+import { parsePeriod } from '../../../node/clock/period.ts';
+import { createLocalNodes, type LocalNodes } from '../../../runner/local-nodes.ts';
 import {
   type MeasuredStart,
   measureStart,
   type TimedPiece,
   type Timing,
-} from '../../../cluster/news/measure.ts';
-import { countRuns, predictStart } from '../../../cluster/news/predict.ts';
-import { drawScenarios, hasNews, type Scenario } from '../../../cluster/news/scenario.ts';
-import { createLocalNodes, type LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
-import { parsePeriod } from '../../../cluster/node-service/clock/period.ts';
-import { createInterruptibleSetup, createMeasurer } from '../../../simulation/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import type { MeasuredPlanGraph } from '../../../simulation/run/executors/executor.ts';
+} from '../../../runner/news/measure.ts';
+import { countRuns, predictStart } from '../../../runner/news/predict.ts';
+import { drawScenarios, hasNews, type Scenario } from '../../../runner/news/scenario.ts';
+import { createInterruptibleSetup, createMeasurer } from '../../../simulator/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import type { MeasuredPlanGraph } from '../../../simulator/run/executors/executor.ts';
 import { packLocalNodes } from '../run/on-node-services.ts';
 import { createProgress } from '../terminal/progress.ts';
 import type { Timings } from './answer.ts';

@@ -8,8 +8,13 @@ import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
 import { splitCamelCase } from '../../../base/text/index.ts';
-import { appliesIn, resolveDefault, settingsWhere, unwrapSchema } from '../../../model/settings.ts';
-import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
+import {
+  appliesIn,
+  resolveDefault,
+  settingsWhere,
+  unwrapSchema,
+} from '../../../simulator/model/settings.ts';
+import { floodModule } from '../../../simulator/programs/programs.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 /** A ring with chords, in which `edits` replace the attributes of the first node or of the first edge. */

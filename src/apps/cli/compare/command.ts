@@ -5,14 +5,18 @@ import { liveSummary } from '../../../analysis/live/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { microseconds } from '../../../base/schema/units.ts';
 import { shellWord } from '../../../base/text/index.ts';
-import { SETTINGS } from '../../../model/settings.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { openStorage } from '../../../simulation/storage/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { SETTINGS } from '../../../simulator/model/settings.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { openStorage } from '../../../storage/index.ts';
 import { DEFAULT_RESULTS, listFlag } from '../flags/flags.ts';
 import { type RunFlags, runOptions } from '../flags/run-flags.ts';
-import { COMPARISON_FLAGS, SIMULATION_FLAGS, SIMULATION_SECTIONS } from '../help/common-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
+import {
+  COMPARISON_FLAGS,
+  SIMULATION_FLAGS,
+  SIMULATION_SECTIONS,
+} from '../program/help/common-flags.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { runStoppable } from '../results/location.ts';
 import { checkSaveLatency } from '../run/live.ts';
 import { writeLatency } from '../run/live-answer.ts';

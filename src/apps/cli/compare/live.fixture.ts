@@ -1,7 +1,7 @@
 import { Command } from 'commander';
-import { hostsOf, runOnHosts } from '../../../engine/live/hosts.fixture.ts';
-import { createMeasurer, runSimulations } from '../../../simulation/index.ts';
-import { openStorageToWrite } from '../../../simulation/storage/index.ts';
+import { hostsOf, runOnHosts } from '../../../simulator/engine/live/hosts.fixture.ts';
+import { createMeasurer, runSimulations } from '../../../simulator/index.ts';
+import { openStorageToWrite } from '../../../storage/index.ts';
 import { wordsOf } from '../command.fixture.ts';
 import { runOptions } from '../flags/run-flags.ts';
 import { planFromFlags } from '../run/plan-from-flags.ts';

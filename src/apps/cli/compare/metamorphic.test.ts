@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { runsOf } from '../../../engine/theory.fixture.ts';
+import { runsOf } from '../../../simulator/engine/theory.fixture.ts';
 import { compareRows, summarizeRows } from './rows.fixture.ts';
 
 const numRuns = runsOf(10, 300);

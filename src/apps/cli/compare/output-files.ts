@@ -6,9 +6,9 @@ import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts
 import type { LiveSummary } from '../../../analysis/live/index.ts';
 import { inputError, msg, type Spelling, setting } from '../../../base/errors/index.ts';
 import { shellWord } from '../../../base/text/index.ts';
-import type { CompletedSimulation } from '../../../simulation/index.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
-import { OUTPUT_TABLE } from '../../../simulation/studies/spec.ts';
+import type { CompletedSimulation } from '../../../simulator/index.ts';
+import { OUTPUT_TABLE } from '../../../simulator/studies/spec.ts';
+import type { Storage } from '../../../storage/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { checkOutputs, toOutput } from '../output/kinds.ts';

@@ -18,10 +18,10 @@ import {
   findMeasureByName,
 } from '../../../analysis/report/stored-measures.ts';
 import { inputError } from '../../../base/errors/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { listRunOutcomes } from '../../../simulation/record/create-record.ts';
-import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { listRunOutcomes } from '../../../simulator/record/create-record.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulator/record/outcomes.ts';
+import type { Storage } from '../../../storage/index.ts';
 import { EXIT_CODES } from '../flags/check-flags.ts';
 import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';

@@ -5,9 +5,9 @@
 import { Command } from 'commander';
 import { buildCompletedSamples } from '../../../analysis/compare/index.ts';
 import { memoryStorage } from '../../../analysis/results/storage.fixture.ts';
-import { type CompletedSimulation, createMeasurer } from '../../../simulation/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { simulateRows } from '../../../simulation/run/run.ts';
+import { type CompletedSimulation, createMeasurer } from '../../../simulator/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { simulateRows } from '../../../simulator/run/run.ts';
 import { captureOutput } from '../command.fixture.ts';
 import { type RunFlags, runOptions } from '../flags/run-flags.ts';
 import { answerSettings, printAnswer } from '../run/answer.ts';

@@ -9,10 +9,10 @@ import {
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
 import { GossipError, inputError, msg, withPlace } from '../../../base/errors/index.ts';
-import { createKnowledgeLookup } from '../../../model/strategies/index.ts';
-import { endsCutOff, rejectNewerRules } from '../../../simulation/manifests/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import { endsCutOff, rejectNewerRules } from '../../../simulator/manifests/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import type { Storage } from '../../../storage/index.ts';
+import { createKnowledgeLookup } from '../../../strategies/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import {

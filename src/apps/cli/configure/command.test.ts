@@ -7,11 +7,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
 import { needs } from '../../../base/needs.fixture.ts';
-import { until } from '../../../cluster/host/server/live.fixture.ts';
-import { readNodeOptions } from '../../../cluster/node-service/environment.ts';
-import { createMemoryTransport } from '../../../cluster/node-service/memory.ts';
-import { serveTestNode } from '../../../cluster/node-service/served-node.fixture.ts';
-import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
+import { until } from '../../../hosts/server/live.fixture.ts';
+import { readNodeOptions } from '../../../node/environment.ts';
+import { serveTestNode } from '../../../node/served-node.fixture.ts';
+import { timedTest, within } from '../../../server/within.fixture.ts';
+import { createMemoryTransport } from '../../../transport/memory.ts';
 import { filesBelow, gossip, gossipWith, inFolder } from '../command.fixture.ts';
 import { readVariables } from '../node/variables.ts';
 

@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { formatCount, shellPath, shellWord, visibleLine } from '../../../base/text/index.ts';
-import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
+import { formatVariables } from '../../../runner/node-variables.ts';
 import { type OutputFile, writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
 import type { DescribedNode } from './nodes.ts';

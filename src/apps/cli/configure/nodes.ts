@@ -2,15 +2,12 @@
 import { dirname, resolve } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { HOST_PORT } from '../../../cluster/kubernetes/operator/names.ts';
-import {
-  createNodeVariables,
-  type NodeAddress,
-} from '../../../cluster/node-runner/node-variables.ts';
-import type { Variables } from '../../../cluster/node-service/variables.ts';
-import { formatAddress } from '../../../cluster/transport/address.ts';
 import { labelOf } from '../../../graph/index.ts';
-import type { MeasuredPlanGraph } from '../../../simulation/run/executors/executor.ts';
+import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
+import type { Variables } from '../../../node/variables.ts';
+import { createNodeVariables, type NodeAddress } from '../../../runner/node-variables.ts';
+import { formatAddress } from '../../../server/address.ts';
+import type { MeasuredPlanGraph } from '../../../simulator/run/executors/executor.ts';
 import { withPeriod } from './own-clocks.ts';
 
 /** What stands for a node's index in a pattern of host names. */

@@ -1,13 +1,13 @@
 /** What `gossip configure --period` refuses, warns about and writes for nodes that take their own turns. */
 import { inputError } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { warnOfTimetable } from '../../../cluster/node-service/clock/period.ts';
-import { MIN_VALUE } from '../../../cluster/node-service/transport.ts';
-import type { Variables } from '../../../cluster/node-service/variables.ts';
-import { isLoopback } from '../../../cluster/transport/address.ts';
-import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
-import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import { warnOfTimetable } from '../../../node/clock/period.ts';
+import type { Variables } from '../../../node/variables.ts';
+import { isLoopback } from '../../../server/address.ts';
+import { TOKEN_HEADER } from '../../../server/token.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { PlannedSimulation } from '../../../simulator/plan/index.ts';
+import { MIN_VALUE } from '../../../transport/transport.ts';
 import { notice } from '../terminal/print.ts';
 
 /** The settings of node services that only a runner uses. */

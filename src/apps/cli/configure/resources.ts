@@ -1,17 +1,17 @@
 /** The YAML resources of `gossip configure`. */
 import { formatYaml } from '../../../base/text/yaml.ts';
-import { configMapName } from '../../../cluster/kubernetes/submit/code-files.ts';
-import { buildGraph, labeledGraphs } from '../../../cluster/kubernetes/submit/graphs.ts';
+import { toGraphResource } from '../../../graph/formats/index.ts';
+import { configMapName } from '../../../kubernetes/submit/code-files.ts';
+import { buildGraph, labeledGraphs } from '../../../kubernetes/submit/graphs.ts';
 import {
   buildSimulationResource,
   resolveGraphSelector,
-} from '../../../cluster/kubernetes/submit/resources.ts';
+} from '../../../kubernetes/submit/resources.ts';
 import {
   prepareSubmission,
   type SubmissionOptions,
-} from '../../../cluster/kubernetes/submit/submission.ts';
-import { toGraphResource } from '../../../graph/formats/index.ts';
-import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
+} from '../../../kubernetes/submit/submission.ts';
+import type { PlannedSimulation } from '../../../simulator/plan/index.ts';
 import { notice } from '../terminal/print.ts';
 
 /** Kubernetes' limit on an object's annotations, in one of which `kubectl apply` keeps a copy of the object. */

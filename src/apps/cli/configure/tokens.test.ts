@@ -6,8 +6,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
 import { needs } from '../../../base/needs.fixture.ts';
-import { readNodeOptions } from '../../../cluster/node-service/environment.ts';
-import { withNode } from '../../../cluster/node-service/served-node.fixture.ts';
+import { readNodeOptions } from '../../../node/environment.ts';
+import { withNode } from '../../../node/served-node.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const PAIR = { 'pair.txt': 'a b\n' };

@@ -5,7 +5,7 @@ import { parse, sep } from 'node:path';
 import { parseEnv } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
-import { formatVariables } from '../../../cluster/node-runner/node-variables.ts';
+import { formatVariables } from '../../../runner/node-variables.ts';
 import { isStream, type OutputFile, writeOutputs } from '../output/write-outputs.ts';
 import { toTextFile, writeTexts } from '../output/write-texts.ts';
 import { notice } from '../terminal/print.ts';

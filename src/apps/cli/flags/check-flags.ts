@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { PROPERTIES, type Property } from '../../../simulation/checks/properties.ts';
-import type { Verdict } from '../../../simulation/evidence/verdict.ts';
+import { PROPERTIES, type Property } from '../../../simulator/checks/properties.ts';
+import type { Verdict } from '../../../simulator/evidence/verdict.ts';
 import { createChoiceOption } from './flags.ts';
 
 /** The exit code of each verdict. */

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { CodeFolders } from '../../../simulation/plugins/index.ts';
+import type { CodeFolders } from '../../../simulator/plugins/index.ts';
 import { listFlag } from './flags.ts';
 
 /** The flags of all commands that load custom code. */

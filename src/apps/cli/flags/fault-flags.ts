@@ -7,8 +7,8 @@ import { inputError } from '../../../base/errors/index.ts';
 import { isRecord, type Settings } from '../../../base/schema/record.ts';
 import { amountText, parseAmount } from '../../../base/schema/units.ts';
 import { toBoolean } from '../../../base/text/index.ts';
-import { DEFAULT_GRACE, DEFAULT_STAGGER } from '../../../model/faults/settings.ts';
-import { ROLLOUT_OPTIONS } from '../../../simulation/requests/to-flags.ts';
+import { DEFAULT_GRACE, DEFAULT_STAGGER } from '../../../simulator/model/faults/settings.ts';
+import { ROLLOUT_OPTIONS } from '../../../simulator/model/notation/to-flags.ts';
 import { numberFlag, toNumber } from './flags.ts';
 
 type Time = number | string | undefined;

@@ -1,9 +1,9 @@
-import type { Strategies } from '../../../model/strategies/with-protocols.ts';
+import type { Strategies } from '../../../simulator/model/strategies.ts';
 import {
   openProtocols,
   openStrategies,
   reportSkippedCode,
-} from '../../../simulation/plugins/index.ts';
+} from '../../../simulator/plugins/index.ts';
 import { notice } from '../terminal/print.ts';
 import { type CodeFlags, codeFolders } from './code-folders.ts';
 

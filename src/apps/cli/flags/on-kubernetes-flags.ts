@@ -1,16 +1,16 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
-import { type PlannedSimulation, rejectUnsplittable } from '../../../simulation/plan/index.ts';
-import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { type PlannedSimulation, rejectUnsplittable } from '../../../simulator/plan/index.ts';
+import { validateForNodeServices } from '../../../simulator/plan/node-services.ts';
 import {
   DEPLOYMENTS,
   deploymentFor,
   deploymentSpec,
   hasNodeServices,
-} from '../../../simulation/requests/deployment.ts';
-import type { DeploymentSpec } from '../../../simulation/requests/index.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
-import { TOPICS } from '../help/topics.ts';
+} from '../../../simulator/requests/deployment.ts';
+import type { DeploymentSpec } from '../../../simulator/requests/index.ts';
+import { TOPICS } from '../program/help/topics.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 
 /** The flags that name a cluster, or set the deployment fields of a Simulation. */

@@ -9,8 +9,8 @@ import {
   type Reading,
   readingSpec,
 } from '../../../graph/formats/index.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
-import { TOPICS } from '../help/topics.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { TOPICS } from '../program/help/topics.ts';
 import { createChoiceOption } from './flags.ts';
 
 /** The placeholders that the help shows for the values of the flags. */

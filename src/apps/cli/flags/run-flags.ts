@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import type { Reading } from '../../../graph/formats/index.ts';
-import type { HistoryKind } from '../../../simulation/manifests/index.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
-import { TOPICS } from '../help/topics.ts';
+import type { HistoryKind } from '../../../simulator/manifests/index.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
+import { TOPICS } from '../program/help/topics.ts';
 import type { CheckFlags } from './check-flags.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';

@@ -6,6 +6,8 @@ import { isList } from '../../../base/schema/index.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { toBoolean } from '../../../base/text/index.ts';
+import { expandRange } from '../../../simulator/model/notation/lists.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import {
   formatSettingHelp,
   namesWhere,
@@ -14,12 +16,10 @@ import {
   type SettingName,
   settingsWhere,
   unwrapSchema,
-} from '../../../model/settings.ts';
-import { parseParameterValue } from '../../../model/strategies/parameters.ts';
-import { splitLatencies } from '../../../model/time/latency-list.ts';
-import { expandRange } from '../../../simulation/requests/lists.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
-import { TOPICS, type Topic } from '../help/topics.ts';
+} from '../../../simulator/model/settings.ts';
+import { splitLatencies } from '../../../simulator/model/time/latency-list.ts';
+import { parseParameterValue } from '../../../strategies/parameters.ts';
+import { TOPICS, type Topic } from '../program/help/topics.ts';
 import { FAULT_FLAGS, toFaults } from './fault-flags.ts';
 import { listFlag, numberFlag, toNumber } from './flags.ts';
 

@@ -1,8 +1,8 @@
 import { type Spelling, spellResource } from '../../../base/errors/index.ts';
-import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
-import type { SimulationSource } from '../../../simulation/requests/index.ts';
-import { flattenPaths } from '../../../simulation/requests/lists.ts';
-import { spellFlag, toFlag } from '../../../simulation/requests/to-flags.ts';
+import { flattenPaths } from '../../../simulator/model/notation/lists.ts';
+import { HAS_FLAG } from '../../../simulator/model/notation/setting-defaults.gen.ts';
+import { spellFlag, toFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { SimulationSource } from '../../../simulator/requests/index.ts';
 
 /** The place of a Simulation that flags define. Messages need not name it. */
 export const COMMAND_LINE = '';

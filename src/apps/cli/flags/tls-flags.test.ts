@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
+import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { gossip } from '../command.fixture.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-tls-'));

@@ -1,14 +1,10 @@
 import type { Command } from 'commander';
 import { inputError, type Message, render } from '../../../base/errors/index.ts';
-import { jsonLog } from '../../../cluster/http/log.ts';
-import type {
-  ClientCredentials,
-  Credentials,
-  Renewable,
-} from '../../../cluster/tls/credentials.ts';
-import { isLoopback } from '../../../cluster/transport/address.ts';
-import { type Endpoint, usesTls } from '../../../cluster/transport/endpoint.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { isLoopback } from '../../../server/address.ts';
+import { type Endpoint, usesTls } from '../../../server/endpoint.ts';
+import { jsonLog } from '../../../server/http/log.ts';
+import type { ClientCredentials, Credentials, Renewable } from '../../../server/tls/credentials.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 
 /** The TLS flags of a command, as commander parses them. */
 export interface TlsFlags {
@@ -53,7 +49,7 @@ export async function loadCredentials(flags: TlsFlags): Promise<Required<Credent
     );
   }
   // Imported lazily to keep startup fast, since hundreds of hosts may start at once.
-  const { readCredentials } = await import('../../../cluster/tls/read-credentials.ts');
+  const { readCredentials } = await import('../../../server/tls/read-credentials.ts');
   return readCredentials({ tlsCert, tlsKey, tlsCa });
 }
 
@@ -63,7 +59,7 @@ export async function loadClientCredentials(
 ): Promise<ClientCredentials | undefined> {
   const { tlsCert, tlsKey, tlsCa } = flags;
   if (tlsCa === undefined || (tlsCert ?? tlsKey) !== undefined) return loadCredentials(flags);
-  const { readAuthority } = await import('../../../cluster/tls/read-credentials.ts');
+  const { readAuthority } = await import('../../../server/tls/read-credentials.ts');
   return { ca: await readAuthority(tlsCa) };
 }
 
@@ -73,7 +69,7 @@ export async function keepRenewed<C extends Partial<Credentials>>(
   flags: TlsFlags,
 ): Promise<Renewable<C> | undefined> {
   if (credentials === undefined) return undefined;
-  const { renewFromFiles } = await import('../../../cluster/tls/renewal.ts');
+  const { renewFromFiles } = await import('../../../server/tls/renewal.ts');
   return renewFromFiles(credentials, flags, (text) => jsonLog(render(text, spellFlag)));
 }
 

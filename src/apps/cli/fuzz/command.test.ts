@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
-import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
+import { floodModule } from '../../../simulator/programs/programs.fixture.ts';
 import { gossip, gossipWithThreads, inFolder, startGossip } from '../command.fixture.ts';
 
 const PROTOCOLS = [

@@ -1,8 +1,8 @@
 /** Prints violations, and writes their diagram. `gossip fuzz` and `gossip run --check` share this. */
 import { GossipError, withPlace } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { MAX_VIOLATIONS } from '../../../simulation/checks/check-run.ts';
-import type { Violation } from '../../../simulation/checks/properties.ts';
+import { MAX_VIOLATIONS } from '../../../simulator/checks/check-run.ts';
+import type { Violation } from '../../../simulator/checks/properties.ts';
 import { toOutput } from '../output/kinds.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';

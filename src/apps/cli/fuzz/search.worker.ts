@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { createFuzzWorker, type FuzzWorker } from '../../../analysis/explain/finding.ts';
 import { answerWork, reportUncaught } from '../../../base/runtime/threads.ts';
-import { resolveTarget } from '../../../simulation/fuzz/target.ts';
+import { resolveTarget } from '../../../simulator/fuzz/target.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import type { ThreadCall, ThreadData } from './threads.ts';
 

@@ -1,7 +1,7 @@
 /** Puts the result of a search into lines of text. */
 import { formatCount, shellWord } from '../../../base/text/index.ts';
-import { describeEvidence } from '../../../simulation/evidence/verdict.ts';
-import type { FuzzResult } from '../../../simulation/fuzz/public.ts';
+import { describeEvidence } from '../../../simulator/evidence/verdict.ts';
+import type { FuzzResult } from '../../../simulator/fuzz/public.ts';
 import { formatViolations } from './report.ts';
 
 type Result = Omit<FuzzResult, 'diagram'>;

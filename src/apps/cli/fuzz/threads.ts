@@ -1,6 +1,6 @@
 import type { FuzzWorker } from '../../../analysis/explain/finding.ts';
 import { startWorkThread } from '../../../base/runtime/threads.ts';
-import type { FuzzRequest } from '../../../simulation/fuzz/target.ts';
+import type { FuzzRequest } from '../../../simulator/fuzz/target.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 
 /** What a thread needs to load the protocol and to plan its cases. */

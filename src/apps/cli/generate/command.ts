@@ -21,16 +21,16 @@ import {
   makeGraphs,
   type NamingOptions,
   validateGraphName,
-} from '../../../simulation/generate/graphs.ts';
-import type { GivenParameters } from '../../../simulation/generate/parameter-sets.ts';
-import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
-import { isYaml, readResources } from '../../../simulation/requests/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+} from '../../../simulator/generate/graphs.ts';
+import type { GivenParameters } from '../../../simulator/generate/parameter-sets.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { summarizeReadGraphs } from '../../../simulator/plan/index.ts';
+import { isYaml, readResources } from '../../../simulator/requests/index.ts';
 import { createChoiceOption, integerFlag, MEASURES_FLAG } from '../flags/flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
 import { toTextFile, writeTexts } from '../output/write-texts.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { parameterFlags, promptForMissing, terminalStreams } from './parameters.ts';
 

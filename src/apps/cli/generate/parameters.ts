@@ -2,8 +2,8 @@ import { createInterface } from 'node:readline/promises';
 import { Option } from 'commander';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { type Family, getParameterTraits } from '../../../graph/generators/index.ts';
-import type { GivenParameters } from '../../../simulation/generate/parameter-sets.ts';
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import type { GivenParameters } from '../../../simulator/generate/parameter-sets.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 
 /** A parameter of a graph family, with its command-line option. */
 export interface ParameterFlag {

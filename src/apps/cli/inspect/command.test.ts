@@ -9,16 +9,11 @@ import {
 } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { needs } from '../../../base/needs.fixture.ts';
 import { VERSION } from '../../../base/runtime/version.ts';
-import {
-  clientOf,
-  driverOf,
-  settings,
-  withHosts,
-} from '../../../cluster/host/server/host.fixture.ts';
-import { FLOODED, liveDriverOf, until } from '../../../cluster/host/server/live.fixture.ts';
-import { serveNode } from '../../../cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../cluster/node-service/memory.ts';
-import { timedTest, within } from '../../../cluster/transport/within.fixture.ts';
+import { clientOf, driverOf, settings, withHosts } from '../../../hosts/server/host.fixture.ts';
+import { FLOODED, liveDriverOf, until } from '../../../hosts/server/live.fixture.ts';
+import { serveNode } from '../../../node/index.ts';
+import { timedTest, within } from '../../../server/within.fixture.ts';
+import { createMemoryTransport } from '../../../transport/memory.ts';
 import { gossip, inFolder, KARATE, startGossip } from '../command.fixture.ts';
 import { liveLine, liveText } from '../terminal/live-status.ts';
 import { roundText } from './command.ts';

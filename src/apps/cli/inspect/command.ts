@@ -16,16 +16,12 @@ import {
 import { type NodeState, NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { visibleLine } from '../../../base/text/index.ts';
-import type { Identity } from '../../../cluster/host/client/caller.ts';
-import { createInspector, type Inspector } from '../../../cluster/host/client/inspector.ts';
-import { type ConnectedNode, pollNode } from '../../../cluster/node-service/client.ts';
-import { findNodeServices } from '../../../cluster/node-service/find.ts';
-import {
-  formatWeight,
-  pickProbabilities,
-  picksHighest,
-} from '../../../cluster/node-service/state.ts';
-import { parseEndpoint } from '../../../cluster/transport/endpoint.ts';
+import { createInspector, type Inspector } from '../../../hosts/client/inspector.ts';
+import { type ConnectedNode, pollNode } from '../../../node/client.ts';
+import { findNodeServices } from '../../../node/find.ts';
+import { formatWeight, pickProbabilities, picksHighest } from '../../../node/state.ts';
+import type { Identity } from '../../../server/caller.ts';
+import { parseEndpoint } from '../../../server/endpoint.ts';
 import { createChoiceOption } from '../flags/flags.ts';
 import {
   guardToken,
@@ -33,7 +29,7 @@ import {
   type TlsFlags,
   tlsOptions,
 } from '../flags/tls-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { liveLine, liveText, shouldPrint } from '../terminal/live-status.ts';
 import {
   isWorthLine,

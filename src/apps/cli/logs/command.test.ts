@@ -7,8 +7,8 @@ import {
   kubeConfig,
   status,
   withApiServer,
-} from '../../../cluster/kubernetes/api/api-server.fixture.ts';
-import { createObjectNames, LABELS } from '../../../cluster/kubernetes/operator/names.ts';
+} from '../../../kubernetes/api/api-server.fixture.ts';
+import { createObjectNames, LABELS } from '../../../kubernetes/operator/names.ts';
 import { gossip, inFolder, type Said } from '../command.fixture.ts';
 
 const SIMULATION = { name: 'villages', uid: 'uid-1' };

@@ -9,7 +9,7 @@ import {
   POD,
   type Pod,
   SIMULATION,
-} from '../../../cluster/kubernetes/api/index.ts';
+} from '../../../kubernetes/api/index.ts';
 import {
   createObjectNames,
   graphIndexOf,
@@ -19,13 +19,13 @@ import {
   MANAGER,
   type ParsedSimulation,
   parseRawSimulation,
-} from '../../../cluster/kubernetes/operator/index.ts';
-import { simulationLabel } from '../../../cluster/kubernetes/operator/names.ts';
-import { hasHosts } from '../../../cluster/kubernetes/operator/simulation.ts';
-import { isFinal } from '../../../cluster/kubernetes/operator/status.ts';
-import { logsFolder } from '../../../simulation/storage/formats.ts';
+} from '../../../kubernetes/operator/index.ts';
+import { simulationLabel } from '../../../kubernetes/operator/names.ts';
+import { hasHosts } from '../../../kubernetes/operator/simulation.ts';
+import { isFinal } from '../../../kubernetes/operator/status.ts';
+import { logsFolder } from '../../../simulator/results/index.ts';
 import { CONTEXT_FLAG } from '../flags/on-kubernetes-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { createPrinter, notice, type Printer } from '../terminal/print.ts';
 
 interface LogsFlags {

@@ -20,19 +20,19 @@ import {
 } from '../../../graph/measures/index.ts';
 import { hasWeights } from '../../../graph/source.ts';
 import { WRITERS } from '../../../graph/writers.ts';
-import { announceBetweenness } from '../../../simulation/index.ts';
-import { connectionText, prepareSimulatedGraph } from '../../../simulation/networks/index.ts';
-import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
-import { plainSimulation, readResources } from '../../../simulation/requests/index.ts';
-import { guardedField, pythonFloat } from '../../../simulation/storage/formats.ts';
+import { announceBetweenness } from '../../../simulator/index.ts';
+import { connectionText, prepareSimulatedGraph } from '../../../simulator/networks/index.ts';
+import { summarizeReadGraphs } from '../../../simulator/plan/index.ts';
+import { plainSimulation, readResources } from '../../../simulator/requests/index.ts';
+import { guardedField, pythonFloat } from '../../../simulator/results/index.ts';
 import { createChoiceOption, integerFlag, listFlag, MEASURES_FLAG } from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
 import { MARKS } from '../output/kinds.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
 import { OUTPUT_FLAG, writeTexts } from '../output/write-texts.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { documented, exposed } from '../../../cluster/telemetry/exposed.fixture.ts';
+import { documented, exposed } from '../../../server/telemetry/exposed.fixture.ts';
 import { scrapes } from './endpoints.fixture.ts';
 
 const DOCS = readFileSync(

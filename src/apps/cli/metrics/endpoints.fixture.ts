@@ -1,11 +1,11 @@
-import { createLiveHost } from '../../../cluster/host/server/live-host.ts';
-import { hostMetrics } from '../../../cluster/host/server/metrics.ts';
-import { createProgressTracker, runnerMetrics } from '../../../cluster/index.ts';
-import { createMetrics } from '../../../cluster/kubernetes/operator/monitoring/metrics.ts';
-import type { NodeController } from '../../../cluster/node-service/controller/controller.ts';
-import { nodeMetrics } from '../../../cluster/node-service/controller/metrics.ts';
-import { metricsText } from '../../../cluster/telemetry/metrics.ts';
-import { createTcp } from '../../../cluster/transport/index.ts';
+import { createLiveHost } from '../../../hosts/server/live-host.ts';
+import { hostMetrics } from '../../../hosts/server/metrics.ts';
+import { createTcp } from '../../../hosts/transport/index.ts';
+import { createProgressTracker, runnerMetrics } from '../../../kubernetes/index.ts';
+import { createMetrics } from '../../../kubernetes/operator/monitoring/metrics.ts';
+import type { NodeController } from '../../../node/controller/controller.ts';
+import { nodeMetrics } from '../../../node/controller/metrics.ts';
+import { metricsText } from '../../../server/telemetry/metrics.ts';
 import { serverMetrics } from '../../web-ui/server/calls.ts';
 
 /** For tests: returns /metrics of each program, with a sample of every metric. */

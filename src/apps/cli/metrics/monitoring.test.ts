@@ -3,7 +3,7 @@ import { parser } from '@prometheus-io/lezer-promql';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { exposed } from '../../../cluster/telemetry/exposed.fixture.ts';
+import { exposed } from '../../../server/telemetry/exposed.fixture.ts';
 import { scrapes } from './endpoints.fixture.ts';
 
 /** Labels that Prometheus adds to the metrics of pods (deploy/monitoring/pods.yaml). */

@@ -5,12 +5,12 @@ import { parseEnv } from 'node:util';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
-import { readNodeOptions } from '../../../cluster/node-service/environment.ts';
-import { startNode } from '../../../cluster/node-service/served-node.fixture.ts';
-import { NODE_VARIABLES } from '../../../cluster/node-service/variables.ts';
-import { formatAddress, parseAddress } from '../../../cluster/transport/address.ts';
-import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
-import { within } from '../../../cluster/transport/within.fixture.ts';
+import { readNodeOptions } from '../../../node/environment.ts';
+import { startNode } from '../../../node/served-node.fixture.ts';
+import { NODE_VARIABLES } from '../../../node/variables.ts';
+import { formatAddress, parseAddress } from '../../../server/address.ts';
+import { freePort } from '../../../server/free-port.fixture.ts';
+import { within } from '../../../server/within.fixture.ts';
 import { commandLine, gossip, gossipWith, inFolder, startGossip } from '../command.fixture.ts';
 
 /** Starts a host as a child process with open standard input. `stop` calls its method Stop. */

@@ -2,11 +2,11 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { inputError, render } from '../../../base/errors/index.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
-import { jsonLog } from '../../../cluster/http/index.ts';
-import type { ServedNodes, ServeOptions } from '../../../cluster/node-service/index.ts';
-import { isLoopback, isOrigin } from '../../../cluster/transport/address.ts';
-import type { NodeCode } from '../../../model/setup.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import type { ServedNodes, ServeOptions } from '../../../node/index.ts';
+import { isLoopback, isOrigin } from '../../../server/address.ts';
+import { jsonLog } from '../../../server/http/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { NodeCode } from '../../../simulator/model/setup.ts';
 import {
   type CodeFlags,
   codeFolders,
@@ -15,6 +15,7 @@ import {
   STRATEGIES_FLAG,
 } from '../flags/code-folders.ts';
 import { integerFlag } from '../flags/flags.ts';
+import { spellInPod } from '../flags/pod-spelling.ts';
 import {
   guardToken,
   keepRenewed,
@@ -22,8 +23,7 @@ import {
   type TlsFlags,
   tlsOptions,
 } from '../flags/tls-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
-import { spellInPod } from '../runner/spelling.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
 
 const HOST_DEFAULTS = { port: 50051, peerPort: 50052, host: '127.0.0.1' };
@@ -170,8 +170,8 @@ async function serve(
 }
 
 async function nodeService(flags: NodeFlags, signal: AbortSignal): Promise<Server> {
-  const { readProgramOptions, serveNodes } = await import('../../../cluster/node-service/index.ts');
-  const { readServerCredentials } = await import('../../../cluster/tls/read-credentials.ts');
+  const { readProgramOptions, serveNodes } = await import('../../../node/index.ts');
+  const { readServerCredentials } = await import('../../../server/tls/read-credentials.ts');
   const credentials = await keepRenewed(await readServerCredentials(flags), flags);
   const given = NODE_FLAGS.filter(({ key }) => flags[key] !== undefined);
   const ignored = given.map(({ variable }) => variable);
@@ -208,7 +208,7 @@ async function host(flags: NodeFlags): Promise<Server> {
   guardToken({ token, addresses: [{ host }], credentials }, flags, (text) =>
     jsonLog(render(text, spellFlag)),
   );
-  const { serveHost } = await import('../../../cluster/host/server/serve-host.ts');
+  const { serveHost } = await import('../../../hosts/server/serve-host.ts');
   return serveHost({
     port,
     peerPort,
@@ -232,7 +232,7 @@ async function openNodeCode(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);
   if (folders.strategies.length + folders.protocols.length === 0 && !folders.programs)
     return undefined;
-  const { openCode } = await import('../../../simulation/plugins/index.ts');
+  const { openCode } = await import('../../../simulator/plugins/index.ts');
   return openCode(folders);
 }
 

@@ -1,7 +1,7 @@
 /** `gossip node --with-parent --variables -`, the process of a local runner's node services. */
 import { createInterface } from 'node:readline';
-import type { ServedNodes } from '../../../cluster/node-service/index.ts';
-import type { ServedNode } from '../../../cluster/node-service/serve-node.ts';
+import type { ServedNodes } from '../../../node/index.ts';
+import type { ServedNode } from '../../../node/serve-node.ts';
 
 /**
  * Serves the nodes that the parent process asks for. Each line of standard input is a JSON list with the variables of

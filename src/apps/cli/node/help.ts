@@ -1,7 +1,7 @@
 /** The help on running node services by hand. */
 import type { Command } from 'commander';
-import { NODE_VARIABLES } from '../../../cluster/node-service/variables.ts';
-import { createHelp } from '../help/documented-command.ts';
+import { NODE_VARIABLES } from '../../../node/variables.ts';
+import { createHelp } from '../program/help/documented-command.ts';
 
 const EXAMPLE = `Two nodes on this machine, and a runner. Run each command in its own terminal:
   HOSTNAME=a NEIGHBORS=b=127.0.0.1:9102 GRPC_PORT=8101 PEER_PORT=9101 gossip node

@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { servePages, textPage } from '../../../cluster/http/index.ts';
-import { variablesPage } from '../../../cluster/kubernetes/runner/variables-page.ts';
-import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { variablesPage } from '../../../kubernetes/runner/variables-page.ts';
+import { servePages, textPage } from '../../../server/http/index.ts';
+import { makeCertificates } from '../../../server/tls/make-certificates.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
 import { readVariables } from './variables.ts';
 
 timedTest(

@@ -7,9 +7,9 @@ import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
 import { FAMILIES } from '../../../graph/generators/index.ts';
 import { filesBelow, gossip, inFolder, wordsOf } from '../command.fixture.ts';
-import { formatCommandPath } from '../help/documented-command.ts';
 import { COMMANDS } from '../main.ts';
-import { createProgram } from '../program.ts';
+import { formatCommandPath } from '../program/help/documented-command.ts';
+import { createProgram } from '../program/program.ts';
 
 const FILES = {
   'ring.txt': 'a b\nb c\nc d\nd e\ne a\n',
@@ -158,12 +158,12 @@ const WRITERS = [
   'apps/cli/run/private-files.ts',
   'apps/cli/runner/pod-report.ts',
   'base/runtime/disk-cache.ts',
-  'cluster/kubernetes/submit/fetch.ts',
+  'kubernetes/submit/fetch.ts',
   // The storage of results.
-  'simulation/storage/directory.ts',
-  'simulation/storage/file-system.ts',
+  'storage/directory.ts',
+  'storage/file-system.ts',
   // `npm run generate`.
-  'cluster/kubernetes/operator/crd/write.ts',
+  'kubernetes/operator/crd/write.ts',
 ];
 const WRITING =
   /\b(writeFile|appendFile|createWriteStream|fileWriter|copyFile|cp|rename|rm|unlink|truncate)(Sync)?\(|\bopen(Sync)?\([^)]*'(w|a|r\+)/;

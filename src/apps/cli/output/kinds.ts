@@ -1,5 +1,5 @@
 /** The kinds of output that a repeated command replaces, and their marks. */
-import { toFlag } from '../../../simulation/requests/to-flags.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { Mark } from './marks.ts';
 import type { Output } from './protection.ts';
 import { checkOutput } from './write-outputs.ts';

@@ -9,7 +9,7 @@ import {
   removeLeftovers,
   temporaryName,
   whenUnlocked,
-} from '../../../simulation/storage/file-system.ts';
+} from '../../../storage/file-system.ts';
 import { checkReplaceable, claim, nameOutput, type Output } from './protection.ts';
 
 /** An output with its content. */

@@ -17,9 +17,9 @@ import {
   ReadHistoryResponseSchema,
   SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { openStrategies } from '../../../simulation/plugins/index.ts';
-import { TIMED_OUTCOME_LIST } from '../../../simulation/record/outcomes.ts';
-import { openStorage } from '../../../simulation/storage/index.ts';
+import { openStrategies } from '../../../simulator/plugins/index.ts';
+import { TIMED_OUTCOME_LIST } from '../../../simulator/record/outcomes.ts';
+import { openStorage } from '../../../storage/index.ts';
 import { reader } from '../../web-ui/server/stored/reading.fixture.ts';
 import { exportedHandlers } from '../../web-ui/web/offline/handlers.ts';
 import { runsCsv } from '../../web-ui/web/views/simulations/runs-csv.ts';

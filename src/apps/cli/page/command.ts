@@ -11,10 +11,10 @@ import { offlineFolder, playgroundFolder } from '../../web-ui/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
 import { MARKS } from '../output/kinds.ts';
 import { FORCE_FLAG } from '../output/protection.ts';
 import { writeOutputs } from '../output/write-outputs.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import {
   LOCATION_ARGUMENT,
   openLocation,

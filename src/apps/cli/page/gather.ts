@@ -19,9 +19,9 @@ import {
   RunSchema,
   SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { HostConfiguration } from '../../../model/index.ts';
-import { parseManifest, timedKindOf } from '../../../simulation/manifests/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { parseManifest, timedKindOf } from '../../../simulator/manifests/index.ts';
+import type { HostConfiguration } from '../../../simulator/model/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { executionMessage } from '../../web-ui/server/stored/compare.ts';
 import { openStoredReader, type StoredReaderOptions } from '../../web-ui/server/stored/index.ts';
 import type {

@@ -6,7 +6,7 @@ import {
   kubeConfig,
   status,
   withApiServer,
-} from '../../../cluster/kubernetes/api/api-server.fixture.ts';
+} from '../../../kubernetes/api/api-server.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 import { withoutCluster } from './no-cluster.fixture.ts';
 

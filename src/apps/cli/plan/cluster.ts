@@ -4,8 +4,8 @@ import {
   listMachines,
   listQuotas,
   openCluster,
-} from '../../../cluster/kubernetes/api/index.ts';
-import type { Limits } from '../../../simulation/estimate/index.ts';
+} from '../../../kubernetes/api/index.ts';
+import type { Limits } from '../../../simulator/estimate/index.ts';
 import type { KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 
 /** The capacity of a cluster, as far as it is known. */

@@ -2,8 +2,8 @@ import { availableParallelism } from 'node:os';
 import { type Message, render } from '../../../base/errors/index.ts';
 import { readSources } from '../../../base/plugins/sources.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
-import { resolveModuleFields } from '../../../cluster/kubernetes/submit/module.ts';
 import { toGeneratedResource } from '../../../graph/formats/index.ts';
+import { resolveModuleFields } from '../../../kubernetes/submit/module.ts';
 import {
   chooseDeployment,
   computeSimulationSizes,
@@ -16,16 +16,16 @@ import {
   type Needs,
   type SimulationSizes,
   scaleTime,
-} from '../../../simulation/estimate/index.ts';
-import { createMeasurer } from '../../../simulation/index.ts';
-import type { HistoryKind } from '../../../simulation/manifests/index.ts';
+} from '../../../simulator/estimate/index.ts';
+import { createMeasurer } from '../../../simulator/index.ts';
+import type { HistoryKind } from '../../../simulator/manifests/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type {
   PlannedSimulation,
   SimulationPlan,
   SimulationRequest,
-} from '../../../simulation/plan/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
+} from '../../../simulator/plan/index.ts';
+import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulator/run/pilot-run.ts';
 import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { resolveExecutors, resolveProcessSettings, type WhereFlags } from '../run/command.ts';

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/text/index.ts';
-import { listPodPorts } from '../../../cluster/kubernetes/operator/objects/blueprint.ts';
+import { listPodPorts } from '../../../kubernetes/operator/objects/blueprint.ts';
 import {
   bytesText,
   coresText,
@@ -11,8 +11,8 @@ import {
   type RoundsEstimate,
   type SimulationSizes,
   secondsText,
-} from '../../../simulation/estimate/index.ts';
-import { type DeploymentSpec, podNoun } from '../../../simulation/requests/deployment.ts';
+} from '../../../simulator/estimate/index.ts';
+import { type DeploymentSpec, podNoun } from '../../../simulator/requests/deployment.ts';
 import { plainTable } from '../terminal/table.ts';
 
 /** A row of the table. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
-import { floodModule, moduleFromText } from '../../../simulation/programs/programs.fixture.ts';
+import { floodModule, moduleFromText } from '../../../simulator/programs/programs.fixture.ts';
 import { listProtocols } from './catalog.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-catalog-'));

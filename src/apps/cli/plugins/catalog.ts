@@ -6,24 +6,24 @@
 import { GossipError, type Message, msg, withPlace } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { amountText, durationText } from '../../../base/schema/units.ts';
-import type { LoadedProtocol } from '../../../model/protocols/index.ts';
-import type { Protocol } from '../../../model/protocols/protocol.ts';
-import { writtenValue } from '../../../model/protocols/timed-parameters.ts';
+import type { LoadedProtocol } from '../../../simulator/model/protocols/index.ts';
+import type { Protocol } from '../../../simulator/model/protocols/protocol.ts';
+import { writtenValue } from '../../../simulator/model/protocols/timed-parameters.ts';
 import {
   isMembership,
   isTimedProtocol,
   type TimedDefaults,
   type TimedParameter,
   type TimedProtocol,
-} from '../../../model/protocols/timed-protocol.ts';
+} from '../../../simulator/model/protocols/timed-protocol.ts';
+import { DEFAULT_MTU } from '../../../simulator/model/time/settings.ts';
+import { resolveProtocolDefaults } from '../../../simulator/plan/model/workload.ts';
+import { openProtocols, openStrategies } from '../../../simulator/plugins/index.ts';
 import {
   type DescribedStrategy,
   describeStrategy,
   type ParameterSchema,
-} from '../../../model/strategies/index.ts';
-import { DEFAULT_MTU } from '../../../model/time/settings.ts';
-import { resolveProtocolDefaults } from '../../../simulation/plan/model/workload.ts';
-import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
+} from '../../../strategies/index.ts';
 
 /** An algorithm, as `gossip strategies --format json` prints it. */
 export type StrategyRow = Omit<DescribedStrategy, 'memory'>;

@@ -5,7 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { archiveOf, type Entry } from '../../../analysis/results/archive/archive.fixture.ts';
-import { startS3Server } from '../../../simulation/storage/s3-server.fixture.ts';
+import { startS3Server } from '../../../storage/s3-server.fixture.ts';
 import { filesBelow, gossip, gossipWith, inFolder } from '../command.fixture.ts';
 
 const STORED = fileURLToPath(new URL('../../../../testing/data/results/format-2', import.meta.url));

@@ -8,14 +8,14 @@ import {
 } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { shellPath } from '../../../base/text/index.ts';
+import { describeOutdated } from '../../../simulator/manifests/index.ts';
+import { openStorage } from '../../../storage/index.ts';
 import {
   describeAmbiguity,
   isEstablished,
   isIncludedInAll,
-} from '../../../model/strategies/algorithms.ts';
-import { isAllKeyword, resolveAlgorithmName } from '../../../model/strategies/index.ts';
-import { describeOutdated } from '../../../simulation/manifests/index.ts';
-import { openStorage } from '../../../simulation/storage/index.ts';
+} from '../../../strategies/algorithms.ts';
+import { isAllKeyword, resolveAlgorithmName } from '../../../strategies/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { withInterruption } from '../terminal/interruption.ts';
 import { notice } from '../terminal/print.ts';

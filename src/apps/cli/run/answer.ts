@@ -8,15 +8,15 @@ import { sortByRounds, summaryRows } from '../../../analysis/compare/questions/s
 import { timedRows } from '../../../analysis/compare/questions/timed-rows.ts';
 import { inputError, msg, setting } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName, parseMeasureNames } from '../../../graph/measures/index.ts';
-import { isAllKeyword } from '../../../model/strategies/index.ts';
 import {
   type CompletedSimulation,
   type FinishedSimulation,
   formatExportCsv,
-} from '../../../simulation/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+} from '../../../simulator/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import type { Storage } from '../../../storage/index.ts';
+import { isAllKeyword } from '../../../strategies/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { runsOf } from '../../../engine/theory.fixture.ts';
+import { runsOf } from '../../../simulator/engine/theory.fixture.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const RUNS = runsOf(1, 60);

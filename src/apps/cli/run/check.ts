@@ -12,13 +12,9 @@ import {
   observeChecks,
   type RunCheck,
   toScenario,
-} from '../../../simulation/checks/check-run.ts';
-import {
-  PROPERTIES,
-  type Property,
-  type Violation,
-} from '../../../simulation/checks/properties.ts';
-import { countEvidence } from '../../../simulation/evidence/evidence.ts';
+} from '../../../simulator/checks/check-run.ts';
+import { PROPERTIES, type Property, type Violation } from '../../../simulator/checks/properties.ts';
+import { countEvidence } from '../../../simulator/evidence/evidence.ts';
 import {
   describeEvidence,
   type Evidence,
@@ -26,11 +22,11 @@ import {
   type Objection,
   sumEvidence,
   type Verdict,
-} from '../../../simulation/evidence/verdict.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
-import { runKillably } from '../../../simulation/run/may-block.ts';
-import type { RunOptions } from '../../../simulation/run/run-options.ts';
+} from '../../../simulator/evidence/verdict.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { createInterruptibleSetup } from '../../../simulator/run/interruptible-setup.ts';
+import { runKillably } from '../../../simulator/run/may-block.ts';
+import type { RunOptions } from '../../../simulator/run/run-options.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { formatViolations, writeDiagram } from '../fuzz/report.ts';
 import { describeExecution, describeRun, type SelectedRun } from './select-run.ts';

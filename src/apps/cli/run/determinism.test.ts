@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { deriveKey, sequence } from '../../../base/random/index.ts';
 import { randomRegular } from '../../../graph/generators/index.ts';
 import { adjacencyLines } from '../../../graph/index.ts';
-import { RUN_COLUMNS } from '../../../simulation/storage/formats.ts';
+import { RUN_COLUMNS } from '../../../simulator/results/index.ts';
 import {
   edgeList,
   filesBelow,

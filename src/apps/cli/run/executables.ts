@@ -1,5 +1,5 @@
 import { inputError } from '../../../base/errors/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 
 /** Throws GossipError `input` if a plan's protocol is an executable, unless it runs live on this machine's processes. */

@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { startS3Server } from '../../../simulation/storage/s3-server.fixture.ts';
+import { startS3Server } from '../../../storage/s3-server.fixture.ts';
 import {
   filesBelow,
   gossip,

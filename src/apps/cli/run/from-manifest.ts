@@ -10,15 +10,15 @@ import {
   planFromManifest,
   rejectNewerRules,
   rejectUnavailableCode,
-} from '../../../simulation/manifests/index.ts';
+} from '../../../simulator/manifests/index.ts';
 import {
   drawMeasurement,
   type SimulationPlan,
   summarizeReadGraphs,
   withMeasurement,
-} from '../../../simulation/plan/index.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
-import { isFolder, openStorage } from '../../../simulation/storage/open.ts';
+} from '../../../simulator/plan/index.ts';
+import type { Storage } from '../../../storage/index.ts';
+import { isFolder, openStorage } from '../../../storage/open.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { microseconds } from '../../../base/schema/units.ts';
 import { formatCount, shellWord, usesWindowsShell } from '../../../base/text/index.ts';
-import { listAccessCommands } from '../../../cluster/node-runner/access.ts';
-import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
+import { listAccessCommands } from '../../../runner/access.ts';
+import type { LocalNodes } from '../../../runner/local-nodes.ts';
 import { notice } from '../terminal/print.ts';
 import type { NodesUi } from './nodes-ui.ts';
 import { withPrivateFiles } from './private-files.ts';

@@ -10,9 +10,9 @@ import {
   liveSummary,
   withPredictions,
 } from '../../../analysis/live/index.ts';
-import type { CompletedSimulation } from '../../../simulation/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import type { CompletedSimulation } from '../../../simulator/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { Storage } from '../../../storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { toOutput } from '../output/kinds.ts';
 import { writeOutputs } from '../output/write-outputs.ts';

@@ -7,10 +7,10 @@ import {
   realTimeText,
   rejectLongTraces,
   sumLiveRuns,
-} from '../../../simulation/estimate/live.ts';
-import { partOfAllRuns, type SimulationPlan, sizeOfPart } from '../../../simulation/plan/index.ts';
-import { parseBlockKey } from '../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+} from '../../../simulator/estimate/live.ts';
+import { partOfAllRuns, type SimulationPlan, sizeOfPart } from '../../../simulator/plan/index.ts';
+import { parseBlockKey } from '../../../simulator/results/index.ts';
+import type { Storage } from '../../../storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { checkOutputs } from '../output/kinds.ts';
 

@@ -1,11 +1,11 @@
 import { formatCount } from '../../../base/text/index.ts';
 import type { Graph } from '../../../graph/index.ts';
-import type { FinishedSimulation } from '../../../simulation/index.ts';
-import { isDrawn, maxPicturedRounds } from '../../../simulation/pictures/limits.ts';
-import { executionAt } from '../../../simulation/plan/part.ts';
-import { runPlaceAt } from '../../../simulation/record/recorded-execution.ts';
-import { gexfKey, gifKey, type RunPlace } from '../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import type { FinishedSimulation } from '../../../simulator/index.ts';
+import { isDrawn, maxPicturedRounds } from '../../../simulator/pictures/limits.ts';
+import { executionAt } from '../../../simulator/plan/part.ts';
+import { runPlaceAt } from '../../../simulator/record/recorded-execution.ts';
+import { gexfKey, gifKey, type RunPlace } from '../../../simulator/results/index.ts';
+import type { Storage } from '../../../storage/index.ts';
 
 /** A run of a simulation with `visualize`. */
 export interface VisualizedRun {

@@ -14,9 +14,9 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../../graph/measures/index.ts';
-import { drawRunGraph } from '../../../model/time/run-graph.ts';
-import { withAllEdges } from '../../../simulation/networks/nodes-graph.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { drawRunGraph } from '../../../simulator/model/time/run-graph.ts';
+import { withAllEdges } from '../../../simulator/networks/nodes-graph.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 
 /** The measures of all graphs that one command simulated. */
 export interface MeasuredGraphs {

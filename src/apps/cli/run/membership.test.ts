@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import hyparview from '../../../model/protocols/builtin/hyparview/hyparview.ts';
+import hyparview from '../../../simulator/model/protocols/builtin/hyparview/hyparview.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const SMALL = ['--nodes', '12', '--seed', '1', '--jobs', '1', '--repetitions', '5'];

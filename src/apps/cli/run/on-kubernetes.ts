@@ -6,11 +6,8 @@ import {
   connectKubernetes,
   openCluster,
   SIMULATION,
-} from '../../../cluster/kubernetes/api/index.ts';
-import {
-  describeSkippedGraphs,
-  LATE_FIX,
-} from '../../../cluster/kubernetes/operator/runner-messages.ts';
+} from '../../../kubernetes/api/index.ts';
+import { describeSkippedGraphs, LATE_FIX } from '../../../kubernetes/operator/runner-messages.ts';
 import {
   confirmLeaveRunning,
   deleteCommand,
@@ -20,21 +17,21 @@ import {
   type StoredInCluster,
   type Submitted,
   submit,
-} from '../../../cluster/kubernetes/submit/index.ts';
-import { listPodAccessCommands } from '../../../cluster/kubernetes/submit/kubectl.ts';
-import { liveTimeText } from '../../../simulation/estimate/index.ts';
-import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
-import type { Manifest } from '../../../simulation/manifests/index.ts';
+} from '../../../kubernetes/submit/index.ts';
+import { listPodAccessCommands } from '../../../kubernetes/submit/kubectl.ts';
+import { liveTimeText } from '../../../simulator/estimate/index.ts';
+import { type CompletedSimulation, countRuns } from '../../../simulator/index.ts';
+import type { Manifest } from '../../../simulator/manifests/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import {
   type PlannedSimulation,
   withMeasurement,
   withSeed,
-} from '../../../simulation/plan/index.ts';
-import { describeNodeServices } from '../../../simulation/plan/node-services.ts';
-import { hasNodeServices } from '../../../simulation/requests/deployment.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
-import type { RunRow } from '../../../simulation/storage/formats.ts';
-import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
+} from '../../../simulator/plan/index.ts';
+import { describeNodeServices } from '../../../simulator/plan/node-services.ts';
+import { hasNodeServices } from '../../../simulator/requests/deployment.ts';
+import type { RunRow } from '../../../simulator/results/index.ts';
+import { openStorageToWrite, type Storage } from '../../../storage/index.ts';
 import { codeFolders } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import {

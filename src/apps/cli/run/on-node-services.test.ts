@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { childrenOf } from '../../../cluster/processes/processes.fixture.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { childrenOf } from '../../../hosts/runner/processes.fixture.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
 import {
   filesBelow,
   gossip,

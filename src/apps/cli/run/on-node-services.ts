@@ -3,13 +3,13 @@ import { availableParallelism } from 'node:os';
 import { inputError } from '../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../base/runtime/memory.ts';
 import { readOpenFileLimit } from '../../../base/runtime/open-files.ts';
-import type { LocalNodes } from '../../../cluster/node-runner/local-nodes.ts';
-import type { RetrySettings } from '../../../cluster/processes/retry.ts';
-import { type Packing, packNodeServices } from '../../../simulation/estimate/packing.ts';
-import type { SimulationPlan, SimulationRequest } from '../../../simulation/plan/index.ts';
-import { validateForNodeServices } from '../../../simulation/plan/node-services.ts';
-import type { CodeFolders } from '../../../simulation/plugins/index.ts';
-import { type DeploymentSpec, hasNodeServices } from '../../../simulation/requests/deployment.ts';
+import type { LocalNodes } from '../../../runner/local-nodes.ts';
+import type { RetrySettings } from '../../../runner/processes/retry.ts';
+import { type Packing, packNodeServices } from '../../../simulator/estimate/packing.ts';
+import type { SimulationPlan, SimulationRequest } from '../../../simulator/plan/index.ts';
+import { validateForNodeServices } from '../../../simulator/plan/node-services.ts';
+import type { CodeFolders } from '../../../simulator/plugins/index.ts';
+import { type DeploymentSpec, hasNodeServices } from '../../../simulator/requests/deployment.ts';
 import {
   deploymentFlags,
   type KubernetesFlags,
@@ -90,8 +90,8 @@ export function onLocalNodeServices(
     },
     async createExecutor(onStarting) {
       // The clients take longer to load than many simulations in memory take to run.
-      const { createLocalNodes } = await import('../../../cluster/node-runner/local-nodes.ts');
-      const { createNodeExecutor } = await import('../../../cluster/node-runner/executor.ts');
+      const { createLocalNodes } = await import('../../../runner/local-nodes.ts');
+      const { createNodeExecutor } = await import('../../../runner/executor.ts');
       provider = createLocalNodes(packing, { notice: retry.notice, onStarting });
       return createNodeExecutor(ui?.watch(provider) ?? provider, retry, onStarting);
     },

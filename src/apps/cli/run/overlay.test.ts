@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { labelOf } from '../../../graph/index.ts';
-import { readResources } from '../../../simulation/requests/index.ts';
+import { readResources } from '../../../simulator/requests/index.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
 const FILES = {

@@ -2,7 +2,7 @@ import { globSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { csvRecords } from '../../../simulation/storage/formats.ts';
+import { csvRecords } from '../../../simulator/results/index.ts';
 import { simulate } from '../../library/index.ts';
 import {
   filesBelow,

@@ -15,17 +15,17 @@ import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/for
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
 import { createNodeNames } from '../../../graph/node-names.ts';
-import { parseSelection } from '../../../model/faults/selection.ts';
-import { nameWithoutGraph } from '../../../simulation/networks/nodes-graph.ts';
+import { parseSelection } from '../../../simulator/model/faults/selection.ts';
+import { nameWithoutGraph } from '../../../simulator/networks/nodes-graph.ts';
 import {
   findFileOrderGraphs,
   type PlannedSimulation,
   type Planning,
   summarizeReadGraphs,
-} from '../../../simulation/plan/index.ts';
-import { planResources } from '../../../simulation/plan/plan-resources.ts';
-import { reportSkippedCode } from '../../../simulation/plugins/index.ts';
-import type { Problem } from '../../../simulation/requests/expand.ts';
+} from '../../../simulator/plan/index.ts';
+import { planResources } from '../../../simulator/plan/plan-resources.ts';
+import { reportSkippedCode } from '../../../simulator/plugins/index.ts';
+import type { Problem } from '../../../simulator/requests/expand.ts';
 import {
   isYaml,
   parseRequest,
@@ -35,9 +35,9 @@ import {
   readResources,
   readTables,
   startWithValues,
-} from '../../../simulation/requests/index.ts';
-import { listTableFiles } from '../../../simulation/requests/read-tables.ts';
-import { cachedEigenvector } from '../../../simulation/run/measures.ts';
+} from '../../../simulator/requests/index.ts';
+import { listTableFiles } from '../../../simulator/requests/read-tables.ts';
+import { cachedEigenvector } from '../../../simulator/run/measures.ts';
 import { codeFolders } from '../flags/code-folders.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';

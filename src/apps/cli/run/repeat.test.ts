@@ -4,7 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../../base/needs.fixture.ts';
 import { slow } from '../../../base/slow.fixture.ts';
-import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
+import { floodModule } from '../../../simulator/programs/programs.fixture.ts';
 import { filesBelow, gossip, gossipFromShell, inFolder, timeless } from '../command.fixture.ts';
 
 const withBash = needs(test, 'bash');

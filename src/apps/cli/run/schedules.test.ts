@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { csvRecords } from '../../../simulation/storage/formats.ts';
+import { csvRecords } from '../../../simulator/results/index.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 
 const run = (folder, flags, ...more) =>

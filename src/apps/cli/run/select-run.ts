@@ -4,8 +4,8 @@ import { parametersText } from '../../../analysis/compare/data/samples.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { isModuleFile } from '../../../base/plugins/index.ts';
 import { formatCount, quoted, shellPath } from '../../../base/text/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { manifestKey, type RunPlace } from '../../../simulation/storage/formats.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { manifestKey, type RunPlace } from '../../../simulator/results/index.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 

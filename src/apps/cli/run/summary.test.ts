@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { SCHEDULES } from '../../../model/schedule/schedule.ts';
+import { SCHEDULES } from '../../../simulator/model/schedule/schedule.ts';
 import { gossip, graphYaml, inFolder, KARATE, simulationYaml } from '../command.fixture.ts';
 
 async function said(results: string, ...args: string[]): Promise<string> {

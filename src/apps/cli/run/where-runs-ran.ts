@@ -1,10 +1,10 @@
 /** Tells users which runs were executed on the hosts or node services that they asked for, and which were not. */
 import { GossipError, type Message } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
-import type { SimulationRequest } from '../../../simulation/plan/index.ts';
-import { repeatsStoredRuns } from '../../../simulation/run/stored-runs.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import { type CompletedSimulation, countRuns } from '../../../simulator/index.ts';
+import type { SimulationRequest } from '../../../simulator/plan/index.ts';
+import { repeatsStoredRuns } from '../../../simulator/run/stored-runs.ts';
+import type { Storage } from '../../../storage/index.ts';
 
 const SERVERS = [
   { deployment: 'hosts', noun: 'host', command: 'gossip run --on processes' },

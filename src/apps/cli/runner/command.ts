@@ -3,17 +3,17 @@ import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { redactUrl } from '../../../base/text/index.ts';
-import type { Identity } from '../../../cluster/host/client/caller.ts';
-import { rejectNearMisses } from '../../../cluster/node-service/near-misses.ts';
-import { openHosts, stopHosts } from '../../../cluster/processes/addresses.ts';
-import { onProcesses } from '../../../cluster/processes/on-processes.ts';
-import { parseEndpoint } from '../../../cluster/transport/endpoint.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { openHosts, stopHosts } from '../../../hosts/runner/addresses.ts';
+import { onProcesses } from '../../../hosts/runner/on-processes.ts';
+import { rejectNearMisses } from '../../../node/near-misses.ts';
+import type { Identity } from '../../../server/caller.ts';
+import { parseEndpoint } from '../../../server/endpoint.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
 import { createChoiceOption, integerFlag, listFlag } from '../flags/flags.ts';
 import { runOptions } from '../flags/run-flags.ts';
 import { guardToken, loadClientCredentials, tlsOptions } from '../flags/tls-flags.ts';
-import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from '../help/common-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
+import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from '../program/help/common-flags.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import {
   DEFAULT_RETRIES,
   MAX_RUNS_AT_ONCE,

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { listenOn } from '../../../cluster/transport/listening.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { listenOn } from '../../../server/listening.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
 import { createNodeService, readNodeOptions } from '../../server-library/service.ts';
 import { gossip, inFolder } from '../command.fixture.ts';
 

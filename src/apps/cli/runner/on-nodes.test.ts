@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withRing } from '../../../cluster/node-runner/nodes.fixture.ts';
-import { serveNode } from '../../../cluster/node-service/index.ts';
-import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
-import { listenOn } from '../../../cluster/transport/listening.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
-import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
+import { serveNode } from '../../../node/index.ts';
+import { withRing } from '../../../runner/nodes.fixture.ts';
+import { freePort } from '../../../server/free-port.fixture.ts';
+import { listenOn } from '../../../server/listening.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
+import { createDirectoryStorage } from '../../../storage/index.ts';
 import {
   createMemoryTransport,
   createNodeService,

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { GossipError, spellError } from '../../../base/errors/index.ts';
-import { createLogTail, type Log } from '../../../cluster/http/index.ts';
-import type { AssignmentResult, ProgressTracker } from '../../../cluster/index.ts';
-import type { TerminationMessage } from '../../../cluster/kubernetes/operator/runner-messages.ts';
-import { logsFolder } from '../../../simulation/storage/formats.ts';
-import { openStorage } from '../../../simulation/storage/index.ts';
+import type { AssignmentResult, ProgressTracker } from '../../../kubernetes/index.ts';
+import type { TerminationMessage } from '../../../kubernetes/operator/runner-messages.ts';
+import { createLogTail, type Log } from '../../../server/http/index.ts';
+import { logsFolder } from '../../../simulator/results/index.ts';
+import { openStorage } from '../../../storage/index.ts';
+import { spellInPod } from '../flags/pod-spelling.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
-import { spellInPod } from './spelling.ts';
 
 /** Maximum size of a stored log, in bytes. Only the end of a longer log is stored. */
 const MAX_LOG_BYTES = 2 ** 20;

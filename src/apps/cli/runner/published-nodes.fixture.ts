@@ -1,7 +1,7 @@
-import type { ServedNode } from '../../../cluster/node-service/index.ts';
-import { serveTestNode } from '../../../cluster/node-service/served-node.fixture.ts';
 import { contentHash } from '../../../graph/content-hash.ts';
 import { type Graph, numberOf } from '../../../graph/graph.ts';
+import type { ServedNode } from '../../../node/index.ts';
+import { serveTestNode } from '../../../node/served-node.fixture.ts';
 
 /**
  * For tests: starts a published node for each node of a graph, on free ports of this machine, and stops them after

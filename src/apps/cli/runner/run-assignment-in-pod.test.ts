@@ -17,12 +17,12 @@ import {
   GRAPHS,
   NAMESPACE,
   runAtOnce,
-} from '../../../cluster/kubernetes/runner/assignment.fixture.ts';
-import type { RunnerProgress } from '../../../cluster/kubernetes/runner/progress.ts';
-import { withCollector } from '../../../cluster/telemetry/collector.fixture.ts';
-import { freePort } from '../../../cluster/transport/free-port.fixture.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
-import { floodModule } from '../../../simulation/programs/programs.fixture.ts';
+} from '../../../kubernetes/runner/assignment.fixture.ts';
+import type { RunnerProgress } from '../../../kubernetes/runner/progress.ts';
+import { freePort } from '../../../server/free-port.fixture.ts';
+import { withCollector } from '../../../server/telemetry/collector.fixture.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
+import { floodModule } from '../../../simulator/programs/programs.fixture.ts';
 import {
   commandLine,
   filesBelow,

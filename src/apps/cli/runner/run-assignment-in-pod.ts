@@ -9,14 +9,6 @@ import {
   withoutRepeats,
 } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
-import type { Identity } from '../../../cluster/host/client/caller.ts';
-import {
-  type Log,
-  metricsPage,
-  type ServedPages,
-  servePages,
-  textPage,
-} from '../../../cluster/http/index.ts';
 import {
   type AssignmentResult,
   createLookup,
@@ -25,30 +17,35 @@ import {
   type ProgressTracker,
   readClusterDomain,
   runnerMetrics,
-} from '../../../cluster/index.ts';
+} from '../../../kubernetes/index.ts';
 import {
   HOST_PORT,
   PROGRESS_PORT,
   VARIABLES_PATH,
   VARIABLES_TLS_PORT,
-} from '../../../cluster/kubernetes/operator/names.ts';
+} from '../../../kubernetes/operator/names.ts';
+import { type PodVariables, variablesPage } from '../../../kubernetes/runner/variables-page.ts';
+import type { Identity } from '../../../server/caller.ts';
 import {
-  type PodVariables,
-  variablesPage,
-} from '../../../cluster/kubernetes/runner/variables-page.ts';
-import { metricsText } from '../../../cluster/telemetry/metrics.ts';
-import { openTracing } from '../../../cluster/telemetry/tracing.ts';
-import type { Credentials } from '../../../cluster/tls/credentials.ts';
-import type { Strategies } from '../../../model/strategies/with-protocols.ts';
-import { type Assignment, parseAssignment } from '../../../simulation/manifests/index.ts';
-import { MODULE_FOLDER } from '../../../simulation/requests/deployment.ts';
+  type Log,
+  metricsPage,
+  type ServedPages,
+  servePages,
+  textPage,
+} from '../../../server/http/index.ts';
+import { metricsText } from '../../../server/telemetry/metrics.ts';
+import { openTracing } from '../../../server/telemetry/tracing.ts';
+import type { Credentials } from '../../../server/tls/credentials.ts';
+import { type Assignment, parseAssignment } from '../../../simulator/manifests/index.ts';
+import type { Strategies } from '../../../simulator/model/strategies.ts';
+import { MODULE_FOLDER } from '../../../simulator/requests/deployment.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
 import { openCustomCode } from '../flags/named-code.ts';
+import { spellInPod } from '../flags/pod-spelling.ts';
 import { guardToken, loadCredentials, type TlsFlags } from '../flags/tls-flags.ts';
 import { openWithRetries } from '../retrying-storage.ts';
 import { onSignals } from '../terminal/interruption.ts';
 import { createPodReport } from './pod-report.ts';
-import { spellInPod } from './spelling.ts';
 import { traceRunner } from './trace.ts';
 
 /** The flags that can be combined with --assignment. */
@@ -110,7 +107,7 @@ async function openAndRun(
   const trace = tracing && traceRunner(tracing, assignment.simulation.uid, progress);
   open.push((failure) => trace?.end(failure));
   // Imported lazily, because the module is large.
-  const { openGraphs } = await import('../../../cluster/kubernetes/api/graphs.ts');
+  const { openGraphs } = await import('../../../kubernetes/api/graphs.ts');
   const graphs = await openGraphs();
   open.push(() => graphs.close());
   const notice = withoutRepeats((text) => log(render(text, spellInPod)));

@@ -1,6 +1,6 @@
-import type { ProgressTracker } from '../../../cluster/index.ts';
-import type { Tracing } from '../../../cluster/telemetry/tracing.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import type { ProgressTracker } from '../../../kubernetes/index.ts';
+import type { Tracing } from '../../../server/telemetry/tracing.ts';
+import type { Storage } from '../../../storage/index.ts';
 
 /** Records the spans of one runner or worker. */
 export interface RunnerTrace {

@@ -6,11 +6,11 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NodeService } from '../../../base/gen/gossip/v1/node_pb.ts';
 import { VERSION } from '../../../base/runtime/version.ts';
-import { withHosts } from '../../../cluster/host/server/host.fixture.ts';
-import { serveNode } from '../../../cluster/node-service/index.ts';
-import { makeCertificates } from '../../../cluster/tls/make-certificates.ts';
-import { findFreePorts } from '../../../cluster/transport/free-ports.ts';
-import { timedTest } from '../../../cluster/transport/within.fixture.ts';
+import { withHosts } from '../../../hosts/server/host.fixture.ts';
+import { serveNode } from '../../../node/index.ts';
+import { findFreePorts } from '../../../server/free-ports.ts';
+import { makeCertificates } from '../../../server/tls/make-certificates.ts';
+import { timedTest } from '../../../server/within.fixture.ts';
 import { gossipWith, inFolder } from '../command.fixture.ts';
 
 const soon = new Date(Date.now() + 3_600_000);

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { CodeFolders } from '../../../simulation/plugins/index.ts';
+import type { CodeFolders } from '../../../simulator/plugins/index.ts';
 
 /** Returns the arguments with which `gossip serve` finds the results and the custom code of a command, from any folder. */
 export function listServeArguments(

@@ -8,7 +8,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
 import { shellPath } from '../../../base/text/index.ts';
-import { within } from '../../../cluster/transport/within.fixture.ts';
+import { within } from '../../../server/within.fixture.ts';
 import { gossip, inFolder, startGossip } from '../command.fixture.ts';
 
 /** Waits until a server prints its URL, and returns it. */

@@ -5,8 +5,8 @@ import {
   countText,
   type Needs,
   secondsText,
-} from '../../../simulation/estimate/index.ts';
-import type { PlannedStudy } from '../../../simulation/studies/plan-study.ts';
+} from '../../../simulator/estimate/index.ts';
+import type { PlannedStudy } from '../../../simulator/studies/plan-study.ts';
 import { estimateEach, resolveCapacity, resolvePlacements } from '../plan/needs.ts';
 import { plainTable } from '../terminal/table.ts';
 import type { StudyFlags } from './run-study.ts';

@@ -14,14 +14,10 @@ import {
   studentQuantile,
   type TwoMeans,
 } from '../../../base/statistics/index.ts';
-import {
-  type CompletedSimulation,
-  type Measurer,
-  simulateRows,
-} from '../../../simulation/index.ts';
-import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
-import type { Accuracy } from '../../../simulation/studies/spec.ts';
+import { type CompletedSimulation, type Measurer, simulateRows } from '../../../simulator/index.ts';
+import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { OUTCOME } from '../../../simulator/record/outcomes.ts';
+import type { Accuracy } from '../../../simulator/studies/spec.ts';
 
 interface RepetitionSearchOptions {
   readonly baseline: string | undefined;

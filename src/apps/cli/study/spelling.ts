@@ -1,6 +1,6 @@
 import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
 import { READING_FIELDS } from '../../../graph/formats/index.ts';
-import { STUDY_FIELDS } from '../../../simulation/studies/spec.ts';
+import { STUDY_FIELDS } from '../../../simulator/studies/spec.ts';
 import { spellFieldsOrFlags } from '../flags/spelling.ts';
 
 /** The fields of a study file, and of its entries in `graphs`. */

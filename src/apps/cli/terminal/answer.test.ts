@@ -11,7 +11,7 @@ import { numberCell, textCell } from '../../../analysis/answer/format.ts';
 import { manyAlgorithms } from '../../../analysis/answer/ranking.fixture.ts';
 import { sampleOf } from '../../../analysis/compare/data/sample.fixture.ts';
 import { compare, createComparisonAnswers } from '../../../analysis/compare/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { renderAnswers } from './answer.ts';
 
 const times = (id, priority) => ({

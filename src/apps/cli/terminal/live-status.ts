@@ -1,7 +1,7 @@
 /** Formats the status of a host during a live run, for `gossip inspect`. */
 import type { LiveStatus, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
-import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
-import { bytesText, countText } from '../../../simulation/estimate/format.ts';
+import { MAX_LATENESS } from '../../../simulator/engine/events/measurements.ts';
+import { bytesText, countText } from '../../../simulator/estimate/format.ts';
 
 const LATE_WARNING = `This host is falling behind: its timer delays exceed ${MAX_LATENESS.p99} ms (p99) or ${MAX_LATENESS.max} ms (max), so the measured times
 reflect the load on the host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;

@@ -2,7 +2,7 @@ import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NodeStateSchema } from '../../../base/gen/gossip/v1/node_pb.ts';
-import { PLANNED } from '../../../model/strategies/builtin/timetable.ts';
+import { PLANNED } from '../../../strategies/builtin/timetable.ts';
 import { isWorthLine, nodeLine, nodeText } from './node-state.ts';
 
 const NOON = Date.UTC(2030, 0, 2, 12);

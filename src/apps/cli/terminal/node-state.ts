@@ -8,7 +8,7 @@ import {
   formatWeight,
   pickProbabilities,
   picksHighest,
-} from '../../../cluster/node-service/state.ts';
+} from '../../../node/state.ts';
 import { plainTable } from './table.ts';
 
 type Column = readonly [

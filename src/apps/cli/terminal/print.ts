@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type Message, render } from '../../../base/errors/index.ts';
 import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 
 /** Writes to standard output, respecting backpressure from its reader. */
 export interface Printer {

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../simulation/estimate/format.ts';
+import { secondsText } from '../../../simulator/estimate/format.ts';
 
 /** What a command reports about its runs. */
 export interface ProgressUpdates {

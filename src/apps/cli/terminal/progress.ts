@@ -1,5 +1,5 @@
 import { GossipError, type Message, render } from '../../../base/errors/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { exitCodeOf, onSignals } from './interruption.ts';
 import { indented } from './print.ts';
 import type { ProgressUpdates } from './progress-state.ts';

@@ -13,9 +13,9 @@ import { deriveKey, seedWords, sequence } from '../../../base/random/index.ts';
 import { formatCount, visibleLine } from '../../../base/text/index.ts';
 import { pickReading, type Reading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { formatContinueCommand } from '../../../simulation/manifests/index.ts';
-import { summarizeReadGraphs } from '../../../simulation/plan/index.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { formatContinueCommand } from '../../../simulator/manifests/index.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import { summarizeReadGraphs } from '../../../simulator/plan/index.ts';
 import {
   type CodeFlags,
   PROGRAMS_FLAG,
@@ -26,7 +26,7 @@ import { integerFlag } from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
-import { DocumentedCommand } from '../help/documented-command.ts';
+import { DocumentedCommand } from '../program/help/documented-command.ts';
 import {
   type ChoiceFlags,
   choiceOptions,

@@ -1,5 +1,5 @@
 import type { AffectedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { RoundFaults } from '../../../model/index.ts';
+import type { RoundFaults } from '../../../simulator/model/index.ts';
 
 /** The sets of nodes that simulated faults affect in a round, as bitsets. Use `hasNode` to query them. */
 export type Affected = Pick<AffectedNodes, 'down' | 'cutOff' | 'restarted'>;

@@ -1,6 +1,6 @@
-import { createProtocols } from '../../../model/protocols/protocols.ts';
-import type { NodeCode } from '../../../model/setup.ts';
-import { BUILTIN_STRATEGIES } from '../../../model/strategies/builtin-strategies.gen.ts';
+import { createProtocols } from '../../../simulator/model/protocols/protocols.ts';
+import type { NodeCode } from '../../../simulator/model/setup.ts';
+import { BUILTIN_STRATEGIES } from '../../../strategies/builtin-strategies.gen.ts';
 
 /** The code with which a browser replays runs: the built-in protocols and strategies. */
 export const BUILTIN_CODE: NodeCode = {

@@ -14,8 +14,8 @@ import {
   SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { complete, ring } from '../../../graph/generators/index.ts';
-import { BASE, withEpidemic } from '../../../model/configuration.fixture.ts';
-import type { HostConfiguration } from '../../../model/configuration.ts';
+import { BASE, withEpidemic } from '../../../simulator/model/configuration.fixture.ts';
+import type { HostConfiguration } from '../../../simulator/model/configuration.ts';
 import { countNodes } from './affected.ts';
 import { type OpenedRun, openReplay, runHandlers } from './handlers.ts';
 import { createHistoryDecoder } from './history-decoder.ts';

@@ -10,8 +10,8 @@ import {
   FATE_CODES,
   toExplainResponse,
   toNeighborMessages,
-} from '../../../cluster/host/converters/index.ts';
-import type { Aggregate } from '../../../model/index.ts';
+} from '../../../hosts/converters/index.ts';
+import type { Aggregate } from '../../../simulator/model/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts';
 import type { Replay, Snapshot } from './replay.ts';
 import { yielding } from './yield.ts';

@@ -9,7 +9,7 @@ import {
   type RunPlace,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { mix } from '../../../base/random/index.ts';
-import { AGGREGATE_CODES } from '../../../cluster/host/converters/index.ts';
+import { AGGREGATE_CODES } from '../../../hosts/converters/index.ts';
 import {
   type Aggregate as AggregateName,
   computeProgress,
@@ -17,7 +17,7 @@ import {
   type FaultsConfiguration,
   finalValue,
   spread,
-} from '../../../model/index.ts';
+} from '../../../simulator/model/index.ts';
 import { countBytes, createSet, listAffected } from './affected.ts';
 import { createCodeScale, type ValueCodes } from './scale.ts';
 

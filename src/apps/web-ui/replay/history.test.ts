@@ -4,9 +4,9 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../../base/errors/errors.ts';
 import { type HistoryPart, HistoryPartSchema } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { AGGREGATES } from '../../../model/index.ts';
-import { finalValue, spread } from '../../../model/node/aggregate.ts';
-import { computeProgress } from '../../../model/node/progress.ts';
+import { AGGREGATES } from '../../../simulator/model/index.ts';
+import { finalValue, spread } from '../../../simulator/model/node/aggregate.ts';
+import { computeProgress } from '../../../simulator/model/node/progress.ts';
 import { createHistoryDecoder } from './history-decoder.ts';
 import { createHistoryEncoder, type EncodedRun } from './history-encoder.ts';
 

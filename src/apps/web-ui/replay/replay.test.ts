@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createHost } from '../../../engine/host.ts';
-import { createSteps } from '../../../engine/rounds/steps.ts';
 import { ring } from '../../../graph/generators/index.ts';
+import { createHost } from '../../../simulator/engine/host.ts';
+import { createSteps } from '../../../simulator/engine/rounds/steps.ts';
 import {
   BASE,
   configurations as coldStarts,
   runningClusters,
-} from '../../../model/configuration.fixture.ts';
-import { executeRun } from '../../../simulation/run/executors/execute-run.ts';
+} from '../../../simulator/model/configuration.fixture.ts';
+import { executeRun } from '../../../simulator/run/executors/execute-run.ts';
 import { createReplay, type NodeHistory, type Replay, type ReplaySettings } from './replay.ts';
 
 const configurations = fc.oneof(coldStarts, runningClusters);

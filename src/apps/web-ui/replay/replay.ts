@@ -4,9 +4,9 @@ import {
   type ExplainedPick,
   type RoundExchanges,
   type Steps,
-} from '../../../engine/index.ts';
-import type { Pause } from '../../../engine/rounds/nodes.ts';
-import { type HostConfiguration, isOver, type Progress } from '../../../model/index.ts';
+} from '../../../simulator/engine/index.ts';
+import type { Pause } from '../../../simulator/engine/rounds/nodes.ts';
+import { type HostConfiguration, isOver, type Progress } from '../../../simulator/model/index.ts';
 import { createYield } from './yield.ts';
 
 /** The settings of a run. */

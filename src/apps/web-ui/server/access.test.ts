@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Rejection } from '../../../cluster/http/gate/message.ts';
-import type { HttpRequest } from '../../../cluster/http/handler.ts';
-import { isLoopback } from '../../../cluster/transport/address.ts';
+import { isLoopback } from '../../../server/address.ts';
+import type { Rejection } from '../../../server/http/gate/message.ts';
+import type { HttpRequest } from '../../../server/http/handler.ts';
 import { type AccessSettings, createAccess } from './access.ts';
 
 const TOKEN = '0123456789abcdef';

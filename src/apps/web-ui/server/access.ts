@@ -6,8 +6,8 @@ import {
   isLocal,
   isProxied,
   type NameSettings,
-} from '../../../cluster/http/index.ts';
-import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
+} from '../../../server/http/index.ts';
+import { TOKEN_HEADER } from '../../../server/token.ts';
 
 /** The addresses of a server, the token that it requires, and what it allows. */
 export interface AccessSettings extends NameSettings {

@@ -1,7 +1,7 @@
 import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { GossipError, spellError } from '../../../base/errors/index.ts';
-import { type Log, throttleLog } from '../../../cluster/http/index.ts';
-import type { Metric } from '../../../cluster/telemetry/metrics.ts';
+import { type Log, throttleLog } from '../../../server/http/index.ts';
+import type { Metric } from '../../../server/telemetry/metrics.ts';
 import { spellLabel } from '../web/labels.ts';
 
 /** Statistics of calls since the server started. */

@@ -3,9 +3,9 @@ import { createConnectTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
-import { serveNode } from '../../../cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../cluster/node-service/memory.ts';
-import { MIN_VALUE } from '../../../cluster/node-service/transport.ts';
+import { serveNode } from '../../../node/index.ts';
+import { createMemoryTransport } from '../../../transport/memory.ts';
+import { MIN_VALUE } from '../../../transport/transport.ts';
 import { withServer } from './server.fixture.ts';
 
 const NODE_TOKEN = 'the-token-of-the-nodes';

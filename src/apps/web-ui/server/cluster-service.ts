@@ -2,8 +2,8 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import { errorText, GossipError, render } from '../../../base/errors/index.ts';
 import type { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
-import type { Supervisor } from '../../../cluster/node-runner/supervisor.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import type { Supervisor } from '../../../runner/supervisor.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { Hosts } from './hosts.ts';
 import { sendNews } from './send-news.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';

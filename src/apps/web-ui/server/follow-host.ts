@@ -5,15 +5,11 @@ import type {
   InspectedNode,
   WatchResponse,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
-import type { Identity } from '../../../cluster/host/client/caller.ts';
-import { createInspector } from '../../../cluster/host/client/inspector.ts';
-import {
-  type ConnectedNode,
-  type NodeClient,
-  SHORT_DEADLINE,
-} from '../../../cluster/node-service/client.ts';
-import { findNodeServices } from '../../../cluster/node-service/find.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { createInspector } from '../../../hosts/client/inspector.ts';
+import { type ConnectedNode, type NodeClient, SHORT_DEADLINE } from '../../../node/client.ts';
+import { findNodeServices } from '../../../node/find.ts';
+import type { Identity } from '../../../server/caller.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 
 /** The nodes of a host. */
 export interface HostNodes {

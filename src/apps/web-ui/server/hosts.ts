@@ -8,9 +8,9 @@ import {
   type WatchedNodes,
   type WatchHostsResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { AGGREGATE_CODES, findEnumName } from '../../../cluster/host/converters/index.ts';
-import { slowReader } from '../../../cluster/http/connect/index.ts';
-import type { Supervisor } from '../../../cluster/node-runner/supervisor.ts';
+import { AGGREGATE_CODES, findEnumName } from '../../../hosts/converters/index.ts';
+import type { Supervisor } from '../../../runner/supervisor.ts';
+import { slowReader } from '../../../server/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';

@@ -3,8 +3,8 @@ import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { serveOnePort } from '../../../cluster/http/one-port.ts';
-import { within } from '../../../cluster/transport/within.fixture.ts';
+import { serveOnePort } from '../../../server/http/one-port.ts';
+import { within } from '../../../server/within.fixture.ts';
 import { readStaticFiles, type StaticFiles } from './static-files.ts';
 
 /** For tests: creates a page with a compressible script, next to a secret file. */

@@ -1,5 +1,5 @@
 import { connect, createServer, type Socket } from 'node:net';
-import { parseAddress } from '../../../cluster/transport/address.ts';
+import { parseAddress } from '../../../server/address.ts';
 
 /** For tests: forwards connections to another address, and counts them. */
 export async function countingProxy(first: string) {

@@ -1,7 +1,7 @@
 /** Implements the RPC SendNews. */
 import type { WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quoted } from '../../../base/text/index.ts';
-import { MIN_VALUE } from '../../../cluster/node-service/transport.ts';
+import { MIN_VALUE } from '../../../transport/transport.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
 import type { NodePoller } from './watched-nodes.ts';
 

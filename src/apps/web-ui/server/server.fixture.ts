@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { within } from '../../../cluster/transport/within.fixture.ts';
-import { createDirectoryStorage } from '../../../simulation/storage/directory.ts';
+import { within } from '../../../server/within.fixture.ts';
+import { createDirectoryStorage } from '../../../storage/directory.ts';
 import { withPage } from './page.fixture.ts';
 import { type Server, type ServerOptions, serveSimulations } from './server.ts';
 

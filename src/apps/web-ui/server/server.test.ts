@@ -18,7 +18,7 @@ import {
 } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
-import { requestStatus } from '../../../cluster/http/status.fixture.ts';
+import { requestStatus } from '../../../server/http/status.fixture.ts';
 import { ask } from './page.fixture.ts';
 import { withServer } from './server.fixture.ts';
 import { HEADERS } from './server.ts';

@@ -1,7 +1,7 @@
 import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
 import { setting } from '../../../base/errors/index.ts';
 import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
-import { nodeHandler, standardServices } from '../../../cluster/http/connect/index.ts';
+import { nodeHandler, standardServices } from '../../../server/http/connect/index.ts';
 import {
   createGate,
   type HttpHandler,
@@ -9,9 +9,9 @@ import {
   type OnePort,
   type Site,
   serveOnePort,
-} from '../../../cluster/http/index.ts';
-import { metricsText } from '../../../cluster/telemetry/metrics.ts';
-import type { Credentials } from '../../../cluster/tls/credentials.ts';
+} from '../../../server/http/index.ts';
+import { metricsText } from '../../../server/telemetry/metrics.ts';
+import type { Credentials } from '../../../server/tls/credentials.ts';
 import { type Access, type AccessSettings, createAccess } from './access.ts';
 import { bestService } from './best-service.ts';
 import { createCalls, serverMetrics } from './calls.ts';

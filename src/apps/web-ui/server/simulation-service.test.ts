@@ -9,10 +9,10 @@ import {
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { nodeHandler } from '../../../cluster/http/connect/node-handler.ts';
-import { createGate } from '../../../cluster/http/gate/gate.ts';
-import { serveOnePort } from '../../../cluster/http/one-port.ts';
-import { within } from '../../../cluster/transport/within.fixture.ts';
+import { nodeHandler } from '../../../server/http/connect/node-handler.ts';
+import { createGate } from '../../../server/http/gate/gate.ts';
+import { serveOnePort } from '../../../server/http/one-port.ts';
+import { within } from '../../../server/within.fixture.ts';
 import { createAccess } from './access.ts';
 import { type Handlers, simulationService } from './simulation-service.ts';
 

@@ -1,8 +1,8 @@
 import type { ConnectRouter, ConnectRouterOptions, ServiceImpl } from '@connectrpc/connect';
 import { JobState, SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
-import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
-import type { Storage } from '../../../simulation/storage/index.ts';
+import { openProtocols, openStrategies } from '../../../simulator/plugins/index.ts';
+import type { Storage } from '../../../storage/index.ts';
 import { runHandlers } from '../replay/index.ts';
 import { type Access, MAX_START_REQUEST_BYTES } from './access.ts';
 import { createHosts, type Hosts, type HostsTarget } from './hosts.ts';

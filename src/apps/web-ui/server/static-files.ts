@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { GossipError } from '../../../base/errors/index.ts';
-import type { HttpHandler } from '../../../cluster/http/index.ts';
+import type { HttpHandler } from '../../../server/http/index.ts';
 
 // This module avoids the existing static file libraries. `sirv` leaks open files when clients disconnect, and throws on
 // some range requests. `send` does not compress responses.

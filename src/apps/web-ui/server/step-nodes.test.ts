@@ -3,8 +3,8 @@ import { createConnectTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { serveNode } from '../../../cluster/node-service/index.ts';
-import { createMemoryTransport } from '../../../cluster/node-service/memory.ts';
+import { serveNode } from '../../../node/index.ts';
+import { createMemoryTransport } from '../../../transport/memory.ts';
 import { withServer } from './server.fixture.ts';
 
 const NODE_TOKEN = 'the-token-of-the-nodes';

@@ -6,9 +6,9 @@ import type {
   StepNodesResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quoted } from '../../../base/text/index.ts';
-import type { NodeClient } from '../../../cluster/node-service/client.ts';
-import { assessAgreement } from '../../../cluster/node-service/state.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import type { NodeClient } from '../../../node/client.ts';
+import { assessAgreement } from '../../../node/state.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { failedPrecondition, invalid } from './stored/rpc-errors.ts';
 import type { NodePoller } from './watched-nodes.ts';
 

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import pLimit from 'p-limit';
 import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { Identity } from '../../../cluster/host/client/caller.ts';
-import type { NodeClient } from '../../../cluster/node-service/client.ts';
+import type { NodeClient } from '../../../node/client.ts';
+import type { Identity } from '../../../server/caller.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import type { HostsGraph } from './host-graph.ts';
 import { createRoundFeed, type RoundEvent } from './round-feed.ts';

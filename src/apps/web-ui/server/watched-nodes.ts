@@ -8,13 +8,9 @@ import {
   type WatchedNodes,
   WatchedNodesSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import {
-  type ConnectedNode,
-  type NodeClient,
-  SHORT_DEADLINE,
-} from '../../../cluster/node-service/client.ts';
-import { indexNames } from '../../../cluster/node-service/state.ts';
 import { graphFromEdges } from '../../../graph/index.ts';
+import { type ConnectedNode, type NodeClient, SHORT_DEADLINE } from '../../../node/client.ts';
+import { indexNames } from '../../../node/state.ts';
 import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { HostsGraph } from './host-graph.ts';
 

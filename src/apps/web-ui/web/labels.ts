@@ -5,11 +5,11 @@
 
 import { capitalized } from '../../../analysis/answer/format.ts';
 import { type Spelling, spellYaml } from '../../../base/errors/index.ts';
-import { FORM_TEXTS } from '../../../model/form-texts.gen.ts';
-import { HAS_FLAG } from '../../../model/setting-defaults.gen.ts';
-import type { FormTexts } from '../../../model/setting-texts.ts';
-import { flattenPaths } from '../../../simulation/requests/lists.ts';
-import { spellFlag } from '../../../simulation/requests/to-flags.ts';
+import { FORM_TEXTS } from '../../../simulator/model/form-texts.gen.ts';
+import { flattenPaths } from '../../../simulator/model/notation/lists.ts';
+import { HAS_FLAG } from '../../../simulator/model/notation/setting-defaults.gen.ts';
+import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { FormTexts } from '../../../simulator/model/setting-texts.ts';
 import { fieldName } from './simulation-titles.ts';
 import type { FieldSchema } from './views/start/schema.ts';
 

@@ -14,8 +14,12 @@ import {
 } from '../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import { KEPT_ORDER, textsOfColumn, textsOfSetting } from '../../../model/setting-texts.ts';
-import { nameTables } from '../../../model/table-names.ts';
+import {
+  KEPT_ORDER,
+  textsOfColumn,
+  textsOfSetting,
+} from '../../../simulator/model/setting-texts.ts';
+import { nameTables } from '../../../simulator/model/table-names.ts';
 import { count } from './format.ts';
 
 /** The fields from which a title is built. A `Simulation` message has all of them. */

@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { stringify } from 'yaml';
 import { simulate } from '../../../apps/library/index.ts';
-import { parseResources } from '../../../simulation/requests/index.ts';
+import { parseResources } from '../../../simulator/requests/index.ts';
 import { NODE_RECORDS } from '../../node-data/node-records.ts';
 import { parseJsonTree } from './json.ts';
 import { convertToColumns, type TreeShape } from './to-columns.ts';

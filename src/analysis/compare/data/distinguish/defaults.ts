@@ -1,5 +1,5 @@
 /** Says which default the level `none` stands for. JSON and CSV keep that level, whereas people see the default. */
-import { DEFAULT_GRACE } from '../../../../model/faults/settings.ts';
+import { DEFAULT_GRACE } from '../../../../simulator/model/faults/settings.ts';
 import type { Levels } from '../variables.ts';
 
 /** The defaults of the fields that specs leave out, by column. */

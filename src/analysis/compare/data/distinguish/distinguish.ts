@@ -3,9 +3,9 @@
  * whole simulations, see fields.ts.
  */
 
-import { AMOUNTS } from '../../../../model/faults/amounts.ts';
-import { appliesIn, type Mode, settingsWhere } from '../../../../model/settings.ts';
-import { nameTables } from '../../../../model/table-names.ts';
+import { AMOUNTS } from '../../../../simulator/model/notation/amounts.ts';
+import { appliesIn, type Mode, settingsWhere } from '../../../../simulator/model/settings.ts';
+import { nameTables } from '../../../../simulator/model/table-names.ts';
 import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { isDetermined } from '../determined.ts';

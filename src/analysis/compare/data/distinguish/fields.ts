@@ -4,9 +4,12 @@
  * samples, it must not import the schemas of settings.
  */
 
-import { PARAMETER_DEFAULTS, SETTING_DEFAULTS } from '../../../../model/setting-defaults.gen.ts';
-import { LEADING_COLUMNS, listColumnsAt } from '../../../../model/setting-texts.ts';
-import { PARAMETER_FIELDS } from '../../../../model/strategies/parameter-fields.ts';
+import {
+  PARAMETER_DEFAULTS,
+  SETTING_DEFAULTS,
+} from '../../../../simulator/model/notation/setting-defaults.gen.ts';
+import { LEADING_COLUMNS, listColumnsAt } from '../../../../simulator/model/setting-texts.ts';
+import { PARAMETER_FIELDS } from '../../../../strategies/parameter-fields.ts';
 import { isDetermined } from '../determined.ts';
 
 /** A simulation with the texts of its fields, keyed by column name. See `formatFields`. */

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { defaultValues } from '../../../../model/setting-values.ts';
+import { defaultValues } from '../../../../simulator/model/setting-values.ts';
 import { headlineOf, saidOf, summaryOf } from '../../answer.fixture.ts';
 import { compare } from '../../index.ts';
 import { judgeComparison } from '../../questions/comparison.ts';

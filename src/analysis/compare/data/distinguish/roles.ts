@@ -1,6 +1,6 @@
 /** Looks up the declared role of each column in which samples can differ. */
-import { FAULT_COLUMNS } from '../../../../model/faults/fault-list.ts';
-import { type Role, settingsWhere } from '../../../../model/settings.ts';
+import { FAULT_COLUMNS } from '../../../../simulator/model/faults/fault-list.ts';
+import { type Role, settingsWhere } from '../../../../simulator/model/settings.ts';
 import { COMPARED_INPUTS, NETWORK_INPUTS } from '../inputs.ts';
 import { columnName } from '../parse-statistic.ts';
 import type { Variable } from '../variables.ts';

@@ -1,4 +1,4 @@
-import { describeEntries } from '../../../../model/settings.ts';
+import { describeEntries } from '../../../../simulator/model/settings.ts';
 import type { Level } from '../variables.ts';
 
 /** Returns the JSON of each entry of a schedule, given the JSON of the whole. */

@@ -1,8 +1,8 @@
 /** Describes the settings that samples share, either in one line or in full sentences for self-contained captions. */
 import { splitCamelCase } from '../../../../base/text/index.ts';
-import { FAULT_COLUMNS } from '../../../../model/faults/fault-list.ts';
-import { defaultValues } from '../../../../model/setting-values.ts';
-import { findFavoredSide } from '../../../../model/strategies/favored-side.ts';
+import { FAULT_COLUMNS } from '../../../../simulator/model/faults/fault-list.ts';
+import { defaultValues } from '../../../../simulator/model/setting-values.ts';
+import { findFavoredSide } from '../../../../strategies/favored-side.ts';
 import { joinWithOr, listText, rangeText } from '../../../answer/format.ts';
 import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';

@@ -1,4 +1,4 @@
-import { canDieOut } from '../../../../model/setting-values.ts';
+import { canDieOut } from '../../../../simulator/model/setting-values.ts';
 import { isEpidemicRow } from '../combination.ts';
 import type { DescribedSample, Sample } from '../samples.ts';
 import type { Kind } from './kind.ts';

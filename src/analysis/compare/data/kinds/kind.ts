@@ -1,7 +1,7 @@
 /** The interface that each kind of simulation implements, so that analysis steps need not branch on the kind. */
 import type { TwoMeans } from '../../../../base/statistics/index.ts';
-import type { Mode } from '../../../../model/settings.ts';
-import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
+import type { Mode } from '../../../../simulator/model/settings.ts';
+import type { RunOutcome } from '../../../../simulator/record/outcomes.ts';
 import type { Claim, Experiment, SupportCheck } from '../claim.ts';
 import type { Estimate } from '../estimate.ts';
 import type { Sample } from '../samples.ts';

@@ -5,9 +5,9 @@ import {
   hasEndingFault,
   hasRollout,
   readFaults,
-} from '../../../../simulation/evidence/faults.ts';
-import { readWorkload } from '../../../../simulation/evidence/timeline.ts';
-import { hasOutcome, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/evidence/faults.ts';
+import { readWorkload } from '../../../../simulator/evidence/timeline.ts';
+import { hasOutcome, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
 import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 

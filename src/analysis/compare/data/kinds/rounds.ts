@@ -1,7 +1,7 @@
 import { ratioProbability } from '../../../../base/statistics/index.ts';
-import { KEPT_ORDER } from '../../../../model/setting-texts.ts';
-import { hasOutages } from '../../../../simulation/plan/model/running-cluster.ts';
-import { OUTCOME, OUTCOMES } from '../../../../simulation/record/outcomes.ts';
+import { KEPT_ORDER } from '../../../../simulator/model/setting-texts.ts';
+import { hasOutages } from '../../../../simulator/plan/model/running-cluster.ts';
+import { OUTCOME, OUTCOMES } from '../../../../simulator/record/outcomes.ts';
 import { textCell } from '../../../answer/format.ts';
 import { checkEach } from '../claim.ts';
 import { isEpidemicRow } from '../combination.ts';

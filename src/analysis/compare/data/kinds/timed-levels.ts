@@ -4,12 +4,12 @@
  */
 
 import { splitCamelCase } from '../../../../base/text/index.ts';
-import { FAULT_COLUMNS } from '../../../../model/faults/fault-list.ts';
-import { textsOfColumn } from '../../../../model/setting-texts.ts';
-import { SETTINGS, toNumericColumn } from '../../../../model/settings.ts';
-import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../../model/time/settings.ts';
-import { ADDED_PARAMETERS, hasFormerWindows } from '../../../../simulation/plan/rules.ts';
-import type { Timed } from '../../../../simulation/record/timed-outcomes.ts';
+import { FAULT_COLUMNS } from '../../../../simulator/model/faults/fault-list.ts';
+import { textsOfColumn } from '../../../../simulator/model/setting-texts.ts';
+import { SETTINGS, toNumericColumn } from '../../../../simulator/model/settings.ts';
+import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../../simulator/model/time/settings.ts';
+import { ADDED_PARAMETERS, hasFormerWindows } from '../../../../simulator/plan/rules.ts';
+import type { Timed } from '../../../../simulator/record/timed-outcomes.ts';
 import { settingAmount } from '../../../answer/format.ts';
 import { isDetermined } from '../determined.ts';
 import { measurementOf } from '../late-runs.ts';

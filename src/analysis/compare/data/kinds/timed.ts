@@ -1,6 +1,6 @@
-import { SEGMENT_BYTES } from '../../../../model/time/congestion.ts';
-import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../../../simulation/record/outcomes.ts';
-import type { Timed } from '../../../../simulation/record/timed-outcomes.ts';
+import { SEGMENT_BYTES } from '../../../../simulator/model/time/congestion.ts';
+import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../../../simulator/record/outcomes.ts';
+import type { Timed } from '../../../../simulator/record/timed-outcomes.ts';
 import { checkEach } from '../claim.ts';
 import { differenceProbability } from '../contrast.ts';
 import { findCutShort } from '../cut-short.ts';

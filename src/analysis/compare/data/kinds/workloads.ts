@@ -1,6 +1,6 @@
 /** Describes the workloads of timed runs in sentences. */
 
-import { hasAnyFault, isSteady, readFaults } from '../../../../simulation/evidence/faults.ts';
+import { hasAnyFault, isSteady, readFaults } from '../../../../simulator/evidence/faults.ts';
 import { joinWithOr, listText, settingAmount } from '../../../answer/format.ts';
 import { generalCaveats } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';

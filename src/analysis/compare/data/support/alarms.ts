@@ -1,9 +1,6 @@
 /** Objections to a low number of false alarms, in runs that could not have counted more. */
 import { msg, setting } from '../../../../base/errors/index.ts';
-import { findBuiltIn } from '../../../../model/protocols/protocols.ts';
-import { parseTimedValues } from '../../../../model/protocols/timed-parameters.ts';
-import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
-import { findBadEnd } from '../../../../simulation/evidence/bad-ends.ts';
+import { findBadEnd } from '../../../../simulator/evidence/bad-ends.ts';
 import {
   type FaultWindow,
   faultWindows,
@@ -12,7 +9,10 @@ import {
   readWorkload,
   timeText,
   windowName,
-} from '../../../../simulation/evidence/timeline.ts';
+} from '../../../../simulator/evidence/timeline.ts';
+import { findBuiltIn } from '../../../../simulator/model/protocols/protocols.ts';
+import { parseTimedValues } from '../../../../simulator/model/protocols/timed-parameters.ts';
+import { isMembership } from '../../../../simulator/model/protocols/timed-protocol.ts';
 import type { Claim, Experiment, Objection } from '../claim.ts';
 import { observe } from '../observe.ts';
 

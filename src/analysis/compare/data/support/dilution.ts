@@ -2,8 +2,7 @@
 
 import { joinMessages, msg, setting } from '../../../../base/errors/index.ts';
 import { mean } from '../../../../base/statistics/index.ts';
-import { DEFAULT_TAIL_MS } from '../../../../model/time/settings.ts';
-import { isRemoval, toTime } from '../../../../simulation/evidence/faults.ts';
+import { isRemoval, toTime } from '../../../../simulator/evidence/faults.ts';
 import {
   type FaultWindow,
   faultWindows,
@@ -13,8 +12,9 @@ import {
   startEarlyText,
   timeText,
   windowName,
-} from '../../../../simulation/evidence/timeline.ts';
-import { OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/evidence/timeline.ts';
+import { DEFAULT_TAIL_MS } from '../../../../simulator/model/time/settings.ts';
+import { OUTCOME, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
 import type { Claim, Experiment, Objection } from '../claim.ts';
 import { poolsRuns } from '../pooled.ts';
 import { hasTrait } from '../traits.ts';

@@ -1,10 +1,10 @@
 /** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { msg, setting } from '../../../../base/errors/index.ts';
 import { MIN_VALUES_FOR_INTERVAL, mean, separateMeans } from '../../../../base/statistics/index.ts';
-import { canDieOut } from '../../../../model/setting-values.ts';
-import { hasFault, isRemoval, readFaults } from '../../../../simulation/evidence/faults.ts';
-import { faultWindows } from '../../../../simulation/evidence/timeline.ts';
-import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
+import { hasFault, isRemoval, readFaults } from '../../../../simulator/evidence/faults.ts';
+import { faultWindows } from '../../../../simulator/evidence/timeline.ts';
+import { canDieOut } from '../../../../simulator/model/setting-values.ts';
+import { OUTCOME } from '../../../../simulator/record/outcomes.ts';
 import { percentText } from '../../../answer/format.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from '../claim.ts';
 import { differenceProbability } from '../contrast.ts';

@@ -1,8 +1,7 @@
 /** Objections that concern what the nodes hold at the end, as opposed to what they once received. */
 import { msg, setting } from '../../../../base/errors/index.ts';
 import { mean } from '../../../../base/statistics/index.ts';
-import { DEFAULT_TAIL_MS } from '../../../../model/time/settings.ts';
-import { endsAtRandom } from '../../../../simulation/evidence/faults.ts';
+import { endsAtRandom } from '../../../../simulator/evidence/faults.ts';
 import {
   faultWindows,
   findLastChange,
@@ -10,8 +9,9 @@ import {
   readWorkload,
   shareUninterrupted,
   timeText,
-} from '../../../../simulation/evidence/timeline.ts';
-import { hasOutcome } from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/evidence/timeline.ts';
+import { DEFAULT_TAIL_MS } from '../../../../simulator/model/time/settings.ts';
+import { hasOutcome } from '../../../../simulator/record/outcomes.ts';
 import { percentText } from '../../../answer/format.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from '../claim.ts';
 import { hasTrait } from '../traits.ts';

@@ -1,7 +1,7 @@
 /** Objects to claims about a protocol whose items have no payload, such as a program that does not report sizes. */
 import { msg, setting } from '../../../../base/errors/index.ts';
-import { SEGMENT_BYTES } from '../../../../model/time/congestion.ts';
-import { DEFAULT_ITEM_BYTES } from '../../../../model/time/settings.ts';
+import { SEGMENT_BYTES } from '../../../../simulator/model/time/congestion.ts';
+import { DEFAULT_ITEM_BYTES } from '../../../../simulator/model/time/settings.ts';
 import { settingAmount } from '../../../answer/format.ts';
 import { type Claim, type Experiment, ITEM_SUBJECTS, type Objection } from '../claim.ts';
 

@@ -1,8 +1,8 @@
 /** Detects timed runs whose delivery times look good only because the items stopped before the queues got long. */
 import { msg, setting } from '../../../../base/errors/index.ts';
 import { mean } from '../../../../base/statistics/index.ts';
-import { readWorkload, timeText } from '../../../../simulation/evidence/timeline.ts';
-import { hasOutcome, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+import { readWorkload, timeText } from '../../../../simulator/evidence/timeline.ts';
+import { hasOutcome, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
 import type { Claim, Experiment, Objection } from '../claim.ts';
 import { uplinkRate } from '../cut-short.ts';
 import { hasTrait } from '../traits.ts';

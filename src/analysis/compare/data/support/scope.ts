@@ -1,13 +1,9 @@
 /** Provisos: caveats for a claim that the runs do support, but that readers might generalize too far. */
 import { type Message, msg, setting } from '../../../../base/errors/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
-import { isRemoval, readFaults } from '../../../../simulation/evidence/faults.ts';
-import {
-  faultWindows,
-  readWorkload,
-  windowName,
-} from '../../../../simulation/evidence/timeline.ts';
-import { hasOutcome } from '../../../../simulation/record/outcomes.ts';
+import { isRemoval, readFaults } from '../../../../simulator/evidence/faults.ts';
+import { faultWindows, readWorkload, windowName } from '../../../../simulator/evidence/timeline.ts';
+import { hasOutcome } from '../../../../simulator/record/outcomes.ts';
 import { type Claim, type Experiment, findCounter } from '../claim.ts';
 import { hasTrait } from '../traits.ts';
 import { EXCESS_LOAD, exceedsUplink } from './queues.ts';

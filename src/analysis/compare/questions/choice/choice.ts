@@ -2,8 +2,8 @@
 
 import { inputError, msg, setting } from '../../../../base/errors/index.ts';
 import { mean } from '../../../../base/statistics/index.ts';
-import { canDieOut } from '../../../../model/setting-values.ts';
-import type { Verdict } from '../../../../simulation/evidence/verdict.ts';
+import type { Verdict } from '../../../../simulator/evidence/verdict.ts';
+import { canDieOut } from '../../../../simulator/model/setting-values.ts';
 import type { Objection } from '../../data/claim.ts';
 import { bonferroniLevel } from '../../data/contrast.ts';
 import { distinguish, withoutContained } from '../../data/distinguish/distinguish.ts';

@@ -3,11 +3,11 @@
 import { distinctMessages, msg, setting } from '../../../../base/errors/index.ts';
 import { surroundingEdges } from '../../../../base/statistics/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
-import { describeBadEnd, listBadEnds } from '../../../../simulation/evidence/bad-ends.ts';
-import { countEvidence } from '../../../../simulation/evidence/evidence.ts';
-import { sumEvidence } from '../../../../simulation/evidence/verdict.ts';
-import type { Trait } from '../../../../simulation/record/outcome-declaration.ts';
-import { hasOutcome, OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+import { describeBadEnd, listBadEnds } from '../../../../simulator/evidence/bad-ends.ts';
+import { countEvidence } from '../../../../simulator/evidence/evidence.ts';
+import { sumEvidence } from '../../../../simulator/evidence/verdict.ts';
+import type { Trait } from '../../../../simulator/record/outcome-declaration.ts';
+import { hasOutcome, OUTCOME, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
 import { settingAmount } from '../../../answer/format.ts';
 import type { Accepted, Objection } from '../../data/claim.ts';
 import { estimate, estimateText } from '../../data/estimate.ts';

@@ -8,9 +8,9 @@ import {
   rateInterval,
 } from '../../../../base/statistics/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
-import { MAX_TIME_MICROS } from '../../../../model/time/settings.ts';
-import { isSteady, readFaults } from '../../../../simulation/evidence/faults.ts';
-import type { Evidence, Verdict } from '../../../../simulation/evidence/verdict.ts';
+import { isSteady, readFaults } from '../../../../simulator/evidence/faults.ts';
+import type { Evidence, Verdict } from '../../../../simulator/evidence/verdict.ts';
+import { MAX_TIME_MICROS } from '../../../../simulator/model/time/settings.ts';
 import type { Objection } from '../../data/claim.ts';
 import { eventsIn } from '../../data/estimate.ts';
 import { isDisconnected } from '../../data/missing-outcomes.ts';

@@ -2,8 +2,8 @@
 
 import { type Message, msg, setting } from '../../../../base/errors/index.ts';
 import { parseAmount } from '../../../../base/schema/units.ts';
-import type { OutcomeDimension } from '../../../../simulation/record/outcome-declaration.ts';
-import { OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+import type { OutcomeDimension } from '../../../../simulator/record/outcome-declaration.ts';
+import { OUTCOME, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
 import { isShareOfReach } from '../../data/left-out.ts';
 import { parseStatistic, questionError } from '../../data/parse-statistic.ts';
 import { hasCeiling, type Kinds, outcomeBounds, type Statistic } from '../../data/statistic.ts';

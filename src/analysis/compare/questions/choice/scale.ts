@@ -2,11 +2,14 @@
 
 import { mean } from '../../../../base/statistics/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
-import { CONGESTION_CONTROLS, retransmissionTimeout } from '../../../../model/time/congestion.ts';
-import { hasWindow } from '../../../../model/time/settings.ts';
-import { hasLoss, isDrawn, readFaults, toTime } from '../../../../simulation/evidence/faults.ts';
-import type { OutcomeDimension } from '../../../../simulation/record/outcome-declaration.ts';
-import { TIMED_OUTCOME_LIST } from '../../../../simulation/record/outcomes.ts';
+import { hasLoss, isDrawn, readFaults, toTime } from '../../../../simulator/evidence/faults.ts';
+import {
+  CONGESTION_CONTROLS,
+  retransmissionTimeout,
+} from '../../../../simulator/model/time/congestion.ts';
+import { hasWindow } from '../../../../simulator/model/time/settings.ts';
+import type { OutcomeDimension } from '../../../../simulator/record/outcome-declaration.ts';
+import { TIMED_OUTCOME_LIST } from '../../../../simulator/record/outcomes.ts';
 import type { Objection } from '../../data/claim.ts';
 import { isEpidemicRow } from '../../data/combination.ts';
 import { outlierShare } from '../../data/pooled.ts';

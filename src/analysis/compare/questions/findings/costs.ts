@@ -1,11 +1,12 @@
 /** Finds what speaks against the winners, and what tells arms apart if none wins. */
-import { includesWholeGraph } from '../../../../model/strategies/describe-strategy.ts';
-import { hasAnyFault } from '../../../../simulation/evidence/faults.ts';
+
+import { hasAnyFault } from '../../../../simulator/evidence/faults.ts';
 import {
   OUTCOME,
   type OutcomeName,
   preferredOutcome,
-} from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/record/outcomes.ts';
+import { includesWholeGraph } from '../../../../strategies/describe-strategy.ts';
 import { kindOf } from '../../data/kinds/index.ts';
 import { defaultStatistic } from '../../data/statistic.ts';
 import type { Cases, Finding, Lead } from './finding.ts';

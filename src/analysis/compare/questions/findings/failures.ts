@@ -3,8 +3,8 @@ import {
   endsAtRandom,
   hasEndingFault,
   hasRecoveries,
-} from '../../../../simulation/evidence/faults.ts';
-import { OUTCOME, type OutcomeName } from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/evidence/faults.ts';
+import { OUTCOME, type OutcomeName } from '../../../../simulator/record/outcomes.ts';
 import { byPrecedence, type Precedence } from '../../../answer/precedence.ts';
 import { MISS_TOLERANCE } from '../../data/claim.ts';
 import { estimate } from '../../data/estimate.ts';

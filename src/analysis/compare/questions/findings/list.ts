@@ -4,7 +4,7 @@ import {
   OUTCOME,
   type OutcomeName,
   preferredOutcome,
-} from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/record/outcomes.ts';
 import { listText } from '../../../answer/format.ts';
 import { byPrecedence } from '../../../answer/precedence.ts';
 import { defaultOutcome } from '../../data/kinds/index.ts';

@@ -1,7 +1,7 @@
 /** Words findings. Each gets a clause, which becomes a sentence at the end, so that no text is edited afterward. */
 import { type Message, msg, setting } from '../../../../base/errors/index.ts';
 import { formatCount } from '../../../../base/text/index.ts';
-import { OUTCOME } from '../../../../simulation/record/outcomes.ts';
+import { OUTCOME } from '../../../../simulator/record/outcomes.ts';
 import type { Conclusion } from '../../../answer/answer.ts';
 import {
   capitalized,

@@ -5,8 +5,8 @@ import {
   mean,
   separateMeans,
 } from '../../../../base/statistics/index.ts';
-import { hasRollout, isSteady } from '../../../../simulation/evidence/faults.ts';
-import { hasOutcome } from '../../../../simulation/record/outcomes.ts';
+import { hasRollout, isSteady } from '../../../../simulator/evidence/faults.ts';
+import { hasOutcome } from '../../../../simulator/record/outcomes.ts';
 import { bonferroniLevel, differenceProbability } from '../../data/contrast.ts';
 import { type NamedRow, nameRow } from '../../data/distinguish/row-names.ts';
 import { type Estimate, estimate, estimateCell, eventsIn } from '../../data/estimate.ts';

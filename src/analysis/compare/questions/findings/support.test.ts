@@ -1,8 +1,8 @@
 /** Limits on made-up rows, so that each objection stands alone. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { scenarioOf } from '../../../../simulation/evidence/scenario.fixture.ts';
-import { withAddedOutcomes } from '../../../../simulation/record/outcomes.ts';
+import { scenarioOf } from '../../../../simulator/evidence/scenario.fixture.ts';
+import { withAddedOutcomes } from '../../../../simulator/record/outcomes.ts';
 import { sampleOf } from '../../data/sample.fixture.ts';
 import { evaluateRequirement, findAccepted } from '../choice/evaluate.ts';
 import { parseRequirement } from '../choice/requirement.ts';

@@ -5,9 +5,9 @@
  */
 
 import { msg, setting } from '../../../../base/errors/index.ts';
-import { findBadEnd, findEndInFault } from '../../../../simulation/evidence/bad-ends.ts';
-import { findMissedFault, findMissingEvidence } from '../../../../simulation/evidence/evidence.ts';
-import { hasFaultOnAllNodes } from '../../../../simulation/evidence/faults.ts';
+import { findBadEnd, findEndInFault } from '../../../../simulator/evidence/bad-ends.ts';
+import { findMissedFault, findMissingEvidence } from '../../../../simulator/evidence/evidence.ts';
+import { hasFaultOnAllNodes } from '../../../../simulator/evidence/faults.ts';
 import { listText } from '../../../answer/format.ts';
 import {
   type Claim,

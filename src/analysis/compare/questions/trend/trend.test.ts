@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { runsOf } from '../../../../engine/theory.fixture.ts';
-import { settingValues } from '../../../../model/setting-values.ts';
-import { simulationSpec } from '../../../../model/settings.ts';
+import { runsOf } from '../../../../simulator/engine/theory.fixture.ts';
+import { settingValues } from '../../../../simulator/model/setting-values.ts';
+import { simulationSpec } from '../../../../simulator/model/settings.ts';
 import { captionOf, conclusionsOf, tablesOf, warningsOf } from '../../answer.fixture.ts';
 import { sampleOf } from '../../data/sample.fixture.ts';
 import { compare, parseStatistic } from '../../index.ts';

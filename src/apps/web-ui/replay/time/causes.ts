@@ -7,17 +7,17 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { type RecordedStepSchema, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { toRecord } from '../../../../base/schema/record.ts';
-import type { Instrument } from '../../../../engine/events/driver.ts';
-import type { TracedMessage } from '../../../../engine/events/measurements.ts';
-import type { Wait } from '../../../../engine/events/waits.ts';
-import type { PolledProtocol } from '../../../../model/protocols/polled-protocol.ts';
+import type { Instrument } from '../../../../simulator/engine/events/driver.ts';
+import type { TracedMessage } from '../../../../simulator/engine/events/measurements.ts';
+import type { Wait } from '../../../../simulator/engine/events/waits.ts';
+import type { PolledProtocol } from '../../../../simulator/model/protocols/polled-protocol.ts';
 import type {
   TimedNode,
   TimedProtocol,
   TimedValues,
-} from '../../../../model/protocols/timed-protocol.ts';
-import { describeTimer } from '../../../../model/protocols/timer-name.ts';
-import { createDelay } from '../../../../model/time/latency.ts';
+} from '../../../../simulator/model/protocols/timed-protocol.ts';
+import { describeTimer } from '../../../../simulator/model/protocols/timer-name.ts';
+import { createDelay } from '../../../../simulator/model/time/latency.ts';
 import type { Recorder } from './recorder.ts';
 
 /** The message, timer or other event that triggers a handler call. */

@@ -1,7 +1,7 @@
 /** Adds the faults of a run to its recording. Times are microseconds since the nodes started. */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { RecordedFaultSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
-import type { DrawnFault, TimedFaults } from '../../../../model/time/faults.ts';
+import type { DrawnFault, TimedFaults } from '../../../../simulator/model/time/faults.ts';
 import { createChanges } from './lists.ts';
 import { CRASHED, LEAVING, LEFT, PAUSED, UP } from './statuses.ts';
 

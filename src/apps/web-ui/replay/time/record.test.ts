@@ -2,12 +2,16 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { MessageFate, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
-import { broadcastOf, exchangesOf, runTraced } from '../../../../engine/events/run.fixture.ts';
-import { runOnHosts } from '../../../../engine/live/hosts.fixture.ts';
-import { runsOf } from '../../../../engine/theory.fixture.ts';
 import { graphFromEdges } from '../../../../graph/index.ts';
-import { TIMED_PROTOCOLS } from '../../../../model/protocols/timed-protocols.ts';
-import { TIMED_OUTCOME_LIST } from '../../../../simulation/record/outcomes.ts';
+import {
+  broadcastOf,
+  exchangesOf,
+  runTraced,
+} from '../../../../simulator/engine/events/run.fixture.ts';
+import { runOnHosts } from '../../../../simulator/engine/live/hosts.fixture.ts';
+import { runsOf } from '../../../../simulator/engine/theory.fixture.ts';
+import { TIMED_PROTOCOLS } from '../../../../simulator/model/protocols/timed-protocols.ts';
+import { TIMED_OUTCOME_LIST } from '../../../../simulator/record/outcomes.ts';
 import { NO_GRAPH, simulateWith } from '../../../library/simulate-with.ts';
 import { createTraceRecorder, recordRun } from './record.ts';
 

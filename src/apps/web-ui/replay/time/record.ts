@@ -9,22 +9,22 @@ import { explain } from '../../../../analysis/explain/explanation.ts';
 import { inputError } from '../../../../base/errors/index.ts';
 import { type Recording, RecordingSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { formatDelays } from '../../../../base/statistics/delays.ts';
-import { EXCHANGE_KINDS } from '../../../../engine/events/exchanges.ts';
-import type { TimedMeasurements } from '../../../../engine/events/measurements.ts';
-import { createTimedRun } from '../../../../engine/events/run.ts';
-import { createJudge } from '../../../../engine/live/judge.ts';
+import { EXCHANGE_KINDS } from '../../../../simulator/engine/events/exchanges.ts';
+import type { TimedMeasurements } from '../../../../simulator/engine/events/measurements.ts';
+import { createTimedRun } from '../../../../simulator/engine/events/run.ts';
+import { createJudge } from '../../../../simulator/engine/live/judge.ts';
 import {
   FACT,
   type Trace,
   type TraceSoFar,
   WIDTH,
   withMeasuredLatencies,
-} from '../../../../engine/live/trace.ts';
-import type { HostConfiguration } from '../../../../model/index.ts';
-import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
-import { createDelay } from '../../../../model/time/latency.ts';
-import { withRunGraph } from '../../../../model/time/run-graph.ts';
-import { isPooled, type RunOutcome } from '../../../../simulation/record/outcomes.ts';
+} from '../../../../simulator/engine/live/trace.ts';
+import type { HostConfiguration } from '../../../../simulator/model/index.ts';
+import { isMembership } from '../../../../simulator/model/protocols/timed-protocol.ts';
+import { createDelay } from '../../../../simulator/model/time/latency.ts';
+import { withRunGraph } from '../../../../simulator/model/time/run-graph.ts';
+import { isPooled, type RunOutcome } from '../../../../simulator/record/outcomes.ts';
 import { listEdgeEndpoints } from '../edges.ts';
 import { createYield } from '../yield.ts';
 import { followCauses, listKinds } from './causes.ts';

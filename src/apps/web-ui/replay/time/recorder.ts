@@ -10,14 +10,17 @@ import {
   type RecordedHopSchema,
   type RecordingSchema,
 } from '../../../../base/gen/gossip/v1/recording_pb.ts';
-import { createAgreement } from '../../../../engine/events/agreement.ts';
-import { createDeliveries } from '../../../../engine/events/deliveries.ts';
-import { BELIEFS, UNKNOWN } from '../../../../engine/events/membership/beliefs.ts';
-import { createViews, watchBeliefs } from '../../../../engine/events/membership/views.ts';
-import type { Observer } from '../../../../engine/events/run.ts';
-import type { HostConfiguration } from '../../../../model/index.ts';
-import { hasFullViews, isMembership } from '../../../../model/protocols/timed-protocol.ts';
-import { createTimedFaults, type TimedFaults } from '../../../../model/time/faults.ts';
+import { createAgreement } from '../../../../simulator/engine/events/agreement.ts';
+import { createDeliveries } from '../../../../simulator/engine/events/deliveries.ts';
+import { BELIEFS, UNKNOWN } from '../../../../simulator/engine/events/membership/beliefs.ts';
+import { createViews, watchBeliefs } from '../../../../simulator/engine/events/membership/views.ts';
+import type { Observer } from '../../../../simulator/engine/events/run.ts';
+import type { HostConfiguration } from '../../../../simulator/model/index.ts';
+import {
+  hasFullViews,
+  isMembership,
+} from '../../../../simulator/model/protocols/timed-protocol.ts';
+import { createTimedFaults, type TimedFaults } from '../../../../simulator/model/time/faults.ts';
 import { findExplainingTime, listOutages, recordFaults } from './faults.ts';
 import { createChanges, createEdges, createMessages, type Edges, type Messages } from './lists.ts';
 

@@ -4,7 +4,7 @@ import { GossipError } from '../../../../base/errors/index.ts';
 import { ProblemSchema, type SourceFile } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { parseReadingTexts } from '../../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import type { NamedBytes } from '../../../../simulation/requests/index.ts';
+import type { NamedBytes } from '../../../../simulator/requests/index.ts';
 import type { Preparation, PreparedSimulation } from './prepare.ts';
 import { type Problem, requestProblem, toProblems } from './problems.ts';
 

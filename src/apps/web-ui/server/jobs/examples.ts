@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { ExampleSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { resolveProgramFile } from '../../../../base/runtime/index.ts';
-import type { NamedBytes } from '../../../../simulation/requests/index.ts';
-import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
+import type { NamedBytes } from '../../../../simulator/requests/index.ts';
+import { toYaml } from '../../../../simulator/requests/to-yaml.ts';
 
 interface Example {
   readonly name: string;

@@ -5,9 +5,9 @@ import type {
   SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import { timestamp } from '../../../../simulation/manifests/index.ts';
-import type { RunInProgress } from '../../../../simulation/record/live-feed.ts';
-import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
+import { timestamp } from '../../../../simulator/manifests/index.ts';
+import type { RunInProgress } from '../../../../simulator/record/live-feed.ts';
+import { toYaml } from '../../../../simulator/requests/to-yaml.ts';
 import {
   accepted,
   checkedFiles,

@@ -13,10 +13,10 @@ import {
 } from '../../../../base/errors/index.ts';
 import type { Settings } from '../../../../base/schema/record.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
-import { type PlannedSimulation, summarizeReadGraphs } from '../../../../simulation/plan/index.ts';
-import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
-import { openInMemory } from '../../../../simulation/requests/index.ts';
+import type { Strategies } from '../../../../simulator/model/strategies.ts';
+import { type PlannedSimulation, summarizeReadGraphs } from '../../../../simulator/plan/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulator/plugins/index.ts';
+import { openInMemory } from '../../../../simulator/requests/index.ts';
 import type { SearchArguments } from '../../../cli/best/real-cluster.ts';
 import { spellLabel } from '../../web/labels.ts';
 import {

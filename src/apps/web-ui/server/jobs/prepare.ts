@@ -7,30 +7,30 @@ import {
 } from '../../../../base/errors/index.ts';
 import { getMemoryLimits } from '../../../../base/runtime/memory.ts';
 import { type GraphSource, shareGraph } from '../../../../graph/index.ts';
-import { SETTING_DEFAULTS } from '../../../../model/setting-defaults.gen.ts';
 import {
   computeSimulationSizes,
   estimateNeeds,
   type Needs,
-} from '../../../../simulation/estimate/index.ts';
-import { announceBetweenness, countRuns } from '../../../../simulation/index.ts';
-import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
+} from '../../../../simulator/estimate/index.ts';
+import { announceBetweenness, countRuns } from '../../../../simulator/index.ts';
+import { SETTING_DEFAULTS } from '../../../../simulator/model/notation/setting-defaults.gen.ts';
+import type { SimulatedGraph } from '../../../../simulator/networks/index.ts';
 import {
   type PlanInput,
   type PlannedSimulation,
   type SimulationPlan,
   summarizeReadGraphs,
-} from '../../../../simulation/plan/index.ts';
-import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
-import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
+} from '../../../../simulator/plan/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulator/plugins/index.ts';
+import { listRunOutcomes } from '../../../../simulator/record/create-record.ts';
 import {
   type NamedBytes,
   openInMemory,
   parseResources,
   rejectDuplicateNames,
   type SimulationSource,
-} from '../../../../simulation/requests/index.ts';
-import { toYaml } from '../../../../simulation/requests/to-yaml.ts';
+} from '../../../../simulator/requests/index.ts';
+import { toYaml } from '../../../../simulator/requests/to-yaml.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { exampleFile } from './examples.ts';
 import { type Problem, toProblems } from './problems.ts';

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../../../graph/generators/index.ts';
-import { computeRunStart } from '../../../../model/node/progress.ts';
-import type { RunSetup } from '../../../../simulation/index.ts';
+import type { RunSetup } from '../../../../simulator/index.ts';
+import { computeRunStart } from '../../../../simulator/model/node/progress.ts';
 import {
   createRoundSampler,
   FOLLOWERS,

@@ -1,6 +1,6 @@
-import { computeRunStart, type FaultsConfiguration } from '../../../../model/index.ts';
-import type { OnRound, RunSetup } from '../../../../simulation/index.ts';
-import type { RunPlace } from '../../../../simulation/storage/formats.ts';
+import type { OnRound, RunSetup } from '../../../../simulator/index.ts';
+import { computeRunStart, type FaultsConfiguration } from '../../../../simulator/model/index.ts';
+import type { RunPlace } from '../../../../simulator/results/index.ts';
 
 /**
  * Index into the Int32Array that the worker thread shares with the server. This element counts the followers, which are

@@ -1,14 +1,14 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, type Message, render, spellError } from '../../../../base/errors/index.ts';
 import type { GetSearchAnswerResponseSchema } from '../../../../base/gen/gossip/v1/best_pb.ts';
-import { createMeasurer, runSimulations } from '../../../../simulation/index.ts';
-import type { HistoryKind } from '../../../../simulation/manifests/index.ts';
-import type { SimulatedGraph } from '../../../../simulation/networks/index.ts';
-import { planOn } from '../../../../simulation/plan/index.ts';
-import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
-import type { SimulationSource } from '../../../../simulation/requests/index.ts';
-import type { RunRow } from '../../../../simulation/storage/formats.ts';
-import { openStorageToWrite } from '../../../../simulation/storage/index.ts';
+import { createMeasurer, runSimulations } from '../../../../simulator/index.ts';
+import type { HistoryKind } from '../../../../simulator/manifests/index.ts';
+import type { SimulatedGraph } from '../../../../simulator/networks/index.ts';
+import { planOn } from '../../../../simulator/plan/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulator/plugins/index.ts';
+import type { SimulationSource } from '../../../../simulator/requests/index.ts';
+import type { RunRow } from '../../../../simulator/results/index.ts';
+import { openStorageToWrite } from '../../../../storage/index.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { createRoundSampler, type RoundSamplerEvent } from './round-sampler.ts';
 

@@ -11,9 +11,9 @@ import {
   createMeasurer,
   recordRounds,
   runSimulations,
-} from '../../../../simulation/index.ts';
-import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
-import { openStorageToWrite } from '../../../../simulation/storage/index.ts';
+} from '../../../../simulator/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulator/plugins/index.ts';
+import { openStorageToWrite } from '../../../../storage/index.ts';
 import { formatWinnerCommands } from '../../../cli/best/command-lines.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { type PreparedSearch, planConditions } from './prepare-search.ts';

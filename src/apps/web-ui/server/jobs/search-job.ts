@@ -1,7 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { SearchSchema } from '../../../../base/gen/gossip/v1/best_pb.ts';
 import { shellPath } from '../../../../base/text/index.ts';
-import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';
 import type { PreparedGraph } from './prepare.ts';
 import type { PreparedSearch } from './prepare-search.ts';
 import type { JobEvent, SearchAnswer, ThreadOptions } from './run-job.ts';

@@ -2,16 +2,12 @@
 import { inputError } from '../../../../base/errors/index.ts';
 import { isRecord, type Settings } from '../../../../base/schema/record.ts';
 import type { FileContext } from '../../../../graph/formats/tables/table-file.ts';
-import { nameWithoutGraph } from '../../../../simulation/networks/nodes-graph.ts';
-import { type PlanInput, type Planning, planResources } from '../../../../simulation/plan/index.ts';
-import { resolveGroups } from '../../../../simulation/requests/algorithm-lists.ts';
-import {
-  parseRequest,
-  plainSimulation,
-  readTables,
-} from '../../../../simulation/requests/index.ts';
-import { countCombinations, nestPaths } from '../../../../simulation/requests/lists.ts';
-import { cachedEigenvector } from '../../../../simulation/run/measures.ts';
+import { countCombinations, nestPaths } from '../../../../simulator/model/notation/lists.ts';
+import { nameWithoutGraph } from '../../../../simulator/networks/nodes-graph.ts';
+import { type PlanInput, type Planning, planResources } from '../../../../simulator/plan/index.ts';
+import { resolveGroups } from '../../../../simulator/requests/algorithm-lists.ts';
+import { parseRequest, plainSimulation, readTables } from '../../../../simulator/requests/index.ts';
+import { cachedEigenvector } from '../../../../simulator/run/measures.ts';
 
 /** Stands for the file in a problem with StartSimulationsRequest.settings. */
 export const SETTINGS_PLACE = 'settings';

@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../../base/slow.fixture.ts';
 import { readGraphFile } from '../../../../graph/formats/graph-file.fixture.ts';
-import { readResources } from '../../../../simulation/requests/index.ts';
+import { readResources } from '../../../../simulator/requests/index.ts';
 import { examples } from './index.ts';
 import {
   endless,

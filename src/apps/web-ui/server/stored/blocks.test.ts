@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
-import { blockKey, runsCsvKey } from '../../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { HistoryKind } from '../../../../simulator/manifests/create-manifest.ts';
+import { blockKey, runsCsvKey } from '../../../../simulator/results/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const SPEC = { factor: [1.5, 3], repetitions: 50 };

@@ -10,8 +10,8 @@ import {
   ownObjects,
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
-import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
-import { openStrategies } from '../../../../simulation/plugins/index.ts';
+import { openStrategies } from '../../../../simulator/plugins/index.ts';
+import { createKnowledgeLookup } from '../../../../strategies/index.ts';
 import { inResults, karate, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';

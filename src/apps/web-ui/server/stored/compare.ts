@@ -14,8 +14,8 @@ import type {
   Contestant,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quantile } from '../../../../base/statistics/index.ts';
-import type { KnowledgeLookup } from '../../../../model/strategies/index.ts';
-import type { PartialRunRow } from '../../../../simulation/storage/formats.ts';
+import type { PartialRunRow } from '../../../../simulator/results/index.ts';
+import type { KnowledgeLookup } from '../../../../strategies/index.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { describeFaults } from './fault-texts.ts';
 import { checkGraphExists, checkIsRoundBased, type FindSimulation } from './find.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { faultSpec } from '../../../../model/faults/fault-spec.ts';
+import { faultSpec } from '../../../../simulator/model/faults/fault-spec.ts';
 import { describeFaults } from './fault-texts.ts';
 
 const crashAt = (seconds: number) => ({ crash: { count: 1, at: `${seconds}s` } });

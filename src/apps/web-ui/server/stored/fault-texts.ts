@@ -2,10 +2,18 @@
 
 import type * as z from 'zod';
 import { formatCount } from '../../../../base/text/index.ts';
-import { type ListedFault, listFaults, sortEntries } from '../../../../model/faults/fault-list.ts';
-import { faultName } from '../../../../model/faults/fault-names.ts';
-import { type FaultSpec, faultSpec, scheduleEntry } from '../../../../model/faults/fault-spec.ts';
-import { partsOf, textsOfPart } from '../../../../model/setting-parts.ts';
+import {
+  type ListedFault,
+  listFaults,
+  sortEntries,
+} from '../../../../simulator/model/faults/fault-list.ts';
+import { faultName } from '../../../../simulator/model/faults/fault-names.ts';
+import {
+  type FaultSpec,
+  faultSpec,
+  scheduleEntry,
+} from '../../../../simulator/model/faults/fault-spec.ts';
+import { partsOf, textsOfPart } from '../../../../simulator/model/setting-parts.ts';
 
 /** A longer schedule is described by its kinds of faults. */
 const MAX_DESCRIBED_ENTRIES = 3;

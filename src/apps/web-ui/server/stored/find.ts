@@ -1,9 +1,9 @@
 import { findSimulations, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { nameProblem } from '../../../../graph/formats/index.ts';
-import { type Manifest, timedKindOf } from '../../../../simulation/manifests/index.ts';
-import type { TimedKind } from '../../../../simulation/record/timed-outcomes.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import { type Manifest, timedKindOf } from '../../../../simulator/manifests/index.ts';
+import type { TimedKind } from '../../../../simulator/record/timed-outcomes.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { failedPrecondition, invalid, missing } from './rpc-errors.ts';
 
 /** Finds a stored simulation by its folder name. Throws ConnectError if the name is invalid or unknown. */

@@ -17,7 +17,7 @@ import {
   MEASURES,
   type MeasureName,
 } from '../../../../graph/measures/index.ts';
-import { findBetweennessSample } from '../../../../simulation/manifests/index.ts';
+import { findBetweennessSample } from '../../../../simulator/manifests/index.ts';
 import { listEdgeEndpoints } from '../../replay/edges.ts';
 import { type FindSimulation, quoteField } from './find.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';

@@ -13,21 +13,21 @@ import type {
   GraphSummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { curveTime } from '../../../../engine/events/measurements.ts';
-import { describeRuns, listLeadingColumns } from '../../../../simulation/index.ts';
+import { curveTime } from '../../../../simulator/engine/events/measurements.ts';
+import { describeRuns, listLeadingColumns } from '../../../../simulator/index.ts';
 import {
   type Manifest,
   manifestText,
   withoutPaths,
-} from '../../../../simulation/manifests/index.ts';
-import { absentCell, tidyRow, tidyRuns } from '../../../../simulation/record/tidy-runs.ts';
+} from '../../../../simulator/manifests/index.ts';
+import { absentCell, tidyRow, tidyRuns } from '../../../../simulator/record/tidy-runs.ts';
 import {
   csvRecords,
   type DescribedRow,
   type PartialRunRow,
   runsCsvLine,
-} from '../../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+} from '../../../../simulator/results/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import type { FindSimulation } from './find.ts';
 import { simulationMessage, summaryMessage, uint32, wellFormed } from './messages.ts';
 import { type LoadRows, simulationCacheKey } from './rows.ts';

@@ -3,9 +3,9 @@ import { createCache } from '../../../../base/runtime/cache.ts';
 import { workInThread } from '../../../../base/runtime/threads.ts';
 import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
-import type { Measurer } from '../../../../simulation/index.ts';
-import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
-import { measureNodes } from '../../../../simulation/run/node-measures.ts';
+import type { Measurer } from '../../../../simulator/index.ts';
+import type { GraphLayout } from '../../../../simulator/pictures/layout.ts';
+import { measureNodes } from '../../../../simulator/run/node-measures.ts';
 import type { GraphWork, GraphWorkResult } from './graph-work.ts';
 import { tooLarge } from './rpc-errors.ts';
 

@@ -6,8 +6,8 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../../../graph/measures/index.ts';
-import type { Measure, NodeMeasures } from '../../../../model/strategies/index.ts';
-import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
+import type { GraphLayout } from '../../../../simulator/pictures/layout.ts';
+import type { Measure, NodeMeasures } from '../../../../strategies/index.ts';
 
 /** A slow computation on a graph. */
 export interface GraphWork {
@@ -59,7 +59,7 @@ export async function doGraphWork(
 ): Promise<GraphWorkResult> {
   const { graph, name, words, wanted, seed, sample } = work;
   if (wanted === 'layout') {
-    const { layOut } = await import('../../../../simulation/pictures/layout.ts');
+    const { layOut } = await import('../../../../simulator/pictures/layout.ts');
     return { layout: layOut(graph) };
   }
   if (wanted === 'measures') {
@@ -69,7 +69,7 @@ export async function doGraphWork(
     return { measures: await measureGraph(graph, estimated, work.only) };
   }
   if (wanted === 'betweenness' && sample === null) await checkBetweennessDuration(work, maxSeconds);
-  const { createMeasurer } = await import('../../../../simulation/run/measures.ts');
+  const { createMeasurer } = await import('../../../../simulator/run/measures.ts');
   const measurer = createMeasurer({ jobs: 1, exact: true, sample, notice: () => {} });
   const planned = { source: { graph, name }, words, decimals: null, communities: null };
   const { decimals: _, ...measures } = await measurer.measure(planned, [wanted], seed);
@@ -82,7 +82,7 @@ async function checkBetweennessDuration(
 ): Promise<void> {
   const seconds = estimateBetweennessSeconds(graph, 1);
   if (seconds <= maxSeconds) return;
-  const { secondsText } = await import('../../../../simulation/estimate/format.ts');
+  const { secondsText } = await import('../../../../simulator/estimate/format.ts');
   throw inputError(
     `computing the betweenness of ${name} would take about ${secondsText(seconds)}: the limit is ${secondsText(maxSeconds)}`,
   );

@@ -10,8 +10,8 @@ import {
 } from '../../../../analysis/results/storage.fixture.ts';
 import { GossipError } from '../../../../base/errors/errors.ts';
 import { needs } from '../../../../base/needs.fixture.ts';
-import { manifestKey } from '../../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import { manifestKey } from '../../../../simulator/results/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const SECRET = 'a secret that is elsewhere';

@@ -6,10 +6,10 @@ import type {
   SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
-import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
-import { createFeedReader, type FeedReader } from '../../../../simulation/record/live-feed.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { Strategies } from '../../../../simulator/model/strategies.ts';
+import { createFeedReader, type FeedReader } from '../../../../simulator/record/live-feed.ts';
+import type { Storage } from '../../../../storage/index.ts';
+import { createKnowledgeLookup } from '../../../../strategies/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
 import { type CandidateLoader, compareSimulations, createCandidateLoader } from './compare.ts';
 import { createFindSimulation } from './find.ts';

@@ -6,30 +6,30 @@ import type {
   ProtocolChoiceSchema,
   StrategyChoiceSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
-import { findNumberSchema } from '../../../../model/faults/fault-fields.ts';
-import { TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
-import { isEpidemic } from '../../../../model/protocols/epidemics.ts';
-import { writtenValue } from '../../../../model/protocols/timed-parameters.ts';
-import { isMembership, isTimedProtocol } from '../../../../model/protocols/timed-protocol.ts';
+import { MEMORY_CODES } from '../../../../hosts/converters/index.ts';
+import { findNumberSchema } from '../../../../simulator/model/faults/fault-fields.ts';
+import { TIMED_ONLY_FAULTS } from '../../../../simulator/model/faults/fault-spec.ts';
+import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';
+import { isEpidemic } from '../../../../simulator/model/protocols/epidemics.ts';
+import { writtenValue } from '../../../../simulator/model/protocols/timed-parameters.ts';
+import {
+  isMembership,
+  isTimedProtocol,
+} from '../../../../simulator/model/protocols/timed-protocol.ts';
 import {
   appliesIn,
   resolveDefault,
   SETTINGS,
   settingsWhere,
   simulationSpec,
-} from '../../../../model/settings.ts';
-import { describeStrategy } from '../../../../model/strategies/index.ts';
-import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
-import { SHIPPED_REGIONS } from '../../../../model/time/regions.ts';
-import {
-  EPIDEMIC_SETTINGS,
-  findContradiction,
-} from '../../../../simulation/plan/model/epidemic.ts';
-import { listAllAlgorithms } from '../../../../simulation/requests/algorithm-lists.ts';
-import { LISTABLE_SETTINGS } from '../../../../simulation/requests/parse-request.ts';
-import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
+} from '../../../../simulator/model/settings.ts';
+import type { Strategies } from '../../../../simulator/model/strategies.ts';
+import { SHIPPED_REGIONS } from '../../../../simulator/model/time/regions.ts';
+import { EPIDEMIC_SETTINGS, findContradiction } from '../../../../simulator/plan/model/epidemic.ts';
+import { listAllAlgorithms } from '../../../../simulator/requests/algorithm-lists.ts';
+import { LISTABLE_SETTINGS } from '../../../../simulator/requests/parse-request.ts';
+import { describeStrategy } from '../../../../strategies/index.ts';
 
 /**
  * Implements SimulationService.listStrategies. Skips invalid custom strategies and protocols.

@@ -8,8 +8,8 @@ import type {
   ListSimulationsResponseSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import type { PartialRunRow } from '../../../../simulation/storage/formats.ts';
-import { compareKeys, type Storage } from '../../../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../../../simulator/results/index.ts';
+import { compareKeys, type Storage } from '../../../../storage/index.ts';
 import { checkGraphExists, type FindSimulation } from './find.ts';
 import { listTimedOutcomes, runMessage, simulationMessage, wellFormed } from './messages.ts';
 import type { LoadRows } from './rows.ts';

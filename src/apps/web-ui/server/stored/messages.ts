@@ -11,10 +11,10 @@ import type {
   SimulationSchema,
   SummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
-import { timedKindOf } from '../../../../simulation/manifests/index.ts';
-import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
-import type { PartialRunRow } from '../../../../simulation/storage/formats.ts';
+import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../hosts/converters/index.ts';
+import { timedKindOf } from '../../../../simulator/manifests/index.ts';
+import { listRunOutcomes } from '../../../../simulator/record/create-record.ts';
+import type { PartialRunRow } from '../../../../simulator/results/index.ts';
 import { outcomeFields } from '../../run-outcomes.ts';
 import { describeFaults } from './fault-texts.ts';
 

@@ -7,10 +7,10 @@ import {
 } from '../../../../analysis/results/index.ts';
 import { inputError } from '../../../../base/errors/index.ts';
 import type { RunPlace as AskedPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { readRow } from '../../../../simulation/index.ts';
-import { runsPerBlockOf } from '../../../../simulation/manifests/index.ts';
-import { changesKey, historyKey, type RunPlace } from '../../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import { readRow } from '../../../../simulator/index.ts';
+import { runsPerBlockOf } from '../../../../simulator/manifests/index.ts';
+import { changesKey, historyKey, type RunPlace } from '../../../../simulator/results/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { createReplay, type OpenedRun, type OpenRun, openReplay } from '../../replay/index.ts';
 import { checkGraphExists, checkIsRoundBased, type FindSimulation } from './find.ts';
 import type { PrepareRuns } from './prepared-runs.ts';

@@ -2,18 +2,18 @@ import { basename } from 'node:path';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError, spellError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import type { Strategies } from '../../../../model/strategies/with-protocols.ts';
-import { createStrategies } from '../../../../model/strategies/with-protocols.ts';
-import { createInterruptibleSetup, type RunSetup } from '../../../../simulation/index.ts';
+import { createInterruptibleSetup, type RunSetup } from '../../../../simulator/index.ts';
 import {
   findBetweennessSample,
   findMissingCode,
   listCustomCode,
   type Manifest,
   planFromManifest,
-} from '../../../../simulation/manifests/index.ts';
-import { toFlag } from '../../../../simulation/requests/to-flags.ts';
-import { manifestKey } from '../../../../simulation/storage/formats.ts';
+} from '../../../../simulator/manifests/index.ts';
+import { toFlag } from '../../../../simulator/model/notation/to-flags.ts';
+import type { Strategies } from '../../../../simulator/model/strategies.ts';
+import { createStrategies } from '../../../../simulator/model/strategies.ts';
+import { manifestKey } from '../../../../simulator/results/index.ts';
 import { spellLabel } from '../../web/labels.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import type { StoredGraph } from './stored-graphs.ts';

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { findSimulations } from '../../../../analysis/results/index.ts';
 import { all, memoryStorage, ownObjects } from '../../../../analysis/results/storage.fixture.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { createRowLoader } from './rows.ts';
 
 async function found(storage: Storage) {

@@ -1,7 +1,7 @@
 import { readRows, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import type { PartialRunRow } from '../../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { PartialRunRow } from '../../../../simulator/results/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { yielding } from '../../replay/index.ts';
 
 /**

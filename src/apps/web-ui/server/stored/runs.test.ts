@@ -6,10 +6,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseRounds } from '../../../../analysis/results/index.ts';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
-import type { HistoryKind } from '../../../../simulation/manifests/create-manifest.ts';
-import { openStrategies } from '../../../../simulation/plugins/index.ts';
-import { changesKey, historyKey, manifestKey } from '../../../../simulation/storage/formats.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { HistoryKind } from '../../../../simulator/manifests/create-manifest.ts';
+import { openStrategies } from '../../../../simulator/plugins/index.ts';
+import { changesKey, historyKey, manifestKey } from '../../../../simulator/results/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { createHistoryDecoder } from '../../replay/history-decoder.ts';
 import { inResults, karate, reader, refused, runInto } from './reading.fixture.ts';
 

@@ -11,9 +11,9 @@ import {
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
 import { Aggregate, Memory, Schedule } from '../../../../base/gen/gossip/v1/host_pb.ts';
-import { simulationSpec } from '../../../../model/settings.ts';
-import { openStrategies } from '../../../../simulation/plugins/index.ts';
-import { manifestKey, runsCsvKey } from '../../../../simulation/storage/formats.ts';
+import { simulationSpec } from '../../../../simulator/model/settings.ts';
+import { openStrategies } from '../../../../simulator/plugins/index.ts';
+import { manifestKey, runsCsvKey } from '../../../../simulator/results/index.ts';
 import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';

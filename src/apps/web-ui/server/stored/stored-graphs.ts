@@ -9,7 +9,7 @@ import { wordsOfHash } from '../../../../base/random/seeds.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import { contentHash, sourceHash } from '../../../../graph/content-hash.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { checkGraphExists } from './find.ts';
 import { failedPrecondition, tooLarge } from './rpc-errors.ts';
 

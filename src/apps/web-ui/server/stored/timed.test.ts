@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createFactList } from '../../../../engine/live/trace.ts';
-import { createLiveFeed } from '../../../../simulation/record/live-feed.ts';
-import { readTraceFile } from '../../../../simulation/record/trace-file.ts';
-import { createDirectoryStorage } from '../../../../simulation/storage/index.ts';
+import { createFactList } from '../../../../simulator/engine/live/trace.ts';
+import { createLiveFeed } from '../../../../simulator/record/live-feed.ts';
+import { readTraceFile } from '../../../../simulator/record/trace-file.ts';
+import { createDirectoryStorage } from '../../../../storage/index.ts';
 import { inResults, reader, refused, runInto } from './reading.fixture.ts';
 
 const STORED = fileURLToPath(

@@ -20,16 +20,16 @@ import {
   createFactList,
   type TraceSoFar,
   withMeasuredLatencies,
-} from '../../../../engine/live/trace.ts';
-import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
-import { rulesOf } from '../../../../simulation/manifests/index.ts';
-import { listPossibleConfigurations } from '../../../../simulation/plan/rules.ts';
-import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
-import type { FeedReader } from '../../../../simulation/record/live-feed.ts';
-import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
-import { openTrace } from '../../../../simulation/run/live.ts';
-import type { Storage } from '../../../../simulation/storage/index.ts';
-import { traceKey } from '../../../../simulation/storage/layout.ts';
+} from '../../../../simulator/engine/live/trace.ts';
+import { rulesOf } from '../../../../simulator/manifests/index.ts';
+import { hasFullViews } from '../../../../simulator/model/protocols/timed-protocol.ts';
+import { listPossibleConfigurations } from '../../../../simulator/plan/rules.ts';
+import { listRunOutcomes } from '../../../../simulator/record/create-record.ts';
+import type { FeedReader } from '../../../../simulator/record/live-feed.ts';
+import type { RunOutcome } from '../../../../simulator/record/outcomes.ts';
+import { traceKey } from '../../../../simulator/results/layout.ts';
+import { openTrace } from '../../../../simulator/run/live.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import { createTraceRecorder, recordRun, type TraceRecorder } from '../../replay/time/record.ts';
 import { spellLabel } from '../../web/labels.ts';
 import {

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { createComparisonAnswers } from '../../../../analysis/compare/answers/comparison.ts';
 import { timed } from '../../../../analysis/compare/data/sample.fixture.ts';
 import { compare } from '../../../../analysis/compare/questions/comparison.ts';
-import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';
 import { listDotRows } from './dot-rows.ts';
 
 const tablesOf = (samples, question = {}) =>

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { csvRecords } from '../../../../simulation/storage/csv-records.ts';
+import { csvRecords } from '../../../../simulator/results/csv-records.ts';
 import { csv } from './download.ts';
 
 test('quotes fields if necessary', () => {

@@ -1,4 +1,4 @@
-import { guardedField } from '../../../../simulation/storage/csv-field.ts';
+import { guardedField } from '../../../../simulator/results/csv-field.ts';
 
 /** Makes the browser download `content` as a file. */
 export function download(name: string, content: Blob): void {

@@ -1,4 +1,4 @@
-import { xmlText } from '../../../../simulation/pictures/xml.ts';
+import { xmlText } from '../../../../simulator/pictures/xml.ts';
 import { download } from './download.ts';
 
 /** An SVG element of a picture. */

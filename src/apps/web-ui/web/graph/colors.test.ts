@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { hex, LIGHT_NODE_COLORS } from '../../../../simulation/pictures/colors.ts';
+import { hex, LIGHT_NODE_COLORS } from '../../../../simulator/pictures/colors.ts';
 
 test('the light theme has the node colors of stored pictures', () => {
   const tokens = readFileSync(new URL('../tokens.css', import.meta.url), 'utf8');

@@ -1,11 +1,7 @@
-import {
-  type Color,
-  type NodeColors,
-  valueShades,
-} from '../../../../simulation/pictures/colors.ts';
+import { type Color, type NodeColors, valueShades } from '../../../../simulator/pictures/colors.ts';
 import { resolveColor } from '../charts/colors.ts';
 
-export { nodeColor } from '../../../../simulation/pictures/paint.ts';
+export { nodeColor } from '../../../../simulator/pictures/paint.ts';
 export { type NodeColors, valueShades };
 
 /** The theme colors that are used to draw a graph. */

@@ -1,7 +1,7 @@
 import type Sigma from 'sigma';
 import { NodeProgram, type NodeProgramType, type ProgramInfo } from 'sigma/rendering';
 import type { NodeDisplayData, RenderParams } from 'sigma/types';
-import type { Color } from '../../../../simulation/pictures/colors.ts';
+import type { Color } from '../../../../simulator/pictures/colors.ts';
 import { hasNode } from '../../replay/affected.ts';
 import type { NodeColors } from './colors.ts';
 import { JUST_NOW, type Paint } from './paint.ts';

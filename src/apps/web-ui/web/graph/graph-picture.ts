@@ -1,6 +1,6 @@
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { communityColors, hex } from '../../../../simulation/pictures/colors.ts';
-import { shortNumber } from '../../../../simulation/pictures/film.ts';
+import { communityColors, hex } from '../../../../simulator/pictures/colors.ts';
+import { shortNumber } from '../../../../simulator/pictures/film.ts';
 import { hasNode } from '../../replay/affected.ts';
 import {
   type ChartPalette,

@@ -1,4 +1,4 @@
-import { communityColors } from '../../../../simulation/pictures/colors.ts';
+import { communityColors } from '../../../../simulator/pictures/colors.ts';
 import { computeBounds, type NodePositions } from './geometry.ts';
 
 /** An image of the community areas, and the rectangle that the image covers in graph coordinates. */

@@ -1,5 +1,5 @@
-import { hex } from '../../../../simulation/pictures/colors.ts';
-import { shortNumber } from '../../../../simulation/pictures/film.ts';
+import { hex } from '../../../../simulator/pictures/colors.ts';
+import { shortNumber } from '../../../../simulator/pictures/film.ts';
 import type { Affected } from '../../replay/affected.ts';
 import { valueShades } from './colors.ts';
 import { holdsText, nameStates, type ValueRange } from './paint.ts';

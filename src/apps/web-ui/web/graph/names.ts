@@ -1,5 +1,5 @@
 import type { Coordinates } from 'sigma/types';
-import { type Color, isLight } from '../../../../simulation/pictures/colors.ts';
+import { type Color, isLight } from '../../../../simulator/pictures/colors.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
 /** A node that is visible in the viewport. */

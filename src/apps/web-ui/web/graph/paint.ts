@@ -1,12 +1,12 @@
 import { Aggregate } from '../../../../base/gen/gossip/v1/host_pb.ts';
-import { shortNumber } from '../../../../simulation/pictures/film.ts';
+import { shortNumber } from '../../../../simulator/pictures/film.ts';
 import {
   formsRumor,
   JUST_NOW,
   markReceived,
   type Paint as NodePaint,
   RUMOR_STATES,
-} from '../../../../simulation/pictures/paint.ts';
+} from '../../../../simulator/pictures/paint.ts';
 import type { Affected } from '../../replay/affected.ts';
 import type { HistoryDecoder } from '../../replay/history-decoder.ts';
 import { formatNumber } from '../charts/axis.ts';
@@ -17,7 +17,7 @@ export {
   JUST_NOW,
   markHolding,
   type ValueRange,
-} from '../../../../simulation/pictures/paint.ts';
+} from '../../../../simulator/pictures/paint.ts';
 
 /** The meaning of a rumor's three colors if nodes can stop. Active nodes take the color that draws the eye. */
 const EPIDEMIC_STATES = { not: 'susceptible', news: 'active', knows: 'stopped' } as const;

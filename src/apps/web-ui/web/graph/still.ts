@@ -1,5 +1,5 @@
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { Color } from '../../../../simulation/pictures/colors.ts';
+import type { Color } from '../../../../simulator/pictures/colors.ts';
 import { edgeOpacity, type GraphTheme, nodeColor } from './colors.ts';
 import { computeRadii, computeViewBox, PADDING } from './geometry.ts';
 import { JUST_NOW, type Paint } from './paint.ts';

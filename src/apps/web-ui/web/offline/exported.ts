@@ -1,6 +1,6 @@
 import type { JsonValue } from '@bufbuild/protobuf';
 import type { Sample } from '../../../../analysis/compare/output/message.ts';
-import type { TimedKind } from '../../../../simulation/record/timed-outcomes.ts';
+import type { TimedKind } from '../../../../simulator/record/timed-outcomes.ts';
 
 /**
  * The JSON data embedded in an exported page: SimulationService responses in protobuf's JSON format, and the input

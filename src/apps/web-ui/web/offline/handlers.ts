@@ -23,7 +23,7 @@ import {
   type SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type Graph, graphFromEdges } from '../../../../graph/index.ts';
-import { recordedOutcomes } from '../../../../simulation/record/outcomes.ts';
+import { recordedOutcomes } from '../../../../simulator/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
 import { recordRun } from '../../replay/time/record.ts';
 import { spellLabel } from '../labels.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { configurations } from '../../../../model/configuration.fixture.ts';
+import { configurations } from '../../../../simulator/model/configuration.fixture.ts';
 import { deserializeSetup, findReplayProblem, serializeSetup } from './replay-setup.ts';
 
 /** The learner of the test configurations is not a strategy, so it has no name to export. */

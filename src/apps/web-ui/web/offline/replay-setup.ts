@@ -3,8 +3,8 @@
  * separately, because several simulations can use the same graph.
  */
 import { type Graph, numberOf } from '../../../../graph/index.ts';
-import type { HostConfiguration } from '../../../../model/index.ts';
-import { loadSetup, parseSetup, toSetup } from '../../../../model/setup.ts';
+import type { HostConfiguration } from '../../../../simulator/model/index.ts';
+import { loadSetup, parseSetup, toSetup } from '../../../../simulator/model/setup.ts';
 import { BUILTIN_CODE } from '../../replay/builtin-code.ts';
 
 /** Returns why an exported page cannot replay the runs of this configuration, or null if it can. */

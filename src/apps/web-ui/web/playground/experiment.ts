@@ -1,4 +1,4 @@
-import type { Setup } from '../../../../model/setup.ts';
+import type { Setup } from '../../../../simulator/model/setup.ts';
 import type { Row, SimulateOptions } from '../../../library/index.ts';
 
 /** The inputs that define a generated graph. They correspond to the arguments of the command `gossip generate`. */

@@ -3,7 +3,7 @@ import { deriveStreamKey, Purpose, sequence } from '../../../../base/random/inde
 import { generate, toGraphSource } from '../../../../graph/generators/index.ts';
 import { labelOf } from '../../../../graph/index.ts';
 import { communities } from '../../../../graph/measures/louvain.ts';
-import { toSetup } from '../../../../model/setup.ts';
+import { toSetup } from '../../../../simulator/model/setup.ts';
 import { simulateWith } from '../../../library/simulate-with.ts';
 import { listEdgeEndpoints } from '../../replay/edges.ts';
 import {

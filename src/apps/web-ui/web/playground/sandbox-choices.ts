@@ -1,6 +1,6 @@
-import { BUILTIN_STRATEGIES } from '../../../../model/strategies/builtin-strategies.gen.ts';
-import { parseAlgorithmName } from '../../../../model/strategies/name.ts';
-import { spellFlag } from '../../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';
+import { BUILTIN_STRATEGIES } from '../../../../strategies/builtin-strategies.gen.ts';
+import { parseAlgorithmName } from '../../../../strategies/name.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import { nameText } from '../simulation-titles.ts';
 import type { ExperimentChoices, GraphChoices } from './experiment.ts';

@@ -1,7 +1,7 @@
 import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
 import { useRef } from 'preact/hooks';
 import type { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { loadSetup } from '../../../../model/setup.ts';
+import { loadSetup } from '../../../../simulator/model/setup.ts';
 import { BUILTIN_CODE } from '../../replay/builtin-code.ts';
 import { createReplay, openReplay, runHandlers } from '../../replay/index.ts';
 import { useWork } from '../work/use-work.ts';

@@ -304,7 +304,7 @@ export type ConfigureRequest = Message<"gossip.v1.ConfigureRequest"> & {
   faults?: Faults | undefined;
 
   /**
-   * For live runs, the fields time, start, redraw, tolerance and faults of the setup (src/model/setup.ts) as plain data;
+   * For live runs, the fields time, start, redraw, tolerance and faults of the setup (src/simulator/model/setup.ts) as plain data;
    * empty: the runs are in rounds. The nodes of each process must then be adjacent. Plain data is JSON in which a
    * string that begins with U+0000 stands for another value: "\u0000number:NaN", "\u0000Float64Array:" and base64.
    *
@@ -1231,7 +1231,7 @@ export const LiveLinkSchema: GenMessage<LiveLink> = /*@__PURE__*/
  */
 export type LiveFacts = Message<"gossip.v1.LiveFacts"> & {
   /**
-   * Six little-endian doubles for each fact, in the order of time (src/engine/live/trace.ts).
+   * Six little-endian doubles for each fact, in the order of time (src/simulator/engine/live/trace.ts).
    *
    * @generated from field: bytes facts = 1;
    */

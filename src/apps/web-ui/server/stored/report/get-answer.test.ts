@@ -7,7 +7,7 @@ import { buildCompletedSamples, compare } from '../../../../../analysis/compare/
 import { memoryStorage, ownObjects } from '../../../../../analysis/results/storage.fixture.ts';
 import { slow } from '../../../../../base/slow.fixture.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
-import type { Storage } from '../../../../../simulation/storage/index.ts';
+import type { Storage } from '../../../../../storage/index.ts';
 import { gossip } from '../../../../cli/command.fixture.ts';
 import { inResults, karate, reader, refused, runInto } from '../reading.fixture.ts';
 import { reportOf } from './report.fixture.ts';

@@ -15,7 +15,7 @@ import type {
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { workInThread } from '../../../../../base/runtime/threads.ts';
 import { shellWord } from '../../../../../base/text/index.ts';
-import type { Storage } from '../../../../../simulation/storage/index.ts';
+import type { Storage } from '../../../../../storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
 import { spellLabel } from '../../../web/labels.ts';
 import type { CandidateLoader, LoadedCandidate } from '../compare.ts';

@@ -1,8 +1,8 @@
 import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import { GetReportRequestSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { createKnowledgeLookup } from '../../../../../model/strategies/index.ts';
-import { openStrategies } from '../../../../../simulation/plugins/index.ts';
-import type { Storage } from '../../../../../simulation/storage/index.ts';
+import { openStrategies } from '../../../../../simulator/plugins/index.ts';
+import type { Storage } from '../../../../../storage/index.ts';
+import { createKnowledgeLookup } from '../../../../../strategies/index.ts';
 import { createCandidateLoader } from '../compare.ts';
 import { createFindSimulation } from '../find.ts';
 import { createGraphAnalyzer } from '../graph-analyzer.ts';

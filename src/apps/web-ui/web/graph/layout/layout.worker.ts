@@ -1,5 +1,5 @@
 import { graphFromEdges } from '../../../../../graph/index.ts';
-import { type GraphLayout, startLayout } from '../../../../../simulation/pictures/layout.ts';
+import { type GraphLayout, startLayout } from '../../../../../simulator/pictures/layout.ts';
 
 /** A graph to lay out, given as an edge list. */
 export interface LayoutRequest {

@@ -1,4 +1,4 @@
-import type { GraphLayout } from '../../../../../simulation/pictures/layout.ts';
+import type { GraphLayout } from '../../../../../simulator/pictures/layout.ts';
 import { computeDegrees } from '../geometry.ts';
 
 interface Edges {

@@ -1,7 +1,7 @@
 import type { Settings } from '../../../../../base/schema/record.ts';
-import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
-import { flattenPaths } from '../../../../../simulation/requests/lists.ts';
-import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
+import { flattenPaths } from '../../../../../simulator/model/notation/lists.ts';
+import { SETTING_DEFAULTS } from '../../../../../simulator/model/notation/setting-defaults.gen.ts';
+import { toFlags } from '../../../../../simulator/model/notation/to-flags.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { placeLink } from '../../place.ts';
 import { formatCommand } from '../start/command.ts';

@@ -10,8 +10,8 @@ import { differs } from '../../../../../analysis/compare/data/significance.ts';
 import { defaultStatistic } from '../../../../../analysis/compare/data/statistic.ts';
 import { type Comparison, compare } from '../../../../../analysis/compare/questions/comparison.ts';
 import { estimateIn } from '../../../../../analysis/compare/questions/summarize.ts';
-import { OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
-import { spellFlag } from '../../../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../../../simulator/model/notation/to-flags.ts';
+import { OUTCOME, type OutcomeName } from '../../../../../simulator/record/outcomes.ts';
 import type { Lineup } from './questions.ts';
 
 /** A lineup with the runs of each side, of which there is at least one. */

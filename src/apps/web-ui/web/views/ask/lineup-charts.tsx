@@ -1,5 +1,5 @@
 import { capitalized, EMPTY_CELL, formatValue } from '../../../../../analysis/answer/format.ts';
-import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
+import { OUTCOME } from '../../../../../simulator/record/outcomes.ts';
 import { DotChart } from '../../charts/dot-chart.tsx';
 import type { Findings } from './findings.ts';
 import type { Lineup } from './questions.ts';

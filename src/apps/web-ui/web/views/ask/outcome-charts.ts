@@ -1,5 +1,5 @@
 /** The outcomes that the answers of questions show, in words for readers who are new to the field. */
-import type { OutcomeName } from '../../../../../simulation/record/outcomes.ts';
+import type { OutcomeName } from '../../../../../simulator/record/outcomes.ts';
 
 /** An outcome in a chart. */
 export interface ChartedOutcome {

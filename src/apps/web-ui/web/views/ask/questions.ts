@@ -1,9 +1,9 @@
 /** Defines the questions: their settings, and the simulations that answer them. */
 
 import type { UnknownRecord } from '../../../../../base/schema/record.ts';
-import { SETTINGS as SCUTTLEBUTT } from '../../../../../model/protocols/builtin/scuttlebutt/parameters.ts';
-import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
-import { MAX_DATAGRAM_BYTES } from '../../../../../model/time/settings.ts';
+import { SETTINGS as SCUTTLEBUTT } from '../../../../../simulator/model/protocols/builtin/scuttlebutt/parameters.ts';
+import { SETTINGS as SWIM } from '../../../../../simulator/model/protocols/builtin/swim/parameters.ts';
+import { MAX_DATAGRAM_BYTES } from '../../../../../simulator/model/time/settings.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import {
   BROADCAST_CHARTS,

@@ -2,7 +2,7 @@ import {
   buildCompletedSamples,
   type Sample,
 } from '../../../../../analysis/compare/data/samples.ts';
-import type { HostConfiguration } from '../../../../../model/index.ts';
+import type { HostConfiguration } from '../../../../../simulator/model/index.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { simulateNodes } from '../../../../library/simulate-with.ts';
 import { recordFields } from '../../../replay/time/record.ts';

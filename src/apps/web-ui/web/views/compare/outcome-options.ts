@@ -1,5 +1,5 @@
 import type { QuestionChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { OUTCOME, type OutcomeName } from '../../../../../simulation/record/outcomes.ts';
+import { OUTCOME, type OutcomeName } from '../../../../../simulator/record/outcomes.ts';
 import type { Option } from '../../select.tsx';
 
 /** Checks whether an outcome is a quantile of each item's delivery times, averaged over the items. */

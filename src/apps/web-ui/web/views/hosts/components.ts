@@ -1,5 +1,5 @@
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { indexNames } from '../../../../../cluster/node-service/state.ts';
+import { indexNames } from '../../../../../node/state.ts';
 
 /** The nodes that are up, by their indexes, and whether a value can still get from one to another. */
 export interface Components {

@@ -2,8 +2,8 @@
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { indexNames, pickProbabilities } from '../../../../../cluster/node-service/state.ts';
-import { formsRumor, markReceived } from '../../../../../simulation/pictures/paint.ts';
+import { indexNames, pickProbabilities } from '../../../../../node/state.ts';
+import { formsRumor, markReceived } from '../../../../../simulator/pictures/paint.ts';
 import { createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import type { Flash } from '../../graph/flashes.ts';

@@ -4,7 +4,7 @@ import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { durationText } from '../../../../../base/schema/units.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { picksHighest } from '../../../../../cluster/node-service/state.ts';
+import { picksHighest } from '../../../../../node/state.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
 import { goTo, linkWith } from '../../place.ts';
 import { Neighbors, NodeSection } from '../run/panel/node-section.tsx';

@@ -1,7 +1,7 @@
 /** Plays a round of node services exchange by exchange. The nodes report only its end, and whom each of them called. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
-import { indexNames } from '../../../../../cluster/node-service/state.ts';
+import { indexNames } from '../../../../../node/state.ts';
 import { count } from '../../format.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 import { isSameRun, listNewFailures, type Services, toTrack } from './node-states.ts';

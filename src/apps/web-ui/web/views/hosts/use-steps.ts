@@ -4,7 +4,7 @@ import type {
   StepNodesRequestSchema,
   WatchedNodes,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { assessAgreement } from '../../../../../cluster/node-service/state.ts';
+import { assessAgreement } from '../../../../../node/state.ts';
 import { useClient } from '../../calls/client.ts';
 import { timeRound } from './turns.ts';
 import type { Calls } from './use-calls.ts';

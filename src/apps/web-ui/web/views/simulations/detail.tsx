@@ -6,7 +6,7 @@ import type {
   GetSimulationResponse,
   Summary,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
+import { cutOffText } from '../../../../../simulator/record/outcomes.ts';
 import { AnswerCells, AnswerHeads } from '../../answer/answer.tsx';
 import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';

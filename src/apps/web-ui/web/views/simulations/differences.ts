@@ -1,6 +1,9 @@
 import type { WithFields } from '../../../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { PARAMETER_DEFAULTS, SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
+import {
+  PARAMETER_DEFAULTS,
+  SETTING_DEFAULTS,
+} from '../../../../../simulator/model/notation/setting-defaults.gen.ts';
 import { createTitles } from '../../simulation-titles.ts';
 
 /** The fields that hold strategy parameters. */

@@ -5,7 +5,7 @@ import type {
   GetSimulationResponse,
   Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { connectionNote } from '../../../../../simulation/networks/connection.ts';
+import { connectionNote } from '../../../../../simulator/networks/connection.ts';
 import { useClient } from '../../calls/client.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { count, timestampText } from '../../format.ts';

@@ -4,7 +4,7 @@ import {
   timedProtocolOf,
 } from '../../../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { nameTables } from '../../../../../model/table-names.ts';
+import { nameTables } from '../../../../../simulator/model/table-names.ts';
 import {
   displayName,
   fieldName,

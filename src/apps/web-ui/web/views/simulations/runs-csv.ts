@@ -1,7 +1,7 @@
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { OUTCOMES, UNRESERVED } from '../../../../../simulation/record/outcomes.ts';
-import { HISTOGRAM_COLUMN } from '../../../../../simulation/record/timed-outcomes.ts';
-import type { Cell } from '../../../../../simulation/storage/runs-csv.ts';
+import { OUTCOMES, UNRESERVED } from '../../../../../simulator/record/outcomes.ts';
+import { HISTOGRAM_COLUMN } from '../../../../../simulator/record/timed-outcomes.ts';
+import type { Cell } from '../../../../../simulator/results/runs-csv.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
 import type { SimulationClient } from '../../calls/client.ts';
 import { csv } from '../../charts/download.ts';

@@ -1,7 +1,7 @@
 import { NOT_REACHED } from '../../../../../analysis/answer/format.ts';
 import type { Run, Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { OUTCOMES, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
+import { OUTCOMES, type RunOutcome } from '../../../../../simulator/record/outcomes.ts';
 import { outcomeIn } from '../../../run-outcomes.ts';
 import { useClient } from '../../calls/client.ts';
 import { useRequest } from '../../calls/use-request.ts';

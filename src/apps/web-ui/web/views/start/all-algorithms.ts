@@ -1,5 +1,5 @@
 /** The keyword `all` in the form's list of algorithms. It stays a keyword in the link, the request and the command. */
-import { isAllKeyword } from '../../../../../model/strategies/name.ts';
+import { isAllKeyword } from '../../../../../strategies/name.ts';
 
 /** The server's algorithms, and those that `all` stands for. */
 interface Algorithms {

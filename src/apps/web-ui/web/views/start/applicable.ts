@@ -3,8 +3,8 @@ import type {
   ListStrategiesResponse,
   ProtocolChoice,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
-import { splitLatencies, TABLE_FILE } from '../../../../../model/time/latency-list.ts';
+import { SETTING_DEFAULTS } from '../../../../../simulator/model/notation/setting-defaults.gen.ts';
+import { splitLatencies, TABLE_FILE } from '../../../../../simulator/model/time/latency-list.ts';
 import { expandAlgorithms } from './all-algorithms.ts';
 import { type Form, splitList } from './form.ts';
 import { type FieldSchema, formFields, parseSchemaProperties, type Schemas } from './schema.ts';

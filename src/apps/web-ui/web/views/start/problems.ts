@@ -1,6 +1,6 @@
 import { ConnectError } from '@connectrpc/connect';
 import { type Problem, ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { PARAMETER_FIELDS } from '../../../../../model/strategies/parameter-fields.ts';
+import { PARAMETER_FIELDS } from '../../../../../strategies/parameter-fields.ts';
 import { errorText } from '../../calls/use-request.ts';
 import { FORM_FILE, splitList } from './form.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the schedule of faults that a user has typed. It is the YAML of `faults.schedule` in a Simulation file. */
 import { parse } from 'yaml';
 import { fieldError } from '../../../../../base/errors/index.ts';
-import type { FaultKind } from '../../../../../model/faults/fault-list.ts';
+import type { FaultKind } from '../../../../../simulator/model/faults/fault-list.ts';
 
 /** The name of the form's field. */
 export const SCHEDULE = 'faults.schedule';

@@ -1,7 +1,7 @@
 /** Adapts the form to the question that runs the search of `gossip best`. */
 import { CONDITIONS } from '../../../../../analysis/best/public.ts';
 import { chooseCluster } from '../../../../../analysis/best/running-cluster.ts';
-import { toYaml } from '../../../../../simulation/requests/to-yaml.ts';
+import { toYaml } from '../../../../../simulator/requests/to-yaml.ts';
 import type { Applicable } from './applicable.ts';
 import { type Form, NO_GRAPH } from './form.ts';
 import { generatedResource } from './graph/generated.ts';

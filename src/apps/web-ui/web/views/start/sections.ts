@@ -1,6 +1,6 @@
 /** Decides where each control of the form is: unfolded because the question needs it, or in a folded section. */
 
-import { textsOfSetting } from '../../../../../model/setting-texts.ts';
+import { textsOfSetting } from '../../../../../simulator/model/setting-texts.ts';
 import { labelOf } from '../../labels.ts';
 import type { Applicable } from './applicable.ts';
 import { PARAMETER } from './form.ts';

@@ -4,17 +4,17 @@
  */
 import { GossipError, spellError } from '../../../../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../../../../base/schema/record.ts';
-import { PARAMETER_FIELDS } from '../../../../../model/strategies/parameter-fields.ts';
-import { splitLatencies } from '../../../../../model/time/latency-list.ts';
 import {
   countCombinations,
   flattenPaths,
   listAlternatives,
   nestPaths,
-} from '../../../../../simulation/requests/lists.ts';
-import { parseRequest } from '../../../../../simulation/requests/parse-request.ts';
-import { toFlags } from '../../../../../simulation/requests/to-flags.ts';
-import { toYaml } from '../../../../../simulation/requests/to-yaml.ts';
+} from '../../../../../simulator/model/notation/lists.ts';
+import { toFlags } from '../../../../../simulator/model/notation/to-flags.ts';
+import { splitLatencies } from '../../../../../simulator/model/time/latency-list.ts';
+import { parseRequest } from '../../../../../simulator/requests/parse-request.ts';
+import { toYaml } from '../../../../../simulator/requests/to-yaml.ts';
+import { PARAMETER_FIELDS } from '../../../../../strategies/parameter-fields.ts';
 import { spellLabel } from '../../labels.ts';
 import type { Applicable } from './applicable.ts';
 import { CONTROL, type Form, splitList } from './form.ts';

@@ -1,6 +1,6 @@
 import { formatValue, NOT_REACHED } from '../../../../../analysis/answer/format.ts';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
-import type { RunOutcome } from '../../../../../simulation/record/outcomes.ts';
+import type { RunOutcome } from '../../../../../simulator/record/outcomes.ts';
 import { count } from '../../format.ts';
 import { type Option, Select } from '../../select.tsx';
 import { isNotReached, listShownOutcomes, outcomeTitle, shownValue } from './outcomes.ts';

@@ -1,6 +1,6 @@
 import { memo } from 'preact/compat';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { faultName } from '../../../../../model/faults/fault-names.ts';
+import { faultName } from '../../../../../simulator/model/faults/fault-names.ts';
 import { type Band, countText, faultText, layOutLanes, targetText } from './faults.ts';
 import type { Scene } from './scene.ts';
 import { timeText } from './words.ts';

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { TIMED_PROTOCOLS } from '../../../../../model/protocols/timed-protocols.ts';
-import { createTimedFaults } from '../../../../../model/time/faults.ts';
-import { TIMED_OUTCOME_LIST } from '../../../../../simulation/record/outcomes.ts';
+import { TIMED_PROTOCOLS } from '../../../../../simulator/model/protocols/timed-protocols.ts';
+import { createTimedFaults } from '../../../../../simulator/model/time/faults.ts';
+import { TIMED_OUTCOME_LIST } from '../../../../../simulator/record/outcomes.ts';
 import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
 import { hasNode } from '../../../replay/affected.ts';
 import { recordRun } from '../../../replay/time/record.ts';

@@ -2,7 +2,7 @@
 
 import type { RecordedFault } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { occurrenceNouns } from '../../../../../model/faults/fault-names.ts';
+import { occurrenceNouns } from '../../../../../simulator/model/faults/fault-names.ts';
 import { countNodes } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import { shortName } from '../../graph/names.ts';

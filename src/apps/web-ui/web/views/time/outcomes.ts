@@ -1,14 +1,14 @@
 /** The outcomes of timed runs that the web UI shows, with the same names and units as the CLI's tables. */
 import { capitalized } from '../../../../../analysis/answer/format.ts';
 import type { Run } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { SUBJECTS } from '../../../../../simulation/record/outcome-declaration.ts';
+import { SUBJECTS } from '../../../../../simulator/record/outcome-declaration.ts';
 import {
   isPooled,
   OUTCOME,
   type OutcomeName,
   type RunOutcome,
   TIMED_OUTCOME_LIST,
-} from '../../../../../simulation/record/outcomes.ts';
+} from '../../../../../simulator/record/outcomes.ts';
 
 const rankOf = ({ subject = 'other' }: RunOutcome) => SUBJECTS.indexOf(subject);
 

@@ -4,8 +4,8 @@ import {
   AGGREGATE_CODES,
   findEnumName,
   SCHEDULE_CODES,
-} from '../../../../../../cluster/host/converters/index.ts';
-import { KEPT_ORDER } from '../../../../../../model/setting-texts.ts';
+} from '../../../../../../hosts/converters/index.ts';
+import { KEPT_ORDER } from '../../../../../../simulator/model/setting-texts.ts';
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';

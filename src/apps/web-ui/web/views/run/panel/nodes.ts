@@ -1,6 +1,6 @@
 import type { Neighbor } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { formatWeight } from '../../../../../../cluster/node-service/state.ts';
+import { formatWeight } from '../../../../../../node/state.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 
 /** Searches nodes by name, ignoring case. Exact matches come first, then prefix matches, then substring matches. */

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { shortNumber } from '../../../../../../simulation/pictures/film.ts';
+import { shortNumber } from '../../../../../../simulator/pictures/film.ts';
 import type { CameraLink } from '../../../graph/camera.ts';
 import { GraphView, type GraphViewProps } from '../../../graph/graph-view.tsx';
 import { ValueLegend } from '../../../graph/legend.tsx';

@@ -1,4 +1,4 @@
-import { connectionNote } from '../../../../../../simulation/networks/connection.ts';
+import { connectionNote } from '../../../../../../simulator/networks/connection.ts';
 import { AnswerCard } from './card.tsx';
 import { describeGroupConditions, groupTitle, mainGroups, type SimulationGroup } from './groups.ts';
 

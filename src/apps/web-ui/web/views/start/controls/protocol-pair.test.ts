@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { memoryStorage } from '../../../../../../analysis/results/storage.fixture.ts';
-import { openProtocols, openStrategies } from '../../../../../../simulation/plugins/index.ts';
+import { openProtocols, openStrategies } from '../../../../../../simulator/plugins/index.ts';
 import { reader } from '../../../../server/stored/reading.fixture.ts';
 import { findApplicable, parseOffer } from '../applicable.ts';
 import { parseForm } from '../form.ts';

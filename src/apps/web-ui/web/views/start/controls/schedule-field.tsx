@@ -1,5 +1,5 @@
-import type { FaultKind } from '../../../../../../model/faults/fault-list.ts';
-import { faultName } from '../../../../../../model/faults/fault-names.ts';
+import type { FaultKind } from '../../../../../../simulator/model/faults/fault-list.ts';
+import { faultName } from '../../../../../../simulator/model/faults/fault-names.ts';
 import { hintOf, labelOf } from '../../../labels.ts';
 import { Field } from '../field.tsx';
 import { appendExample, EXAMPLE_ENTRIES, SCHEDULE } from '../schedule.ts';

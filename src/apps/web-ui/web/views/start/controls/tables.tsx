@@ -1,6 +1,6 @@
 /** The controls for the settings that can name a table: the latency and the node table. */
 import { useState } from 'preact/hooks';
-import { TABLE_FILE } from '../../../../../../model/time/latency-list.ts';
+import { TABLE_FILE } from '../../../../../../simulator/model/time/latency-list.ts';
 import type { RequestFile } from '../check.ts';
 import { FileButton, Pills } from '../field.tsx';
 import { splitList } from '../form.ts';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { spellFlag } from '../../../../../../simulation/requests/to-flags.ts';
+import { spellFlag } from '../../../../../../simulator/model/notation/to-flags.ts';
 import type { RequestFile } from '../check.ts';
 import { takesReading } from '../contents.ts';
 import { CollapsibleSection, SchemaField } from '../field.tsx';

@@ -1,0 +1,34 @@
+import type { Message } from '../../base/errors/index.ts';
+import type { Identity } from '../../server/caller.ts';
+import type { Strategies } from '../../simulator/model/strategies.ts';
+import type { Storage } from '../../storage/index.ts';
+import type { ClusterHosts } from './cluster-hosts.ts';
+import type { ReadGraph } from './graphs.ts';
+import type { ProgressTracker } from './progress.ts';
+import type { PodVariables } from './variables-page.ts';
+
+/** The dependencies and settings needed to execute an assignment. */
+export interface AssignmentDependencies {
+  readonly readGraph: ReadGraph;
+  /** The storage for the assignment's results. */
+  readonly storage: Storage;
+  readonly strategies: Strategies;
+  /** The zero-based index of this worker. Unused if the nodes run on hosts. */
+  readonly worker: number;
+  /** Number of threads. */
+  readonly jobs: number;
+  /** Minimum time to wait before taking over runs that another worker has leased, in milliseconds. Defaults to 5000. */
+  readonly patience?: number;
+  /** The credentials with which the runner calls its hosts. */
+  readonly identity: Identity;
+  /** The cluster's DNS domain, such as cluster.local. */
+  readonly domain: string;
+  /** The port on which hosts listen for their runner. */
+  readonly hostPort: number;
+  readonly lookup: ClusterHosts['lookup'];
+  /** Makes the variables of node services available to their pods. */
+  readonly serveVariables: (variables: PodVariables) => void;
+  readonly progress: ProgressTracker;
+  readonly signal: AbortSignal;
+  readonly notice: (text: Message) => void;
+}

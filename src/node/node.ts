@@ -1,0 +1,277 @@
+import { hexToBytes } from '@noble/hashes/utils.js';
+import { deriveStreamKey, integer, Purpose } from '../base/random/index.ts';
+import { drawSeed, wordsOfHash } from '../base/random/seeds.ts';
+import type { PickWeights } from '../strategies/partners/partners.ts';
+import { RANDOM_START_MAXIMUM } from './defaults.ts';
+import { createPicker, type Picker, type PickerSnapshot } from './picker.ts';
+import type { NodeSettings } from './settings.ts';
+import { locateRun, type RunPosition } from './state.ts';
+import type { NodeWeights } from './weights.ts';
+
+/** The settings that a runner may change when it begins a simulation. */
+export interface SimulationSettings
+  extends Pick<NodeSettings, 'repetitions' | 'seed' | 'graphHash' | 'index' | 'value'> {
+  /** Identifies the runner. */
+  readonly runnerId?: string;
+  /** The number of runs to skip. Default: 0. */
+  readonly skippedRuns?: number;
+  /** Whether each node of the graph weights all its neighbors equally. Default: a guess. */
+  readonly isUniform?: boolean;
+}
+
+/** A value, and the number of exchanges in the run after which the node first had it. */
+type Change = readonly [participations: number, value: number];
+
+/** The length of the history of a node that has a period, whose run never ends. */
+const MAX_HISTORY = 1000;
+
+/** All of a node's state that its settings do not determine. */
+export interface NodeSnapshot extends RunPosition, PickerSnapshot {
+  readonly seed: number;
+  readonly simulation: SimulationSettings;
+  /** The number of its turns in this run. */
+  readonly round: number;
+  readonly participations: number;
+  /** The first value of its history and each later change. Most exchanges change nothing, so this stays short. */
+  readonly changes: readonly Change[];
+}
+
+/** The state of a node service. It picks partners and keeps the smaller of two values. It does no I/O. */
+export interface GossipNode {
+  readonly name: string;
+  /** The seed that it was started with, or else the one that it drew. */
+  readonly seed: number;
+  /** Returns the id of the runner that configured it last, or an empty string. */
+  runnerId(): string;
+  /** Returns the position of the current run. */
+  position(): RunPosition;
+  /** Returns the number of its turns since the last reset. */
+  turns(): number;
+  /** Returns the weight of each neighbor for the next pick. */
+  weights(): PickWeights;
+  /** Describes the first error of its strategy in this run. Empty if there was none. */
+  failure(): string;
+  /** Returns the current value, an int32. */
+  value(): number;
+  /** Returns when the value last changed, or else when the node started, as a time of `Date.now()`. */
+  changedAt(): number;
+  /** Returns the number of its exchanges since the last reset. */
+  participations(): number;
+  /**
+   * Returns the start value and the value after each of these exchanges, or only the last `limit` values. A node with a
+   * period keeps only the last `MAX_HISTORY`.
+   */
+  history(limit?: number): number[];
+  /** Whether a neighbor has this name. */
+  isNeighbor(name: string): boolean;
+  /** Takes the next turn of the run, and returns the name of the picked neighbor. */
+  pick(): string;
+  /** Returns the neighbor of the next `pick`, or undefined if an exchange before it could change the weights. */
+  nextPartner(): string | undefined;
+  /**
+   * Applies an exchange with a partner that has the given value, and returns this node's new value. A partner that is
+   * not a neighbor can also change the value, but has no selection weight for an algorithm with memory to lower.
+   *
+   * @param sent the value with which this node called, if it initiated the exchange
+   */
+  meet(partner: string, value: number, sent?: number): number;
+  /** Counts a failed call as a contact for memory, as a simulation does. Otherwise, memory comes to prefer the dead. */
+  miss(partner: string): void;
+  /**
+   * Starts the next run, restoring the start value and the original weights. After `repetitions` runs, the node
+   * advances to the next combination of parameters. After the last combination, it keeps using that combination.
+   */
+  reset(): void;
+  /** Goes to the first run that is not skipped. Without a seed, the node uses `seed`. */
+  configure(settings: SimulationSettings): void;
+  /** Returns the state from which `createNode` can continue. */
+  snapshot(): NodeSnapshot;
+}
+
+/**
+ * Creates the node that the settings describe.
+ *
+ * As in an in-memory simulation, each random draw depends on (seed, graph, repetition, round, node), and each call to
+ * `pick` counts as one round. The node therefore has the same start value and picks the same partners as in an
+ * in-memory simulation, provided that:
+ *
+ * - `seed`, `graphHash` and `index` are those of the simulation,
+ * - the neighbors are in the order of the graph's nodes, and
+ * - each node has one turn per round, and for a strategy that learns, they take them one at a time in ascending order.
+ *
+ * If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits per draw. A node knows
+ * only its own weights, so unless its runner sets `isUniform`, a pick can differ with the probability degree / 2^32.
+ *
+ * @param restored the snapshot of a node that had the same settings
+ */
+export function createNode(
+  settings: NodeSettings,
+  weights: NodeWeights,
+  restored?: NodeSnapshot,
+): GossipNode {
+  const { name, log, period } = settings;
+  const neighbors = settings.neighbors.map((neighbor) => neighbor.name);
+  const { executions } = weights;
+  const slots = new Map(neighbors.map((neighbor, slot) => [neighbor, slot]));
+  const seed = settings.seed ?? restored?.seed ?? drawSeed();
+  const maxHistory = period === undefined ? Infinity : MAX_HISTORY;
+
+  let current: SimulationSettings;
+  let simulation: { seed: number; graphWords: number[] };
+  let first: number;
+  let execution: number;
+  let picker: Picker;
+  let repetition: number;
+  let round: number;
+  let history: ValueHistory;
+
+  function configure(given: SimulationSettings): void {
+    current = given;
+    const graphWords = given.graphHash ? wordsOfHash(hexToBytes(given.graphHash)) : [];
+    simulation = { seed: given.seed ?? seed, graphWords };
+    const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
+    first = given.value ?? settings.value ?? integer(k0, k1, given.index, RANDOM_START_MAXIMUM + 1);
+    const position = locateRun(given.skippedRuns ?? 0, given.repetitions, executions.length);
+    beginExecution(position.execution - 1, position.repetition);
+  }
+
+  function beginExecution(next: number, firstRepetition = 1): void {
+    execution = next;
+    const { index, isUniform } = current;
+    picker = createPicker(settings, weights, execution, { ...simulation, index, isUniform });
+    beginRun(firstRepetition);
+  }
+
+  function beginRun(next: number): void {
+    repetition = next;
+    round = 0;
+    history = createValueHistory({ participations: 0, changes: [[0, first]] }, maxHistory);
+    picker.begin(repetition, first);
+  }
+
+  function restore(snapshot: NodeSnapshot): void {
+    beginExecution(snapshot.execution - 1, snapshot.repetition);
+    round = snapshot.round;
+    history = createValueHistory(snapshot, maxHistory);
+    picker.restore(snapshot);
+  }
+
+  const { repetitions, graphHash, index } = settings;
+  configure(restored?.simulation ?? { repetitions, graphHash, index });
+  if (restored !== undefined) restore(restored);
+  let changedAt = Date.now();
+
+  /** Runs an update of the state, and reports a change of the value. */
+  function update(apply: () => void): void {
+    const before = history.latest();
+    apply();
+    if (history.latest() === before) return;
+    changedAt = Date.now();
+    reportChange(history.latest(), settings);
+  }
+
+  function reset(): void {
+    if (repetition >= current.repetitions && execution + 1 < executions.length) {
+      beginExecution(execution + 1);
+      return;
+    }
+    if (repetition === current.repetitions && executions.length > 1)
+      log('Reset was called after the last run: running the last combination of parameters again');
+    beginRun(repetition + 1);
+  }
+
+  return {
+    name,
+    seed,
+    configure: (given) => update(() => configure(given)),
+    reset: () => update(reset),
+    runnerId: () => current.runnerId ?? '',
+    position: () => ({ execution: execution + 1, repetition }),
+    turns: () => round,
+    weights: () => picker.weights(round + 1, history.latest()),
+    failure: () => picker.failure(),
+    value: () => history.latest(),
+    changedAt: () => changedAt,
+    participations: () => history.participations(),
+    history: (limit = Infinity) => history.list(limit),
+    isNeighbor: (name) => slots.has(name),
+
+    snapshot: () => ({
+      seed,
+      simulation: current,
+      execution: execution + 1,
+      repetition,
+      round,
+      ...history.snapshot(),
+      ...picker.snapshot(),
+    }),
+
+    pick: () => neighbors[picker.pick(++round, history.latest())],
+    nextPartner: () => neighbors[picker.predict(round + 1) ?? -1],
+
+    miss: (partner) => picker.miss(slots.get(partner)!),
+
+    meet(partner, value, sent) {
+      const before = history.latest();
+      const after = Math.min(before, value);
+      update(() => history.add(after));
+      const slot = slots.get(partner);
+      const isInitiator = sent !== undefined;
+      // News that arrived while the node waited for this reply has not reached the partner.
+      const own = sent ?? before;
+      const shared = Math.min(own, value);
+      picker.meet({ slot, isInitiator, turns: round, hasChanged: after !== before, own, shared });
+      return after;
+    },
+  };
+}
+
+/** Calls `onChange` once the current exchange is complete, so that it may use the node, and cannot break it. */
+function reportChange(value: number, { onChange, log }: NodeSettings): void {
+  if (onChange === undefined) return;
+  Promise.resolve(value)
+    .then(onChange)
+    .catch((error) => log('onChange failed', { problem: `${error}` }));
+}
+
+type ValueHistory = ReturnType<typeof createValueHistory>;
+
+/**
+ * Creates the run-length encoded list of a node's values in one run: its start value, then one for each exchange.
+ *
+ * @param maxLength the number of values to keep
+ */
+function createValueHistory(
+  initial: Pick<NodeSnapshot, 'participations' | 'changes'>,
+  maxLength: number,
+) {
+  let { participations } = initial;
+  const changes = [...initial.changes];
+  const latest = (): number => changes[changes.length - 1][1];
+
+  function dropOldValues(): void {
+    const oldest = participations + 1 - maxLength;
+    while (changes.length > 1 && changes[1][0] <= oldest) changes.shift();
+    if (changes[0][0] < oldest) changes[0] = [oldest, changes[0][1]];
+  }
+
+  dropOldValues();
+  return {
+    latest,
+    participations: () => participations,
+    add(value: number): void {
+      participations++;
+      if (value !== latest()) changes.push([participations, value]);
+      dropOldValues();
+    },
+    list(limit: number): number[] {
+      const skipped = Math.max(participations + 1 - limit, changes[0][0]);
+      let change = 0;
+      return Array.from({ length: participations + 1 - skipped }, (_, offset) => {
+        while (change + 1 < changes.length && changes[change + 1][0] <= skipped + offset) change++;
+        return changes[change][1];
+      });
+    },
+    snapshot: () => ({ participations, changes: [...changes] }),
+  };
+}

@@ -1,0 +1,154 @@
+import module from 'node:module';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isLoopback } from '../server/address.ts';
+import { rejectForeignPage } from '../server/http/gate/names.ts';
+import {
+  type AdmittedHandler,
+  createGate,
+  type GateRules,
+  type HttpHandler,
+  type OnePort,
+  serveOnePort,
+} from '../server/http/index.ts';
+import { removePathPrefix } from '../server/http/pages.ts';
+import type { Credentials } from '../server/tls/credentials.ts';
+import { EXCHANGE_PATH } from '../transport/http.ts';
+import type { SocketBudget } from '../transport/tcp/budget.ts';
+import { findCallerHost } from '../transport/tcp/tcp.ts';
+import { rejectManualPeriod } from './clock/clock.ts';
+import type { NodeController } from './controller/controller.ts';
+import { createNodePlatform } from './node-platform.ts';
+import { openNode } from './open-node.ts';
+import type { NodeServiceOptions } from './options.ts';
+import { resolveOptions } from './settings.ts';
+import type { Audience } from './site.ts';
+
+/** How long shutdown may take, in milliseconds. This is longer than an exchange may take. */
+const STOP_DEADLINE = 8000;
+/**
+ * Minimum time allowed for sending the last responses during shutdown, in milliseconds. This time is granted even if
+ * the shutdown deadline has already passed.
+ */
+const MIN_DRAIN_MS = 200;
+
+/** The options of a node, with the port for its callers. */
+export type ServeOptions = NodeServiceOptions & { readonly port: number };
+
+/** A node on its two ports. */
+export interface ServedNode {
+  readonly controller: NodeController;
+  readonly port: number;
+  /** 0 if it has none. */
+  readonly peerPort: number;
+  /**
+   * Finishes the current exchange, rejects new exchanges, and closes all sockets. `deadline` is in milliseconds
+   * (default: 8 s). Repeated calls wait for the first call to finish.
+   */
+  stop(deadline?: number): Promise<void>;
+  /** Resolves when the node has stopped after a call of StopApplication. */
+  readonly stopped: Promise<void>;
+}
+
+/**
+ * Serves a node on Node's HTTP servers, which add native gRPC to the protocols of the fetch handler. The caller starts
+ * its clock.
+ *
+ * @param host the address of `port`. Default: 127.0.0.1 if the neighbors are all on this machine, else all addresses
+ * @param credentials make `port` serve HTTPS. With `ca`, callers need a runner's certificate, and neighbors a host's
+ * @throws GossipError `input` if the options are invalid, or if the node cannot listen on a port or address
+ */
+export async function serveNode(
+  options: ServeOptions,
+  host?: string,
+  credentials?: Credentials,
+  budget?: SocketBudget,
+): Promise<ServedNode> {
+  const settings = resolveOptions(options);
+  rejectManualPeriod(options);
+  const { log } = settings;
+  const ca = credentials?.ca;
+  const platform = createNodePlatform(
+    ca === undefined ? undefined : { ...credentials, ca },
+    budget,
+  );
+  const opened = await openNode(settings, platform);
+  const address = { host: host ?? findCallerHost(settings), port: options.port };
+  const stopped = Promise.withResolvers<void>();
+  let stopping: Promise<void> | null = null;
+  let web: OnePort;
+
+  function stop(deadline = STOP_DEADLINE): Promise<void> {
+    stopping ??= shutDown(performance.now() + deadline);
+    return stopping;
+  }
+
+  async function shutDown(end: number): Promise<void> {
+    await Promise.race([
+      opened.controller.stop(),
+      sleep(Math.max(end - performance.now(), 0), undefined, { ref: false }),
+    ]);
+    await opened.listener.close();
+    await web.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
+    log('stopped');
+  }
+
+  /** Loads the handlers when the first request arrives, because hundreds of nodes may start at once. */
+  async function load(): Promise<HttpHandler> {
+    const { withDirectCalls } = await import('./steps/direct-calls.ts');
+    const { createCors } = await import('../server/http/connect/cors.ts');
+    // Node writes its cache only at an orderly exit, and nodes are often killed.
+    module.flushCompileCache?.();
+    const { allowOrigins = [], pathPrefix } = settings;
+    let connect: Promise<AdmittedHandler> | undefined;
+    const callConnect: AdmittedHandler = async (...call) => {
+      connect ??= loadConnect();
+      return (await connect)(...call);
+    };
+    const rules: GateRules = {
+      cors: createCors(allowOrigins),
+      certified: ca !== undefined,
+      methods: { '/gossip.v1.StepService/TakeSteps': 'stream' },
+      peerPath: EXCHANGE_PATH,
+      judge: ({ headers }) =>
+        rejectForeignPage(headers, { host: address.host, credentials, allowOrigins }) ??
+        'unauthenticated',
+    };
+    const gate = createGate(rules, withDirectCalls(opened, callConnect));
+    return (request, response) => {
+      request.url = removePathPrefix(request.url ?? '', pathPrefix);
+      return gate(request, response);
+    };
+  }
+
+  /** Most nodes get only the direct calls of a runner, and their routes would take more memory than all else. */
+  async function loadConnect(): Promise<AdmittedHandler> {
+    const { createNodeSite } = await import('./site.ts');
+    const { nodeHandler } = await import('../server/http/connect/index.ts');
+    module.flushCompileCache?.();
+    const stopApplication = (): void => void stop().then(stopped.resolve, stopped.reject);
+    return nodeHandler(
+      createNodeSite(opened, stopApplication, findAudience(address.host, credentials)),
+    );
+  }
+
+  try {
+    web = await serveOnePort(load, address, settings.nameOption('port'), credentials);
+  } catch (error) {
+    await opened.listener.close();
+    throw error;
+  }
+  const ports = { port: web.port, peerPort: opened.listener.port ?? 0 };
+  log('listening', {
+    ...ports,
+    algorithm: opened.settings.algorithm,
+    neighbors: settings.neighbors.length,
+    seed: opened.controller.node.seed,
+    ...(settings.period && { period: settings.period }),
+  });
+  return { controller: opened.controller, ...ports, stop, stopped: stopped.promise };
+}
+
+function findAudience(host = '', credentials?: Credentials): Audience {
+  if (credentials?.ca !== undefined) return 'certified';
+  return isLoopback(host) ? 'loopback' : 'anyone';
+}

@@ -1,0 +1,84 @@
+import { GossipError, inputError } from '../base/errors/index.ts';
+import { fetchHandler } from '../server/http/connect/fetch.ts';
+import { createAlgorithms } from '../strategies/algorithms.ts';
+import { postWithFetch } from '../transport/http.ts';
+import { CallError } from './controller/controller.ts';
+import { openNode, type Platform } from './open-node.ts';
+import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
+import { checkValue, resolveOptions } from './settings.ts';
+import { createNodeSite } from './site.ts';
+
+/** Creates a node with a fetch handler, and starts its clock. Throws the errors of `resolveOptions` and `openNode`. */
+export async function createService(
+  options: NodeServiceOptions,
+  platform: Platform,
+): Promise<EmbeddedNode> {
+  const opened = await openNode(resolveOptions(options), platform);
+  const { controller, listener, settings } = opened;
+  let closing: Promise<void> | undefined;
+
+  function close(): Promise<void> {
+    closing ??= shutDown();
+    return closing;
+  }
+
+  async function shutDown(): Promise<void> {
+    await controller.stop();
+    await listener.close();
+    await save();
+  }
+
+  async function save(): Promise<void> {
+    if (!(await controller.save()))
+      throw new GossipError('failed', 'the node could not save its state: see its log');
+  }
+
+  /** Changes the node for its program, and saves it, as the handler does for a caller. */
+  async function change<Result>(apply: () => Result | Promise<Result>): Promise<Result> {
+    if (closing !== undefined)
+      throw new GossipError('failed', `the node ${settings.name} is closed`);
+    try {
+      return await apply();
+    } catch (cause) {
+      throw cause instanceof CallError
+        ? new GossipError('failed', cause.message, { cause })
+        : cause;
+    } finally {
+      await save();
+    }
+  }
+
+  async function offer(value: number): Promise<number> {
+    const problem = checkValue(value);
+    if (problem !== null) throw inputError(`the offered value ${problem}`);
+    return change(() => controller.offer(value));
+  }
+
+  async function gossip(): Promise<void> {
+    await change<unknown>(controller.clock?.takeTurn ?? controller.gossip);
+  }
+
+  async function stop(): Promise<void> {
+    try {
+      await (settings.onStop ?? close)();
+    } catch (error) {
+      // Nobody awaits this, and an unhandled rejection would end the caller's process.
+      settings.log('the node failed to stop', { problem: `${error}` });
+    }
+  }
+
+  const fetch = fetchHandler(createNodeSite(opened, stop, 'anyone'));
+  controller.clock?.start();
+  return { fetch, close, peerPort: listener.port, value: controller.node.value, offer, gossip };
+}
+
+/** The platform of runtimes that have only web APIs. */
+export const WEB_PLATFORM: Platform = {
+  postExchange: postWithFetch,
+  openStrategies({ strategyDirectory, nameOption }) {
+    if (strategyDirectory === undefined) return createAlgorithms();
+    throw inputError(
+      `this runtime cannot read the folder of ${nameOption('strategyDirectory')}: import the strategy, and pass it in the option strategies`,
+    );
+  },
+};

@@ -1,0 +1,176 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import {
+  Code,
+  ConnectError,
+  type HandlerContext,
+  type Interceptor,
+  type ServiceImpl,
+} from '@connectrpc/connect';
+import { Gossip, type HistoryResponseSchema } from '../base/gen/gossip/gossip_pb.ts';
+import {
+  NeighborService,
+  NewsService,
+  NodeService,
+  StepService,
+} from '../base/gen/gossip/v1/node_pb.ts';
+import { isName } from '../base/schema/index.ts';
+import type { FetchSite } from '../server/http/connect/fetch.ts';
+import { standardServices } from '../server/http/connect/standard-services.ts';
+import { isProxied } from '../server/http/gate/proxies.ts';
+import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../server/token.ts';
+import type { NodeController } from './controller/controller.ts';
+import { nodeMetrics } from './controller/metrics.ts';
+import type { OpenedNode } from './open-node.ts';
+import type { NodeSettings } from './settings.ts';
+import { configureNode } from './steps/configure.ts';
+import { throwAsStatus } from './steps/statuses.ts';
+import { implementStepService, STEP_METHODS, takeStep } from './steps/steps.ts';
+
+/** Who can call a node that has no token. A fetch handler cannot know, and so must assume `anyone`. */
+export type Audience = 'anyone' | 'loopback' | 'certified';
+
+/**
+ * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
+ * gossip.v1.NewsService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
+ *
+ * @param stop called for StopApplication; the response does not wait for the node to stop
+ */
+export function createNodeSite(
+  opened: OpenedNode,
+  stop: () => void,
+  audience: Audience,
+): FetchSite {
+  const { controller, platform, settings } = opened;
+  const { name, token, pathPrefix, allowOrigins = [] } = settings;
+
+  function requestGate({ requestHeader }: HandlerContext): void {
+    if (token === undefined || tokensMatch(token, requestHeader.get(TOKEN_HEADER) ?? '')) return;
+    throw new ConnectError(
+      `this node requires its token: send it in the header ${TOKEN_HEADER}`,
+      Code.Unauthenticated,
+    );
+  }
+
+  /** An offer cannot be undone, so unlike gossip.Gossip, it is never open to a network. */
+  function admitOffer(context: HandlerContext): void {
+    requestGate(context);
+    if (token !== undefined || audience === 'certified') return;
+    if (audience === 'loopback' && !isProxied((header) => context.requestHeader.has(header)))
+      return;
+    throw new ConnectError(
+      `other machines may reach this node, so OfferValue needs a token: start the node with ${settings.nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
+      Code.PermissionDenied,
+    );
+  }
+
+  function stopApplication(): object {
+    stop();
+    return {};
+  }
+
+  // A caller must not see a state that the end of the isolate could undo.
+  const saveBeforeResponse: Interceptor = (next) => (request) =>
+    next(request).finally(async () => {
+      if (await controller.save()) return;
+      throw new ConnectError('the node could not save its state: see its log', Code.Unavailable);
+    });
+  // Even an empty list would replace the server's interceptors.
+  const saving = settings.storage && { interceptors: [saveBeforeResponse] };
+
+  return {
+    routes(router) {
+      const options = { requestGate, ...saving };
+      for (const [method, step] of STEP_METHODS)
+        router.rpc(
+          method,
+          (_, { signal }) => takeStep(opened, step, () => signal.aborted),
+          options,
+        );
+      // The interceptor would not save the state between the steps of a stream.
+      if (!settings.storage) router.service(StepService, implementStepService(opened), options);
+      router.rpc(Gossip.method.history, () => readHistory(controller), options);
+      router.rpc(Gossip.method.stopApplication, stopApplication, options);
+      router.rpc(
+        NodeService.method.configureNode,
+        (request, { signal }) => configureNode(opened, request, () => signal.aborted),
+        options,
+      );
+      router.service(NewsService, implementNewsService(controller), {
+        requestGate: admitOffer,
+        ...saving,
+      });
+      router.service(NeighborService, implementNeighborService(opened), {
+        requestGate: (context) => admitNeighbor(settings, context),
+        ...saving,
+      });
+      standardServices(router, controller.stopping);
+    },
+    pages: {
+      isServing: () => !controller.stopping.aborted,
+      metrics: platform.formatMetrics?.(nodeMetrics(controller), { node: name }),
+    },
+    allowOrigins,
+    pathPrefix,
+  };
+}
+
+function admitNeighbor(
+  { token, peerToken, nameOption }: NodeSettings,
+  { requestHeader }: HandlerContext,
+): void {
+  const option = nameOption('peerToken');
+  if (peerToken === undefined) {
+    if (token === undefined) return;
+    throw new ConnectError(
+      `this node requires a token, but has none for exchanges over HTTP: give it and its neighbors the same ${option}`,
+      Code.PermissionDenied,
+    );
+  }
+  if (tokensMatch(peerToken, requestHeader.get(PEER_TOKEN_HEADER) ?? '')) return;
+  throw new ConnectError(
+    `the header ${PEER_TOKEN_HEADER} is missing or wrong: give this node and its neighbors the same ${option}`,
+    Code.Unauthenticated,
+  );
+}
+
+function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof NeighborService> {
+  return {
+    exchange(message) {
+      const reply = transport.receive(isName(message.name) ? message : null);
+      // `unavailable` would be HTTP 503, which leaves open whether the node took part.
+      if (reply === 'closed')
+        throw new ConnectError('the node has stopped', Code.FailedPrecondition);
+      if (reply !== null) return reply;
+      throw new ConnectError("an exchange needs a node's name and a value", Code.InvalidArgument);
+    },
+  };
+}
+
+function implementNewsService({ offer }: NodeController): ServiceImpl<typeof NewsService> {
+  return {
+    offerValue({ value }) {
+      if (value === undefined)
+        throw new ConnectError(
+          'value is missing: send one, as in {"value":-1}',
+          Code.InvalidArgument,
+        );
+      try {
+        return { value: offer(value) };
+      } catch (error) {
+        throwAsStatus(error);
+      }
+    },
+  };
+}
+
+function readHistory({ node }: NodeController): MessageInitShape<typeof HistoryResponseSchema> {
+  const values = node.history();
+  const dropped = node.participations() + 1 - values.length;
+  return {
+    // The count is an int32, which a node on its own clock can outgrow.
+    valueEntries: values.map((value, index) => ({
+      participations: (dropped + index) % 2 ** 31,
+      value,
+    })),
+  };
+}

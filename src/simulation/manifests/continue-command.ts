@@ -1,9 +1,0 @@
-import { shellPath } from '../../base/text/index.ts';
-import { manifestKey } from '../storage/formats.ts';
-import type { Storage } from '../storage/index.ts';
-
-/** Returns the command that finishes a stored simulation as it began, whichever version of Gossip started it. */
-export function formatContinueCommand(storage: Storage, folder: string): string {
-  const results = storage.describe();
-  return `gossip run --from ${shellPath(`${results}/${manifestKey(folder)}`)} --results ${shellPath(results)}`;
-}

@@ -1,0 +1,169 @@
+/** Exchanges over HTTP, as calls of NeighborService in Connect's JSON. This file uses only web APIs. */
+
+import { toRecord } from '../base/schema/record.ts';
+import { visibleLine } from '../base/text/index.ts';
+import type { Endpoint } from '../server/endpoint.ts';
+import { PEER_TOKEN_HEADER } from '../server/token.ts';
+import type { PeerSettings } from './transport.ts';
+import {
+  EXCHANGE_DEADLINE,
+  isPeerMessage,
+  type PeerMessage,
+  type PeerReply,
+  type PeerTransport,
+} from './transport.ts';
+
+/** The path of an exchange, after a node's URL. */
+export const EXCHANGE_PATH = '/gossip.v1.NeighborService/Exchange';
+/** A reply has a name and a number, or an error message. */
+const MAX_REPLY_BYTES = 4096;
+/** The statuses below 500 that can follow a request that was processed: a timeout, and a canceled call. */
+const INTERRUPTED_STATUSES = [408, 499];
+const PUBLIC_FETCH_FLAG = 'global_fetch_strictly_public';
+
+/** An exchange as an HTTP request. */
+export interface ExchangeRequest {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string;
+  readonly signal: AbortSignal;
+}
+
+interface ExchangeResponse {
+  readonly status: number;
+  readonly body: AsyncIterable<Uint8Array> | null;
+}
+
+/**
+ * Posts an exchange to a neighbor once, and follows no redirect. It resolves to the reason if the request certainly did
+ * not arrive, and rejects after any other failure. Connect's clients do not tell these cases apart.
+ */
+export type PostExchange = (
+  neighbor: Endpoint,
+  request: ExchangeRequest,
+) => Promise<ExchangeResponse | { readonly unsent: string }>;
+
+/** Posts with `fetch`, whose errors do not say whether the request was sent. */
+export const postWithFetch: PostExchange = ({ url }, request) =>
+  fetch(url + EXCHANGE_PATH, { ...request, method: 'POST', redirect: 'manual' });
+
+/** A transport that receives its messages from the node's own HTTP handler. */
+export interface HttpTransport extends PeerTransport {
+  /** Passes a message to the node. Returns the reply, null for an invalid message, or `closed`. */
+  receive(message: unknown): PeerMessage | null | 'closed';
+}
+
+/**
+ * Creates the transport for the neighbors that have a URL.
+ *
+ * @param others carries the exchanges with all other neighbors; null if there are none
+ * @param deadline for a whole exchange, in milliseconds
+ */
+export function createHttpTransport(
+  { neighbors, peerToken }: PeerSettings,
+  post: PostExchange,
+  others: PeerTransport | null,
+  deadline = EXCHANGE_DEADLINE,
+): HttpTransport {
+  const endpoints = new Map(neighbors.map(({ name, address }) => [name, address]));
+  const headers = {
+    'content-type': 'application/json',
+    'connect-protocol-version': '1',
+    // Deno repeats a request if a connection that was used before closes without a response.
+    ...('Deno' in globalThis && { connection: 'close' }),
+    ...(peerToken && { [PEER_TOKEN_HEADER]: peerToken }),
+  };
+  let receive: HttpTransport['receive'] = () => 'closed';
+
+  return {
+    receive: (message) => receive(message),
+    async listen(name, answer) {
+      const listener = await others?.listen(name, answer);
+      receive = answer;
+      return {
+        port: listener?.port,
+        async close() {
+          receive = () => 'closed';
+          await listener?.close();
+        },
+      };
+    },
+    async exchange(neighbor, message, abandoned) {
+      const endpoint = endpoints.get(neighbor);
+      if (endpoint?.url === undefined) return others!.exchange(neighbor, message, abandoned);
+      const timeout = AbortSignal.timeout(deadline);
+      const signal = abandoned ? AbortSignal.any([timeout, abandoned]) : timeout;
+      const fail = (kind: 'lost' | 'unreachable', reason: string): PeerReply => ({
+        kind,
+        reason: timeout.aborted ? `no answer in ${deadline} ms` : reason,
+      });
+      try {
+        const response = await post(endpoint, { headers, body: JSON.stringify(message), signal });
+        if ('unsent' in response) return fail('unreachable', response.unsent);
+        return toReply(endpoint.url, response.status, await readText(response));
+      } catch (error) {
+        return fail('lost', (error as Error).message);
+      }
+    },
+  };
+}
+
+function toReply(url: string, status: number, text: string): PeerReply {
+  const json = parseJson(text);
+  if (status < 300) {
+    if (isPeerMessage(json)) return { kind: 'reply', message: json };
+    const reason = `its answer was not a name and an int32 in at most ${MAX_REPLY_BYTES} bytes`;
+    return { kind: 'lost', reason };
+  }
+  const { message } = toRecord(json);
+  const details =
+    typeof message === 'string' ? visibleLine(message) : explainResponse(status, text);
+  // A proxy answers 5xx whether or not it has passed the request on.
+  const isRefused = status < 500 && !INTERRUPTED_STATUSES.includes(status);
+  return {
+    kind: isRefused ? 'unreachable' : 'lost',
+    reason: `${url} answered HTTP ${status}${details && `: ${details}`}`,
+  };
+}
+
+/**
+ * Returns advice for a response that no node wrote. Without the flag, Cloudflare passes a Worker's request to the origin
+ * server of its own zone, past all Workers, or answers with error 1042 if there is none.
+ * Source: https://developers.cloudflare.com/workers/configuration/compatibility-flags/#global-fetch-strictly-public
+ */
+function explainResponse(status: number, text: string): string {
+  const flags = toRecord(toRecord(globalThis).Cloudflare).compatibilityFlags;
+  const addFlag = `to reach a Worker in the same zone or workers.dev subdomain, add ${PUBLIC_FETCH_FLAG} to compatibility_flags`;
+  const lacksFlag = flags !== undefined && !toRecord(flags)[PUBLIC_FETCH_FLAG];
+  const advice = text.startsWith('error code: 1042')
+    ? "Cloudflare's error 1042 means that no Worker got the request, so check that one is deployed at this URL"
+    : explainStatus(status);
+  return [lacksFlag && addFlag, advice].filter(Boolean).join('; otherwise, ');
+}
+
+/** Returns advice for the HTTP status of a response without a message, or an empty string. */
+export function explainStatus(status: number): string {
+  if (status >= 300 && status < 400) return 'redirects are not followed, so give the final URL';
+  if (status === 404)
+    return 'check the path of the URL, and that a current node service with that GOSSIP_PATH_PREFIX is there';
+  return status === 500 ? "see the server's log" : '';
+}
+
+/** Returns an empty string if the body is too large. */
+async function readText({ body }: ExchangeResponse): Promise<string> {
+  const bytes = new Uint8Array(MAX_REPLY_BYTES);
+  let size = 0;
+  for await (const chunk of body ?? []) {
+    if (size + chunk.length > bytes.length) return '';
+    bytes.set(chunk, size);
+    size += chunk.length;
+  }
+  return new TextDecoder().decode(bytes.subarray(0, size));
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,150 @@
+import { connect, type Socket } from 'node:net';
+import { type Address, formatAddress } from '../../server/address.ts';
+import { lookUpIPv4First } from '../../server/lookup.ts';
+import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from '../transport.ts';
+import { UNLIMITED } from './budget.ts';
+import { type Framing, formatPeerMessage, GOODBYE, parsePeerMessage } from './messages.ts';
+
+/** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
+export interface TcpClient {
+  /**
+   * Returns the outcome of an exchange with the partner at an address. It never throws, and never retries.
+   *
+   * @param framing of the request. Default: `keep-alive`
+   * @param advice follows the reason if the partner rejects the request, by closing or with an invalid answer
+   * @param signal closes the connection, which ends the exchange
+   */
+  exchange(
+    address: Address,
+    message: PeerMessage,
+    framing?: Framing,
+    advice?: string,
+    signal?: AbortSignal,
+  ): Promise<PeerReply>;
+  /** Closes the idle connections. They do not keep the process alive in any case. */
+  close(): void;
+}
+
+/** How long after a request its connection may be used again, in milliseconds. */
+export const REUSE_WINDOW_MS = 5000;
+
+/**
+ * Creates a client.
+ *
+ * @param deadline for a whole exchange, in milliseconds
+ */
+export function createTcpClient(deadline = EXCHANGE_DEADLINE, mayKeep = UNLIMITED): TcpClient {
+  const idle = new Map<string, { readonly socket: Socket; readonly usedAt: number }>();
+
+  function takeIdle(key: string): Socket | null {
+    const entry = idle.get(key);
+    if (entry === undefined) return null;
+    idle.delete(key);
+    const { socket, usedAt } = entry;
+    if (socket.readyState === 'open' && performance.now() - usedAt < REUSE_WINDOW_MS)
+      return socket.off('data', closeIdle);
+    socket.destroy();
+    return null;
+  }
+
+  function openFor(key: string, address: Address): Socket {
+    const socket = open(address);
+    return socket.once('close', () => {
+      if (idle.get(key)?.socket === socket) idle.delete(key);
+    });
+  }
+
+  return {
+    async exchange(address, message, framing = 'keep-alive', advice, signal) {
+      const key = formatAddress(address);
+      const socket = takeIdle(key) ?? openFor(key, address);
+      const usedAt = performance.now();
+      const abandon = (): void => void socket.destroy();
+      signal?.addEventListener('abort', abandon);
+      const reply = await exchangeOn(socket, message, framing, deadline, advice);
+      signal?.removeEventListener('abort', abandon);
+      if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
+      else idle.set(key, { socket, usedAt });
+      return reply;
+    },
+    close() {
+      for (const { socket } of idle.values()) socket.destroy();
+      idle.clear();
+    },
+  };
+}
+
+function open({ host, port }: Address): Socket {
+  // An error closes the socket, and only an exchange in progress has to report it.
+  return connect({ host, port, lookup: lookUpIPv4First, noDelay: true })
+    .on('error', () => {})
+    .unref();
+}
+
+/** Data on an idle connection is a goodbye, or would be taken for the next reply. */
+function closeIdle(this: Socket): void {
+  this.destroy();
+}
+
+/** Closes the socket, unless the request and the reply say that it can carry another exchange. */
+function exchangeOn(
+  socket: Socket,
+  message: PeerMessage,
+  framing: Framing,
+  deadline: number,
+  advice?: string,
+): Promise<PeerReply> {
+  const { promise, resolve } = Promise.withResolvers<PeerReply>();
+  const timer = setTimeout(fail, deadline, `no answer in ${deadline} ms`);
+  const isReused = !socket.connecting;
+  let isSent = false;
+  let bytes = Buffer.alloc(0);
+
+  function send(): void {
+    isSent = true;
+    socket.write(formatPeerMessage(message, framing));
+  }
+
+  function settle(reply: PeerReply, keepsAlive = false): void {
+    clearTimeout(timer);
+    socket.off('data', onData).off('error', onError).off('close', onClose);
+    if (keepsAlive) socket.on('data', closeIdle);
+    else socket.destroy();
+    resolve(reply);
+  }
+
+  function fail(reason: string): void {
+    settle({ kind: isSent ? 'lost' : 'unreachable', reason });
+  }
+
+  function failAsRejected(reason: string): void {
+    fail(advice === undefined ? reason : `${reason} (${advice})`);
+  }
+
+  function onData(piece: Buffer): void {
+    bytes = Buffer.concat([bytes, piece]);
+    const reply = parsePeerMessage(bytes);
+    if (reply === 'incomplete') return;
+    const keepsAlive = framing === 'keep-alive' && reply.framing === framing;
+    if (reply.message !== null) settle({ kind: 'reply', message: reply.message }, keepsAlive);
+    else if (isReused && bytes.toString() === GOODBYE)
+      settle({ kind: 'unreachable', reason: 'it has stopped' });
+    else failAsRejected('its answer was not name:value');
+  }
+
+  function onError({ code, message: reason }: NodeJS.ErrnoException): void {
+    // A partner that closes without reading the message resets the connection.
+    const isUnread = bytes.length === 0 && (code === 'ECONNRESET' || code === 'EPIPE');
+    if (isUnread) settle({ kind: 'unreachable', reason });
+    else fail(reason);
+  }
+
+  function onClose(): void {
+    failAsRejected(`it closed without ${bytes.length === 0 ? 'an' : 'a complete'} answer`);
+  }
+
+  socket.on('data', onData).on('error', onError).on('close', onClose);
+  if (isReused) send();
+  else socket.once('connect', send);
+  return promise;
+}
