@@ -41,6 +41,16 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/simulator/engine/lazy.ts → src/simulator/index.ts',
   ],
   [
+    'strategies may not import',
+    { 'src/strategies/up.ts': "import '../simulator/model/notation/to-flags.ts';" },
+    'src/strategies/up.ts → src/simulator/model/notation/to-flags.ts',
+  ],
+  [
+    'runner may not import',
+    { 'src/runner/up.ts': "import '../hosts/host.ts';", 'src/hosts/host.ts': '' },
+    'src/runner/up.ts → src/hosts/host.ts',
+  ],
+  [
     'compare/data may not import',
     {
       'src/analysis/compare/data/a.ts': "import '../questions/choice/b.ts';",
@@ -79,9 +89,9 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'a node service loads only its core',
     {
       'src/node/main.ts': "import './node.ts';\nimport type {} from '../graph/graph.ts';",
-      'src/node/node.ts': "import('../simulator/engine/index.ts');",
+      'src/node/node.ts': "import('../graph/graph.ts');",
     },
-    'src/node/node.ts → src/simulator/engine/index.ts',
+    'src/node/node.ts → src/graph/graph.ts',
   ],
   [
     'built-in protocols import only gossip/protocols',
