@@ -176,7 +176,7 @@ if command -v deno >/dev/null; then
   # Starts the program directly, because killing a wrapper would leave it running.
   deno=$(deno eval 'console.log(Deno.execPath())')
   HOSTNAME=$net.4 NEIGHBORS=$net.2 NODE_VALUE=7 ALGORITHM=default REPETITIONS=1 RANDOM_INITIALIZATION=False \
-    PEER_PORT=11091 "$deno" serve --allow-all --host "$net.4" --port 11053 src/node/deno-serve.ts >"$work/serve.log" 2>&1 &
+    PEER_PORT=11091 "$deno" serve --allow-all --host "$net.4" --port 11053 bin/deno-serve.ts >"$work/serve.log" 2>&1 &
   children+=($!)
   for _ in $(seq 1800); do
     ! grep -q Listening "$work/serve.log" || break

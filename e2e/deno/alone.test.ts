@@ -48,7 +48,7 @@ test('deno install', () => {
 
 test('deno check covers the source', () => {
   const said = deno(['check']);
-  assert.match(said, 'Check src/node/deno-serve.ts');
+  assert.match(said, 'Check bin/deno-serve.ts');
   assert.match(said, 'Check src/apps/cli/main.ts');
 });
 

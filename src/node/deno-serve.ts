@@ -1,10 +1,6 @@
 /*
- * The node that the environment variables describe, as a fetch handler for Deno:
- *
- *   deno serve --no-prompt --allow-env --allow-net --port 50051 src/node/deno-serve.ts
- *
- * STRATEGY_DIR also needs --allow-read, and NODE_EXTRA_CA_CERTS --allow-sys. SIGINT, SIGTERM and StopApplication
- * finish the exchanges in flight, and exit with 0.
+ * The program behind bin/deno-serve.ts. STRATEGY_DIR needs --allow-read, and NODE_EXTRA_CA_CERTS --allow-sys. SIGINT,
+ * SIGTERM and StopApplication finish the exchanges in flight, and exit with 0.
  */
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
