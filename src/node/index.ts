@@ -1,12 +1,12 @@
 /**
  * The node service: one node of a graph as a server. A runner calls it through gossip.Gossip, and it exchanges values
- * with its neighbors through a transport. gossip.Gossip and tcp/ are the wires of the original Python
- * implementation.
+ * with its neighbors through a transport. gossip.Gossip and ../transport/tcp are the wires of the original
+ * Python implementation.
  *
  * variables.ts declares a node's environment variables, environment.ts reads them into the options of options.ts, and
  * settings.ts validates those. For the nodes of a graph, ../runner/node-variables.ts computes the values.
  *
- * open-node.ts assembles a node from node.ts (its state), weights.ts, storage.ts, controller/ and the transports.
+ * open-node.ts assembles a node from node.ts (its state), weights.ts, storage.ts, controller/ and a transport.
  * Its turns come from a runner, or from clock/ if it has a period.
  * site.ts has its routes, and steps/ the handlers of a run. Two entries serve them: service.ts as a fetch handler, and
  * serve-node.ts with native gRPC. serve-nodes.ts runs several in one process. main.ts and deno-serve.ts are Deno's

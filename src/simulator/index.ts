@@ -1,7 +1,8 @@
 /**
- * The simulation layer: turns a user's request into stored results.
+ * The simulator: turns a user's request into stored results.
  *
- * - requests/ reads resources, validates a request, expands its lists, and writes it as flags or YAML.
+ * - model/ says what nodes do, and engine/ simulates it. Both import none of the folders below.
+ * - requests/ reads resources, validates a request, expands its lists, and writes it as YAML.
  * - networks/ resolves the graphs, nodes and latencies that a Simulation runs on.
  * - plan/ turns each Simulation into a plan, with all defaults resolved.
  * - studies/ reads and plans a study file, and generate/ makes the series of graphs that a study or a command asks for.
@@ -10,7 +11,7 @@
  * - estimate/ predicts the time, memory and disk space that a plan needs.
  * - run/ splits a plan into runs and hands them to executors. Executors work in this thread, in worker threads, or on
  *   hosts that the caller provides.
- * - record/ turns each finished run into stored objects and a result row, and writes them to storage/ (a folder or S3).
+ * - record/ turns each finished run into stored objects and a result row, in the formats of results/.
  * - pictures/ draws the rounds of a run.
  * - evidence/ decides whether runs have tested enough for a pass.
  * - checks/ judges the final state of a timed run, and fuzz/ searches for faults that make it fail.

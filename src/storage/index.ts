@@ -1,3 +1,6 @@
+/**
+ * Objects under keys, in a folder, MinIO or another S3 server. storage.ts is the interface.
+ */
 export { createDirectoryStorage } from './directory.ts';
 export { getRetryDelay } from './minio-errors.ts';
 export { openStorage, openStorageToWrite } from './open.ts';

@@ -1,5 +1,5 @@
 /**
- * The engine layer, which simulates the model and also runs in browsers. host.ts is the interface through which
+ * The engine, which simulates the model and also runs in browsers. host.ts is the interface through which
  * round-based runs are executed.
  *
  * rounds/ has four implementations of the simulation loop. They produce identical results, down to each random draw:

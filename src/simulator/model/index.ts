@@ -1,13 +1,14 @@
 /**
- * The model layer: what nodes do, independent of the engine that runs them. This layer also runs in the browser.
+ * The model: what nodes do, independent of the engine that runs them. It also runs in the browser.
  *
- * In each round, schedule/ determines whose turn it is. That node picks its partners (partners/) using the weights that
- * a strategy (strategies/) assigned to its neighbors. A protocol (protocols/) defines what the two nodes send and how
+ * In each round, schedule/ determines whose turn it is. That node picks its partners by the weights that a strategy
+ * (src/strategies) assigned to its neighbors. A protocol (protocols/) defines what the two nodes send and how
  * they react. faults/ draws which messages are lost and which nodes are down. node/ holds node state: start values,
  * interest in a rumor, and the rules for ending a run.
  *
  * settings.ts is the table of all user settings. configuration.ts defines what a host needs to run a simulation, and
- * setup.ts is its serializable form, for threads, other processes and exported pages.
+ * setup.ts is its serializable form, for threads, other processes and exported pages. notation/ has the lists,
+ * defaults and flags of settings without their schemas, for node services and pages, which must start fast.
  */
 export {
   type HostConfiguration,

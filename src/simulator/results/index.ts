@@ -1,3 +1,6 @@
+/**
+ * The keys and formats of stored results, including those of the original Python implementation.
+ */
 export { csvField, guardedField } from './csv-field.ts';
 export { csvRecords, firstLines } from './csv-records.ts';
 export { historyWriter } from './history.ts';
