@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
 import { inputError } from '../../../base/errors/index.ts';
+import { MAX_UNPACKED_NODES } from '../../../simulator/estimate/packing.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { SETTINGS } from '../../../simulator/model/settings.ts';
 import { STRATEGIES_FLAG } from '../flags/code-folders.ts';
@@ -53,7 +54,7 @@ export function clusterOptions(command: Command): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'number of nodes per process (default: 1, or more above 100 nodes or if they do not fit)',
+      `number of nodes per process (default: 1, or more above ${MAX_UNPACKED_NODES} nodes or if they do not fit)`,
       integerFlag(1, 2 ** 32),
     )
     .option(
