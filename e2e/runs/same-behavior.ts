@@ -82,14 +82,7 @@ try {
     const plan = await planOf(`combination-${index}`, fields, graphs);
     for (const [graph, { source }] of plan.graphs.entries()) {
       const options = { measurer, notice };
-      const setup = await createInterruptibleSetup(
-        plan,
-        { history: 'rounds' },
-        graph,
-        0,
-        options,
-        false,
-      );
+      const setup = await createInterruptibleSetup(plan, { history: 'rounds' }, graph, 0, options);
       const what = `${source.name}: ${JSON.stringify(fields)}`;
       const expected = await memory.execute(setup, 1);
       const begin = performance.now();

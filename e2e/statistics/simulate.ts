@@ -83,7 +83,7 @@ export async function runRounds(
 ): Promise<Float64Array> {
   const plan = await planOf({ algorithm, ...fields });
   const options = { measurer, notice: quiet };
-  const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
+  const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options);
   const host = createHost();
   await host.configure(setup.host);
   const rounds = new Float64Array(count);

@@ -77,14 +77,10 @@ export async function withPredictions(
   });
 
   async function createPredictor(plan: SimulationPlan, graph: number, execution: number) {
-    const { host } = await createInterruptibleSetup(
-      plan,
-      manifest,
-      graph,
-      execution - 1,
-      { ...options, measurer },
-      false,
-    );
+    const { host } = await createInterruptibleSetup(plan, manifest, graph, execution - 1, {
+      ...options,
+      measurer,
+    });
     const recorded = recordedExecution(plan, manifest, graph, execution);
     const outcomes = listRunOutcomes({
       spec,

@@ -79,14 +79,10 @@ export async function rebuildSimulation(
     async executionOf(graph, execution) {
       const of = `${graph} ${execution}`;
       if (last?.of !== of) {
-        const setup = createInterruptibleSetup(
-          plan,
-          manifest,
-          graph,
-          execution - 1,
-          { measurer, notice },
-          false,
-        );
+        const setup = createInterruptibleSetup(plan, manifest, graph, execution - 1, {
+          measurer,
+          notice,
+        });
         last = { of, setup };
       }
       const recorded = recordedExecution(plan, manifest, graph, execution);

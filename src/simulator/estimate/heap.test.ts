@@ -56,14 +56,10 @@ const MEASURED = [
 async function measurePeak(plan, nodes) {
   const notice = () => {};
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
-  const { host } = await createInterruptibleSetup(
-    plan,
-    { history: 'none' },
-    0,
-    0,
-    { measurer, notice },
-    false,
-  );
+  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, {
+    measurer,
+    notice,
+  });
   const before = measureHeap();
   const run = await startTimedRun(host, 1);
   retained.push(run);

@@ -14,7 +14,7 @@ export function createInterruptibleSetup(
   graph: number,
   execution: number,
   options: SetupOptions,
-  share: boolean,
+  share = false,
 ): Promise<RecordingSetup> {
   return createRunSetup(plan, manifest, graph, execution, options, share, withDefaultSignals);
 }

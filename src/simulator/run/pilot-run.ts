@@ -276,7 +276,7 @@ function pilotSetup(
   const predicted = { ...plan, spec: { ...plan.spec, live: false } };
   const pilotPlan = uniform ? { ...predicted, algorithm: { ...algorithm, strategy } } : predicted;
   const quiet = { measurer, notice: () => {} };
-  return createInterruptibleSetup(pilotPlan, { history: 'none' }, graph, execution, quiet, false);
+  return createInterruptibleSetup(pilotPlan, { history: 'none' }, graph, execution, quiet);
 }
 
 function weighUniformly(

@@ -231,7 +231,7 @@ async function repeatLastRun(
   const manifest = await claim(options.storage, plan.folder, wanted);
   const graph = plan.graphs.length - 1;
   const execution = plan.executions.length - 1;
-  const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options, false);
+  const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options);
   return { manifest, result: await executor.execute(setup, plan.spec.repetitions) };
 }
 

@@ -62,7 +62,7 @@ export async function rejectStaleRuns(
     const isSmall = !plan.timedKind && manifest.graphs[graph].nodes <= MAX_SMALL_GRAPH_NODES;
     const runs = await findStoredRuns(recorder, repetitions, isSmall ? RUNS_ON_SMALL_GRAPH : 1);
     if (runs.length === 0) return;
-    const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options, false);
+    const setup = await createInterruptibleSetup(plan, manifest, graph, execution, options);
 
     async function isReproduced(run: number): Promise<boolean> {
       const bytes = await storage.get(findRunKey({ ...recorded.place, run }, size));

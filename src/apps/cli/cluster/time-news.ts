@@ -68,7 +68,7 @@ export async function timeNews(
       const [graph] = plan.graphs;
       const measures = await measurer.measure(graph, plan.algorithm.strategy.measures, seed);
       const options = { measurer, notice };
-      const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
+      const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options);
       const predict = (scenario: Scenario, pieces: readonly TimedPiece[], runs: number) =>
         withErrorPlace(plan.algorithm.name, () =>
           predictStart(setup.host, scenario, pieces, runs, signal),

@@ -124,7 +124,6 @@ async function checkExecution(
     graph,
     execution,
     options,
-    false,
   );
   const scenario = toScenario(plan, host.graph.nodeCount);
   const nameOf = (node: number) => labelOf(plan.graphs[graph].source.graph, node);

@@ -56,7 +56,7 @@ export async function writeOverlay(
   }
   const { graph } = plan.graphs[0].source;
   const format = inferOverlayFormat(file, graph);
-  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
+  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options);
   let viewOf: TimedRun['viewOf'] = () => null;
   await runKillably(plan, () =>
     executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) }),

@@ -37,14 +37,7 @@ export async function observeRun(
 ): Promise<GossipError | null> {
   const { plan, graph, execution, run } = selected;
   const history = 'none';
-  const { host } = await createInterruptibleSetup(
-    plan,
-    { history },
-    graph,
-    execution,
-    options,
-    false,
-  );
+  const { host } = await createInterruptibleSetup(plan, { history }, graph, execution, options);
   const failed = new AbortController();
   let trace: LineWriter | undefined;
   let log: LineWriter | undefined;

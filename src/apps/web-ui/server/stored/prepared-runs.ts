@@ -49,14 +49,7 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
     const measurer = analyzer.measurer(findBetweennessSample(manifest));
     const options = { measurer, notice: () => {} };
     // The cache does not count the memory of the setup's origin.
-    const { host, run } = await createInterruptibleSetup(
-      plan,
-      manifest,
-      0,
-      execution - 1,
-      options,
-      false,
-    );
+    const { host, run } = await createInterruptibleSetup(plan, manifest, 0, execution - 1, options);
     return { host, run };
   }
 
