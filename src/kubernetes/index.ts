@@ -2,14 +2,4 @@
  * Runs Simulations on Kubernetes. submit/ creates a Simulation, operator/ creates its pods, and runner/ is the code that
  * the runner's pod executes. All three call the API server through api/.
  */
-export { createLookup, readClusterDomain } from './runner/dns.ts';
-export {
-  type AssignmentResult,
-  executeAssignment,
-} from './runner/execute-assignment.ts';
-export {
-  createProgressTracker,
-  type ProgressTracker,
-  runnerMetrics,
-  type StorageProblem,
-} from './runner/progress.ts';
+export {};

@@ -14,7 +14,7 @@ import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
 import { slowReader } from '../../server/http/connect/index.ts';
 import { PROTOCOL } from '../../server/protocol.ts';
 import { COUNTERS } from '../../simulator/model/node/counters.ts';
-import { AGGREGATE_CODES } from '../converters/index.ts';
+import { AGGREGATE_CODES } from '../converters/enums.ts';
 import { MAX_CONFIGURE_BYTES } from './access.ts';
 import type { RoundsWithTraffic } from './concurrent-run.ts';
 import type { LiveHost } from './live-host.ts';

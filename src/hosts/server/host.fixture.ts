@@ -11,7 +11,7 @@ import { type Graph, graphFromEdges } from '../../graph/index.ts';
 import { TOKEN_HEADER } from '../../server/token.ts';
 import { createHost } from '../../simulator/engine/index.ts';
 import { computeRunStart, type HostConfiguration } from '../../simulator/model/index.ts';
-import { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES } from '../converters/index.ts';
+import { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES } from '../converters/enums.ts';
 import { type HostOptions, type ServedHost, serveHost } from './serve-host.ts';
 
 /** For tests: Zachary's karate club. */

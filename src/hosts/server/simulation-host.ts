@@ -17,7 +17,7 @@ import {
   toExchangeMessage,
   toExplainResponse,
   toNeighborMessages,
-} from '../converters/index.ts';
+} from '../converters/node-messages.ts';
 import {
   type ExchangeRequest,
   type ExchangeResult,

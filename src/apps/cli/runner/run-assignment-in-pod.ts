@@ -10,20 +10,21 @@ import {
 } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import {
-  type AssignmentResult,
-  createLookup,
-  createProgressTracker,
-  executeAssignment,
-  type ProgressTracker,
-  readClusterDomain,
-  runnerMetrics,
-} from '../../../kubernetes/index.ts';
-import {
   HOST_PORT,
   PROGRESS_PORT,
   VARIABLES_PATH,
   VARIABLES_TLS_PORT,
 } from '../../../kubernetes/operator/names.ts';
+import { createLookup, readClusterDomain } from '../../../kubernetes/runner/dns.ts';
+import {
+  type AssignmentResult,
+  executeAssignment,
+} from '../../../kubernetes/runner/execute-assignment.ts';
+import {
+  createProgressTracker,
+  type ProgressTracker,
+  runnerMetrics,
+} from '../../../kubernetes/runner/progress.ts';
 import { type PodVariables, variablesPage } from '../../../kubernetes/runner/variables-page.ts';
 import type { Identity } from '../../../server/caller.ts';
 import {

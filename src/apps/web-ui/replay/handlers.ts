@@ -6,11 +6,8 @@ import {
   type SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../base/runtime/cache.ts';
-import {
-  FATE_CODES,
-  toExplainResponse,
-  toNeighborMessages,
-} from '../../../hosts/converters/index.ts';
+import { FATE_CODES } from '../../../hosts/converters/enums.ts';
+import { toExplainResponse, toNeighborMessages } from '../../../hosts/converters/node-messages.ts';
 import type { Aggregate } from '../../../simulator/model/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts';
 import type { Replay, Snapshot } from './replay.ts';

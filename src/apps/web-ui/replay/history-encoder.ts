@@ -9,7 +9,7 @@ import {
   type RunPlace,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { mix } from '../../../base/random/index.ts';
-import { AGGREGATE_CODES } from '../../../hosts/converters/index.ts';
+import { AGGREGATE_CODES } from '../../../hosts/converters/enums.ts';
 import {
   type Aggregate as AggregateName,
   computeProgress,

@@ -8,7 +8,7 @@ import {
   type WatchedNodes,
   type WatchHostsResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { AGGREGATE_CODES, findEnumName } from '../../../hosts/converters/index.ts';
+import { AGGREGATE_CODES, findEnumName } from '../../../hosts/converters/enums.ts';
 import type { Supervisor } from '../../../runner/supervisor.ts';
 import { slowReader } from '../../../server/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';

@@ -7,7 +7,7 @@ import type {
   StrategyChoiceSchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
-import { MEMORY_CODES } from '../../../../hosts/converters/index.ts';
+import { MEMORY_CODES } from '../../../../hosts/converters/enums.ts';
 import { findNumberSchema } from '../../../../simulator/model/faults/fault-fields.ts';
 import { TIMED_ONLY_FAULTS } from '../../../../simulator/model/faults/fault-spec.ts';
 import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';

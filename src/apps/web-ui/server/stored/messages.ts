@@ -11,7 +11,7 @@ import type {
   SimulationSchema,
   SummarySchema,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../hosts/converters/index.ts';
+import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../hosts/converters/enums.ts';
 import { timedKindOf } from '../../../../simulator/manifests/index.ts';
 import { listRunOutcomes } from '../../../../simulator/record/create-record.ts';
 import type { PartialRunRow } from '../../../../simulator/results/index.ts';

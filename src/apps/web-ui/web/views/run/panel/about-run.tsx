@@ -4,7 +4,7 @@ import {
   AGGREGATE_CODES,
   findEnumName,
   SCHEDULE_CODES,
-} from '../../../../../../hosts/converters/index.ts';
+} from '../../../../../../hosts/converters/enums.ts';
 import { KEPT_ORDER } from '../../../../../../simulator/model/setting-texts.ts';
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
