@@ -3,11 +3,11 @@ import type { DescribeResponse } from '../../base/gen/gossip/v1/host_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { toRecord } from '../../base/schema/record.ts';
 import { formatAddress } from '../../server/address.ts';
-import type { Identity } from '../../server/caller.ts';
+import { type Identity, resolveAll } from '../../server/caller.ts';
 import { parseEndpoint } from '../../server/endpoint.ts';
 import { rejectOtherProtocol } from '../../server/protocol.ts';
 import { explainTlsError } from '../../server/tls/explain-error.ts';
-import type { HostClient } from '../client/host-client.ts';
+import { createHostClient, type HostClient } from '../client/host-client.ts';
 import type { Processes } from './processes.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
@@ -31,8 +31,6 @@ export async function openHosts(
   identity: Identity,
   signal?: AbortSignal,
 ): Promise<Processes> {
-  const { createHostClient } = await loadClient();
-  const { resolveAll } = await import('../../server/caller.ts');
   await resolveAll(addresses);
   signal?.throwIfAborted();
   const clients = addresses.map((address) => createHostClient(address, identity, CALL_DEADLINE));
@@ -67,7 +65,6 @@ export async function stopHosts(
   addresses: readonly string[],
   identity: Identity,
 ): Promise<Message[]> {
-  const { createHostClient } = await loadClient();
   const answers = await Promise.allSettled(
     addresses.map(async (address) => {
       const client = createHostClient(address, identity, SHORT_DEADLINE);
@@ -80,11 +77,6 @@ export async function stopHosts(
   return answers.flatMap((answer) =>
     answer.status === 'rejected' ? [errorText(answer.reason)] : [],
   );
-}
-
-/** Loads the host client on demand. */
-function loadClient() {
-  return import('../client/host-client.ts');
 }
 
 /**

@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { redactUrl } from '../../../base/text/index.ts';
-import { openHosts, stopHosts } from '../../../hosts/runner/addresses.ts';
 import { onProcesses } from '../../../hosts/runner/on-processes.ts';
 import { rejectNearMisses } from '../../../node/near-misses.ts';
 import type { Identity } from '../../../server/caller.ts';
@@ -143,6 +142,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   guardToken({ ...identity, addresses: hosts.map(parseEndpoint) }, flags, notice);
   if (flags.deployment !== undefined)
     return (await loadOnNodes()).runPlanOnNodeServices(paths, flags, identity);
+  const { openHosts, stopHosts } = await import('../../../hosts/runner/addresses.ts');
   // Check that all hosts respond before anything is measured or written.
   try {
     await (await openHosts(hosts, identity)).kill();
