@@ -10,9 +10,9 @@ import { until } from '../../testing/until.ts';
 
 const START = 'Deno' in globalThis ? 'deno task start' : 'npm start --';
 
-function start(results) {
-  const line = `${START} --seed 1 --results "${results}"`;
-  const { status, stdout, stderr } = spawnSync(line, { shell: true, encoding: 'utf8' });
+function start(results, flags = '--seed 1', cwd = '.') {
+  const line = `${START} ${flags} --results "${results}"`;
+  const { status, stdout, stderr } = spawnSync(line, { shell: true, encoding: 'utf8', cwd });
   assert.is(status, 0, stderr);
   return { stdout, stderr };
 }
@@ -23,7 +23,7 @@ test('npm start and deno task start are the same command', () => {
   assert.is(tasks.start, scripts.start.replace(/^node /, 'deno run -A '));
 });
 
-needs(test, 'POSIX')('it ranks algorithms on node services, and says how to see them', async () => {
+needs(test, 'POSIX')('it ranks algorithms on node services, and says how to see them', () => {
   const results = temporaryFolder();
   const first = start(results);
   assert.match(first.stdout, /^On karate, betweenness_weighted .*fastest/m);
@@ -31,15 +31,20 @@ needs(test, 'POSIX')('it ranks algorithms on node services, and says how to see 
   const second = start(results);
   assert.is(second.stdout, first.stdout);
   assert.match(second.stderr, /^Repeated 3 of 45 runs on 34 node services/m);
+  assert.match(second.stderr, /in a browser.*\n {2}(node|deno run -A) bin\/.*\n$/);
+});
 
-  const [, command] = /in a browser.*\n {2}((node|deno run -A) bin\/.*)\n$/.exec(second.stderr);
-  const child = spawn('sh', ['-c', `exec ${command}`]);
+needs(test, 'POSIX')('its last lines keep the drawn seed, and work in a subfolder', async () => {
+  const { stderr } = start(temporaryFolder(), '', 'docs');
+  const [, cd, command] = /in a browser.*\n {2}(cd .*)\n {2}(.*)\n$/.exec(stderr);
+  const child = spawn('sh', ['-c', `${cd} && exec ${command}`], { cwd: 'docs' });
   const ended = once(child, 'close');
   let printed = '';
   child.stderr.on('data', (text) => (printed += text));
   try {
     const pattern = /step the nodes at (\S+)\n/;
     await until('it prints a URL', () => pattern.test(printed) || child.exitCode !== null);
+    assert.match(printed, /^Repeated 3 of 45 runs/m);
     assert.match(printed, 'the 34 node services of karate');
     assert.ok((await fetch(pattern.exec(printed)[1])).ok);
   } finally {

@@ -18,7 +18,7 @@ import {
 import { listServeArguments } from '../serve/arguments.ts';
 import { withInterruption } from '../terminal/interruption.ts';
 import type { NodesUi } from './nodes-ui.ts';
-import { formatRepeatCommand } from './repeat-command.ts';
+import { formatRepeatCommands } from './repeat-command.ts';
 import type { CommandExecutors } from './run-planned.ts';
 
 /**
@@ -96,9 +96,9 @@ export function onLocalNodeServices(
       return createNodeExecutor(ui?.watch(provider) ?? provider, retry, onStarting);
     },
     describe: () => provider!.describe(),
-    async finish() {
+    async finish(sameRuns) {
       if (keep === undefined) {
-        if (provider !== undefined) adviseKeep();
+        if (provider !== undefined) adviseKeep(sameRuns);
         return 0;
       }
       const { keepNodes } = await import('./keep-nodes.ts');
@@ -112,7 +112,8 @@ export function onLocalNodeServices(
   };
 }
 
-function adviseKeep(): void {
+function adviseKeep(sameRuns: readonly string[]): void {
   console.error('To watch and step the nodes in a browser, run this, and open the URL it prints:');
-  console.error(`  ${formatRepeatCommand('--keep', '10min')}`);
+  for (const line of formatRepeatCommands(['--keep', '10min', ...sameRuns]))
+    console.error(`  ${line}`);
 }

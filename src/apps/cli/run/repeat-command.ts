@@ -3,11 +3,14 @@ import { fileURLToPath } from 'node:url';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 import { shellWord } from '../../../base/text/index.ts';
 
-/** Returns the command line of this process with further flags, for the user to paste in the same folder. */
-export function formatRepeatCommand(...flags: readonly string[]): string {
+/** Returns the lines that the user can paste to repeat the command of this process with further flags. */
+export function formatRepeatCommands(flags: readonly string[]): string[] {
   // At the end, the flags could follow "--", and be taken for paths.
   const args = process.argv.slice(2).toSpliced(1, 0, ...flags);
-  return [...listProgramWords(), ...args].map(shellWord).join(' ');
+  const command = [...listProgramWords(), ...args].map(shellWord).join(' ');
+  // npm and Deno run a script in the folder of its package, wherever the user is.
+  const folder = relative(process.env.INIT_CWD ?? '.', '.');
+  return folder === '' ? [command] : [`cd ${shellWord(folder)}`, command];
 }
 
 function listProgramWords(): string[] {
