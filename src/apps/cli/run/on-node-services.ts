@@ -17,8 +17,8 @@ import {
 } from '../flags/on-kubernetes-flags.ts';
 import { listServeArguments } from '../serve/arguments.ts';
 import { withInterruption } from '../terminal/interruption.ts';
+import { adviseKeep } from './advise-keep.ts';
 import type { NodesUi } from './nodes-ui.ts';
-import { formatRepeatCommands } from './repeat-command.ts';
 import type { CommandExecutors } from './run-planned.ts';
 
 /**
@@ -110,10 +110,4 @@ export function onLocalNodeServices(
       await Promise.all([ui?.stop(), provider?.close()]);
     },
   };
-}
-
-function adviseKeep(sameRuns: readonly string[]): void {
-  console.error('To watch and step the nodes in a browser, run this, and open the URL it prints:');
-  for (const line of formatRepeatCommands(['--keep', '10min', ...sameRuns]))
-    console.error(`  ${line}`);
 }

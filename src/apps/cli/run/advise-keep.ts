@@ -3,14 +3,15 @@ import { fileURLToPath } from 'node:url';
 import { resolveProgramFile } from '../../../base/runtime/index.ts';
 import { shellWord } from '../../../base/text/index.ts';
 
-/** Returns the lines that the user can paste to repeat the command of this process with further flags. */
-export function formatRepeatCommands(flags: readonly string[]): string[] {
-  // At the end, the flags could follow "--", and be taken for paths.
-  const args = process.argv.slice(2).toSpliced(1, 0, ...flags);
-  const command = [...listProgramWords(), ...args].map(shellWord).join(' ');
+/** Prints the command of this process with `--keep` and further flags, for the user to paste. */
+export function adviseKeep(flags: readonly string[]): void {
+  console.error('To watch and step the nodes in a browser, run this, and open the URL it prints:');
   // npm and Deno run a script in the folder of its package, wherever the user is.
   const folder = relative(process.env.INIT_CWD ?? '.', '.');
-  return folder === '' ? [command] : [`cd ${shellWord(folder)}`, command];
+  if (folder !== '') console.error(`  cd ${shellWord(folder)}`);
+  // At the end, the flags could follow "--", and be taken for paths.
+  const args = process.argv.slice(2).toSpliced(1, 0, '--keep', '10min', ...flags);
+  console.error(`  ${[...listProgramWords(), ...args].map(shellWord).join(' ')}`);
 }
 
 function listProgramWords(): string[] {
