@@ -1,10 +1,9 @@
 /**
  * Analysis of stored runs.
  *
- * results/ lists, reads, verifies and packs simulations. compare/ summarizes their rows and compares them with a
- * baseline. best/ races algorithms to find the fastest. report/ renders a comparison as figures, and as a document that
- * includes the methods. explain/ shows why a run breaks a property. membership/ records what peers believe about each
- * node over time.
+ * results/ lists, reads, verifies and packs simulations. compare/ compares their rows, live/ predicts live runs, and
+ * best/ races algorithms. answer/ words what they find, and report/ renders it as figures and documents. explain/ shows
+ * why a run breaks a property. membership/ records what peers believe about each node over time.
  *
  * Import each subfolder through its index.ts, so that a command loads only what it uses.
  */

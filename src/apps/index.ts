@@ -7,6 +7,6 @@
  * - web-ui/ is the web UI: server/ serves the browser code in web/, and replay/ replays stored runs, both on the server
  *   and in the browser.
  *
- * Each app has a separate entry point, which is listed in package.json or build.ts.
+ * Each app has a separate entry point, listed in package.json or build.ts. licenses/ collects their notices.
  */
 export {};

@@ -7,7 +7,7 @@
  * - plan/ turns each Simulation into a plan, with all defaults resolved.
  * - studies/ reads and plans a study file, and generate/ makes the series of graphs that a study or a command asks for.
  * - manifests/ stores plans with their results, and rebuilds them from there.
- * - plugins/ loads the code that plans refer to.
+ * - plugins/ loads the code that plans refer to, and programs/ wraps a user's program as a protocol.
  * - estimate/ predicts the time, memory and disk space that a plan needs.
  * - run/ splits a plan into runs and hands them to executors. Executors work in this thread, in worker threads, or on
  *   hosts that the caller provides.
