@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { normalQuantile } from '../../src/base/statistics/index.ts';
+import { normalQuantile } from '../../src/base/statistics/normal.ts';
 import type { FamilyParameters } from '../../src/graph/generators/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';

@@ -1,5 +1,6 @@
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
-import { mean, normalQuantile } from '../../src/base/statistics/index.ts';
+import { mean } from '../../src/base/statistics/index.ts';
+import { normalQuantile } from '../../src/base/statistics/normal.ts';
 import { generate } from '../../src/graph/generators/index.ts';
 import { components, type Graph } from '../../src/graph/index.ts';
 import { createHost } from '../../src/simulator/engine/index.ts';

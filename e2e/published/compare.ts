@@ -1,10 +1,10 @@
 import {
   mean,
-  normalQuantile,
   standardDeviation,
   studentProbability,
   studentQuantile,
 } from '../../src/base/statistics/index.ts';
+import { normalQuantile } from '../../src/base/statistics/normal.ts';
 
 /** Rounds of a group on one graph. */
 export interface GraphRounds {

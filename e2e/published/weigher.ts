@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Graph } from '../../src/graph/index.ts';
 import type { SimulationPlan } from '../../src/simulator/plan/index.ts';
-import { weigh } from '../../src/strategies/index.ts';
 import type { NodeMeasures } from '../../src/strategies/view.ts';
+import { weigh } from '../../src/strategies/weights.ts';
 
 /** Weights by slot, and the indices of the partitions that lead to them. Their runs can be executed together. */
 interface SharedWeights {

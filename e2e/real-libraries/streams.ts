@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { mean } from '../../src/base/statistics/index.ts';
 import { complete } from '../../src/graph/generators/index.ts';
 import { broadcastOf } from '../../src/simulator/engine/events/run.fixture.ts';
-import { createTimedRun } from '../../src/simulator/engine/index.ts';
+import { createTimedRun } from '../../src/simulator/engine/events/run.ts';
 import flood from '../../src/simulator/model/protocols/builtin/flood.ts';
 import { nearestRank, percent, type Row, rowsOf, type Section, shown, table } from './simulate.ts';
 

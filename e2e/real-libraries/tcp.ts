@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { mean, median } from '../../src/base/statistics/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';
 import { broadcastOf } from '../../src/simulator/engine/events/run.fixture.ts';
-import { createTimedRun } from '../../src/simulator/engine/index.ts';
+import { createTimedRun } from '../../src/simulator/engine/events/run.ts';
 import {
   casesCsv,
   nearestRank,

@@ -4,7 +4,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Row, readGraph, simulate } from '../../src/apps/library/index.ts';
-import { mean, normalQuantile, standardDeviation } from '../../src/base/statistics/index.ts';
+import { mean, standardDeviation } from '../../src/base/statistics/index.ts';
+import { normalQuantile } from '../../src/base/statistics/normal.ts';
 import { csvRecords } from '../../src/simulator/results/csv-records.ts';
 import { publicData } from '../../testing/public-data.ts';
 import { exitCode, report, skip } from '../../testing/report.ts';

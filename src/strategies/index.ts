@@ -23,4 +23,3 @@ export {
 export { executions } from './parameters.ts';
 export type { Measure, ParameterSchema, Parameters, Strategy } from './strategy.ts';
 export type { NodeMeasures } from './view.ts';
-export { weigh } from './weights.ts';

@@ -26,7 +26,6 @@ export {
   type ShareTest,
   testLateShare,
 } from './late-share.ts';
-export { normalQuantile } from './normal.ts';
 export { rateInterval } from './rate.ts';
 export {
   pairedMeans,

@@ -2,7 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readGraphFile } from '../formats/graph-file.fixture.ts';
 import { messageOf, withFile } from '../formats/temporary-file.fixture.ts';
-import { readCommunities, withCommunityAttribute } from './index.ts';
+import { withCommunityAttribute } from './attributes.ts';
+import { readCommunities } from './index.ts';
 
 /** A graph with the nodes d, b, a, and one with 3, 5, 10. */
 const FRIENDS = 'd b\nb a\n';

@@ -1,2 +1,1 @@
-export { withCommunityAttribute } from './attributes.ts';
 export { readCommunities, readNodeData } from './node-data.ts';

@@ -19,8 +19,6 @@
  * live/ runs the same driver by a real clock. hosted-run.ts runs the nodes of one host and records what they do in a
  * trace (trace.ts). judge.ts computes the outcomes from that trace.
  */
-export type { TimedMeasurements } from './events/measurements.ts';
-export { createTimedRun } from './events/run.ts';
 export { createHost, type Host } from './host.ts';
 export type { ExplainedPick } from './rounds/explain.ts';
 export { createLanes, type LaneCount, type Lanes } from './rounds/lanes/lanes.ts';

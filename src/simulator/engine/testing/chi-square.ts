@@ -1,4 +1,4 @@
-import { normalQuantile } from '../../../base/statistics/index.ts';
+import { normalQuantile } from '../../../base/statistics/normal.ts';
 
 /**
  * For the tests of this folder: how far a standard normal statistic of a correct program may be from 0. The tests make
