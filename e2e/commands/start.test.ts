@@ -11,7 +11,8 @@ import { until } from '../../testing/until.ts';
 const START = 'Deno' in globalThis ? 'deno task start' : 'npm start --';
 
 function start(results, flags = '--seed 1', cwd = '.') {
-  const line = `${START} ${flags} --results "${results}"`;
+  // Deno keeps the folder of an outer task, such as `deno task test`.
+  const line = `unset INIT_CWD; ${START} ${flags} --results "${results}"`;
   const { status, stdout, stderr } = spawnSync(line, { shell: true, encoding: 'utf8', cwd });
   assert.is(status, 0, stderr);
   return { stdout, stderr };
