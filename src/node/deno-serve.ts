@@ -5,7 +5,7 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GossipError } from '../base/errors/index.ts';
-import { rejectManualPeriod } from './clock/clock.ts';
+import { rejectManualPeriod } from './clock/period.ts';
 import { readProgramOptions } from './environment.ts';
 import { createNodePlatform } from './node-platform.ts';
 import type { EmbeddedNode } from './options.ts';

@@ -1,12 +1,12 @@
 import { type Agent, request } from 'node:http';
-import { type Endpoint, usesTls } from '../server/endpoint.ts';
+import { usesTls } from '../server/endpoint.ts';
 import { createAgent } from '../server/http/agent.ts';
 import { metricsText } from '../server/telemetry/metrics.ts';
 import { type ClientCredentials, followRenewals } from '../server/tls/credentials.ts';
 import { openIsolatedStrategies } from '../strategies/files/strategy-files.ts';
 import { EXCHANGE_PATH, type PostExchange } from '../transport/http.ts';
 import type { SocketBudget } from '../transport/tcp/budget.ts';
-import { createTcpTransport } from '../transport/tcp/tcp.ts';
+import { createTcpTransport, resolveSeed } from '../transport/tcp/tcp.ts';
 import type { Platform } from './open-node.ts';
 
 /**
@@ -20,6 +20,7 @@ export function createNodePlatform(
 ): Platform {
   return {
     createTransport: (settings) => createTcpTransport(settings, budget),
+    resolveSeed,
     postExchange: createPost(credentials),
     openStrategies: ({ strategyDirectory }) =>
       openIsolatedStrategies(strategyDirectory ? [strategyDirectory] : []),
@@ -30,15 +31,15 @@ export function createNodePlatform(
 /** Unlike `fetch`, node:http can present a certificate, and shows whether a connection was made. */
 function createPost(credentials?: ClientCredentials): PostExchange {
   // An agent keeps the credentials that it was created with. The connections of earlier agents close when idle.
-  const currentAgents = followRenewals<object, Map<Endpoint, Agent>>(
+  const currentAgents = followRenewals<object, Map<string, Agent>>(
     credentials ?? {},
     () => new Map(),
   );
   return (neighbor, { body, ...options }) =>
     new Promise((resolve, reject) => {
       const agents = currentAgents();
-      const agent = agents.get(neighbor) ?? createAgent(neighbor, credentials);
-      agents.set(neighbor, agent);
+      const agent = agents.get(neighbor.url!) ?? createAgent(neighbor, credentials);
+      agents.set(neighbor.url!, agent);
       const call = request(neighbor.url + EXCHANGE_PATH, { ...options, method: 'POST', agent });
       let isSent = false;
       function send(): void {

@@ -3,6 +3,7 @@ import { deriveStreamKey, integer, Purpose } from '../base/random/index.ts';
 import { drawSeed, wordsOfHash } from '../base/random/seeds.ts';
 import type { PickWeights } from '../strategies/partners/partners.ts';
 import { RANDOM_START_MAXIMUM } from './defaults.ts';
+import { type Change, createValueHistory, type ValueHistory } from './history.ts';
 import { createPicker, type Picker, type PickerSnapshot } from './picker.ts';
 import type { NodeSettings } from './settings.ts';
 import { locateRun, type RunPosition } from './state.ts';
@@ -18,9 +19,6 @@ export interface SimulationSettings
   /** Whether each node of the graph weights all its neighbors equally. Default: a guess. */
   readonly isUniform?: boolean;
 }
-
-/** A value, and the number of exchanges in the run after which the node first had it. */
-type Change = readonly [participations: number, value: number];
 
 /** The length of the history of a node that has a period, whose run never ends. */
 const MAX_HISTORY = 1000;
@@ -62,6 +60,10 @@ export interface GossipNode {
    * period keeps only the last `MAX_HISTORY`.
    */
   history(limit?: number): number[];
+  /** Returns the names of its current neighbors, in the order of `weights`. */
+  neighbors(): readonly string[];
+  /** Replaces its neighbors. Only a strategy knows the layout of what it has learned, so it begins anew. */
+  setNeighbors(names: readonly string[]): void;
   /** Whether a neighbor has this name. */
   isNeighbor(name: string): boolean;
   /** Takes the next turn of the run, and returns the name of the picked neighbor. */
@@ -110,12 +112,13 @@ export function createNode(
   restored?: NodeSnapshot,
 ): GossipNode {
   const { name, log, period } = settings;
-  const neighbors = settings.neighbors.map((neighbor) => neighbor.name);
+  const firstNeighbors = settings.neighbors.map((neighbor) => neighbor.name);
   const { executions } = weights;
-  const slots = new Map(neighbors.map((neighbor, slot) => [neighbor, slot]));
   const seed = settings.seed ?? restored?.seed ?? drawSeed();
   const maxHistory = period === undefined ? Infinity : MAX_HISTORY;
 
+  let neighbors: readonly string[] = firstNeighbors;
+  let slots = toSlots(neighbors);
   let current: SimulationSettings;
   let simulation: { seed: number; graphWords: number[] };
   let first: number;
@@ -156,6 +159,16 @@ export function createNode(
     picker.restore(snapshot);
   }
 
+  function setNeighbors(names: readonly string[]): void {
+    neighbors = names;
+    slots = toSlots(names);
+    // With the same draws, each new picker would rank the same neighbor first.
+    const draws = { ...simulation, seed: drawSeed(), index: current.index };
+    const row = weights.forNeighbors(names);
+    picker = createPicker({ ...settings, neighbors }, row, execution, draws);
+    picker.begin(repetition, history.latest());
+  }
+
   const { repetitions, graphHash, index } = settings;
   configure(restored?.simulation ?? { repetitions, graphHash, index });
   if (restored !== undefined) restore(restored);
@@ -194,6 +207,8 @@ export function createNode(
     changedAt: () => changedAt,
     participations: () => history.participations(),
     history: (limit = Infinity) => history.list(limit),
+    neighbors: () => neighbors,
+    setNeighbors,
     isNeighbor: (name) => slots.has(name),
 
     snapshot: () => ({
@@ -203,7 +218,8 @@ export function createNode(
       repetition,
       round,
       ...history.snapshot(),
-      ...picker.snapshot(),
+      // A restored node begins with the neighbors of its settings.
+      ...(neighbors === firstNeighbors ? picker.snapshot() : { weights: null }),
     }),
 
     pick: () => neighbors[picker.pick(++round, history.latest())],
@@ -226,52 +242,14 @@ export function createNode(
   };
 }
 
+function toSlots(names: readonly string[]): Map<string, number> {
+  return new Map(names.map((name, slot) => [name, slot]));
+}
+
 /** Calls `onChange` once the current exchange is complete, so that it may use the node, and cannot break it. */
 function reportChange(value: number, { onChange, log }: NodeSettings): void {
   if (onChange === undefined) return;
   Promise.resolve(value)
     .then(onChange)
     .catch((error) => log('onChange failed', { problem: `${error}` }));
-}
-
-type ValueHistory = ReturnType<typeof createValueHistory>;
-
-/**
- * Creates the run-length encoded list of a node's values in one run: its start value, then one for each exchange.
- *
- * @param maxLength the number of values to keep
- */
-function createValueHistory(
-  initial: Pick<NodeSnapshot, 'participations' | 'changes'>,
-  maxLength: number,
-) {
-  let { participations } = initial;
-  const changes = [...initial.changes];
-  const latest = (): number => changes[changes.length - 1][1];
-
-  function dropOldValues(): void {
-    const oldest = participations + 1 - maxLength;
-    while (changes.length > 1 && changes[1][0] <= oldest) changes.shift();
-    if (changes[0][0] < oldest) changes[0] = [oldest, changes[0][1]];
-  }
-
-  dropOldValues();
-  return {
-    latest,
-    participations: () => participations,
-    add(value: number): void {
-      participations++;
-      if (value !== latest()) changes.push([participations, value]);
-      dropOldValues();
-    },
-    list(limit: number): number[] {
-      const skipped = Math.max(participations + 1 - limit, changes[0][0]);
-      let change = 0;
-      return Array.from({ length: participations + 1 - skipped }, (_, offset) => {
-        while (change + 1 < changes.length && changes[change + 1][0] <= skipped + offset) change++;
-        return changes[change][1];
-      });
-    },
-    snapshot: () => ({ participations, changes: [...changes] }),
-  };
 }

@@ -6,17 +6,22 @@ import type { metricsText } from '../server/telemetry/metrics.ts';
 import { type Algorithms, createAlgorithms, STRATEGY } from '../strategies/algorithms.ts';
 import type { Parameters } from '../strategies/strategy.ts';
 import { createHttpTransport, type HttpTransport, type PostExchange } from '../transport/http.ts';
+import { listAddresses } from '../transport/names.ts';
 import type { PeerListener, PeerTransport } from '../transport/transport.ts';
+import type { ClockParts, NodeClock } from './clock/clock.ts';
 import { createNodeController, type NodeController } from './controller/controller.ts';
+import type { ResolveSeed } from './neighbors/seeds.ts';
 import { createNode } from './node.ts';
 import type { NodeSettings } from './settings.ts';
 import { openNodeStorage } from './storage.ts';
-import { loadWeights } from './weights.ts';
+import { loadWeights, type NodeWeights } from './weights.ts';
 
 /** What a node needs beyond web APIs. */
 export interface Platform {
   /** Creates the default transport for neighbors without a URL. Absent if the runtime has no TCP. */
   createTransport?(settings: NodeSettings): PeerTransport;
+  /** Looks up a seed for that transport. */
+  readonly resolveSeed?: ResolveSeed;
   readonly postExchange: PostExchange;
   /** Returns the built-in strategies, and those in the folder of the settings. */
   openStrategies(settings: NodeSettings): Algorithms;
@@ -57,7 +62,8 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
   const transport = createHttpTransport(settings, platform.postExchange, others);
   const storage = await openNodeStorage(settings, weights);
   const node = createNode(settings, weights, storage?.restored?.node);
-  const controller = createNodeController(node, transport, settings, storage);
+  const createClock = await loadClock(settings, weights, platform);
+  const controller = createNodeController(node, transport, settings, storage, createClock);
   const listener = await transport.listen(name, controller.answer);
   const hash = createSha256();
   hash.update(
@@ -76,15 +82,33 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
   };
 }
 
+/** Only a node with a period loads its code, because hundreds of others may start at once. */
+async function loadClock(
+  settings: NodeSettings,
+  { needsMeasures }: NodeWeights,
+  { resolveSeed }: Platform,
+): Promise<((parts: ClockParts) => NodeClock) | undefined> {
+  if (settings.period === undefined) return undefined;
+  const { createNodeClock } = await import('./clock/clock.ts');
+  const resolve: ResolveSeed = (!settings.transport && resolveSeed) || (async (seed) => [seed]);
+  return (parts) => createNodeClock(parts, settings, needsMeasures, resolve);
+}
+
 /** Anyone can use a peer port, so a node whose neighbors all have URLs opens one only if its settings name it. */
 function createDefaultTransport(settings: NodeSettings, platform: Platform): PeerTransport | null {
-  const { neighbors, peerPort, nameOption } = settings;
+  const { neighbors, seeds, advertise, peerPort, nameOption } = settings;
   const { createTransport } = platform;
-  const withoutUrl = neighbors.find(({ address }) => address?.url === undefined)?.name;
-  if (withoutUrl !== undefined) {
-    if (createTransport !== undefined) return createTransport(settings);
+  if (seeds.length > 0 && advertise === undefined && seeds.every(({ address }) => address.url))
     throw inputError(
-      `transport is missing, and this runtime cannot reach ${withoutUrl} over TCP: give its URL in ${nameOption('neighbors')}, as in ${withoutUrl}=https://example.org, or pass a transport`,
+      `${nameOption('advertise')} is missing, and with only URLs in ${nameOption('join')}, this node cannot find out its address: set it to the URL or the host:port at which members reach it`,
+    );
+  if (listAddresses(settings).some((address) => address?.url === undefined)) {
+    if (createTransport !== undefined) return createTransport(settings);
+    const withoutUrl = neighbors.find(({ address }) => address?.url === undefined)?.name;
+    throw inputError(
+      withoutUrl === undefined
+        ? `transport is missing, and this runtime has no TCP: give URLs in ${nameOption('join')} and ${nameOption('advertise')}, or pass a transport`
+        : `transport is missing, and this runtime cannot reach ${withoutUrl} over TCP: give its URL in ${nameOption('neighbors')}, as in ${withoutUrl}=https://example.org, or pass a transport`,
     );
   }
   if (peerPort === undefined || createTransport === undefined) return null;

@@ -1,7 +1,7 @@
 import type { Measure, Strategy } from '../strategies/strategy.ts';
 import type { PeerTransport } from '../transport/transport.ts';
 
-/** The options of a node service. Only `name` and `neighbors` are required. */
+/** The options of a node service. Only `name` is required, with `neighbors` or `join`. */
 export interface NodeServiceOptions {
   /** The name by which its neighbors know it: letters, digits, ".", "_" and "-". */
   readonly name: string;
@@ -9,7 +9,17 @@ export interface NodeServiceOptions {
    * Its neighbors, each as `name`, `name:port`, `name=host:port` or `name=URL`. Over TCP, a name without a host is the
    * host name, and the default port is this node's `peerPort`. A neighbor with a URL is called over HTTP.
    */
-  readonly neighbors: readonly string[];
+  readonly neighbors?: readonly string[];
+  /**
+   * In place of `neighbors`: seeds, each as `host`, `host:port` or a URL. A host may have many addresses, and may be this
+   * node. The node joins their cluster, in which all members are neighbors. It implies a `period` of 1 s.
+   */
+  readonly join?: readonly string[];
+  /**
+   * The `host:port` or URL at which other nodes reach a node with a period. Default: its peer port, at the address that
+   * its connections to them have.
+   */
+  readonly advertise?: string;
   /** The strategy that picks partners, with `_memory` or `_complex_memory` if wanted. Default: `default`. */
   readonly algorithm?: string;
   /** The parameters of the algorithm. A list is a sweep: see `repetitions`. */
@@ -44,16 +54,16 @@ export interface NodeServiceOptions {
   /** Carries its exchanges with neighbors that have no URL. Default, on Node and Deno: TCP. */
   readonly transport?: PeerTransport;
   /**
-   * The TCP port for its neighbors. Default: none if all neighbors have a URL, 50052 if all have a loopback address and
-   * a port, and otherwise 90.
+   * The TCP port for its neighbors. Default: none if all neighbors have a URL, 50052 with `join` or if all have a
+   * loopback address and a port, and otherwise 90.
    */
   readonly peerPort?: number;
   /**
-   * The address of that port. Default: 127.0.0.1 if all neighbors have a loopback address and a port; otherwise the
-   * address of `name`, or all addresses if it has none.
+   * The address of that port. Default: 127.0.0.1 if all neighbors or seeds have a loopback address and a port;
+   * otherwise the address of `name`, or all addresses if it has none or the node joins.
    */
   readonly peerHost?: string;
-  /** With false, its requests over TCP are exactly `name:value`, each on a new connection. Default: true. */
+  /** With false, its requests over TCP are exactly `name:value`, each on a new connection. Not with a period. Default: true. */
   readonly peerFraming?: boolean;
   /** A path, such as `/gossip`, under which it also serves all its routes. */
   readonly pathPrefix?: string;
@@ -61,20 +71,27 @@ export interface NodeServiceOptions {
   readonly allowOrigins?: readonly string[];
   /**
    * If set, calls must send it in the header `gossip-token`. Health checks, metrics and exchanges do not. Without it, a
-   * fetch handler refuses `OfferValue`.
+   * fetch handler refuses `OfferValue` and `EntryService`, and with a period, `StopApplication`.
    */
   readonly token?: string;
   /**
-   * The token that it requires in exchanges over HTTP and, with a `period`, over TCP. It authorizes nothing else. A
-   * node with `token` needs it to exchange over HTTP.
+   * The secret that all nodes share. It authorizes only exchanges. A node with a `period` seals its messages with it, and
+   * needs it beyond loopback and for URLs. One without sends it in exchanges over HTTP, and needs it if it has `token`.
    */
   readonly peerToken?: string;
-  /** Allows it to send `peerToken` to `http://` URLs beyond loopback. */
+  /** A second token whose messages a node with a period accepts, while `peerToken` is being replaced. */
+  readonly acceptedPeerToken?: string;
+  /** Allows a node without a period to send `peerToken` to `http://` URLs beyond loopback. */
   readonly peerInsecure?: boolean;
   /** Where it keeps its state, from which a node with the same options continues. Default: only in memory. */
   readonly storage?: NodeStorage;
   /** Called with the new value after each change. It may not be saved yet. Errors are logged. */
   readonly onChange?: (value: number) => unknown;
+  /**
+   * Called after each change of an entry on this node, with undefined if it was deleted, but not for the saved entries
+   * at the start. The change may not be saved yet. Errors are logged.
+   */
+  readonly onEntry?: (key: string, value: string | undefined) => unknown;
   /** Called by `StopApplication`, whose response does not wait for it. Default: closes the service. */
   readonly onStop?: () => unknown;
   /** Receives warnings and failed exchanges. Default: JSON lines on standard error. */
@@ -92,19 +109,29 @@ export interface NodeStorage {
 }
 
 /**
- * A running node that your program can use directly. `offer` and `gossip` resolve once the state is saved. They reject
- * with a GossipError `failed` if it cannot be saved, or if the node is closed.
+ * A running node that your program can use directly. `put`, `delete`, `offer` and `gossip` resolve once the state is
+ * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries need a period.
  */
 export interface EmbeddedNode {
   /** Answers calls in gRPC-web and Connect, and /healthz. On Node and Deno, it also answers /metrics. */
   readonly fetch: (request: Request) => Promise<Response>;
   /**
    * Finishes the exchanges in flight, rejects new ones, and leaves the transport. It may be called again. A node with a
-   * period ends its clock, and does not wait for replies.
+   * period says that it leaves, and waits up to 5 s until a neighbor that stays has its entries.
    */
   readonly close: () => Promise<void>;
   /** The port on which it listens for its neighbors, if its transport has ports. */
   readonly peerPort?: number;
+  /** Writes a text under a key. Rejects with `input` if either is too long, and with `failed` if the store is full. */
+  readonly put: (key: string, value: string) => Promise<void>;
+  /** Returns the value that this node has for a key. */
+  readonly get: (key: string) => string | undefined;
+  /** Deletes a key, whether or not this node has a value for it. */
+  readonly delete: (key: string) => Promise<void>;
+  /** Returns a copy of the entries, or of those whose keys begin with a prefix, in the order of their keys. */
+  readonly entries: (prefix?: string) => Map<string, string>;
+  /** Returns the sorted names of this node and its current neighbors. With `join`, these are all members. */
+  readonly members: () => string[];
   /** Returns the current value. */
   readonly value: () => number;
   /** Offers an int32, which the node keeps if it is smaller. Resolves to the value afterward. */

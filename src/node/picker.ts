@@ -6,7 +6,7 @@ import type { Learner } from '../strategies/partners/learner.ts';
 import { learn } from '../strategies/partners/memory.ts';
 import { createPartners, type PickWeights } from '../strategies/partners/partners.ts';
 import type { NodeSettings } from './settings.ts';
-import type { NodeWeights } from './weights.ts';
+import type { RowWeights } from './weights.ts';
 
 /** What exchanges have changed about a node's picks. */
 export interface PickerSnapshot {
@@ -59,10 +59,15 @@ interface Draws {
 
 const NOTHING_TOLD = new Float64Array(0);
 
-/** Creates a picker with the code of src/simulator/model, on a graph that consists only of the node's own neighbors. */
+/** Creates a picker with the same code as the simulator, on a graph that consists only of the node's own neighbors. */
 export function createPicker(
-  { name, neighbors: { length: degree }, period, log }: NodeSettings,
-  { memory, executions, weigh, numbers, createLearner }: NodeWeights,
+  {
+    name,
+    neighbors: { length: degree },
+    period,
+    log,
+  }: Omit<NodeSettings, 'neighbors'> & { readonly neighbors: readonly unknown[] },
+  { memory, executions, weigh, numbers, createLearner }: RowWeights,
   execution: number,
   draws: Draws,
 ): Picker {
@@ -130,7 +135,7 @@ export function createPicker(
     restore(snapshot) {
       choice.memory?.weights.set(snapshot.weights ?? []);
       for (const [key, array] of Object.entries(learner?.state ?? {}))
-        array.set(snapshot.learned![key]);
+        array.set(snapshot.learned?.[key] ?? []);
     },
   };
 }

@@ -15,8 +15,9 @@ import type { Credentials } from '../server/tls/credentials.ts';
 import { EXCHANGE_PATH } from '../transport/http.ts';
 import type { SocketBudget } from '../transport/tcp/budget.ts';
 import { findCallerHost } from '../transport/tcp/tcp.ts';
-import { rejectManualPeriod } from './clock/clock.ts';
+import { rejectManualPeriod } from './clock/period.ts';
 import type { NodeController } from './controller/controller.ts';
+import { listMessageLimits } from './message-limits.ts';
 import { createNodePlatform } from './node-platform.ts';
 import { openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
@@ -78,14 +79,15 @@ export async function serveNode(
   let web: OnePort;
 
   function stop(deadline = STOP_DEADLINE): Promise<void> {
-    stopping ??= shutDown(performance.now() + deadline);
+    stopping ??= shutDown(deadline);
     return stopping;
   }
 
-  async function shutDown(end: number): Promise<void> {
+  async function shutDown(deadline: number): Promise<void> {
+    const end = performance.now() + deadline;
     await Promise.race([
-      opened.controller.stop(),
-      sleep(Math.max(end - performance.now(), 0), undefined, { ref: false }),
+      opened.controller.stop(Math.max(deadline - MIN_DRAIN_MS, 0)),
+      sleep(deadline, undefined, { ref: false }),
     ]);
     await opened.listener.close();
     await web.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
@@ -109,6 +111,7 @@ export async function serveNode(
       certified: ca !== undefined,
       methods: { '/gossip.v1.StepService/TakeSteps': 'stream' },
       peerPath: EXCHANGE_PATH,
+      limits: listMessageLimits(settings),
       judge: ({ headers }) =>
         rejectForeignPage(headers, { host: address.host, credentials, allowOrigins }) ??
         'unauthenticated',
@@ -141,7 +144,7 @@ export async function serveNode(
   log('listening', {
     ...ports,
     algorithm: opened.settings.algorithm,
-    neighbors: settings.neighbors.length,
+    ...(settings.join ? { join: settings.join } : { neighbors: settings.neighbors.length }),
     seed: opened.controller.node.seed,
     ...(settings.period && { period: settings.period }),
   });

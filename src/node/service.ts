@@ -2,11 +2,15 @@ import { GossipError, inputError } from '../base/errors/index.ts';
 import { fetchHandler } from '../server/http/connect/fetch.ts';
 import { createAlgorithms } from '../strategies/algorithms.ts';
 import { postWithFetch } from '../transport/http.ts';
-import { CallError } from './controller/controller.ts';
+import { CallError } from './controller/call-error.ts';
+import type { Entries } from './entries/entries.ts';
 import { openNode, type Platform } from './open-node.ts';
 import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
 import { checkValue, resolveOptions } from './settings.ts';
 import { createNodeSite } from './site.ts';
+
+/** How long a node with a period may take to hand its entries over when it closes, in milliseconds. */
+const CLOSE_DEADLINE = 5000;
 
 /** Creates a node with a fetch handler, and starts its clock. Throws the errors of `resolveOptions` and `openNode`. */
 export async function createService(
@@ -23,7 +27,7 @@ export async function createService(
   }
 
   async function shutDown(): Promise<void> {
-    await controller.stop();
+    await controller.stop(CLOSE_DEADLINE);
     await listener.close();
     await save();
   }
@@ -40,9 +44,7 @@ export async function createService(
     try {
       return await apply();
     } catch (cause) {
-      throw cause instanceof CallError
-        ? new GossipError('failed', cause.message, { cause })
-        : cause;
+      throwForProgram(cause);
     } finally {
       await save();
     }
@@ -52,6 +54,14 @@ export async function createService(
     const problem = checkValue(value);
     if (problem !== null) throw inputError(`the offered value ${problem}`);
     return change(() => controller.offer(value));
+  }
+
+  function read<Result>(look: (entries: Entries) => Result): Result {
+    try {
+      return look(controller.openEntries('read'));
+    } catch (cause) {
+      throwForProgram(cause);
+    }
   }
 
   async function gossip(): Promise<void> {
@@ -69,7 +79,26 @@ export async function createService(
 
   const fetch = fetchHandler(createNodeSite(opened, stop, 'anyone'));
   controller.clock?.start();
-  return { fetch, close, peerPort: listener.port, value: controller.node.value, offer, gossip };
+  return {
+    fetch,
+    close,
+    offer,
+    gossip,
+    peerPort: listener.port,
+    value: controller.node.value,
+    put: (key, value) => change(() => controller.openEntries('write').put(key, value)),
+    delete: (key) => change(() => controller.openEntries('write').delete(key)),
+    get: (key) => read((entries) => entries.get(key)),
+    entries: (prefix = '') =>
+      read(({ list }) => new Map(list(prefix).map(({ write }) => [write.key, write.value!]))),
+    members: () => [settings.name, ...controller.node.neighbors()].sort(),
+  };
+}
+
+function throwForProgram(cause: unknown): never {
+  if (!(cause instanceof CallError)) throw cause;
+  const isInput = cause.status === 'InvalidArgument' || cause.status === 'FailedPrecondition';
+  throw new GossipError(isInput ? 'input' : 'failed', cause.message, { cause });
 }
 
 /** The platform of runtimes that have only web APIs. */

@@ -5,24 +5,32 @@ import { isName } from '../base/schema/index.ts';
 import { isRecord, toRecord } from '../base/schema/record.ts';
 import { readSecret } from '../base/schema/secret.ts';
 import { formatCount, quoted, redactUrl } from '../base/text/index.ts';
-import { isLoopback, isOrigin, isServiceLink } from '../server/address.ts';
-import { usesTls } from '../server/endpoint.ts';
+import { isOrigin, isServiceLink } from '../server/address.ts';
 import { jsonLog } from '../server/http/log.ts';
 import type { Measure } from '../strategies/index.ts';
-import { type NamedAddress, parseNamedAddress, parseNodeNumber } from '../transport/names.ts';
+import {
+  type Contacts,
+  parseNamedAddress,
+  parseNodeNumber,
+  parseSeed,
+  readEndpoint,
+} from '../transport/names.ts';
 import { MAX_VALUE, MIN_VALUE } from '../transport/transport.ts';
 import { MANUAL, PERIOD_RANGE, parsePeriod } from './clock/period.ts';
 import { DEFAULT_REPETITIONS } from './defaults.ts';
 import type { NodeServiceOptions } from './options.ts';
+import { findTokenProblems } from './tokens.ts';
+
+const TOKENS = ['token', 'peerToken', 'acceptedPeerToken'] as const;
+const JOIN_PERIOD = '1s';
 
 type Defaulted = 'algorithm' | 'repetitions' | 'index' | 'log' | 'nameOption';
 
 /** Valid options, with the defaults that are the same on every platform. */
 export interface NodeSettings
   extends Omit<NodeServiceOptions, Defaulted | 'neighbors'>,
-    Required<Pick<NodeServiceOptions, Defaulted>> {
-  readonly neighbors: readonly NamedAddress[];
-}
+    Required<Pick<NodeServiceOptions, Defaulted>>,
+    Contacts {}
 
 /**
  * Validates options, and adds their defaults.
@@ -34,13 +42,22 @@ export function resolveOptions(given: NodeServiceOptions): NodeSettings {
   const { name, log = jsonLog } = options;
   return {
     ...options,
-    neighbors: options.neighbors.map((text) => parseNamedAddress(text)!),
+    ...resolveContacts(options),
     algorithm: options.algorithm ?? 'default',
     repetitions: options.repetitions ?? DEFAULT_REPETITIONS,
     index: options.index ?? parseIndex(name) ?? 0,
     // Several nodes may share a process, and so a log.
     log: (message, fields) => log(message, { node: name, ...fields }),
     nameOption: options.nameOption ?? String,
+  };
+}
+
+function resolveContacts(options: NodeServiceOptions): Contacts & Pick<NodeSettings, 'period'> {
+  const { neighbors = [], join, peerPort, period = join && JOIN_PERIOD } = options;
+  return {
+    period,
+    neighbors: neighbors.map((text) => parseNamedAddress(text)!),
+    seeds: join?.map((text) => parseSeed(text, peerPort)!) ?? [],
   };
 }
 
@@ -57,8 +74,8 @@ export function validateOptions<Options extends NodeServiceOptions>(
   const nameOption = resolveNameOption(given);
   const problems: string[] = [];
   const reject = (problem: string): void => void problems.push(problem);
-  const options: Options & { token?: string; peerToken?: string } = { ...given };
-  for (const key of ['token', 'peerToken'] as const) {
+  const options: Options & Partial<Record<(typeof TOKENS)[number], string>> = { ...given };
+  for (const key of TOKENS) {
     if (isText(given[key]))
       options[key] = readSecret(nameOption(key), given[key], 'expected', reject);
   }
@@ -111,6 +128,11 @@ function checkPort(input: unknown): string | null {
   return `is ${formatInput(input)}, which Kubernetes sets for a Service of that name: set it to a port number, or set enableServiceLinks: false in the pod's spec`;
 }
 
+function checkPeerToken(input: unknown): string | null {
+  if (isText(input) && /^[\x21-\x7e]+$/.test(input)) return null;
+  return 'is not a token: it must be one or more ASCII characters, without spaces or line breaks';
+}
+
 /** Checks the value of a node. */
 export const checkValue: Check = integer(MIN_VALUE, MAX_VALUE);
 
@@ -138,6 +160,14 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
   neighbors: listOf(
     'neighbors, each as name, name:port, name=host:port or name=URL (http or https, without a user or a query)',
     (item) => isText(item) && parseNamedAddress(item) !== null,
+  ),
+  join: listOf(
+    'seeds, each as host, host:port or URL (http or https, without a user or a query)',
+    (item) => isText(item) && parseSeed(item) !== null,
+  ),
+  advertise: mustBe(
+    'the host:port or the URL at which other nodes reach this one, such as 10.0.0.7:50052',
+    (input) => isText(input) && readEndpoint(input) !== null,
   ),
   algorithm: mustBe('a name that "gossip strategies" lists, such as default', isText),
   parameters: mustBe('an object with a value or a list for each parameter', isRecord),
@@ -172,12 +202,11 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
   allowOrigins: listOf('origins, such as http://localhost:8080', (item) => isOrigin(`${item}`)),
   // A token must not appear in a message.
   token: (input) => (isText(input) ? null : 'is empty or not a string: it must be the token'),
-  peerToken: (input) =>
-    isText(input) && /^[\x21-\x7e]+$/.test(input)
-      ? null
-      : 'is not a token: it must be one or more ASCII characters, without spaces or line breaks',
+  peerToken: checkPeerToken,
+  acceptedPeerToken: checkPeerToken,
   peerInsecure: BOOLEAN,
   onChange: mustBe('a function', isFunction),
+  onEntry: mustBe('a function', isFunction),
   onStop: mustBe('a function', isFunction),
   log: mustBe('a function', isFunction),
   nameOption: mustBe('a function', isFunction),
@@ -185,7 +214,7 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
 
 /** Yields a sentence for each option that is missing, invalid, or in conflict with another. */
 export function* findProblems(options: NodeServiceOptions): Generator<string> {
-  const { name, neighbors, measures = {}, seed, index, numbers } = options;
+  const { name, join, neighbors = join && [], measures = {}, seed, index, numbers } = options;
   const nameOption = resolveNameOption(options);
   const invalid = [
     ...runChecks({ ...options, name, neighbors }, CHECKS, nameOption),
@@ -196,10 +225,14 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
 
   const NAME = nameOption('name');
   const NEIGHBORS = nameOption('neighbors');
-  const names = neighbors.map((text) => parseNamedAddress(text)!.name);
+  const names = neighbors!.map((text) => parseNamedAddress(text)!.name);
   const seen = new Set<string>();
   const twice = names.find((neighbor) => seen.size === seen.add(neighbor).size);
-  if (names.length === 0) yield `${NEIGHBORS} is empty: it must name at least one neighbor`;
+  if (names.length === 0 && join === undefined)
+    yield `${NEIGHBORS} is empty: it must name at least one neighbor`;
+  if (join?.length === 0) yield `${nameOption('join')} is empty: it must name at least one seed`;
+  if (join !== undefined && names.length > 0)
+    yield `${nameOption('join')} cannot be combined with ${NEIGHBORS}: remove one of them`;
   if (twice !== undefined) yield `${NEIGHBORS} lists ${twice} twice: name each neighbor once`;
   if (names.includes(name))
     yield `${NEIGHBORS} names the node itself, ${name}: it must name only its neighbors`;
@@ -213,30 +246,11 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
     yield `${nameOption('index')} is missing, and ${NAME} (${name}) does not end in -n<number>: ${nameOption('seed')} needs the node's index in the graph, so that nodes draw different numbers`;
   if (options.strategies !== undefined && options.strategyDirectory !== undefined)
     yield `${nameOption('strategies')} cannot be combined with ${nameOption('strategyDirectory')}: remove one of them`;
-  yield* findPeerTokenProblems(options, nameOption);
+  yield* findTokenProblems({ ...options, ...resolveContacts(options) }, nameOption);
 }
 
 function resolveNameOption({ nameOption }: NodeServiceOptions): NodeSettings['nameOption'] {
   return isFunction(nameOption) ? nameOption! : String;
-}
-
-function* findPeerTokenProblems(
-  { neighbors, token, peerToken, peerInsecure }: NodeServiceOptions,
-  nameOption: NodeSettings['nameOption'],
-): Generator<string> {
-  const addresses = neighbors.map((text) => parseNamedAddress(text)!.address);
-  if (peerToken === undefined) {
-    if (token !== undefined && addresses.some((address) => address?.url))
-      yield `${nameOption('peerToken')} is missing, so with ${nameOption('token')}, this node would refuse its neighbors over HTTP: give it and them the same second secret in ${nameOption('peerToken')}`;
-    return;
-  }
-  if (peerToken === token)
-    yield `${nameOption('peerToken')} equals ${nameOption('token')}, so every neighbor could control this node: use two different tokens`;
-  const exposed = addresses.find(
-    (address) => address?.url && !usesTls(address) && !isLoopback(address.host),
-  );
-  if (exposed && !peerInsecure)
-    yield `${nameOption('peerToken')} would cross the network unencrypted (${exposed.url}): use https:// in ${nameOption('neighbors')}, or set ${nameOption('peerInsecure')} to true`;
 }
 
 function* runChecks(

@@ -7,6 +7,7 @@ import {
   type ServiceImpl,
 } from '@connectrpc/connect';
 import { Gossip, type HistoryResponseSchema } from '../base/gen/gossip/gossip_pb.ts';
+import { EntryService } from '../base/gen/gossip/v1/entries_pb.ts';
 import {
   NeighborService,
   NewsService,
@@ -17,9 +18,13 @@ import { isName } from '../base/schema/index.ts';
 import type { FetchSite } from '../server/http/connect/fetch.ts';
 import { standardServices } from '../server/http/connect/standard-services.ts';
 import { isProxied } from '../server/http/gate/proxies.ts';
+import { throttleLog } from '../server/http/log.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../server/token.ts';
+import { adviseOnToken, MAX_SEALED_BYTES } from '../transport/transport.ts';
 import type { NodeController } from './controller/controller.ts';
 import { nodeMetrics } from './controller/metrics.ts';
+import { implementEntryService } from './entries/entry-service.ts';
+import { listMessageLimits } from './message-limits.ts';
 import type { OpenedNode } from './open-node.ts';
 import type { NodeSettings } from './settings.ts';
 import { configureNode } from './steps/configure.ts';
@@ -31,7 +36,8 @@ export type Audience = 'anyone' | 'loopback' | 'certified';
 
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
- * gossip.v1.NewsService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection, /healthz and /metrics.
+ * gossip.v1.NewsService, gossip.v1.EntryService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection,
+ * /healthz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
@@ -41,7 +47,7 @@ export function createNodeSite(
   audience: Audience,
 ): FetchSite {
   const { controller, platform, settings } = opened;
-  const { name, token, pathPrefix, allowOrigins = [] } = settings;
+  const { name, token, period, pathPrefix, allowOrigins = [] } = settings;
 
   function requestGate({ requestHeader }: HandlerContext): void {
     if (token === undefined || tokensMatch(token, requestHeader.get(TOKEN_HEADER) ?? '')) return;
@@ -51,14 +57,14 @@ export function createNodeSite(
     );
   }
 
-  /** An offer cannot be undone, so unlike gossip.Gossip, it is never open to a network. */
-  function admitOffer(context: HandlerContext): void {
+  /** Offers, entries and the stop of a lasting node cannot be undone, so unlike a run, they are never open to a network. */
+  function admitOwner(context: HandlerContext): void {
     requestGate(context);
     if (token !== undefined || audience === 'certified') return;
     if (audience === 'loopback' && !isProxied((header) => context.requestHeader.has(header)))
       return;
     throw new ConnectError(
-      `other machines may reach this node, so OfferValue needs a token: start the node with ${settings.nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
+      `other machines may reach this node, so ${context.method.name} needs a token: start the node with ${settings.nameOption('token')}, and send that in the header ${TOKEN_HEADER}`,
       Code.PermissionDenied,
     );
   }
@@ -89,19 +95,20 @@ export function createNodeSite(
       // The interceptor would not save the state between the steps of a stream.
       if (!settings.storage) router.service(StepService, implementStepService(opened), options);
       router.rpc(Gossip.method.history, () => readHistory(controller), options);
-      router.rpc(Gossip.method.stopApplication, stopApplication, options);
+      const guarded = { requestGate: admitOwner, ...saving };
+      const sized = period === undefined ? {} : { readMaxBytes: MAX_SEALED_BYTES };
+      router.rpc(Gossip.method.stopApplication, stopApplication, period ? guarded : options);
       router.rpc(
         NodeService.method.configureNode,
         (request, { signal }) => configureNode(opened, request, () => signal.aborted),
         options,
       );
-      router.service(NewsService, implementNewsService(controller), {
-        requestGate: admitOffer,
-        ...saving,
-      });
+      router.service(NewsService, implementNewsService(controller), guarded);
+      router.service(EntryService, implementEntryService(controller), { ...guarded, ...sized });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         ...saving,
+        ...sized,
       });
       standardServices(router, controller.stopping);
     },
@@ -111,21 +118,24 @@ export function createNodeSite(
     },
     allowOrigins,
     pathPrefix,
+    limits: listMessageLimits(settings),
   };
 }
 
 function admitNeighbor(
-  { token, peerToken, nameOption }: NodeSettings,
+  { token, peerToken, period, nameOption }: NodeSettings,
   { requestHeader }: HandlerContext,
 ): void {
   const option = nameOption('peerToken');
   if (peerToken === undefined) {
-    if (token === undefined) return;
+    if (token === undefined && period === undefined) return;
     throw new ConnectError(
       `this node requires a token, but has none for exchanges over HTTP: give it and its neighbors the same ${option}`,
       Code.PermissionDenied,
     );
   }
+  // A sealed message proves the token itself.
+  if (period !== undefined) return;
   if (tokensMatch(peerToken, requestHeader.get(PEER_TOKEN_HEADER) ?? '')) return;
   throw new ConnectError(
     `the header ${PEER_TOKEN_HEADER} is missing or wrong: give this node and its neighbors the same ${option}`,
@@ -133,7 +143,11 @@ function admitNeighbor(
   );
 }
 
-function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof NeighborService> {
+function implementNeighborService({
+  transport,
+  settings,
+}: OpenedNode): ServiceImpl<typeof NeighborService> {
+  const logThrottled = throttleLog(settings.log);
   return {
     exchange(message) {
       const reply = transport.receive(isName(message.name) ? message : null);
@@ -141,7 +155,11 @@ function implementNeighborService({ transport }: OpenedNode): ServiceImpl<typeof
       if (reply === 'closed')
         throw new ConnectError('the node has stopped', Code.FailedPrecondition);
       if (reply !== null) return reply;
-      throw new ConnectError("an exchange needs a node's name and a value", Code.InvalidArgument);
+      if (settings.period === undefined && message.sealed === undefined)
+        throw new ConnectError("an exchange needs a node's name and a value", Code.InvalidArgument);
+      const problem = `refused a message without the token: ${adviseOnToken(settings.nameOption)}`;
+      logThrottled(problem);
+      throw new ConnectError(problem, Code.Unauthenticated);
     },
   };
 }

@@ -9,7 +9,8 @@ import { createRow } from './picker.ts';
 import type { NodeSettings } from './settings.ts';
 import type { NodeWeights } from './weights.ts';
 
-const VERSION = 1;
+/** Version 2 adds `entries`. */
+const VERSION = 2;
 const count = z.int().min(0);
 const ordinal = z.int().min(1);
 /** JSON has only finite numbers, so the others are saved as text. Older releases saved them as null. */
@@ -19,9 +20,18 @@ const learnedNumber = z.union([
   z.null(),
 ]);
 
+/** Each write is its key, value, stamp, origin and seq, and each head its origin and seq, as in note.proto. */
+const SAVED_ENTRIES = z.object({
+  writes: z.array(z.tuple([z.string(), z.string().nullable(), count, count, count])),
+  heads: z.array(z.tuple([count, count])),
+});
+
+/** The entries of a node, as it saves them. */
+export type SavedEntries = z.output<typeof SAVED_ENTRIES>;
+
 /** The saved form, as JSON. Every later release must read it: see testing/data/saved-nodes. */
 const SAVED = z.object({
-  version: z.literal(VERSION),
+  version: z.literal([1, VERSION]),
   name: z.string(),
   settings: z.record(z.string(), z.unknown()),
   node: z.object({
@@ -45,6 +55,7 @@ const SAVED = z.object({
     learned: z.record(z.string(), z.array(learnedNumber)).optional(),
   }),
   problem: z.string(),
+  entries: SAVED_ENTRIES.optional(),
 });
 
 /** What a node saves. */
@@ -52,17 +63,23 @@ export interface SavedState {
   readonly node: NodeSnapshot;
   /** The latest failed exchange, without which a runner could accept a flawed run. */
   readonly problem: string;
+  readonly entries?: SavedEntries;
 }
 
 /** The storage of one node. */
 export interface OpenedStorage {
   /** The state to continue from, if any. */
   readonly restored?: SavedState;
+  /** The saved entries. They outlast any change of settings, so a node without a period saves them again. */
+  readonly entries?: SavedEntries;
   /**
    * Saves the state, unless it has not changed. While the storage is busy, only the latest state waits, so a slow one
    * cannot fill the heap. Logs a failure, and then resolves to false.
+   *
+   * @param read returns the state when its turn has come
+   * @param revision differs between all states that are worth a save. With null, their texts are compared
    */
-  save(state: SavedState): Promise<boolean>;
+  save(read: () => SavedState, revision: string | null): Promise<boolean>;
 }
 
 /**
@@ -98,31 +115,37 @@ export async function openNodeStorage(
     }
   };
 
-  let latest: SavedState;
   let waiting: Promise<boolean> | null = null;
+  /** The latest save, until it fails. */
+  let latest: { readonly revision: string | null; readonly done: Promise<boolean> } | null = null;
 
-  function writeLatest(): Promise<boolean> {
+  async function writeLatest(read: () => SavedState): Promise<boolean> {
     waiting = null;
-    return write(JSON.stringify({ ...header, ...toSaved(latest) }));
+    const hasSucceeded = await write(JSON.stringify({ ...header, ...toSaved(read()) }));
+    if (!hasSucceeded && waiting === null) latest = null;
+    return hasSucceeded;
   }
 
+  const saved = stored === null ? undefined : parseSaved(stored);
   return {
-    restored: stored === null ? undefined : readState(stored, settings, weights),
-    save(state) {
-      latest = state;
-      waiting ??= inOrder(writeLatest);
+    restored: saved && readState(saved, settings, weights),
+    entries: saved?.entries,
+    save(read, revision) {
+      if (revision !== null && revision === latest?.revision) return latest.done;
+      waiting ??= inOrder(writeLatest, read);
+      latest = { revision, done: waiting };
       return waiting;
     },
   };
 }
 
-function toSaved({ node, problem }: SavedState): object {
+function toSaved({ node, problem, entries }: SavedState): object {
   const learned =
     node.learned &&
     mapValues(node.learned, (numbers) =>
       numbers.map((number) => (Number.isFinite(number) ? number : `${number}`)),
     );
-  return { node: { ...node, learned }, problem };
+  return { node: { ...node, learned }, problem, entries };
 }
 
 /** Returns the options for which a state is valid. Addresses and tokens may change, and are not saved. */
@@ -159,12 +182,11 @@ function listLearned(
 }
 
 function readState(
-  text: string,
+  saved: z.output<typeof SAVED>,
   settings: NodeSettings,
   weights: NodeWeights,
 ): SavedState | undefined {
   const { name, neighbors, nameOption, log } = settings;
-  const saved = parseSaved(text);
   if (saved.name !== name)
     throw inputError(
       `storage holds the state of the node ${quoted(saved.name)}, not of ${name}: give each node its own storage`,
@@ -174,16 +196,20 @@ function readState(
     .map(([option]) => nameOption(option));
   if (changed.length > 0) {
     // An error would leave a redeployed node unusable. Its runner notices the restart.
-    log('the saved state belongs to other settings, so the node starts over', { changed });
+    const kept = saved.entries?.writes.length ? ', but keeps its entries' : '';
+    log(`the saved state belongs to other settings, so the node starts over${kept}`, { changed });
     return undefined;
   }
   const { node } = saved;
+  // A node whose neighbors have changed saves nothing about them.
+  const isUnlearned = saved.entries !== undefined && node.learned === undefined;
   const fits =
     node.execution <= weights.executions.length &&
     (node.weights ?? neighbors).length === neighbors.length &&
-    listLearned(weights, neighbors.length).every(
-      ([array, length]) => node.learned?.[array]?.length === length,
-    ) &&
+    (isUnlearned ||
+      listLearned(weights, neighbors.length).every(
+        ([array, length]) => node.learned?.[array]?.length === length,
+      )) &&
     node.changes.every(([participations]) => participations <= node.participations);
   if (!fits) throw inputError(INVALID);
   if (Object.values(node.learned ?? {}).some((numbers) => numbers.includes(null)))
@@ -206,7 +232,7 @@ function parseSaved(text: string): z.output<typeof SAVED> {
   const { version } = toRecord(json);
   if (typeof version === 'number' && version > VERSION)
     throw inputError(
-      `storage holds a state of version ${version}, but this release reads only version ${VERSION}: update Gossip`,
+      `storage holds a state of version ${version}, but this release reads only versions up to ${VERSION}: update Gossip`,
     );
   const { data, error } = SAVED.safeParse(json);
   if (error) throw inputError(INVALID, { cause: error });

@@ -28,7 +28,17 @@ export const NODE_VARIABLES = z.object({
   NEIGHBORS: sets(
     'neighbors',
     text.transform((given) => given && splitList(given)),
-    'Required. Its neighbors, each as `name`, `name:port` or `name=host:port` for TCP, or as `name=URL` for HTTP. A name alone is a host name, whose port is `PEER_PORT`.',
+    'Required without `JOIN`. Its neighbors, each as `name`, `name:port` or `name=host:port` for TCP, or as `name=URL` for HTTP. A name alone is a host name, whose port is `PEER_PORT`.',
+  ),
+  JOIN: sets(
+    'join',
+    list,
+    'In place of `NEIGHBORS`: seeds, each as `host`, `host:port` or a URL. A host may have many addresses, and may be this node. Without a port, it has `PEER_PORT`. The node joins their cluster, in which all members are neighbors. It implies a `GOSSIP_PERIOD` of `1s`.',
+  ),
+  ADVERTISE: sets(
+    'advertise',
+    text.transform((given) => given || undefined),
+    'The `host:port` or URL at which other nodes reach a node with a period. Default: its peer port, at the address that its connections to them have. It is required if all seeds are URLs.',
   ),
   NODE_VALUE: sets(
     'value',
@@ -53,17 +63,17 @@ export const NODE_VARIABLES = z.object({
   PEER_PORT: sets(
     'peerPort',
     integer,
-    'The TCP port for its neighbors. Default: none if all neighbors have a URL, 50052 if all have a loopback address and a port, and otherwise 90.',
+    'The TCP port for its neighbors. Default: none if all neighbors have a URL, 50052 with `JOIN` or if all have a loopback address and a port, and otherwise 90.',
   ),
   PEER_HOST: sets(
     'peerHost',
     text,
-    'The address of that port. Default: 127.0.0.1 if all neighbors have a loopback address and a port; otherwise the address of `HOSTNAME`, or all addresses if it has none.',
+    'The address of that port. Default: 127.0.0.1 if all neighbors or seeds have a loopback address and a port; otherwise the address of `HOSTNAME`, or all addresses if it has none or the node joins.',
   ),
   PEER_FRAMING: sets(
     'peerFraming',
     boolean,
-    '`False` sends each request over TCP as exactly `name:value`, on a new connection, for a neighbor that accepts no whitespace in it. Default: `True`.',
+    '`False` sends each request over TCP as exactly `name:value`, on a new connection, for a neighbor that accepts no whitespace in it. A node with a period ignores it. Default: `True`.',
   ),
   GOSSIP_PATH_PREFIX: sets(
     'pathPrefix',
@@ -81,17 +91,22 @@ export const NODE_VARIABLES = z.object({
   GOSSIP_TOKEN: sets(
     'token',
     text,
-    'The token that the node requires from its callers. Default: none, and `OfferValue` works only if the node listens on loopback.',
+    'The token that the node requires from its callers. Default: none, and `OfferValue`, `EntryService` and, with a period, `StopApplication` work only if the node listens on loopback.',
   ),
   PEER_TOKEN: sets(
     'peerToken',
     text,
-    'The token that the node requires in exchanges over HTTP and, with `GOSSIP_PERIOD`, over TCP. It must differ from `GOSSIP_TOKEN`. A node with `GOSSIP_TOKEN` needs it to exchange over HTTP.',
+    'The secret that all nodes share. It must differ from `GOSSIP_TOKEN`. A node with a period seals its messages with it. It needs one for URLs, and one of at least 16 characters beyond loopback. A node without a period sends it in exchanges over HTTP, and needs it for them if it has `GOSSIP_TOKEN`.',
+  ),
+  ACCEPTED_PEER_TOKEN: sets(
+    'acceptedPeerToken',
+    text.transform((given) => given || undefined),
+    'A second token whose messages a node with a period accepts, while `PEER_TOKEN` is being replaced.',
   ),
   PEER_INSECURE: sets(
     'peerInsecure',
     boolean,
-    '`True` lets the node send `PEER_TOKEN` to `http://` URLs beyond loopback. Default: `False`.',
+    '`True` lets a node without a period send `PEER_TOKEN` to `http://` URLs beyond loopback. Default: `False`.',
   ),
   ALGORITHM: sets(
     'algorithm',

@@ -18,12 +18,8 @@ import { warnOfTimetable } from './clock/period.ts';
 import { formatInput, listProblems, type NodeSettings } from './settings.ts';
 
 /** The partner selection weights that an algorithm gives to the neighbors of one node. */
-export interface NodeWeights {
-  /** The canonical name of the algorithm. */
-  readonly algorithm: string;
+export interface RowWeights {
   readonly memory: MemoryKind;
-  /** The hash of the strategy's files; null unless they are custom. */
-  readonly codeHash: string | null;
   /** The parameter combinations to sweep, in the order in which they are run. */
   readonly executions: readonly Parameters[];
   /**
@@ -37,8 +33,20 @@ export interface NodeWeights {
   readonly createLearner: ((execution: number, row: Graph) => Learner) | null;
   /** The ids of the node and its neighbors. Undefined unless the strategy learns. */
   readonly numbers?: readonly number[];
+}
+
+/** The algorithm of a node, with the weights for the neighbors of its settings. */
+export interface NodeWeights extends RowWeights {
+  /** The canonical name of the algorithm. */
+  readonly algorithm: string;
+  /** The hash of the strategy's files; null unless they are custom. */
+  readonly codeHash: string | null;
   /** See `NodeState`. */
   readonly learningHash: string;
+  /** Whether the strategy reads measures. Only the neighbors of the settings have them. */
+  readonly needsMeasures: boolean;
+  /** Returns the weights for other neighbors. If the strategy fails for them, that is logged, and they are uniform. */
+  forNeighbors(names: readonly string[]): RowWeights;
 }
 
 /**
@@ -66,6 +74,11 @@ export async function loadWeights(
   if (strategy.attributes?.length || strategy.edgeAttributes?.length) {
     throw inputError(
       `${subject} reads attributes of nodes or edges, which node services do not have: simulate it with gossip run instead`,
+    );
+  }
+  if (strategy.measures.length > 0 && settings.seeds.length > 0) {
+    throw inputError(
+      `${subject} needs measures of a graph, which members of ${nameOption('join')} do not have: choose default, overdue or untold`,
     );
   }
   const lists = Object.fromEntries(
@@ -100,9 +113,56 @@ export async function loadWeights(
       );
   }
   for (const warning of warnOfIgnoredFields(strategy)) log(`${subject}: ${warning}`);
-  const degree = neighbors.length;
+  const weighRow = (row: Row) => weighNeighbors(algorithm, combinations, row, subject);
+  const names = neighbors.map(({ name }) => name);
+  const slots = new Map(names.map((name, slot) => [name, slot]));
+  const measures = strategy.measures.map((measure) => settings.measures![measure]!);
+  const first = weighRow({ names, numbers, measures });
+  for (const execution of combinations.keys()) first.weigh(execution);
+
+  function forNeighbors(names: readonly string[]): RowWeights {
+    const numberOf = (name: string) =>
+      slots.has(name) ? numbers![slots.get(name)! + 1] : hashName(name);
+    const row = weighRow({
+      names,
+      numbers: numbers && [numbers[0], ...names.map(numberOf)],
+      measures: measures.map((list) => names.map((name) => list[slots.get(name)!])),
+    });
+    try {
+      row.weigh(0);
+      return row;
+    } catch (error) {
+      log(`${subject} failed for the current neighbors`, { problem: `${error}` });
+      return { ...row, weigh: () => null };
+    }
+  }
+
+  return {
+    ...first,
+    algorithm: algorithm.name,
+    codeHash: fingerprint(algorithm),
+    learningHash: numbers ? hashLearningInputs(numbers, measures) : '',
+    needsMeasures: measures.length > 0,
+    forNeighbors,
+  };
+}
+
+/** Some neighbors, with what `hashLearningInputs` takes. */
+interface Row {
+  readonly names: readonly string[];
+  readonly numbers?: readonly number[];
+  readonly measures: readonly (readonly number[])[];
+}
+
+function weighNeighbors(
+  { strategy, memory }: LoadedStrategy,
+  combinations: readonly Parameters[],
+  { names, numbers, measures: lists }: Row,
+  subject: string,
+): RowWeights {
+  const degree = names.length;
   const measures = Object.fromEntries(
-    strategy.measures.map((measure) => [measure, Float64Array.from(settings.measures![measure]!)]),
+    strategy.measures.map((measure, index) => [measure, Float64Array.from(lists[index])]),
   );
   const view = { degree, measures, attributes: {}, edgeAttributes: {} } as View;
 
@@ -110,7 +170,7 @@ export async function loadWeights(
     execution: number,
     areAllUniform = strategy.measures.length === 0,
   ): Float64Array | null {
-    if (strategy.learning !== undefined) return null;
+    if (strategy.learning !== undefined || degree === 0) return null;
     const weights = new Float64Array(degree);
     const values = combinations[execution];
     try {
@@ -121,7 +181,7 @@ export async function loadWeights(
     const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
     if (invalidIndex !== -1) {
       throw inputError(
-        `${subject} gives the neighbor ${neighbors[invalidIndex].name} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run "gossip strategies check" to test the strategy further)`,
+        `${subject} gives the neighbor ${names[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (run "gossip strategies check" to test the strategy further)`,
       );
     }
     const [first] = weights;
@@ -139,16 +199,12 @@ export async function loadWeights(
     return createLearnerFactory(strategy, origin)(row);
   }
 
-  for (const execution of combinations.keys()) weigh(execution);
   return {
-    algorithm: algorithm.name,
-    memory: algorithm.memory,
-    codeHash: fingerprint(algorithm),
+    memory,
     executions: combinations,
     weigh,
     numbers,
     createLearner: numbers ? createLearner : null,
-    learningHash: numbers ? hashLearningInputs(numbers, Object.values(measures)) : '',
   };
 }
 
@@ -176,12 +232,14 @@ function parseNumbers({ name, neighbors }: NodeSettings): number[] | undefined {
 /** Derives ids from the names if the node has a period. No order of turns exists then, so ids only break ties. */
 function hashNames({ name, neighbors, period }: NodeSettings): number[] | undefined {
   if (period === undefined) return undefined;
-  return [{ name }, ...neighbors].map((node) => {
-    const hash = createSha256();
-    hash.update(node.name);
-    // 48 bits make a safe integer, and two names are unlikely to share it.
-    return Number.parseInt(bytesToHex(hash.digest()).slice(0, 12), 16);
-  });
+  return [{ name }, ...neighbors].map((node) => hashName(node.name));
+}
+
+function hashName(name: string): number {
+  const hash = createSha256();
+  hash.update(name);
+  // 48 bits make a safe integer, and two names are unlikely to share it.
+  return Number.parseInt(bytesToHex(hash.digest()).slice(0, 12), 16);
 }
 
 /** Variables hold text, and only the strategy knows which of its parameters are numbers. */

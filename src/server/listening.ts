@@ -92,7 +92,8 @@ function findOwnSetting(address: string, port: number): Message | undefined {
   return undefined;
 }
 
-function isWildcard(address: string): boolean {
+/** Whether an address stands for all addresses of a machine. */
+export function isWildcard(address: string): boolean {
   return address === ANY_ADDRESS || address === '0.0.0.0';
 }
 

@@ -4,22 +4,28 @@ import { toRecord } from '../base/schema/record.ts';
 import { visibleLine } from '../base/text/index.ts';
 import type { Endpoint } from '../server/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../server/token.ts';
-import type { PeerSettings } from './transport.ts';
 import {
   EXCHANGE_DEADLINE,
-  isPeerMessage,
+  isPlainMessage,
+  isSealedMessage,
+  MAX_SEALED_BYTES,
   type PeerMessage,
   type PeerReply,
+  type PeerSettings,
   type PeerTransport,
 } from './transport.ts';
 
 /** The path of an exchange, after a node's URL. */
 export const EXCHANGE_PATH = '/gossip.v1.NeighborService/Exchange';
-/** A reply has a name and a number, or an error message. */
-const MAX_REPLY_BYTES = 4096;
+/** A plain reply has a name and a number, or an error message. */
+const MAX_PLAIN_BYTES = 4096;
 /** The statuses below 500 that can follow a request that was processed: a timeout, and a canceled call. */
 const INTERRUPTED_STATUSES = [408, 499];
 const PUBLIC_FETCH_FLAG = 'global_fetch_strictly_public';
+const NO_TCP: PeerReply = {
+  kind: 'unreachable',
+  reason: 'it has no URL, and this node has no TCP port',
+};
 
 /** An exchange as an HTTP request. */
 export interface ExchangeRequest {
@@ -47,7 +53,7 @@ export const postWithFetch: PostExchange = ({ url }, request) =>
   fetch(url + EXCHANGE_PATH, { ...request, method: 'POST', redirect: 'manual' });
 
 /** A transport that receives its messages from the node's own HTTP handler. */
-export interface HttpTransport extends PeerTransport {
+export interface HttpTransport extends Required<PeerTransport> {
   /** Passes a message to the node. Returns the reply, null for an invalid message, or `closed`. */
   receive(message: unknown): PeerMessage | null | 'closed';
 }
@@ -59,7 +65,7 @@ export interface HttpTransport extends PeerTransport {
  * @param deadline for a whole exchange, in milliseconds
  */
 export function createHttpTransport(
-  { neighbors, peerToken }: PeerSettings,
+  { neighbors, peerToken, period }: PeerSettings,
   post: PostExchange,
   others: PeerTransport | null,
   deadline = EXCHANGE_DEADLINE,
@@ -70,12 +76,14 @@ export function createHttpTransport(
     'connect-protocol-version': '1',
     // Deno repeats a request if a connection that was used before closes without a response.
     ...('Deno' in globalThis && { connection: 'close' }),
-    ...(peerToken && { [PEER_TOKEN_HEADER]: peerToken }),
+    // With a period, the token is the key of the messages, so it never travels.
+    ...(peerToken && period === undefined && { [PEER_TOKEN_HEADER]: peerToken }),
   };
   let receive: HttpTransport['receive'] = () => 'closed';
 
   return {
     receive: (message) => receive(message),
+    address: () => others?.address?.(),
     async listen(name, answer) {
       const listener = await others?.listen(name, answer);
       receive = answer;
@@ -87,9 +95,9 @@ export function createHttpTransport(
         },
       };
     },
-    async exchange(neighbor, message, abandoned) {
-      const endpoint = endpoints.get(neighbor);
-      if (endpoint?.url === undefined) return others!.exchange(neighbor, message, abandoned);
+    async exchange(neighbor, message, abandoned, endpoint = endpoints.get(neighbor) ?? undefined) {
+      if (endpoint?.url === undefined)
+        return others?.exchange(neighbor, message, abandoned, endpoint) ?? NO_TCP;
       const timeout = AbortSignal.timeout(deadline);
       const signal = abandoned ? AbortSignal.any([timeout, abandoned]) : timeout;
       const fail = (kind: 'lost' | 'unreachable', reason: string): PeerReply => ({
@@ -99,7 +107,8 @@ export function createHttpTransport(
       try {
         const response = await post(endpoint, { headers, body: JSON.stringify(message), signal });
         if ('unsent' in response) return fail('unreachable', response.unsent);
-        return toReply(endpoint.url, response.status, await readText(response));
+        const text = await readText(response, period ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES);
+        return toReply(endpoint.url, response.status, text, period !== undefined);
       } catch (error) {
         return fail('lost', (error as Error).message);
       }
@@ -107,11 +116,14 @@ export function createHttpTransport(
   };
 }
 
-function toReply(url: string, status: number, text: string): PeerReply {
+function toReply(url: string, status: number, text: string, isSealed: boolean): PeerReply {
   const json = parseJson(text);
   if (status < 300) {
-    if (isPeerMessage(json)) return { kind: 'reply', message: json };
-    const reason = `its answer was not a name and an int32 in at most ${MAX_REPLY_BYTES} bytes`;
+    if (isSealed ? isSealedMessage(json) : isPlainMessage(json))
+      return { kind: 'reply', message: json as PeerMessage };
+    const reason = isSealed
+      ? 'its answer was not a sealed message'
+      : `its answer was not a name and an int32 in at most ${MAX_PLAIN_BYTES} bytes`;
     return { kind: 'lost', reason };
   }
   const { message } = toRecord(json);
@@ -149,15 +161,16 @@ export function explainStatus(status: number): string {
 }
 
 /** Returns an empty string if the body is too large. */
-async function readText({ body }: ExchangeResponse): Promise<string> {
-  const bytes = new Uint8Array(MAX_REPLY_BYTES);
+async function readText({ body }: ExchangeResponse, maxBytes: number): Promise<string> {
+  const utf8 = new TextDecoder();
+  let text = '';
   let size = 0;
   for await (const chunk of body ?? []) {
-    if (size + chunk.length > bytes.length) return '';
-    bytes.set(chunk, size);
     size += chunk.length;
+    if (size > maxBytes) return '';
+    text += utf8.decode(chunk, { stream: true });
   }
-  return new TextDecoder().decode(bytes.subarray(0, size));
+  return text;
 }
 
 function parseJson(text: string): unknown {

@@ -1,17 +1,29 @@
+import type { Endpoint } from '../server/endpoint.ts';
 import type { Log } from '../server/http/log.ts';
-import type { NamedAddress } from './names.ts';
+import type { Contacts } from './names.ts';
 
-/** What a node says in an exchange. */
-export interface PeerMessage {
+/** What a node without a period says in an exchange. */
+export interface PlainMessage {
   /** The name of the sender. */
   readonly name: string;
   /** The value of the sender, an int32. */
   readonly value: number;
 }
 
+/** What a node with a period says. Only nodes with its token can read or change it. */
+export interface SealedMessage {
+  /** The name of the sender. */
+  readonly name: string;
+  /** Base64. The whole message takes at most 512 KiB as JSON. */
+  readonly sealed: string;
+}
+
+/** A transport passes it on whole. It survives JSON. */
+export type PeerMessage = PlainMessage | SealedMessage;
+
 /** The outcome of an exchange for its initiator. */
-export type PeerReply =
-  | { readonly kind: 'reply'; readonly message: PeerMessage }
+export type PeerReply<Message = PeerMessage> =
+  | { readonly kind: 'reply'; readonly message: Message }
   /** The partner did not read the message, so nothing changed. */
   | { readonly kind: 'unreachable'; readonly reason: string }
   /** It is unknown whether the partner took part. */
@@ -29,14 +41,21 @@ export interface PeerTransport {
    * no other exchange in the meantime, or with a period, none with this neighbor. A rejection counts as `lost`.
    *
    * @param signal aborts when a node with a period closes, which then ignores the reply
+   * @param address where the neighbor or seed is, if it has an address. A seed is named by its host
    */
-  exchange(neighbor: string, message: PeerMessage, signal?: AbortSignal): Promise<PeerReply>;
+  exchange(
+    neighbor: string,
+    message: PeerMessage,
+    signal?: AbortSignal,
+    address?: Endpoint,
+  ): Promise<PeerReply>;
+  /** Returns the `host:port` at which other nodes reach this one, once that is known. */
+  address?(): string | undefined;
 }
 
 /** What a transport knows of its node. The node's options of the same names describe the fields. */
-export interface PeerSettings {
+export interface PeerSettings extends Contacts {
   readonly name: string;
-  readonly neighbors: readonly NamedAddress[];
   readonly period?: string;
   readonly peerHost?: string;
   readonly peerPort?: number;
@@ -57,14 +76,28 @@ export interface PeerListener {
 /** How long an exchange over TCP or HTTP may take, in milliseconds. */
 export const EXCHANGE_DEADLINE = 5000;
 
+/** The most bytes of a sealed message, in any transport's form. A page and the heads take under 400 KiB of it. */
+export const MAX_SEALED_BYTES = 512 * 1024;
+
+/** Returns what to do if a node with a period and another one refuse each other's messages. */
+export function adviseOnToken(nameOption: PeerSettings['nameOption']): string {
+  return `give both nodes a ${nameOption('period')}, the same ${nameOption('peerToken')} and a current release`;
+}
+
 /** The range of a node's value, which is an int32 in gossip.Gossip. */
 export const MIN_VALUE = -(2 ** 31);
 export const MAX_VALUE = 2 ** 31 - 1;
 
-/** Checks what a transport has delivered. */
-export function isPeerMessage(message: unknown): message is PeerMessage {
-  const { name, value } = (message ?? {}) as PeerMessage;
+/** Checks what a transport has delivered to a node without a period. */
+export function isPlainMessage(message: unknown): message is PlainMessage {
+  const { name, value } = (message ?? {}) as PlainMessage;
   return (
     typeof name === 'string' && Number.isInteger(value) && value >= MIN_VALUE && value <= MAX_VALUE
   );
+}
+
+/** Checks the form of what a transport has delivered to a node with a period. */
+export function isSealedMessage(message: unknown): message is SealedMessage {
+  const { name, sealed } = (message ?? {}) as SealedMessage;
+  return typeof name === 'string' && typeof sealed === 'string' && sealed.length < MAX_SEALED_BYTES;
 }

@@ -1,90 +1,156 @@
 /**
- * The turns of a node that has a period, and so no runner.
+ * The turns of a node that has a period, and so no runner. Its calls are sealed, and carry its entries.
  *
- * A turn does not wait for the one before it. Each neighbor has at most one open exchange, and a turn that picks it in
- * the meantime fails at once. So a frozen neighbor costs only the turns that pick it, and one connection.
+ * A turn does not wait for the one before it. Each neighbor has at most one open call, and a turn that picks it in the
+ * meantime fails at once. So a frozen neighbor costs only the turns that pick it, and one connection.
  *
  * A neighbor counts as back only when it answers, because a link may fail in one direction. But a strategy that learns
  * may never pick a neighbor that keeps calling, so the next turn also calls a failed neighbor that has called.
  */
-import { inputError } from '../../base/errors/index.ts';
+import type { HttpTransport } from '../../transport/http.ts';
+import type { SealedMessage } from '../../transport/transport.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
+import { createEntries, type Entries } from '../entries/entries.ts';
+import { createStore, type Store } from '../entries/store.ts';
+import { createGraph } from '../neighbors/graph.ts';
+import { createMembers } from '../neighbors/members.ts';
+import { createNeighbors, type Topology } from '../neighbors/neighbors.ts';
+import { createSeeds, type ResolveSeed } from '../neighbors/seeds.ts';
 import type { GossipNode } from '../node.ts';
-import type { NodeServiceOptions } from '../options.ts';
+import { createSeal, type Opened } from '../sealed/seal.ts';
+import { createSync, type Link, type Sync, type SyncHooks } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
-import { MANUAL, PERIOD_RANGE, parsePeriod } from './period.ts';
+import type { OpenedStorage } from '../storage.ts';
+import { createCalls } from './calls.ts';
+import { createExtraTurns } from './extra-turns.ts';
+import { handOver } from './hand-over.ts';
+import { parsePeriod } from './period.ts';
 import { startTicker } from './ticker.ts';
 
 /** Takes the turns of a node, and keeps track of which neighbors answer. */
 export interface NodeClock {
   /** In milliseconds. Null if the period is `manual`. */
   readonly period: number | null;
-  /** The number of turns since the node started. */
-  readonly turns: Readonly<Record<'taken' | 'missed', number>>;
-  /** When each neighbor last answered a call, as a time of `Date.now()`. */
-  readonly answeredAt: ReadonlyMap<string, number>;
+  /** The number of turns since the node started. `taken` and `missed` count the periodic ones. */
+  readonly turns: Readonly<Record<'taken' | 'missed' | 'extra', number>>;
+  readonly store: Store;
+  readonly entries: Entries;
+  /** Returns when a neighbor last answered a call, as a time of `Date.now()`. */
+  answeredAt(neighbor: string): number | undefined;
   /** See `NodeState.lastPartner`. */
   lastPartner(): string;
-  /** Notes that another node has called. */
-  noteCall(caller: string): void;
+  /** As `Sync.answer`. */
+  answer(message: unknown): SealedMessage | null;
   /** Starts the timer, unless the period is `manual`. */
   start(): void;
-  /** Takes a turn, and resolves when its exchange has ended, whether or not the neighbor answered. */
+  /** Takes a turn, and resolves when its calls have ended, whether or not they were answered. */
   takeTurn(): Promise<void>;
-  /** Ends the timer, and abandons the open exchanges. */
-  stop(): void;
+  /** Ends the timer, abandons the open calls, and hands the entries over within a deadline in milliseconds. */
+  stop(deadline: number): Promise<void>;
+}
+
+/** What a clock works with. */
+export interface ClockParts {
+  readonly node: GossipNode;
+  readonly exchanges: Exchanges;
+  readonly transport: HttpTransport;
+  readonly storage: OpenedStorage | null;
+  /** Is called after each call of the node. */
+  readonly save: () => unknown;
 }
 
 /**
- * Creates the clock of a node. Returns null if the settings have no period.
+ * Creates the clock of a node that has a period.
  *
- * @param save is called after each turn
+ * @param needsMeasures whether its strategy reads any
  */
 export function createNodeClock(
-  node: GossipNode,
-  { counters, failures, exchangeWith }: Exchanges,
-  save: () => unknown,
+  { node, exchanges, transport, storage, save }: ClockParts,
   settings: NodeSettings,
-): NodeClock | null {
-  if (settings.period === undefined) return null;
-  const { log } = settings;
-  const period = parsePeriod(settings.period);
-  const turns = { taken: 0, missed: 0 };
-  const answeredAt = new Map<string, number>();
-  const open = new Map<string, AbortController>();
+  needsMeasures: boolean,
+  resolveSeed: ResolveSeed,
+): NodeClock {
+  const { name, peerToken = '', acceptedPeerToken, log } = settings;
+  const { counters, failures } = exchanges;
+  const period = parsePeriod(settings.period!);
+  const turns = { taken: 0, missed: 0, extra: 0 };
+  const seal = createSeal(name, [peerToken, ...(acceptedPeerToken ? [acceptedPeerToken] : [])]);
+  const store = createStore(seal.origin, storage?.entries);
+  const neighbors = createNeighbors(node, settings.neighbors, failures);
+  const { links } = neighbors;
   /** The neighbors in `failures` that have called since the latest turn. */
   const returned = new Set<string>();
   let stopTicker: (() => void) | undefined;
   let isStopped = false;
   let lastPicked = '';
 
-  async function call(partner: string): Promise<void> {
-    const wasSilent = failures.has(partner);
-    const exchange = new AbortController();
-    open.set(partner, exchange);
-    const reply = await exchangeWith(partner, exchange.signal);
-    open.delete(partner);
-    if (isStopped) return;
-    if (reply.kind !== 'reply') node.miss(partner);
-    const failure = failures.get(partner);
-    if (failure === undefined) {
-      answeredAt.set(partner, Date.now());
-      if (wasSilent) log('a neighbor answers again', { partner });
-    } else if (!wasSilent) log('a neighbor does not answer', { partner, reason: failure.reason });
+  /** Returns this node as others would list it, once that is known. */
+  function contact(): string | undefined {
+    const address = settings.advertise ?? transport.address();
+    if (address !== undefined) return `${name}=${address}`;
+    return settings.transport && name;
+  }
+
+  function createTopology(): Topology {
+    if (settings.seeds.length === 0)
+      return createGraph(neighbors, calls, contact, needsMeasures, settings);
+    const { origin } = seal;
+    const seeds = createSeeds(neighbors, calls, origin, resolveSeed, settings);
+    return createMembers(neighbors, calls, contact, { store, origin, seeds }, settings);
+  }
+
+  function onRequest(request: Opened): boolean {
+    const { sender, note } = request;
+    const link = links.get(sender.name);
+    if (failures.has(sender.name)) returned.add(sender.name);
+    if (link !== undefined && note.hash === store.hash()) link.told = store.position();
+    // It may be gone before this node, which is stopping too, gets its reply.
+    if (link !== undefined && note.leaving && isStopped) link.isLeaving = true;
+    return !isStopped && topology.onRequest(request);
+  }
+
+  function afterCall(): void {
+    extraTurns.schedule();
+    save();
+  }
+
+  const call: Sync['call'] = (...request) => sync.call(...request);
+  const calls = createCalls(node, exchanges, links, call, afterCall, settings);
+  const topology = createTopology();
+  const hooks: SyncHooks = {
+    isLeaving: () => isStopped,
+    contact: topology.contact,
+    meet: exchanges.meet,
+    onRequest,
+    onReply: topology.onReply,
+  };
+  const sync: Sync = createSync(store, seal, transport, hooks, settings);
+  const listFree = () => [...links.values()].filter((link) => !calls.isOpen(link));
+  const extraTurns = createExtraTurns(store, topology, listFree, (link, news) => {
+    turns.extra++;
+    void calls.toNeighbor(link, news);
+  });
+
+  function pick(): Link | undefined {
+    if (links.size === 0) return undefined;
+    // Turns are not saved, so a node that is restored for each turn, as at the edge, would always pick the same one.
+    if (turns.taken === 1 && storage?.restored !== undefined)
+      return [...links.values()][Math.floor(Math.random() * links.size)];
+    return links.get(node.pick());
   }
 
   async function takeTurn(): Promise<void> {
     turns.taken++;
-    const partner = node.pick();
-    lastPicked = partner;
-    if (open.has(partner)) {
-      node.miss(partner);
+    const partner = pick();
+    lastPicked = partner?.name ?? '';
+    if (partner !== undefined && calls.isOpen(partner)) {
+      node.miss(partner.name);
       counters.unreachable++;
     }
-    const partners = [...new Set([partner, ...returned])].filter((name) => !open.has(name));
+    const others = [...returned].map((caller) => links.get(caller));
     returned.clear();
-    await Promise.all(partners.map(call));
-    if (!isStopped) save();
+    const made = [partner, ...others].map((link) => link && calls.toNeighbor(link));
+    await Promise.all([...made, topology.takeTurn()]);
   }
 
   function tick(missed: number): void {
@@ -92,30 +158,40 @@ export function createNodeClock(
     void takeTurn();
   }
 
+  async function sayGoodbye(link: Link, signal: AbortSignal): Promise<boolean> {
+    const { kind } = await sync.call(link, node.value(), { repairs: true, signal });
+    // A member whose tombstone has arrived will not answer again.
+    if (!link.isSeed && links.get(link.name) !== link) link.isLeaving = true;
+    return kind === 'reply';
+  }
+
   return {
     period,
     turns,
-    answeredAt,
+    store,
     takeTurn,
-    lastPartner: () => (open.has(lastPicked) || failures.has(lastPicked) ? '' : lastPicked),
-    noteCall(caller) {
-      if (failures.has(caller)) returned.add(caller);
+    entries: createEntries(store, settings),
+    answeredAt: (neighbor) => calls.answeredAt.get(links.get(neighbor)!),
+    lastPartner: () =>
+      calls.isOpen(links.get(lastPicked)!) || failures.has(lastPicked) ? '' : lastPicked,
+    answer(message) {
+      const reply = sync.answer(message);
+      if (reply === null) counters.refused++;
+      return reply;
     },
     start() {
-      if (period !== null && !isStopped) stopTicker ??= startTicker(period, tick);
+      if (period === null || isStopped || stopTicker !== undefined) return;
+      stopTicker = startTicker(period, tick);
+      topology.start();
     },
-    stop() {
+    async stop(deadline) {
+      if (isStopped) return;
       isStopped = true;
       stopTicker?.();
-      for (const exchange of open.values()) exchange.abort();
+      extraTurns.stop();
+      calls.stop();
+      const entries = await handOver(store, topology.leave, sayGoodbye, deadline);
+      if (entries > 0) log('no neighbor that stays has confirmed the last writes', { entries });
     },
   };
-}
-
-/** Throws GossipError `input` if the period is `manual`. It is for entries that have no program to start the turns. */
-export function rejectManualPeriod({ period, nameOption = String }: NodeServiceOptions): void {
-  if (period !== MANUAL) return;
-  throw inputError(
-    `${nameOption('period')} is ${MANUAL}, which needs a program that embeds the node and calls gossip(): set it to ${PERIOD_RANGE}`,
-  );
 }

@@ -1,5 +1,7 @@
+import { inputError } from '../../base/errors/index.ts';
 import { parseAmount } from '../../base/schema/units.ts';
 import type { Strategy } from '../../strategies/strategy.ts';
+import type { NodeServiceOptions } from '../options.ts';
 
 /** The period of a node whose turns the embedding program starts. */
 export const MANUAL = 'manual';
@@ -21,4 +23,12 @@ export function warnOfTimetable(name: string, { measures }: Pick<Strategy, 'meas
   return [
     `${name} has no plan for nodes on their own clocks: a timetable covers only the first turns, in an order that a runner keeps; choose another algorithm, such as overdue_reach`,
   ];
+}
+
+/** Throws GossipError `input` if the period is `manual`. It is for entries that have no program to start the turns. */
+export function rejectManualPeriod({ period, nameOption = String }: NodeServiceOptions): void {
+  if (period !== MANUAL) return;
+  throw inputError(
+    `${nameOption('period')} is ${MANUAL}, which needs a program that embeds the node and calls gossip(): set it to ${PERIOD_RANGE}`,
+  );
 }

@@ -1,21 +1,13 @@
-import type { Code } from '@connectrpc/connect';
 import { quoted } from '../../base/text/index.ts';
-import type { PeerMessage, PeerTransport } from '../../transport/transport.ts';
-import { createNodeClock, type NodeClock } from '../clock/clock.ts';
+import type { HttpTransport } from '../../transport/http.ts';
+import type { PeerMessage, PlainMessage } from '../../transport/transport.ts';
+import type { ClockParts, NodeClock } from '../clock/clock.ts';
+import type { Entries } from '../entries/entries.ts';
 import type { GossipNode, SimulationSettings } from '../node.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { OpenedStorage } from '../storage.ts';
+import { CallError } from './call-error.ts';
 import { type Counters, createExchanges, type Failure } from './exchanges.ts';
-
-/** A failed call. It is not a ConnectError, because a node loads Connect and protobuf only once it is called. */
-export class CallError extends Error {
-  readonly status: keyof typeof Code;
-
-  constructor(message: string, status: keyof typeof Code) {
-    super(message);
-    this.status = status;
-  }
-}
 
 /** Whether the caller has left, or its deadline has passed. */
 export type IsAbandoned = () => boolean;
@@ -40,24 +32,30 @@ export interface NodeController {
   problem(): string;
   /** Returns the neighbor of the latest turn in this run. Empty unless that exchange was completed. */
   lastPartner(): string;
-  /** As `Exchanges.answer`. It also saves the state. */
+  /** As `Exchanges.answer`, or with a clock, as `NodeClock.answer`. It also saves the state. */
   answer(message: unknown): PeerMessage | null;
   /** Keeps an int32 if it is smaller, and returns the value afterward. Throws `unavailable` if the node is stopping. */
   offer(value: number): number;
+  /** Throws `failed_precondition` if the node has no period, and for a write, `unavailable` if it is stopping. */
+  openEntries(access: 'read' | 'write'): Entries;
   /**
    * Performs one exchange with a neighbor that the node picks, and returns its reply. If the neighbor is unreachable,
    * this is logged, nothing changes, and the result is null. Throws `aborted` if the neighbor may have taken part but
    * did not respond, and `unavailable` if the node is stopping.
    */
-  gossip(isAbandoned?: IsAbandoned): Promise<PeerMessage | null>;
+  gossip(isAbandoned?: IsAbandoned): Promise<PlainMessage | null>;
   /** Starts the next run. Throws `unavailable` if the node is stopping. */
   reset(isAbandoned?: IsAbandoned): Promise<void>;
   /** Begins a simulation. Throws `unavailable` if the node is stopping. */
   configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
   /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
   save(): Promise<boolean>;
-  /** Rejects further calls, stops the clock, and resolves when the current call has finished. */
-  stop(): Promise<void>;
+  /**
+   * Rejects further calls, stops the clock, and resolves when the current call has finished.
+   *
+   * @param deadline for a node with a period to hand its entries over, in milliseconds
+   */
+  stop(deadline: number): Promise<void>;
 }
 
 /** Maximum number of queued calls. A working runner never sends this many calls at once. */
@@ -73,14 +71,15 @@ const MAX_CALLS = 1000;
  */
 export function createNodeController(
   node: GossipNode,
-  transport: PeerTransport,
+  transport: HttpTransport,
   settings: NodeSettings,
   storage: OpenedStorage | null,
+  createClock?: (parts: ClockParts) => NodeClock,
 ): NodeController {
   const { log, nameOption } = settings;
   const stopping = new AbortController();
   const exchanges = createExchanges(node, transport, settings);
-  const clock = createNodeClock(node, exchanges, save, settings);
+  const clock = createClock?.({ node, exchanges, transport, storage, save }) ?? null;
   // A clock knows which neighbors fail now. It has no run that an earlier failure could spoil.
   let problem = clock === null ? (storage?.restored?.problem ?? '') : '';
   let lastPartner = '';
@@ -89,7 +88,13 @@ export function createNodeController(
 
   function save(): Promise<boolean> {
     if (storage === null) return Promise.resolve(true);
-    return storage.save({ node: node.snapshot(), problem: node.failure() || problem });
+    const read = () => ({
+      node: node.snapshot(),
+      problem: node.failure() || problem,
+      entries: clock?.store.snapshot() ?? storage.entries,
+    });
+    // With a clock, only the value and the entries are worth a save, and not each turn.
+    return storage.save(read, clock && `${node.value()} ${clock.store.position()}`);
   }
 
   function describeSilence(partner: string, reason: string): string {
@@ -129,7 +134,7 @@ export function createNodeController(
     return done;
   }
 
-  async function exchange(): Promise<PeerMessage | null> {
+  async function exchange(): Promise<PlainMessage | null> {
     const partner = node.pick();
     lastPartner = '';
     const reply = await exchanges.exchangeWith(partner);
@@ -176,9 +181,8 @@ export function createNodeController(
     problem: findProblem,
     lastPartner: () => clock?.lastPartner() ?? lastPartner,
     answer(message) {
-      const reply = exchanges.answer(message);
+      const reply = (clock ?? exchanges).answer(message);
       if (reply === null) return null;
-      clock?.noteCall((message as PeerMessage).name);
       // Transports expect the reply at once. Only a response over HTTP waits for the storage.
       void save();
       return reply;
@@ -189,12 +193,20 @@ export function createNodeController(
       if (value < node.value()) node.meet('', value);
       return node.value();
     },
+    openEntries(access) {
+      if (access === 'write') throwIfStopping();
+      if (clock !== null) return clock.entries;
+      throw new CallError(
+        `only a node that takes its own turns has entries: start ${node.name} with ${nameOption('period')}`,
+        'FailedPrecondition',
+      );
+    },
     gossip: async (isAbandoned) => enqueue(exchange, isAbandoned),
     reset: (isAbandoned) => beginRun(() => node.reset(), isAbandoned),
     configure: (settings, isAbandoned) => beginRun(() => node.configure(settings), isAbandoned),
-    async stop() {
+    async stop(deadline) {
       stopping.abort();
-      clock?.stop();
+      await clock?.stop(deadline);
       await last;
     },
   };

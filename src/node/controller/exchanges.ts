@@ -1,10 +1,10 @@
 import { quoted } from '../../base/text/index.ts';
 import { throttleLog } from '../../server/http/log.ts';
 import {
-  isPeerMessage,
-  type PeerMessage,
+  isPlainMessage,
   type PeerReply,
   type PeerTransport,
+  type PlainMessage,
 } from '../../transport/transport.ts';
 import type { GossipNode } from '../node.ts';
 import type { NodeSettings } from '../settings.ts';
@@ -35,10 +35,36 @@ export interface Exchanges {
   readonly counters: Counters;
   /** The neighbors whose latest call failed, in the order in which they stopped answering. */
   readonly failures: Map<string, Failure>;
-  /** Calls a neighbor, and applies its reply unless the signal has aborted. It never rejects. */
-  exchangeWith(partner: string, signal?: AbortSignal): Promise<PeerReply>;
-  /** Takes part in an exchange that another node initiated. Returns the reply, or null if the message is invalid. */
-  answer(message: unknown): PeerMessage | null;
+  /**
+   * Calls a neighbor, and applies its reply unless the signal has aborted. It never rejects.
+   *
+   * @param carry takes the message there. Default: the transport, as it is
+   */
+  exchangeWith(
+    partner: string,
+    carry?: Carry,
+    signal?: AbortSignal,
+  ): Promise<PeerReply<PlainMessage>>;
+  /** Takes part in an exchange that another node initiated, and returns this node's value afterward. */
+  meet(message: PlainMessage): number;
+  /** Like `meet`, for what a transport delivers to a node without a period. Returns the reply, or null if it is invalid. */
+  answer(message: unknown): PlainMessage | null;
+}
+
+type Carry = (message: PlainMessage) => Promise<PeerReply<PlainMessage>>;
+
+/** Sends a message, and never rejects. A transport may be a user's, so the caller must check the reply's message. */
+export async function deliver(
+  transport: PeerTransport,
+  ...request: Parameters<PeerTransport['exchange']>
+): Promise<PeerReply<unknown>> {
+  try {
+    const reply = await transport.exchange(...request);
+    if (reply.kind === 'unreachable' || reply.kind === 'lost') return reply;
+    return { kind: 'reply', message: reply.message };
+  } catch (error) {
+    return { kind: 'lost', reason: `${error}` };
+  }
 }
 
 /** Connects a node to its transport. */
@@ -51,16 +77,16 @@ export function createExchanges(
   const failures = new Map<string, Failure>();
   const logThrottled = throttleLog(log);
 
-  /** A transport may be a user's, so what it throws or delivers is checked. */
-  async function send(partner: string, value: number, signal?: AbortSignal): Promise<PeerReply> {
-    try {
-      const reply = await transport.exchange(partner, { name: node.name, value }, signal);
-      if (reply.kind === 'unreachable' || reply.kind === 'lost' || isPeerMessage(reply.message))
-        return reply;
-      return { kind: 'lost', reason: 'its answer was not a name and an int32' };
-    } catch (error) {
-      return { kind: 'lost', reason: `${error}` };
-    }
+  async function send(partner: string, message: PlainMessage): ReturnType<Carry> {
+    const reply = await deliver(transport, partner, message);
+    if (reply.kind !== 'reply' || isPlainMessage(reply.message))
+      return reply as PeerReply<PlainMessage>;
+    return { kind: 'lost', reason: 'its answer was not a name and an int32' };
+  }
+
+  function meet({ name, value }: PlainMessage): number {
+    counters.answered++;
+    return node.meet(name, value);
   }
 
   function findFault(partner: string, reply: PeerReply): string | null {
@@ -73,9 +99,10 @@ export function createExchanges(
   return {
     counters,
     failures,
-    async exchangeWith(partner, signal) {
+    meet,
+    async exchangeWith(partner, carry = (message) => send(partner, message), signal) {
       const sent = node.value();
-      const reply = await send(partner, sent, signal);
+      const reply = await carry({ name: node.name, value: sent });
       if (signal?.aborted) return { kind: 'lost', reason: 'the node has stopped' };
       const reason = findFault(partner, reply);
       if (reason === null) failures.delete(partner);
@@ -89,7 +116,7 @@ export function createExchanges(
       return reply;
     },
     answer(message) {
-      if (!isPeerMessage(message)) {
+      if (!isPlainMessage(message)) {
         counters.refused++;
         return null;
       }
@@ -97,8 +124,7 @@ export function createExchanges(
         logThrottled(`answered an exchange from a node that is not in ${nameOption('neighbors')}`, {
           partner: message.name,
         });
-      counters.answered++;
-      return { name: node.name, value: node.meet(message.name, message.value) };
+      return { name: node.name, value: meet(message) };
     },
   };
 }

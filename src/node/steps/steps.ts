@@ -110,7 +110,7 @@ function inspectNode({
   learningHash,
 }: OpenedNode): MessageInitShape<typeof NodeStateSchema> {
   const { node, clock, failures } = controller;
-  const { name, algorithm, neighbors, seed } = settings;
+  const { name, algorithm, seed } = settings;
   const weights = node.weights();
   return {
     name,
@@ -120,13 +120,13 @@ function inspectNode({
     value: node.value(),
     participations: node.participations() % COUNT_MODULUS,
     history: node.history(MAX_SHOWN_VALUES),
-    neighbors: neighbors.map((neighbor, slot) => ({
-      name: neighbor.name,
+    neighbors: node.neighbors().map((neighbor, slot) => ({
+      name: neighbor,
       weight: weights[slot],
       strategyWeight: weights.ofStrategy?.[slot],
-      answeredAtMs: clock?.answeredAt.get(neighbor.name),
-      problem: failures.get(neighbor.name)?.reason,
-      failedAtMs: failures.get(neighbor.name)?.at,
+      answeredAtMs: clock?.answeredAt(neighbor),
+      problem: failures.get(neighbor)?.reason,
+      failedAtMs: failures.get(neighbor)?.at,
     })),
     problem: controller.problem(),
     strategyProblem: node.failure(),
@@ -145,6 +145,11 @@ function inspectNode({
         missedTurns: clock.turns.missed % COUNT_MODULUS,
         changedAtMs: node.changedAt(),
         strategyProblem: node.failure() || undefined,
+        extraTurns: clock.turns.extra % COUNT_MODULUS,
+        entries: clock.entries.counts.values,
+        tombstones: clock.entries.counts.tombstones,
+        entryBytes: clock.entries.counts.bytes,
+        members: settings.join && node.neighbors().length + 1,
       },
     }),
   };

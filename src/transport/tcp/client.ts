@@ -3,7 +3,7 @@ import { type Address, formatAddress } from '../../server/address.ts';
 import { lookUpIPv4First } from '../../server/lookup.ts';
 import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
-import { type Framing, formatPeerMessage, GOODBYE, parsePeerMessage } from './messages.ts';
+import { type Framing, formatPeerMessage, GOODBYE, readPlain, readSealed } from './messages.ts';
 
 /** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
 export interface TcpClient {
@@ -32,8 +32,13 @@ export const REUSE_WINDOW_MS = 5000;
  * Creates a client.
  *
  * @param deadline for a whole exchange, in milliseconds
+ * @param onConnect gets the local address of each new connection
  */
-export function createTcpClient(deadline = EXCHANGE_DEADLINE, mayKeep = UNLIMITED): TcpClient {
+export function createTcpClient(
+  deadline = EXCHANGE_DEADLINE,
+  mayKeep = UNLIMITED,
+  onConnect?: (localAddress?: string) => void,
+): TcpClient {
   const idle = new Map<string, { readonly socket: Socket; readonly usedAt: number }>();
 
   function takeIdle(key: string): Socket | null {
@@ -49,6 +54,7 @@ export function createTcpClient(deadline = EXCHANGE_DEADLINE, mayKeep = UNLIMITE
 
   function openFor(key: string, address: Address): Socket {
     const socket = open(address);
+    if (onConnect) socket.once('connect', () => onConnect(socket.localAddress));
     return socket.once('close', () => {
       if (idle.get(key)?.socket === socket) idle.delete(key);
     });
@@ -98,7 +104,9 @@ function exchangeOn(
   const timer = setTimeout(fail, deadline, `no answer in ${deadline} ms`);
   const isReused = !socket.connecting;
   let isSent = false;
-  let bytes = Buffer.alloc(0);
+  const isSealed = 'sealed' in message;
+  const read = isSealed ? readSealed() : readPlain();
+  let received = 0;
 
   function send(): void {
     isSent = true;
@@ -122,25 +130,25 @@ function exchangeOn(
   }
 
   function onData(piece: Buffer): void {
-    bytes = Buffer.concat([bytes, piece]);
-    const reply = parsePeerMessage(bytes);
+    received += piece.length;
+    const reply = read(piece);
     if (reply === 'incomplete') return;
     const keepsAlive = framing === 'keep-alive' && reply.framing === framing;
     if (reply.message !== null) settle({ kind: 'reply', message: reply.message }, keepsAlive);
-    else if (isReused && bytes.toString() === GOODBYE)
+    else if (isReused && received === piece.length && piece.toString() === GOODBYE)
       settle({ kind: 'unreachable', reason: 'it has stopped' });
-    else failAsRejected('its answer was not name:value');
+    else failAsRejected(`its answer was not ${isSealed ? 'a sealed message' : 'name:value'}`);
   }
 
   function onError({ code, message: reason }: NodeJS.ErrnoException): void {
     // A partner that closes without reading the message resets the connection.
-    const isUnread = bytes.length === 0 && (code === 'ECONNRESET' || code === 'EPIPE');
+    const isUnread = received === 0 && (code === 'ECONNRESET' || code === 'EPIPE');
     if (isUnread) settle({ kind: 'unreachable', reason });
     else fail(reason);
   }
 
   function onClose(): void {
-    failAsRejected(`it closed without ${bytes.length === 0 ? 'an' : 'a complete'} answer`);
+    failAsRejected(`it closed without ${received === 0 ? 'an' : 'a complete'} answer`);
   }
 
   socket.on('data', onData).on('error', onError).on('close', onClose);

@@ -6,8 +6,10 @@
  * end of a message, so one that arrives in pieces can be misread. It ignores whitespace around the value, however, and
  * Gossip frames messages with that: a tab before the value announces that a line break follows it. A reply is framed
  * only if the request was.
+ *
+ * Between nodes that have a period, the value is replaced by `~` and the sealed text, and is always framed.
  */
-import { isPeerMessage, type PeerMessage } from '../transport.ts';
+import { isPlainMessage, MAX_SEALED_BYTES, type PeerMessage } from '../transport.ts';
 
 /** What stands before and after the value. */
 const FRAMINGS = {
@@ -36,13 +38,43 @@ export interface ReceivedMessage {
 const MAX_MESSAGE_BYTES = 1024;
 /** Matches each beginning of a framed message. */
 const INCOMPLETE = /^[^:\n]*(:(\t[^\n]*)?)?$/;
+/** Matches a sealed message. */
+const SEALED = /^([^:\n]{1,255}):\t~([\w+/=]+)(\r?\n)$/;
 const INVALID: ReceivedMessage = { message: null, framing: 'none' };
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Returns the text of a message, which is sent as UTF-8. */
-export function formatPeerMessage({ name, value }: PeerMessage, framing: Framing): string {
+export function formatPeerMessage(message: PeerMessage, framing: Framing): string {
   const [before, after] = FRAMINGS[framing];
-  return `${name}:${before}${value}${after}`;
+  const content = 'sealed' in message ? `~${message.sealed}` : message.value;
+  return `${message.name}:${before}${content}${after}`;
+}
+
+/** Takes the next bytes of one message. */
+export type MessageReader = (piece: Buffer) => ReceivedMessage | 'incomplete';
+
+/** Starts to read a message of a node without a period. */
+export function readPlain(): MessageReader {
+  let bytes: Buffer = Buffer.alloc(0);
+  return (piece) => {
+    bytes = bytes.length === 0 ? piece : Buffer.concat([bytes, piece]);
+    return parsePeerMessage(bytes);
+  };
+}
+
+/** Starts to read a sealed message. It looks at each byte only a few times, however small the pieces are. */
+export function readSealed(): MessageReader {
+  let text = '';
+  return (piece) => {
+    const isHead = text.length < MAX_MESSAGE_BYTES;
+    text += piece.toString('latin1');
+    // An unframed message would never end.
+    if (text.length > MAX_SEALED_BYTES || (isHead && /:([^\t]|\t[^~])/.test(text))) return INVALID;
+    if (!piece.includes('\n')) return 'incomplete';
+    const [, name, sealed, after] = SEALED.exec(text) ?? [];
+    if (name === undefined) return INVALID;
+    return { message: { name, sealed }, framing: after === '\n' ? 'keep-alive' : 'close' };
+  };
 }
 
 /** Parses the bytes that have arrived since the last message. Whitespace around the value is ignored. */
@@ -61,7 +93,7 @@ export function parsePeerMessage(bytes: Buffer): ReceivedMessage | 'incomplete' 
   const [, name, before, digits, after] = match;
   // Adding 0 converts -0 to 0.
   const message = { name, value: Number(digits) + 0 };
-  if (!isPeerMessage(message)) return INVALID;
+  if (!isPlainMessage(message)) return INVALID;
   if (before !== '\t') return { message, framing: 'none' };
   return { message, framing: after === '\n' ? 'keep-alive' : 'close' };
 }

@@ -1,13 +1,14 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { EXCHANGE_DEADLINE, type PeerMessage } from '../transport.ts';
+import { EXCHANGE_DEADLINE, MAX_SEALED_BYTES, type PeerMessage } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
 import { REUSE_WINDOW_MS } from './client.ts';
 import {
   type Framing,
   formatPeerMessage,
   GOODBYE,
-  parsePeerMessage,
+  type MessageReader,
   type ReceivedMessage,
+  readPlain,
 } from './messages.ts';
 
 /** Answers exchanges over TCP, once `server` listens. */
@@ -37,10 +38,11 @@ const CLOSING_DEADLINE_MS = 500;
 export function createTcpServer(
   answer: (
     message: PeerMessage | null,
-    from: string | undefined,
+    socket: Pick<Socket, 'remoteAddress' | 'localAddress'>,
     framing: Framing,
   ) => PeerMessage | null,
   mayKeep = UNLIMITED,
+  startMessage = readPlain,
 ): TcpServer {
   const waiting = new Set<Socket>();
   const kept = new Set<Socket>();
@@ -53,14 +55,16 @@ export function createTcpServer(
   }
 
   function respond(socket: Socket, { message, framing }: ReceivedMessage): void {
-    const reply = answer(message, socket.remoteAddress, framing);
+    const reply = answer(message, socket, framing);
     const hasRoom = server.listening && (kept.has(socket) || kept.size < MAX_KEPT_CONNECTIONS);
     waiting.delete(socket);
     if (reply === null) drop(socket);
     else if (framing === 'keep-alive' && hasRoom && mayKeep(socket)) {
       kept.add(socket);
-      // Only a peer that does not read its replies can fill the buffer.
-      if (!socket.write(formatPeerMessage(reply, framing))) drop(socket);
+      socket.write(formatPeerMessage(reply, framing));
+      // Only a peer that does not read its replies can leave more than one here.
+      const limit = 'sealed' in reply ? 2 * MAX_SEALED_BYTES : socket.writableHighWaterMark;
+      if (socket.writableLength >= limit) drop(socket);
     } else {
       const text = formatPeerMessage(reply, framing === 'none' ? 'none' : 'close');
       socket.end(text, () => drop(socket));
@@ -70,13 +74,13 @@ export function createTcpServer(
   function serve(socket: Socket): void {
     const { remoteAddress } = socket;
     const timer = setTimeout(drop, MESSAGE_TIMEOUT_MS, socket);
-    let bytes: Buffer | null = null;
+    let read: MessageReader | null = null;
     socket.on('data', (piece: Buffer) => {
       if (socket.writableEnded) return;
-      bytes = bytes === null ? piece : Buffer.concat([bytes, piece]);
-      const request = parsePeerMessage(bytes);
+      read ??= startMessage();
+      const request = read(piece);
       if (request === 'incomplete') return;
-      bytes = null;
+      read = null;
       timer.refresh();
       respond(socket, request);
     });
@@ -84,7 +88,7 @@ export function createTcpServer(
     socket.on('close', () => {
       clearTimeout(timer);
       drop(socket);
-      if (bytes !== null) answer(null, remoteAddress, 'none');
+      if (read !== null) answer(null, { remoteAddress }, 'none');
     });
     waiting.add(socket);
     if (waiting.size > MAX_NEW_CONNECTIONS) drop(waiting.values().next().value!);

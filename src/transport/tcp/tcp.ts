@@ -1,83 +1,107 @@
 import { lookup } from 'node:dns/promises';
-import { isLoopback } from '../../server/address.ts';
+import type { AddressInfo } from 'node:net';
+import { formatAddress, isLoopback } from '../../server/address.ts';
 import { throttleLog } from '../../server/http/index.ts';
-import { listenOn } from '../../server/listening.ts';
-import type { PeerSettings } from '../transport.ts';
-import { EXCHANGE_DEADLINE, type PeerTransport } from '../transport.ts';
+import { isWildcard, listenOn } from '../../server/listening.ts';
+import { isLocalNode, type Seed, UNPRIVILEGED_PORT } from '../names.ts';
+import {
+  adviseOnToken,
+  EXCHANGE_DEADLINE,
+  type PeerSettings,
+  type PeerTransport,
+} from '../transport.ts';
 import type { SocketBudget } from './budget.ts';
 import { createTcpClient } from './client.ts';
-import { addProof, removeProof } from './proof.ts';
+import { readPlain, readSealed } from './messages.ts';
 import { createTcpServer } from './server.ts';
 
 /** The peer port of the original Python implementation, which needs a privilege on most systems. */
 const ORIGINAL_PORT = 90;
-/** The peer port of a node whose neighbors are all on this machine. Hosts have the same default. */
-const LOCAL_PORT = 50052;
-
-/** Whether the node's neighbors are all on this machine, at ports of their own. Then it needs no public address. */
-function isLocalNode({ neighbors }: PeerSettings): boolean {
-  return neighbors.every(({ address }) => address !== null && isLoopback(address.host));
-}
 
 /** Returns the default address of the port for the node's callers, or undefined for all addresses. */
 export function findCallerHost(settings: PeerSettings): string | undefined {
   return isLocalNode(settings) ? '127.0.0.1' : undefined;
 }
 
+/** Returns a seed once for each address of its host, or unchanged if it has a URL or the lookup fails. */
+export async function resolveSeed(seed: Seed): Promise<Seed[]> {
+  const { host, port, url } = seed.address;
+  const found = url ? [] : await lookup(host, { all: true }).catch(() => []);
+  // As in `lookUpIPv4First`, a node may listen only on the IPv4 address of a name that has both.
+  const preferred = found.filter(({ family }) => family === 4);
+  const addresses = (preferred.length > 0 ? preferred : found).map(({ address }) => address);
+  return found.length > 0
+    ? addresses.map((host) => ({ ...seed, address: { host, port } }))
+    : [seed];
+}
+
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
 export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget): PeerTransport {
-  const { neighbors, nameOption, peerFraming = true } = settings;
-  // A node without a period speaks the wire of the original, which has no token. `Reset` undoes its exchanges.
-  const token = settings.period === undefined ? undefined : settings.peerToken;
-  const shareToken = `give both nodes a ${nameOption('period')} and the same ${nameOption('peerToken')}`;
+  const { neighbors, seeds, nameOption } = settings;
+  const isSealed = settings.period !== undefined;
+  const isFramed = isSealed || settings.peerFraming !== false;
+  const shareToken = adviseOnToken(nameOption);
   const logThrottled = throttleLog(settings.log);
   const addresses = new Map(neighbors.map(({ name, address }) => [name, address]));
-  const client = createTcpClient(EXCHANGE_DEADLINE, budget);
+  const client = createTcpClient(EXCHANGE_DEADLINE, budget, isSealed ? noteHost : undefined);
   /** The neighbors that may not understand framing: they have neither answered a framed request nor sent one. */
-  const unproven = new Set(peerFraming ? addresses.keys() : []);
-  let port = settings.peerPort ?? (isLocalNode(settings) ? LOCAL_PORT : ORIGINAL_PORT);
+  const unproven = new Set(isFramed ? addresses.keys() : []);
+  const isUnprivileged = seeds.length > 0 || isLocalNode(settings);
+  let port = settings.peerPort ?? (isUnprivileged ? UNPRIVILEGED_PORT : ORIGINAL_PORT);
+  /** The address that the node listens on, or if it listens on all, the one that its connections have. */
+  let ownHost: string | undefined;
+  let listensOnAll = false;
+
+  /** Keeps the first address beyond loopback, so that a machine with several does not alternate between them. */
+  function noteHost(localAddress?: string): void {
+    if (listensOnAll && (ownHost === undefined || isLoopback(ownHost)))
+      ownHost = localAddress?.replace(/^::ffff:/, '') ?? ownHost;
+  }
 
   /** Returns what may help if a neighbor rejects a request. */
   function advise(name: string): string | undefined {
-    if (token !== undefined) return shareToken;
+    if (isSealed) return shareToken;
     if (!unproven.has(name)) return undefined;
     return `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`;
   }
 
   return {
+    address: () => ownHost && formatAddress({ host: ownHost, port }),
     async listen(_, answer) {
-      const { server, close } = createTcpServer((received, from, framing) => {
-        const message = received && removeProof(received, token);
-        if (received === null)
-          logThrottled('refused a message that does not have the form name:value', { from });
-        else if (message === null)
-          logThrottled(`refused a message without the token: ${shareToken}`, { from });
-        else if (framing !== 'none') unproven.delete(message.name);
+      const respond: Parameters<typeof createTcpServer>[0] = (message, socket, framing) => {
+        const before = ownHost;
+        if (isSealed) noteHost(socket.localAddress);
         const reply = answer(message);
-        return reply && addProof(reply, token);
-      }, budget);
+        if (reply !== null && framing !== 'none') unproven.delete(message!.name);
+        if (reply !== null) return reply;
+        // A stranger must not choose the address.
+        ownHost = before;
+        const problem = isSealed
+          ? `without the token: ${shareToken}`
+          : 'that does not have the form name:value';
+        logThrottled(`refused a message ${problem}`, { from: socket.remoteAddress });
+        return null;
+      };
+      const { server, close } = createTcpServer(respond, budget, isSealed ? readSealed : readPlain);
       const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
       port = await listenOn(server, address, nameOption('peerPort'), nameOption('peerHost'));
+      const bound = (server.address() as AddressInfo).address;
+      listensOnAll = isWildcard(bound);
+      if (!listensOnAll) ownHost = bound;
       return {
         port,
         async close() {
           client.close();
           // Only a runner's run suffers from a lost exchange, and a frozen neighbor would use up the whole wait.
-          await close(settings.period === undefined ? undefined : 0);
+          await close(isSealed ? 0 : undefined);
         },
       };
     },
-    async exchange(name, message, signal) {
-      const address = addresses.get(name) ?? { host: name, port };
-      const framing = peerFraming ? 'keep-alive' : 'none';
-      const request = addProof(message, token);
-      const reply = await client.exchange(address, request, framing, advise(name), signal);
-      if (reply.kind !== 'reply') return reply;
-      unproven.delete(name);
-      const answer = removeProof(reply.message, token);
-      if (answer === null)
-        return { kind: 'lost', reason: `it answered without the token (${shareToken})` };
-      return { kind: 'reply', message: answer };
+    async exchange(name, message, signal, address = addresses.get(name) ?? { host: name, port }) {
+      const framing = isFramed ? 'keep-alive' : 'none';
+      const reply = await client.exchange(address, message, framing, advise(name), signal);
+      if (reply.kind === 'reply') unproven.delete(name);
+      return reply;
     },
   };
 }
@@ -85,6 +109,7 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
 /** Returns the address at which the neighbors expect the node, or undefined for all addresses. */
 async function findPeerHost(settings: PeerSettings): Promise<string | undefined> {
   if (isLocalNode(settings) && !isLoopback(settings.name)) return '127.0.0.1';
+  if (settings.seeds.length > 0) return undefined;
   const found = await lookup(settings.name, { family: 4 }).catch(() => undefined);
   return found?.address;
 }

@@ -1,6 +1,11 @@
 import { Code } from '@connectrpc/connect';
 import { createFetchHandler } from '@connectrpc/connect/protocol';
-import { GATE_LIMITS } from '../gate/limits.ts';
+import {
+  createMessageBudget,
+  GATE_LIMITS,
+  type MessageLimits,
+  type Reservation,
+} from '../gate/limits.ts';
 import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import { rejectForeignPage } from '../gate/names.ts';
 import { handleRequestError } from '../handler.ts';
@@ -17,6 +22,7 @@ export interface FetchSite extends Site {
   readonly allowOrigins: readonly string[];
   /** A path under which the site is also served. */
   readonly pathPrefix?: string;
+  readonly limits?: MessageLimits;
 }
 
 const UNAVAILABLE_MESSAGE = 'the message took too long to arrive, or too many calls are waiting\n';
@@ -40,11 +46,12 @@ const NO_GRPC = {
  * @param timeoutMs how long a message may take to arrive, in milliseconds
  */
 export function fetchHandler(
-  { routes, pages, allowOrigins, pathPrefix }: FetchSite,
+  { routes, pages, allowOrigins, pathPrefix, limits }: FetchSite,
   timeoutMs = GATE_LIMITS.patience,
 ) {
   const calls = createRpcHandlers(routes, { grpc: false });
   const cors = createCors(allowOrigins);
+  const admit = createMessageBudget(MAX_SMALL_MESSAGE_BYTES);
 
   let waiting = 0;
 
@@ -52,7 +59,11 @@ export function fetchHandler(
    * Answers an RPC call. Responds with 503 if the request body does not arrive before the timeout, or if too many calls
    * are already waiting for their bodies.
    */
-  async function answerCall(call: (request: Request) => Promise<Response>, request: Request) {
+  async function answerCall(
+    call: (request: Request) => Promise<Response>,
+    request: Request,
+    limit = MAX_SMALL_MESSAGE_BYTES,
+  ) {
     if (request.body === null) return call(request);
     if (waiting >= GATE_LIMITS.unauthenticated)
       return new Response(UNAVAILABLE_MESSAGE, { status: 503 });
@@ -63,11 +74,13 @@ export function fetchHandler(
       void reader.cancel();
     }, timeoutMs);
     waiting++;
-    const body = await readMessage(reader).finally(() => {
+    const { reserve, release } = admit();
+    const body = await readMessage(reader, limit, reserve).finally(() => {
       waiting--;
+      release();
       clearTimeout(timer);
     });
-    if (isLate) return new Response(UNAVAILABLE_MESSAGE, { status: 503 });
+    if (isLate || body === null) return new Response(UNAVAILABLE_MESSAGE, { status: 503 });
     return call(new Request(request, { body }));
   }
 
@@ -84,7 +97,8 @@ export function fetchHandler(
     const call = calls.get(pathname);
     if (call !== undefined && NATIVE_GRPC.test(request.headers.get('content-type') ?? ''))
       return new Response(null, { headers: NO_GRPC });
-    if (call !== undefined) return answerCall(createFetchHandler(call), request);
+    if (call !== undefined)
+      return answerCall(createFetchHandler(call), request, limits?.[pathname]);
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     const { status, type, body } = (isRead && (await renderPage(pathname))) || NOT_FOUND;
     return new Response(request.method === 'HEAD' ? null : body, {
@@ -103,18 +117,23 @@ export function fetchHandler(
 }
 
 /**
- * Reads a request body, but stops early once it has read twice the size limit. The truncated body still exceeds the
- * limit, so the RPC handler then rejects the call.
+ * Reads a request body, but stops early once it is well beyond the size limit. The truncated body still exceeds the
+ * limit, so the RPC handler then rejects the call. Returns null if there is no room for it.
  */
-async function readMessage(reader: ReadableStreamDefaultReader<Uint8Array>): Promise<Blob> {
+async function readMessage(
+  reader: ReadableStreamDefaultReader<Uint8Array>,
+  limit: number,
+  reserve: Reservation['reserve'],
+): Promise<Blob | null> {
   const pieces: Uint8Array<ArrayBuffer>[] = [];
   let size = 0;
-  while (size <= 2 * MAX_SMALL_MESSAGE_BYTES) {
+  while (size <= limit + MAX_SMALL_MESSAGE_BYTES) {
     const { done, value } = await reader.read();
     if (done) return new Blob(pieces);
     pieces.push(new Uint8Array(value));
     size += value.length;
+    if (size <= limit && !reserve(value.length)) break;
   }
   void reader.cancel();
-  return new Blob(pieces);
+  return size > limit ? new Blob(pieces) : null;
 }

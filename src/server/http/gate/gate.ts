@@ -3,7 +3,7 @@ import { hasPeerRole, type Role } from '../../tls/credentials.ts';
 import { TOKEN_HEADER, tokensMatch } from '../../token.ts';
 import type { HttpHandler, HttpRequest } from '../handler.ts';
 import { readTimeout, writeTimeout } from '../timeout.ts';
-import { GATE_LIMITS } from './limits.ts';
+import { createMessageBudget, GATE_LIMITS, type MessageLimits } from './limits.ts';
 import {
   type CallMessage,
   createLargeMessageReader,
@@ -57,6 +57,8 @@ export interface GateRules {
    * in progress.
    */
   readonly largest?: number;
+  /** Unlike large messages, these are handled side by side. */
+  readonly limits?: MessageLimits;
 }
 
 const EMPTY_BODY = Buffer.alloc(0);
@@ -84,6 +86,7 @@ export function createGate(
   const methods: Methods = { ...REFLECTION, ...rules.methods };
   const calls = limitUnauthenticatedCalls(maxCalls);
   const readLarge = createLargeMessageReader(largest);
+  const admit = createMessageBudget(MAX_SMALL_MESSAGE_BYTES);
 
   function judge(request: HttpRequest, path: string): ReturnType<GateRules['judge']> {
     const role = path === rules.peerPath ? 'host' : 'runner';
@@ -97,9 +100,10 @@ export function createGate(
   function read(request: HttpRequest, path: string, limits: TimeLimits, closed: Promise<void>) {
     if (request.method !== 'POST') return EMPTY_BODY;
     if (methods[path] === 'stream') return waitForFirstBytes(request, limits);
-    return methods[path] === 'large message'
-      ? readLarge(request, limits, closed)
-      : readMessage(request, MAX_SMALL_MESSAGE_BYTES, limits);
+    if (methods[path] === 'large message') return readLarge(request, limits, closed);
+    const { reserve, release } = admit();
+    void closed.then(release);
+    return readMessage(request, rules.limits?.[path] ?? MAX_SMALL_MESSAGE_BYTES, limits, reserve);
   }
 
   return async (request, response) => {

@@ -1,4 +1,5 @@
 import type { HttpHandler, HttpRequest } from '../handler.ts';
+import { createMessageBudget } from './limits.ts';
 
 /** The complete body of a call, or null for a streaming call, whose messages the handler reads from the request. */
 export type CallMessage = Buffer | null;
@@ -84,23 +85,16 @@ export function readMessage(
  * therefore resolves only after the previous call with a large message has ended.
  */
 export function createLargeMessageReader(maxBytes: number) {
-  let totalReserved = 0;
+  const admit = createMessageBudget(0, maxBytes);
   let last = Promise.resolve();
   return async (
     request: HttpRequest,
     limits: TimeLimits,
     closed: Promise<void>,
   ): Promise<Buffer | Rejection> => {
-    let reserved = 0;
-    void closed.then(() => {
-      totalReserved -= reserved;
-    });
-    const message = await readMessage(request, maxBytes, limits, (bytes) => {
-      if (totalReserved + bytes > maxBytes) return false;
-      totalReserved += bytes;
-      reserved += bytes;
-      return true;
-    });
+    const { reserve, release } = admit();
+    void closed.then(release);
+    const message = await readMessage(request, maxBytes, limits, reserve);
     const before = last;
     last = before.then(() => closed);
     await before;

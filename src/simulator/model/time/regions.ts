@@ -1,5 +1,7 @@
 /** Tables of latencies between regions, including the built-in table. */
+
 import * as z from 'zod';
+import { toBase64 } from '../../../base/text/base64.ts';
 
 /**
  * The maximum number of regions. Even in packed form, a table with this many regions takes up half of the maximum size
@@ -66,12 +68,6 @@ export const regionsSpec = createRegionsSchema(MAX_REGIONS)
 export type Regions = z.output<typeof regionsSpec>;
 
 /**
- * The number of bytes that are base64-encoded at a time. It is a multiple of 3, so that the encoded chunks have no
- * padding and can be concatenated.
- */
-const CHUNK_BYTES = 3 << 12;
-
-/**
  * Creates a table from a row-major matrix of delays in whole microseconds. Equal delays always produce identical
  * tables.
  */
@@ -83,13 +79,7 @@ export function createRegions(names: readonly string[], delays: Float64Array): R
   }
   const view = new DataView(new ArrayBuffer(4 * delays.length));
   for (let at = 0; at < delays.length; at++) view.setUint32(4 * at, delays[at], true);
-  const bytes = new Uint8Array(view.buffer);
-  const pieces: string[] = [];
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
-    pieces.push(
-      btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + CHUNK_BYTES))),
-    );
-  return { names: [...names], packed: pieces.join('') };
+  return { names: [...names], packed: toBase64(new Uint8Array(view.buffer)) };
 }
 
 /**

@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIj0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQFCCAoGX3ZhbHVlIj4KEEV4Y2hhbmdlUmVzcG9uc2USDAoEbmFtZRgBIAEoCRISCgV2YWx1ZRgCIAEoBUgAiAEBQggKBl92YWx1ZSIxChFPZmZlclZhbHVlUmVxdWVzdBISCgV2YWx1ZRgBIAEoBUgAiAEBQggKBl92YWx1ZSIyChJPZmZlclZhbHVlUmVzcG9uc2USEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiFAoSSW5zcGVjdE5vZGVSZXF1ZXN0IjkKE0luc3BlY3ROb2RlUmVzcG9uc2USIgoEbm9kZRgBIAEoCzIULmdvc3NpcC52MS5Ob2RlU3RhdGUi8wQKCU5vZGVTdGF0ZRIMCgRuYW1lGAEgASgJEhEKCWFsZ29yaXRobRgCIAEoCRISCgpleGVjdXRpb25zGAMgAygJEhEKCWV4ZWN1dGlvbhgEIAEoDRISCgpyZXBldGl0aW9uGAUgASgNEg0KBXZhbHVlGAYgASgFEhYKDnBhcnRpY2lwYXRpb25zGAcgASgNEg8KB2hpc3RvcnkYCCADKAUSKgoJbmVpZ2hib3JzGAkgAygLMhcuZ29zc2lwLnYxLk5vZGVOZWlnaGJvchIPCgdwcm9ibGVtGAogASgJEhEKBHNlZWQYCyABKARIAIgBARIWCglydW5uZXJfaWQYDCABKAlIAYgBARIVCg1zZXR0aW5nc19oYXNoGA0gASgJEhkKDWFjY2VwdHNfdmFsdWUYDiABKAhCAhgBEhIKBXR1cm5zGA8gASgNSAKIAQESFAoMbGFzdF9wYXJ0bmVyGBAgASgJEhcKCm51bWVyaWNfaWQYESABKAFIA4gBARIaCg1sZWFybmluZ19oYXNoGBIgASgJSASIAQESIwoFY2xvY2sYEyABKAsyFC5nb3NzaXAudjEuTm9kZUNsb2NrEhoKDXN0YXJ0ZWRfYXRfbXMYFCABKAFIBYgBARIdChBzdHJhdGVneV9wcm9ibGVtGBUgASgJSAaIAQESEAoIcHJvdG9jb2wYFiABKA1CBwoFX3NlZWRCDAoKX3J1bm5lcl9pZEIICgZfdHVybnNCDQoLX251bWVyaWNfaWRCEAoOX2xlYXJuaW5nX2hhc2hCEAoOX3N0YXJ0ZWRfYXRfbXNCEwoRX3N0cmF0ZWd5X3Byb2JsZW0ikgEKCU5vZGVDbG9jaxIWCglwZXJpb2RfbXMYASABKAFIAIgBARIUCgxtaXNzZWRfdHVybnMYAiABKA0SFQoNY2hhbmdlZF9hdF9tcxgDIAEoARIdChBzdHJhdGVneV9wcm9ibGVtGAQgASgJSAGIAQFCDAoKX3BlcmlvZF9tc0ITChFfc3RyYXRlZ3lfcHJvYmxlbSLcAQoMTm9kZU5laWdoYm9yEgwKBG5hbWUYASABKAkSDgoGd2VpZ2h0GAIgASgBEhwKD3N0cmF0ZWd5X3dlaWdodBgDIAEoAUgAiAEBEhsKDmFuc3dlcmVkX2F0X21zGAQgASgBSAGIAQESFAoHcHJvYmxlbRgFIAEoCUgCiAEBEhkKDGZhaWxlZF9hdF9tcxgGIAEoAUgDiAEBQhIKEF9zdHJhdGVneV93ZWlnaHRCEQoPX2Fuc3dlcmVkX2F0X21zQgoKCF9wcm9ibGVtQg8KDV9mYWlsZWRfYXRfbXMikQIKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBEhIKBXZhbHVlGAggASgFSAWIAQFCDgoMX3JlcGV0aXRpb25zQgcKBV9zZWVkQg0KC19ncmFwaF9oYXNoQggKBl9pbmRleEINCgtfaXNfdW5pZm9ybUIICgZfdmFsdWUiFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlKmwKBFN0ZXASFAoQU1RFUF9VTlNQRUNJRklFRBAAEg4KClNURVBfUkVTRVQQARIPCgtTVEVQX0dPU1NJUBACEhYKElNURVBfQ1VSUkVOVF9WQUxVRRADEhUKEVNURVBfSU5TUEVDVF9OT0RFEAQyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlMlgKC05ld3NTZXJ2aWNlEkkKCk9mZmVyVmFsdWUSHC5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlcXVlc3QaHS5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlc3BvbnNlMlYKD05laWdoYm9yU2VydmljZRJDCghFeGNoYW5nZRIaLmdvc3NpcC52MS5FeGNoYW5nZVJlcXVlc3QaGy5nb3NzaXAudjEuRXhjaGFuZ2VSZXNwb25zZTJZCgtTdGVwU2VydmljZRJKCglUYWtlU3RlcHMSGy5nb3NzaXAudjEuVGFrZVN0ZXBzUmVxdWVzdBocLmdvc3NpcC52MS5UYWtlU3RlcHNSZXNwb25zZSgBMAFiBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIl0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQESEwoGc2VhbGVkGAMgASgJSAGIAQFCCAoGX3ZhbHVlQgkKB19zZWFsZWQiXgoQRXhjaGFuZ2VSZXNwb25zZRIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQESEwoGc2VhbGVkGAMgASgJSAGIAQFCCAoGX3ZhbHVlQgkKB19zZWFsZWQiMQoRT2ZmZXJWYWx1ZVJlcXVlc3QSEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiMgoST2ZmZXJWYWx1ZVJlc3BvbnNlEhIKBXZhbHVlGAEgASgFSACIAQFCCAoGX3ZhbHVlIhQKEkluc3BlY3ROb2RlUmVxdWVzdCI5ChNJbnNwZWN0Tm9kZVJlc3BvbnNlEiIKBG5vZGUYASABKAsyFC5nb3NzaXAudjEuTm9kZVN0YXRlIvMECglOb2RlU3RhdGUSDAoEbmFtZRgBIAEoCRIRCglhbGdvcml0aG0YAiABKAkSEgoKZXhlY3V0aW9ucxgDIAMoCRIRCglleGVjdXRpb24YBCABKA0SEgoKcmVwZXRpdGlvbhgFIAEoDRINCgV2YWx1ZRgGIAEoBRIWCg5wYXJ0aWNpcGF0aW9ucxgHIAEoDRIPCgdoaXN0b3J5GAggAygFEioKCW5laWdoYm9ycxgJIAMoCzIXLmdvc3NpcC52MS5Ob2RlTmVpZ2hib3ISDwoHcHJvYmxlbRgKIAEoCRIRCgRzZWVkGAsgASgESACIAQESFgoJcnVubmVyX2lkGAwgASgJSAGIAQESFQoNc2V0dGluZ3NfaGFzaBgNIAEoCRIZCg1hY2NlcHRzX3ZhbHVlGA4gASgIQgIYARISCgV0dXJucxgPIAEoDUgCiAEBEhQKDGxhc3RfcGFydG5lchgQIAEoCRIXCgpudW1lcmljX2lkGBEgASgBSAOIAQESGgoNbGVhcm5pbmdfaGFzaBgSIAEoCUgEiAEBEiMKBWNsb2NrGBMgASgLMhQuZ29zc2lwLnYxLk5vZGVDbG9jaxIaCg1zdGFydGVkX2F0X21zGBQgASgBSAWIAQESHQoQc3RyYXRlZ3lfcHJvYmxlbRgVIAEoCUgGiAEBEhAKCHByb3RvY29sGBYgASgNQgcKBV9zZWVkQgwKCl9ydW5uZXJfaWRCCAoGX3R1cm5zQg0KC19udW1lcmljX2lkQhAKDl9sZWFybmluZ19oYXNoQhAKDl9zdGFydGVkX2F0X21zQhMKEV9zdHJhdGVneV9wcm9ibGVtIoMCCglOb2RlQ2xvY2sSFgoJcGVyaW9kX21zGAEgASgBSACIAQESFAoMbWlzc2VkX3R1cm5zGAIgASgNEhUKDWNoYW5nZWRfYXRfbXMYAyABKAESHQoQc3RyYXRlZ3lfcHJvYmxlbRgEIAEoCUgBiAEBEhMKC2V4dHJhX3R1cm5zGAUgASgNEg8KB2VudHJpZXMYBiABKA0SEgoKdG9tYnN0b25lcxgHIAEoDRITCgtlbnRyeV9ieXRlcxgIIAEoDRIUCgdtZW1iZXJzGAkgASgNSAKIAQFCDAoKX3BlcmlvZF9tc0ITChFfc3RyYXRlZ3lfcHJvYmxlbUIKCghfbWVtYmVycyLcAQoMTm9kZU5laWdoYm9yEgwKBG5hbWUYASABKAkSDgoGd2VpZ2h0GAIgASgBEhwKD3N0cmF0ZWd5X3dlaWdodBgDIAEoAUgAiAEBEhsKDmFuc3dlcmVkX2F0X21zGAQgASgBSAGIAQESFAoHcHJvYmxlbRgFIAEoCUgCiAEBEhkKDGZhaWxlZF9hdF9tcxgGIAEoAUgDiAEBQhIKEF9zdHJhdGVneV93ZWlnaHRCEQoPX2Fuc3dlcmVkX2F0X21zQgoKCF9wcm9ibGVtQg8KDV9mYWlsZWRfYXRfbXMikQIKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBEhIKBXZhbHVlGAggASgFSAWIAQFCDgoMX3JlcGV0aXRpb25zQgcKBV9zZWVkQg0KC19ncmFwaF9oYXNoQggKBl9pbmRleEINCgtfaXNfdW5pZm9ybUIICgZfdmFsdWUiFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlKmwKBFN0ZXASFAoQU1RFUF9VTlNQRUNJRklFRBAAEg4KClNURVBfUkVTRVQQARIPCgtTVEVQX0dPU1NJUBACEhYKElNURVBfQ1VSUkVOVF9WQUxVRRADEhUKEVNURVBfSU5TUEVDVF9OT0RFEAQyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlMlgKC05ld3NTZXJ2aWNlEkkKCk9mZmVyVmFsdWUSHC5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlcXVlc3QaHS5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlc3BvbnNlMlYKD05laWdoYm9yU2VydmljZRJDCghFeGNoYW5nZRIaLmdvc3NpcC52MS5FeGNoYW5nZVJlcXVlc3QaGy5nb3NzaXAudjEuRXhjaGFuZ2VSZXNwb25zZTJZCgtTdGVwU2VydmljZRJKCglUYWtlU3RlcHMSGy5nb3NzaXAudjEuVGFrZVN0ZXBzUmVxdWVzdBocLmdvc3NpcC52MS5UYWtlU3RlcHNSZXNwb25zZSgBMAFiBnByb3RvMw");
 
 /**
  * @generated from message gossip.v1.TakeStepsRequest
@@ -118,11 +118,18 @@ export type ExchangeRequest = Message<"gossip.v1.ExchangeRequest"> & {
   name: string;
 
   /**
-   * Required. It has explicit presence, so that an empty message cannot pass for the value 0.
+   * Required without "sealed". It has explicit presence, so that an empty message cannot pass for the value 0.
    *
    * @generated from field: optional int32 value = 2;
    */
   value?: number | undefined;
+
+  /**
+   * Between nodes that have a period: a sealed Note, in place of the value.
+   *
+   * @generated from field: optional string sealed = 3;
+   */
+  sealed?: string | undefined;
 };
 
 /**
@@ -144,11 +151,18 @@ export type ExchangeResponse = Message<"gossip.v1.ExchangeResponse"> & {
   name: string;
 
   /**
-   * Its value after the exchange. Always present.
+   * Its value after the exchange. Present unless "sealed" is.
    *
    * @generated from field: optional int32 value = 2;
    */
   value?: number | undefined;
+
+  /**
+   * The reply to a sealed request.
+   *
+   * @generated from field: optional string sealed = 3;
+   */
+  sealed?: string | undefined;
 };
 
 /**
@@ -425,6 +439,39 @@ export type NodeClock = Message<"gossip.v1.NodeClock"> & {
    * @generated from field: optional string strategy_problem = 4;
    */
   strategyProblem?: string | undefined;
+
+  /**
+   * The turns that it has taken since it started to pass on new entries at once. Modulo 2^32.
+   *
+   * @generated from field: uint32 extra_turns = 5;
+   */
+  extraTurns: number;
+
+  /**
+   * The keys that have a value, and those that were deleted.
+   *
+   * @generated from field: uint32 entries = 6;
+   */
+  entries: number;
+
+  /**
+   * @generated from field: uint32 tombstones = 7;
+   */
+  tombstones: number;
+
+  /**
+   * What counts toward the limit of all entries.
+   *
+   * @generated from field: uint32 entry_bytes = 8;
+   */
+  entryBytes: number;
+
+  /**
+   * The members of its cluster: itself and its neighbors. Absent if it is a node of a graph.
+   *
+   * @generated from field: optional uint32 members = 9;
+   */
+  members?: number | undefined;
 };
 
 /**
@@ -670,8 +717,8 @@ export const NewsService: GenService<{
   serviceDesc(file_gossip_v1_node, 1);
 
 /**
- * Carries the exchanges of neighbors that know this node by a URL. If the node has a peer token, calls must send it as
- * the metadata "gossip-peer-token".
+ * Carries the exchanges of neighbors that know this node by a URL. If a node without a period has a peer token, calls
+ * must send it as the metadata "gossip-peer-token". A node with a period takes only sealed messages.
  *
  * @generated from service gossip.v1.NeighborService
  */

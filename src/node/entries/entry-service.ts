@@ -1,0 +1,103 @@
+/** The handlers of gossip.v1.EntryService. */
+import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
+import type { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
+import { quoted } from '../../base/text/index.ts';
+import type { NodeController } from '../controller/controller.ts';
+import { throwAsStatus } from '../steps/statuses.ts';
+import { type Entries, MAX_STORE_BYTES } from './entries.ts';
+import type { Slot } from './store.ts';
+
+const MAX_PAGE_SIZE = 1000;
+/** gRPC clients accept 4 MiB by default. */
+const MAX_PAGE_BYTES = 1024 * 1024;
+
+/** Returns the handlers for a node. They fail with `failed_precondition` if it has no period. */
+export function implementEntryService(
+  controller: NodeController,
+): ServiceImpl<typeof EntryService> {
+  function use<Result>(access: 'read' | 'write', act: (entries: Entries) => Result): Result {
+    try {
+      return act(controller.openEntries(access));
+    } catch (error) {
+      throwAsStatus(error);
+    }
+  }
+
+  return {
+    put({ key, value }) {
+      use('write', (entries) => entries.put(key, value!));
+      return {};
+    },
+    delete({ key }) {
+      use('write', (entries) => entries.delete(key));
+      return {};
+    },
+    get({ key }) {
+      const value = use('read', (entries) => entries.get(key));
+      if (value !== undefined) return { key, value };
+      throw new ConnectError(`this node has no entry ${quoted(key)}`, Code.NotFound);
+    },
+    list: ({ prefix, pageSize, pageToken }) =>
+      use('read', (entries) => takePage(entries.list(prefix, pageToken), pageSize)),
+    watch: ({ prefix }, { signal }) =>
+      use('read', (entries) => watch(entries, prefix, signal, controller.stopping)),
+  };
+}
+
+function takePage(slots: Iterable<Slot>, pageSize: number) {
+  const size = Math.min(pageSize || MAX_PAGE_SIZE, MAX_PAGE_SIZE);
+  const entries: { key: string; value?: string }[] = [];
+  let pageBytes = 0;
+  for (const { write, bytes } of slots) {
+    if (entries.length === size || pageBytes >= MAX_PAGE_BYTES)
+      return { entries, nextPageToken: entries.at(-1)!.key };
+    entries.push({ key: write.key, value: write.value });
+    pageBytes += bytes;
+  }
+  return { entries };
+}
+
+async function* watch(entries: Entries, prefix: string, left: AbortSignal, stopping: AbortSignal) {
+  let changes: Slot[] = [];
+  /** The bytes of the changes that the caller has not taken. */
+  let lag = 0;
+  let wake = (): void => {};
+  const isOver = () => lag > MAX_STORE_BYTES || left.aborted || stopping.aborted;
+  const unwatch = entries.watch((slot) => {
+    if (!slot.write.key.startsWith(prefix)) return;
+    changes.push(slot);
+    lag += slot.bytes;
+    if (isOver()) end();
+    wake();
+  });
+
+  // A caller that reads nothing holds this generator at a `yield`, so it cannot clean up itself.
+  function end(): void {
+    unwatch();
+    changes = [];
+    for (const signal of [left, stopping]) signal.removeEventListener('abort', end);
+    wake();
+  }
+
+  for (const signal of [left, stopping]) signal.addEventListener('abort', end);
+  try {
+    for (const { write } of [...entries.list(prefix)]) yield { key: write.key, value: write.value };
+    yield { synced: true };
+    while (!isOver()) {
+      if (changes.length === 0) await new Promise<void>((resolve) => (wake = resolve));
+      for (const { write, bytes } of changes.splice(0)) {
+        if (isOver()) break;
+        lag -= bytes;
+        yield { key: write.key, value: write.value };
+      }
+    }
+  } finally {
+    end();
+  }
+  if (stopping.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
+  left.throwIfAborted();
+  throw new ConnectError(
+    'the entries changed faster than this call read them: call Watch again, and read sooner',
+    Code.ResourceExhausted,
+  );
+}

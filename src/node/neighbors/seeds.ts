@@ -1,0 +1,74 @@
+/** The calls with which a node finds its cluster: to its seeds, and to members that it has dropped. */
+import { formatEndpoint } from '../../server/endpoint.ts';
+import type { NamedAddress, Seed } from '../../transport/names.ts';
+import { createLink, type Link } from '../sealed/sync.ts';
+import type { NodeSettings } from '../settings.ts';
+import type { Calls, Neighbors } from './neighbors.ts';
+
+/** How many addresses a node without neighbors tries in a turn. */
+const MAX_FIRST_CALLS = 3;
+/** A node that is alone logs that once in this many attempts. */
+const LOG_INTERVAL = 60;
+
+/** The seeds of a node. */
+export interface Seeds {
+  /** Looks the seeds up, and returns a link for each of their addresses. */
+  list(): Promise<Link[]>;
+  /** Calls some seeds and one dropped member, and `onAnswer` after each call that succeeds. */
+  call(dropped: readonly NamedAddress[], onAnswer: () => void): Promise<void>;
+}
+
+/** Returns the addresses of a seed's name. It resolves to the seed itself if there are none. */
+export type ResolveSeed = (seed: Seed) => Promise<Seed[]>;
+
+/** Creates the seeds of the settings. */
+export function createSeeds(
+  { links }: Neighbors,
+  calls: Calls,
+  origin: number,
+  resolve: ResolveSeed,
+  { seeds, nameOption, log }: NodeSettings,
+): Seeds {
+  /** The addresses that have turned out to be this node's. */
+  const own = new Set<string>();
+  const open = new Set<string>();
+  let pending: Promise<Seed[][]> | undefined;
+  let failedAttempts = 0;
+
+  async function list(): Promise<Link[]> {
+    // A lookup that hangs must not be joined by one more in each turn.
+    pending ??= Promise.all(seeds.map(resolve)).finally(() => (pending = undefined));
+    const found = (await pending).flat().map((seed) => createLink({ ...seed, isSeed: true }));
+    return found.filter((link) => !own.has(locate(link)));
+  }
+
+  async function attempt(link: Link, onAnswer: () => void): Promise<void> {
+    const place = locate(link);
+    if (open.has(place)) return;
+    open.add(place);
+    const reason = await calls.toStranger(link);
+    open.delete(place);
+    if (reason === null) onAnswer();
+    else if (link.origin === origin) own.add(place);
+    else if (link.isSeed && links.size === 0 && failedAttempts++ % LOG_INTERVAL === 0)
+      log(`a seed in ${nameOption('join')} does not answer`, { seed: place, reason });
+  }
+
+  return {
+    list,
+    async call(dropped, onAnswer) {
+      const former = draw(dropped.map(createLink), 1).map((link) => attempt(link, onAnswer));
+      const drawn = pending ? [] : draw(await list(), links.size === 0 ? MAX_FIRST_CALLS : 1);
+      await Promise.all([...former, ...drawn.map((link) => attempt(link, onAnswer))]);
+    },
+  };
+}
+
+function locate({ name, address }: NamedAddress): string {
+  return address === null ? name : formatEndpoint(address);
+}
+
+function draw(links: Link[], count: number): Link[] {
+  const take = () => links.splice(Math.floor(Math.random() * links.length), 1);
+  return Array.from({ length: count }, take).flat();
+}

@@ -1,0 +1,207 @@
+/**
+ * Both sides of a call between nodes that have a period.
+ *
+ * A call opens with the integer, a hash of the entries, and perhaps news. If the caller compares and the hashes differ,
+ * it goes on to repair: it pushes pages of its log and pulls pages of the callee's, each from where the last call got
+ * to, and without what the receiver's heads cover. Only the caller remembers how far that is, and only from replies,
+ * which cannot be replayed.
+ */
+import type { Head } from '../../base/gen/gossip/v1/note_pb.ts';
+import { quoted } from '../../base/text/index.ts';
+import type { NamedAddress } from '../../transport/names.ts';
+import {
+  adviseOnToken,
+  type PeerReply,
+  type PeerTransport,
+  type PlainMessage,
+  type SealedMessage,
+} from '../../transport/transport.ts';
+import { deliver } from '../controller/exchanges.ts';
+import type { Page, Slot, Store } from '../entries/store.ts';
+import type { NodeSettings } from '../settings.ts';
+import type { NoteInit, Opened, Seal, Sender } from './seal.ts';
+
+/** The pages of a call grow from the first size to the second, so that a slow link gets one through in time. */
+export const FIRST_PAGE_BYTES = 64 * 1024;
+const MAX_PAGE_BYTES = 256 * 1024;
+
+/** Another node, and what this one knows of it. To forget that costs only bytes. */
+export interface Link extends NamedAddress {
+  /** A seed may have any name. */
+  readonly isSeed?: boolean;
+  /** The origin of its latest reply, for which `pulled` and `pushed` hold. */
+  origin?: number;
+  /** This node has everything up to this position of the other. */
+  pulled: number;
+  /** The other has everything up to this position of this node. */
+  pushed: number;
+  /** The position of this node up to which the other needs no extra turn. It is only a guess. */
+  told: number;
+  /** Whether its latest reply said that it is stopping. */
+  isLeaving?: boolean;
+}
+
+/** What a call is for. */
+export interface Errand {
+  /** The writes that the first request carries. */
+  readonly news?: Page['writes'];
+  /** Whether to repair what differs then. */
+  readonly repairs: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** What calls need of their node. */
+export interface SyncHooks {
+  isLeaving(): boolean;
+  /** Returns `Note.contact`. */
+  contact(): string | undefined;
+  /** Applies the integer of a request, and returns the node's own afterward. */
+  meet(message: PlainMessage): number;
+  /** Is called after the writes of a request are merged. Returns `Note.callsBack`. */
+  onRequest(request: Opened): boolean;
+  onReply(reply: Opened): void;
+}
+
+/** Makes and answers calls. */
+export interface Sync {
+  /** Calls a node with this one's integer, and resolves to its name and its integer. It never rejects. */
+  call(link: Link, value: number, errand: Errand): Promise<PeerReply<PlainMessage>>;
+  /** Returns the reply to a request, or null if it is no valid note under one of the tokens. */
+  answer(message: unknown): SealedMessage | null;
+}
+
+/** Creates the link to a node of which nothing is known. */
+export function createLink(contact: Pick<Link, 'name' | 'address' | 'isSeed'>): Link {
+  return { ...contact, pulled: 0, pushed: 0, told: 0 };
+}
+
+/** Connects a store to a transport. */
+export function createSync(
+  store: Store,
+  seal: Seal,
+  transport: PeerTransport,
+  hooks: SyncHooks,
+  { nameOption }: NodeSettings,
+): Sync {
+  /** The call that is pulling more than a page. Other calls would fetch the same writes. */
+  let catchingUp: Link | null = null;
+
+  async function send(
+    link: Link,
+    fields: NoteInit,
+    signal: AbortSignal,
+  ): Promise<PeerReply<Opened>> {
+    const to = link.isSeed ? '' : link.name;
+    const request = seal.seal({ ...fields, to, hash: store.hash(), leaving: hooks.isLeaving() });
+    const sent = await deliver(transport, link.name, request, signal, link.address ?? undefined);
+    if (sent.kind !== 'reply') return sent;
+    const reply = signal.aborted ? null : seal.open(sent.message, request);
+    if (reply === null)
+      return {
+        kind: 'lost',
+        reason: `its answer was not sealed with the token (${adviseOnToken(nameOption)})`,
+      };
+    const { sender, note } = reply;
+    const problem = findMistake(link, sender);
+    link.isLeaving = note.leaving;
+    if (sender.origin !== link.origin) Object.assign(link, { pulled: 0, pushed: 0 });
+    link.origin = sender.origin;
+    if (problem !== null) return { kind: 'unreachable', reason: problem };
+    store.merge(note.writes, sender);
+    hooks.onReply(reply);
+    return { kind: 'reply', message: reply };
+  }
+
+  function findMistake(link: Link, { name, origin }: Sender): string | null {
+    if (origin === seal.origin) return 'that is the address of this node';
+    if (name === seal.name)
+      return `it has the same name as this node: give each its own ${nameOption('name')}`;
+    if (link.isSeed || name === link.name) return null;
+    return `${quoted(name)} answered instead: check the address of ${link.name}`;
+  }
+
+  /** Exchanges pages until each node has what the other had at first. Returns the failure, if there is one. */
+  async function repair(link: Link, first: Opened, signal: AbortSignal) {
+    const { origin } = first.sender;
+    const end = store.position();
+    let { note } = first;
+    for (let size = FIRST_PAGE_BYTES; ; size = MAX_PAGE_BYTES) {
+      const pushes = !note.catchingUp || hooks.isLeaving();
+      const pulls = (catchingUp ?? link) === link && !hooks.isLeaving();
+      const isPulled = !pulls || link.pulled >= first.note.position;
+      if (isPulled && (!pushes || link.pushed >= end)) return null;
+      const { writes, through } = pushes
+        ? store.read(link.pushed, size, lacking(origin, note.heads))
+        : { writes: [], through: link.pushed };
+      const complete = through === store.position();
+      const asked = { origin, after: link.pulled, maxBytes: pulls ? size : 0, complete };
+      const reply = await send(link, { writes, heads: store.heads(), repair: asked }, signal);
+      if (reply.kind !== 'reply') return reply;
+      if (link.origin !== origin) return { kind: 'lost', reason: 'it has restarted' } as const;
+      note = reply.message.note;
+      link.pushed = through;
+      link.pulled = note.through;
+      if (note.through === note.position) store.adopt(note.heads);
+      else if (pulls) catchingUp ??= link;
+    }
+  }
+
+  function respond({ sender, note }: Opened): NoteInit {
+    const { repair, value, compares, hash } = note;
+    if (repair === undefined) {
+      return {
+        value: value === undefined ? undefined : hooks.meet({ name: sender.name, value }),
+        heads: compares && hash !== store.hash() ? store.heads() : [],
+      };
+    }
+    if (repair.origin !== seal.origin) return {};
+    if (repair.complete) store.adopt(note.heads);
+    const maxBytes = Math.min(repair.maxBytes, MAX_PAGE_BYTES);
+    const page =
+      maxBytes === 0
+        ? { through: repair.after }
+        : store.read(repair.after, maxBytes, lacking(sender.origin, note.heads));
+    return { ...page, heads: store.heads() };
+  }
+
+  return {
+    async call(link, value, { news, repairs, signal }) {
+      const position = store.position();
+      const hash = store.hash();
+      const opening = { value, writes: news, compares: repairs, contact: hooks.contact() };
+      const reply = await send(link, opening, signal);
+      if (reply.kind !== 'reply') return reply;
+      const { sender, note } = reply.message;
+      if (note.value === undefined) return { kind: 'lost', reason: 'its answer had no value' };
+      if (note.hash === hash) Object.assign(link, { pulled: note.position, pushed: position });
+      else if (repairs && !(note.leaving && hooks.isLeaving())) {
+        const failure = await repair(link, reply.message, signal);
+        if (catchingUp === link) catchingUp = null;
+        if (failure !== null) return failure;
+      }
+      link.told = Math.max(link.told, link.pushed);
+      return { kind: 'reply', message: { name: sender.name, value: note.value } };
+    },
+    answer(message) {
+      const request = seal.open(message);
+      if (request === null) return null;
+      const { sender, note } = request;
+      const reply = (fields: NoteInit) =>
+        seal.seal({ ...fields, leaving: hooks.isLeaving() }, message as SealedMessage);
+      // An empty reply tells the caller who is here.
+      if (![seal.name, ''].includes(note.to) || sender.name === seal.name) return reply({});
+      store.merge(note.writes, sender);
+      const callsBack = hooks.onRequest(request);
+      const fields = respond(request);
+      const state = { hash: store.hash(), position: store.position() };
+      return reply({ ...fields, ...state, callsBack, catchingUp: catchingUp !== null });
+    },
+  };
+}
+
+/** Returns whether the node with this origin and these heads may lack a write. */
+function lacking(origin: number, heads: readonly Head[]): (slot: Slot) => boolean {
+  const seqs = new Map(heads.map((head) => [head.origin, head.seq]));
+  return ({ write, source }) =>
+    source?.origin !== origin && write.seq > (seqs.get(write.origin) ?? 0);
+}
