@@ -41,21 +41,27 @@ export function listAccessCommands(
   ];
 }
 
-/** Returns the content of the file of headers for `formatOfferCommand`. */
-export function formatOfferHeaders(token: string): string {
+/** Returns the content of the file of headers for `formatCurlCommand`. */
+export function formatCurlHeaders(token: string): string {
   return `${TOKEN_HEADER}: ${token}\ncontent-type: application/json\n`;
 }
 
 /**
- * Returns a command that offers a value to a node of this machine. The token appears in no output and in no list of
+ * Returns a command that calls a node of this machine. The token appears in no output and in no list of
  * processes, and no proxy sees it.
  *
- * @param headers the path of a file with the text of `formatOfferHeaders`
+ * @param method such as `NewsService/OfferValue`
+ * @param headers the path of a file with the text of `formatCurlHeaders`
  */
-export function formatOfferCommand(address: string, value: number, headers: string): string {
+export function formatCurlCommand(
+  address: string,
+  method: string,
+  request: object,
+  headers: string,
+): string {
   // In Windows PowerShell, curl is another command.
   const curl = usesWindowsShell() ? 'curl.exe' : 'curl';
-  const url = `http://${address}/gossip.v1.NewsService/OfferValue`;
-  const words = ['--noproxy', '127.0.0.1', '-H', `@${headers}`, '-d', `{"value":${value}}`, url];
+  const url = `http://${address}/gossip.v1.${method}`;
+  const words = ['--noproxy', '127.0.0.1', '-H', `@${headers}`, '-d', JSON.stringify(request), url];
   return [curl, ...words.map(shellWord)].join(' ');
 }

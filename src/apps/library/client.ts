@@ -8,6 +8,8 @@ export * as best from '../../base/gen/gossip/v1/best_pb.ts';
 export { BestService } from '../../base/gen/gossip/v1/best_pb.ts';
 export * as cluster from '../../base/gen/gossip/v1/cluster_pb.ts';
 export { ClusterService } from '../../base/gen/gossip/v1/cluster_pb.ts';
+export * as entries from '../../base/gen/gossip/v1/entries_pb.ts';
+export { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
 export * as host from '../../base/gen/gossip/v1/host_pb.ts';
 export { HostService } from '../../base/gen/gossip/v1/host_pb.ts';
 export * as node from '../../base/gen/gossip/v1/node_pb.ts';

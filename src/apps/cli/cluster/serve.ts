@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GossipError, type Message } from '../../../base/errors/index.ts';
 import type { ConnectedNode } from '../../../node/client.ts';
-import { formatOfferCommand, formatOfferHeaders } from '../../../runner/access.ts';
+import { formatCurlCommand, formatCurlHeaders } from '../../../runner/access.ts';
 import { createLocalNodes } from '../../../runner/local-nodes.ts';
 import { createMeasurer } from '../../../simulator/index.ts';
 import type { SimulationPlan } from '../../../simulator/plan/index.ts';
@@ -61,13 +61,17 @@ export async function serveCluster(
     });
     ui?.showCluster(provider, supervisor);
     return await withPrivateFiles(COMMAND, async (save) => {
-      const headers = await save('headers', formatOfferHeaders(provider.current().token));
+      const headers = await save('headers', formatCurlHeaders(provider.current().token));
+      const showCall = (method: string, request: object): void =>
+        console.error(`  ${formatCurlCommand(nodes[0].address, method, request, headers)}`);
       say(
         `${graph.source.name} runs as ${provider.describe()}, with ${plan.algorithm.name} and a period of ${period}, until you press Ctrl-C`,
       );
       if (ui !== null) say(`watch the nodes at ${ui.url}`);
       say('nodes keep the smallest value, so to give them news, offer one below all earlier ones:');
-      console.error(`  ${formatOfferCommand(nodes[0].address, FIRST_NEWS, headers)}`);
+      showCall('NewsService/OfferValue', { value: FIRST_NEWS });
+      say('they also share entries; to put one:');
+      showCall('EntryService/Put', { key: 'color', value: 'blue' });
       if (plan.algorithm.sha256 !== null) void reportStrategyProblem(nodes, say, ended.signal);
       if (!signal.aborted) await Promise.race([supervisor.allDown, once(signal, 'abort')]);
       signal.throwIfAborted();

@@ -122,7 +122,8 @@ function passTokens(
 ): Record<'forNode' | 'forWeb', { env_file?: string; environment?: object }> {
   if (file !== undefined) {
     const forNode = { env_file: escapeDollars(`./${file}`) };
-    return { forNode, forWeb: { ...forNode, environment: { GOSSIP_TOKEN: '', PEER_TOKEN: '' } } };
+    const environment = { GOSSIP_TOKEN: '', PEER_TOKEN: '', ACCEPTED_PEER_TOKEN: '' };
+    return { forNode, forWeb: { ...forNode, environment } };
   }
   const fromShell = (name: string): string => `\${${name}:?see the first lines of this file}`;
   return {

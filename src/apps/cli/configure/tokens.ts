@@ -1,4 +1,4 @@
-/** The tokens of nodes that take their own turns on a network, where anyone could lower their value permanently. */
+/** The tokens of nodes that take their own turns on a network, where anyone could change their entries and their value. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { parse, sep } from 'node:path';

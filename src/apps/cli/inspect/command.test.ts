@@ -192,22 +192,27 @@ timedTest('marks whom a node service that picks the highest weight would call', 
   }
 });
 
-timedTest('shows the turns of a node with a period, and which neighbors answer', async () => {
-  const shared = { period: '1h', transport: createMemoryTransport(), port: 0, log() {} };
-  const options = { name: 'a', neighbors: ['b', 'c'], value: 7, algorithm: 'overdue' };
-  const a = await serveNode({ ...options, ...shared }, '127.0.0.1');
-  const b = await serveNode({ name: 'b', neighbors: ['a'], value: 3, ...shared }, '127.0.0.1');
-  try {
-    const { clock, failures } = a.controller;
-    while (clock.answeredAt.size + failures.size < 2) await clock.takeTurn();
-    const { stdout } = await gossip('inspect', `127.0.0.1:${a.port}`);
-    assert.match(stdout, /^period 3600s; \d+ turns taken, 0 missed\nvalue 3 since /m);
-    assert.match(stdout, /^b .* UTC\nc .* never\n\nc does not answer: /m);
-    assert.not.match(stdout, 'repetition');
-  } finally {
-    await Promise.all([a.stop(), b.stop()]);
-  }
-});
+timedTest(
+  'shows the turns and entries of a node with a period, and which neighbors answer',
+  async () => {
+    const shared = { period: '1h', transport: createMemoryTransport(), port: 0, log() {} };
+    const options = { name: 'a', neighbors: ['b', 'c'], value: 7, algorithm: 'overdue' };
+    const a = await serveNode({ ...options, ...shared }, '127.0.0.1');
+    const b = await serveNode({ name: 'b', neighbors: ['a'], value: 3, ...shared }, '127.0.0.1');
+    try {
+      const { clock, failures } = a.controller;
+      while (!clock.answeredAt('b') || !failures.has('c')) await clock.takeTurn();
+      clock.entries.put('color', 'blue');
+      const { stdout } = await gossip('inspect', `127.0.0.1:${a.port}`);
+      assert.match(stdout, /^period 3600s; \d+ turns taken, 0 missed, \d+ extra\nvalue 3 since /m);
+      assert.match(stdout, /^1 entry and 0 tombstones in 49 bytes$/m);
+      assert.match(stdout, /^b .* UTC\nc .* never\n\nc does not answer: /m);
+      assert.not.match(stdout, 'repetition');
+    } finally {
+      await Promise.all([a.stop(), b.stop()]);
+    }
+  },
+);
 
 needs(test, 'POSIX')('--watch prints every round until the host stops', () =>
   afterRounds(1, async (address, simulate) => {

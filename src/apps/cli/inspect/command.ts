@@ -56,13 +56,13 @@ export function inspectCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('inspect')
     .summary('show a running node service, or the nodes of a host')
     .description(
-      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights. If it takes its own turns, show its period and its turns instead of the history, and when each neighbor last answered, by the clock of the node.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host, with their values, neighbor weights and last exchanges; during a live run, show the elapsed time, the messages, and how far the host lags behind the clock\n\nFor a node service, show its value, history, neighbors and weights. If it takes its own turns, show its period, its turns and its numbers of entries and members instead of the history, and when each neighbor last answered, by the clock of the node.\n\nIf the host or node requires a token, set GOSSIP_TOKEN.',
     )
     .argument('<address>', 'address of the host or node service, as host:port or as a URL')
     .addOption(
       new Option(
         '--watch',
-        'print a line after every round (once per second in a live run, and when the state of a node service has changed; for a node that takes its own turns, the table format omits changes other than those of its value and of the neighbors that answer), until the host stops',
+        'print a line after every round (once per second in a live run, and when the state of a node service has changed; for a node that takes its own turns, the table format omits changes other than those of its value, of its number of entries and of the neighbors that answer), until the host stops',
       ).conflicts('why'),
     )
     .option(

@@ -30,10 +30,12 @@ const HOST_DEFAULTS = { port: 50051, peerPort: 50052, host: '127.0.0.1' };
 const NODE_DEFAULTS = {
   port: 'GRPC_PORT',
   peerPort: 'PEER_PORT',
-  host: '127.0.0.1 if all neighbors have a loopback address and a port, otherwise all addresses',
+  host: '127.0.0.1 if all neighbors or seeds have a loopback address and a port, otherwise all addresses',
 };
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 1500;
+/** The same for a node with a period, which may need several round trips to hand its entries over. */
+const HAND_OVER_DEADLINE_MS = 5000;
 /** The flags that set an option of a node service in place of its variable. */
 const NODE_FLAGS = [
   { flag: '--port', key: 'port', option: 'port', variable: 'GRPC_PORT' },
@@ -57,6 +59,7 @@ interface NodeFlags extends TlsFlags, CodeFlags {
 interface Server {
   readonly port: number;
   readonly peerAddress?: string;
+  readonly nodes?: ServedNodes['nodes'];
   readonly stopped: Promise<unknown>;
   stop(deadline: number): Promise<void>;
 }
@@ -86,7 +89,7 @@ function nodeCommand(done: (code: number) => void): Command {
   const command = new DocumentedCommand('node')
     .summary('start a node service')
     .description(
-      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph. For all of them and an example with two nodes, see the end of --help, or gossip help node-service. To start a host, use gossip host.',
+      'start a node service\n\nA node service is a single node. Environment variables such as HOSTNAME, NEIGHBORS, GRPC_PORT and PEER_PORT configure it, and gossip configure writes them for a graph. With JOIN in place of NEIGHBORS, the node joins a cluster and shares entries with its members. For all variables and examples with two nodes, see the end of --help, or gossip help node-service. To start a host, use gossip host.',
     )
     .option(
       '--variables <file>',
@@ -157,7 +160,8 @@ async function serve(
     // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
     // closes that stream now.
     if (flags.withParent) process.stdin.removeAllListeners();
-    await node.stop(STOP_DEADLINE_MS);
+    const hasClock = node.nodes?.some(({ controller }) => controller.clock);
+    await node.stop(hasClock ? HAND_OVER_DEADLINE_MS : STOP_DEADLINE_MS);
   } catch (error) {
     if (!signal.aborted) throw error;
     code = exitCodeOf(signal);

@@ -1,9 +1,11 @@
+import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { variablesPage } from '../../../kubernetes/runner/variables-page.ts';
 import { servePages, textPage } from '../../../server/http/index.ts';
 import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { timedTest } from '../../../server/within.fixture.ts';
+import { inFolder } from '../command.fixture.ts';
 import { readVariables } from './variables.ts';
 
 timedTest(
@@ -55,5 +57,13 @@ timedTest('with TLS, a pod asks only a server that has the certificate of the ru
   assert.is((await readFrom('runner', new AbortController().signal))[0].HOSTNAME, 'a');
   assert.match(await readFrom('host', AbortSignal.timeout(500)).catch(String), 'AbortError');
 });
+
+test('the environment adds the accepted token to a file', () =>
+  inFolder({ 'a.env': 'HOSTNAME=a' }, async (folder) => {
+    process.env.ACCEPTED_PEER_TOKEN = 'next';
+    const read = readVariables(join(folder, 'a.env'), {}, new AbortController().signal);
+    const [variables] = await read.finally(() => delete process.env.ACCEPTED_PEER_TOKEN);
+    assert.is(variables.ACCEPTED_PEER_TOKEN, 'next');
+  }));
 
 test.run();

@@ -206,7 +206,7 @@ for (const [what, more, select, flags, message] of [
 }
 
 timedTest('stores nothing if a node takes its own turns', () =>
-  withNodes({ c: { GOSSIP_PERIOD: '1h' } }, async (addresses) => {
+  withNodes({ c: { GOSSIP_PERIOD: '1h', PEER_TOKEN: '0123456789abcdef' } }, async (addresses) => {
     const at = results();
     const listed = Object.keys(NEIGHBORS).map((_, node) => `kite-g0-n${node}=${addresses[node]}`);
     const variables = {

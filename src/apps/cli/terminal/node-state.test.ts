@@ -6,6 +6,15 @@ import { PLANNED } from '../../../strategies/builtin/timetable.ts';
 import { isWorthLine, nodeLine, nodeText } from './node-state.ts';
 
 const NOON = Date.UTC(2030, 0, 2, 12);
+const CLOCK = {
+  periodMs: 200,
+  missedTurns: 2,
+  extraTurns: 7,
+  changedAtMs: NOON,
+  entries: 5,
+  tombstones: 1,
+  entryBytes: 1300,
+};
 const STATE = {
   name: 'a',
   algorithm: 'default',
@@ -14,7 +23,7 @@ const STATE = {
   repetition: 1,
   value: 3,
   turns: 1200,
-  clock: { periodMs: 200, missedTurns: 2, changedAtMs: NOON },
+  clock: CLOCK,
   neighbors: [
     { name: 'b', weight: 2, answeredAtMs: NOON + 5000 },
     { name: 'c', weight: 1, answeredAtMs: NOON, problem: 'refused' },
@@ -28,8 +37,9 @@ test('shows the times of a node with a period as that node has them', () => {
   assert.fixture(
     nodeText('a:1', createState()),
     `Node a at a:1: default
-period 200ms; 1,200 turns taken, 2 missed
+period 200ms; 1,200 turns taken, 2 missed, 7 extra
 value 3 since 2030-01-02 12:00:00 UTC
+5 entries and 1 tombstone in 1,300 bytes
 
 neighbor  weight  probability  last answered its call
 ────────  ──────  ───────────  ───────────────────────
@@ -42,8 +52,17 @@ c does not answer: refused`,
   assert.match(nodeText('a:1', createState({ clock: {} })), '\nits program starts each turn; ');
   assert.is(
     nodeLine(createState()),
-    'value 3 since 2030-01-02 12:00:00 UTC; 1,200 turns taken, 2 missed; 1 of 3 neighbors silent; a got no answer from c: refused',
+    'value 3 since 2030-01-02 12:00:00 UTC; 5 entries; 1,200 turns taken, 2 missed, 7 extra; 1 of 3 neighbors silent; a got no answer from c: refused',
   );
+});
+
+test('counts the members of a node that joins, which may be alone', () => {
+  const alone = createState({ clock: { ...CLOCK, members: 1 }, neighbors: [], problem: '' });
+  assert.match(
+    nodeText('a:1', alone),
+    /bytes; 1 member, counting itself\n\nIt has no neighbors now\.$/,
+  );
+  assert.match(nodeLine(alone), /; 1 member, counting itself; .*; no neighbors$/);
 });
 
 test("shows a problem that is no neighbor's, escapes control characters, and survives any time", () => {
@@ -61,7 +80,13 @@ test('--watch skips the turns of a node with a period that change nothing else',
   const before = createState();
   assert.ok(isWorthLine(before));
   assert.not.ok(isWorthLine(createState({ turns: 1201, participations: 9 }), before));
-  for (const changes of [{ value: 2 }, { neighbors: [{ name: 'c' }] }, { clock: undefined }])
+  for (const changes of [
+    { value: 2 },
+    { neighbors: STATE.neighbors.map(({ name }) => ({ name })) },
+    { neighbors: STATE.neighbors.slice(1) },
+    { clock: { ...CLOCK, entries: 6 } },
+    { clock: undefined },
+  ])
     assert.ok(isWorthLine(createState(changes), before));
 });
 

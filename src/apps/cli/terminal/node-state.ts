@@ -41,7 +41,7 @@ export function nodeText(address: string, state: NodeState): string {
     visibleLine(`Node ${name} at ${address}: ${algorithm} ${parameters}`.trim()),
     ...(clock ? clockLines(state, clock) : [nodeLine(state), `history: ${describeHistory(state)}`]),
     '',
-    neighborsText(state),
+    state.neighbors.length > 0 ? neighborsText(state) : 'It has no neighbors now.',
   ].join('\n');
 }
 
@@ -55,12 +55,26 @@ function clockLines(state: NodeState, clock: NodeClock): string[] {
   return [
     `${period}; ${turnsText(state, clock)}`,
     valueText(state, clock),
+    [storeText(clock), ...listMembers(clock)].join('; '),
     ...(strategyProblem === undefined ? [] : [visibleLine(strategyProblem)]),
   ];
 }
 
-function turnsText({ turns = 0 }: NodeState, { missedTurns }: NodeClock): string {
-  return `${formatCount(turns, 'turn')} taken, ${missedTurns.toLocaleString('en')} missed`;
+function turnsText({ turns = 0 }: NodeState, { missedTurns, extraTurns }: NodeClock): string {
+  return `${formatCount(turns, 'turn')} taken, ${missedTurns.toLocaleString('en')} missed, ${extraTurns.toLocaleString('en')} extra`;
+}
+
+function entriesText({ entries }: NodeClock): string {
+  return formatCount(entries, 'entry', 'entries');
+}
+
+function storeText(clock: NodeClock): string {
+  return `${entriesText(clock)} and ${formatCount(clock.tombstones, 'tombstone')} in ${formatCount(clock.entryBytes, 'byte')}`;
+}
+
+/** A node of a graph has no members. */
+function listMembers({ members }: NodeClock): string[] {
+  return members === undefined ? [] : [`${formatCount(members, 'member')}, counting itself`];
 }
 
 function valueText({ value }: NodeState, { changedAtMs }: NodeClock): string {
@@ -133,18 +147,23 @@ function summarizeClock(state: NodeState, clock: NodeClock): string[] {
   const silent = listSilent(neighbors).length;
   return [
     valueText(state, clock),
+    entriesText(clock),
+    ...listMembers(clock),
     turnsText(state, clock),
+    neighbors.length === 0 ? 'no neighbors' : '',
     silent > 0 ? `${silent} of ${formatCount(neighbors.length, 'neighbor')} silent` : '',
   ];
 }
 
 /**
  * Whether a changed state deserves a line of `--watch`. The state of a node with a clock changes with every turn, so
- * only its value and its problems count.
+ * only its value, its number of entries, its neighbors and its problems count.
  */
 export function isWorthLine(state: NodeState, before?: NodeState): boolean {
   if (before === undefined || state.clock === undefined) return true;
-  const summarize = ({ value, neighbors, problem }: NodeState): string =>
-    JSON.stringify([value, problem, listSilent(neighbors).map(({ name }) => name)]);
+  const summarize = ({ value, clock, neighbors, problem }: NodeState): string => {
+    const answering = neighbors.map((neighbor) => [neighbor.name, neighbor.problem === undefined]);
+    return JSON.stringify([value, clock?.entries, problem, answering]);
+  };
   return summarize(state) !== summarize(before);
 }

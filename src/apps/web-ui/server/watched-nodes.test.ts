@@ -26,4 +26,16 @@ test('a node keeps its place while it is down, until it is forgotten', async () 
   assert.equal((await report()).graph.names, ['b', 'c']);
 });
 
+test('the picture stays when a node leaves, although its neighbor no longer lists it', async () => {
+  const { states, down, report } = createKnownNodes(['a:1', 'b:1'], async ({ names }) =>
+    create(GraphPictureSchema, { names }),
+  );
+  states.set('a:1', { name: 'a', neighbors: [{ name: 'b' }] });
+  states.set('b:1', { name: 'b', neighbors: [{ name: 'a' }] });
+  const { graph } = await report();
+  down.add('a:1');
+  states.set('b:1', { name: 'b', neighbors: [] });
+  assert.is((await report()).graph, graph);
+});
+
 test.run();

@@ -46,10 +46,10 @@ export function createKnownNodes(
       if (known.length === 0) return create(WatchedNodesSchema);
       const nodes = known.map((address) => states.get(address)!);
       const isDown = known.map((address) => down.has(address));
-      const key = JSON.stringify(
-        nodes.map(({ name, neighbors }) => [name, neighbors.map((neighbor) => neighbor.name)]),
-      );
-      if (drawn?.key !== key) drawn = { key, graph: draw(buildNodesGraph(nodes)) };
+      const built = buildNodesGraph(nodes);
+      // A node that leaves is still linked by its own last list, so the picture stays.
+      const key = JSON.stringify([built.names, listEdgeEndpoints(built.graph)]);
+      if (drawn?.key !== key) drawn = { key, graph: draw(built) };
       const graph = await drawn.graph;
       return create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown });
     },

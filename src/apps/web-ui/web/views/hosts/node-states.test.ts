@@ -77,6 +77,13 @@ test('neighbors that are down or not watched keep their probability', () => {
   ]);
 });
 
+test('an old failure is not drawn again when another neighbor leaves', () => {
+  const silent = { name: 'c', failedAtMs: 5 };
+  const before = report([[3], { neighbors: [{ name: 'b' }, silent] }], [[8]], [[15]]);
+  const after = report([[3], { neighbors: [silent] }], [[8]], [[15]]);
+  assert.equal(toTrack({ report: after, before }).flashes, []);
+});
+
 test('a call that failed is drawn once, and gets no arrow', () => {
   const failed = report(
     [[3], { turns: 1, neighbors: [{ name: 'b', failedAtMs: 5 }] }],

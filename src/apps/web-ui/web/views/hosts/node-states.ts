@@ -106,8 +106,9 @@ function listFlashes(
 
 /** Returns the names of the neighbors to which a call has failed between two states of a node. */
 export function listNewFailures(last: NodeState, { neighbors }: NodeState): string[] {
+  const known = new Map(last.neighbors.map(({ name, failedAtMs }) => [name, failedAtMs]));
   return neighbors
-    .filter(({ failedAtMs }, slot) => failedAtMs && failedAtMs !== last.neighbors[slot]?.failedAtMs)
+    .filter(({ name, failedAtMs }) => failedAtMs && failedAtMs !== known.get(name))
     .map(({ name }) => name);
 }
 
@@ -162,7 +163,7 @@ export interface Neighbor {
   readonly note: '' | 'down' | 'not seen';
 }
 
-/** Lists a node's neighbors, the most likely first. It does not know which are down, so those keep their probability. */
+/** Lists a node's neighbors, the most likely first. Those that are down without having left keep their probability. */
 export function listNeighbors({ nodes, isDown }: WatchedNodes, of: number): Neighbor[] {
   const indexes = indexNames(nodes);
   const { neighbors } = nodes[of];

@@ -163,11 +163,15 @@ function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
         height={110}
         fileName={`node ${name}`}
       />
-      <Neighbors
-        rows={listNeighbors(report, node)}
-        columns={picksHighest(state.neighbors) ? WEIGHT_COLUMN : DRAW_COLUMNS}
-        onSelect={onSelect}
-      />
+      {state.neighbors.length === 0 ? (
+        <p>It has no neighbors now.</p>
+      ) : (
+        <Neighbors
+          rows={listNeighbors(report, node)}
+          columns={picksHighest(state.neighbors) ? WEIGHT_COLUMN : DRAW_COLUMNS}
+          onSelect={onSelect}
+        />
+      )}
       <p class="quiet">
         {state.algorithm}
         {parameters.map(([parameter, setting]) => ` ${parameter}=${setting}`)} at{' '}
