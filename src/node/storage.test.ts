@@ -206,7 +206,7 @@ test('refuses a state that it cannot use, and leaves it in the storage', async (
   const saved = JSON.parse(VERSION_1);
   const changing = (changes) => JSON.stringify({ ...saved, ...changes });
   for (const [text, message] of [
-    [changing({ version: 2 }), 'version 2, but'],
+    [changing({ version: 3 }), 'version 3, but'],
     [changing({ name: 'b' }), 'its own storage'],
     [changing({ node: { ...saved.node, execution: 3 } }), 'does not hold'],
     [changing({ node: { ...saved.node, changes: [] } }), 'does not hold'],

@@ -9,13 +9,16 @@ import { timedTest } from '../../server/within.fixture.ts';
 import { EXCHANGE_DEADLINE } from '../../transport/transport.ts';
 import { readNodeOptions } from '../environment.ts';
 import { createNodePlatform } from '../node-platform.ts';
+import { createSeal } from '../sealed/seal.ts';
 import { serveNode } from '../serve-node.ts';
 import { createService, WEB_PLATFORM } from '../service.ts';
 
 const NODE = { name: 'a', neighbors: ['up', 'down'], value: 5, seed: 1, index: 0 };
 const SAVED = 'testing/data/saved-nodes';
 
-const reply = (name, value = 5) => ({ kind: 'reply', message: { name, value } });
+const SEALS = Object.fromEntries(['up', 'down', 'x'].map((name) => [name, createSeal(name, [''])]));
+
+const reply = (name, value = 5) => ({ kind: 'reply', name, value });
 const refuse = () => ({ kind: 'unreachable', reason: 'refused' });
 const freeze = () => new Promise(() => {});
 const messageOf = (promise) => promise.then(assert.unreachable, ({ message }) => message);
@@ -33,15 +36,16 @@ const scrape = async (node) => (await node.fetch(new Request('http://a/metrics')
 async function start(down, options = {}) {
   const calls = { up: 0, down: 0 };
   const lines = [];
-  let answer = null;
+  let receive = null;
   const transport = {
     async listen(_, given) {
-      answer = given;
+      receive = given;
       return { async close() {} };
     },
-    async exchange(name) {
-      calls[name]++;
-      return name === 'down' ? down() : reply(name);
+    async exchange(neighbor, request) {
+      calls[neighbor]++;
+      const { name, value, ...outcome } = await (neighbor === 'down' ? down() : reply('up'));
+      return { ...outcome, message: SEALS[name]?.seal({ value }, request) };
     },
   };
   const log = (line) => void lines.push(line);
@@ -53,6 +57,7 @@ async function start(down, options = {}) {
       await setImmediate();
     }
   }
+  const answer = ({ name, value }) => receive(SEALS[name].seal({ to: 'a', value }));
   return { node, calls, lines, takeTurns, answer };
 }
 
@@ -115,7 +120,7 @@ test('a neighbor does not answer if another node has its address', async () => {
   await takeTurns(20);
   assert.is(
     (await inspect(node)).neighbors[1].problem,
-    '"x" answered instead: check the address of down in neighbors',
+    '"x" answered instead: check the address of down',
   );
 });
 
@@ -190,21 +195,26 @@ test('its history and its saved state stay bounded', async () => {
   assert.equal(offered[0], { participations: 2001, value: -2001 });
   assert.is(JSON.parse(text).node.changes.length, 1000);
   for (let exchange = 0; exchange < 3000; exchange++) answer({ name: 'up', value: 5 });
-  await node.close();
-  assert.equal(JSON.parse(text).node.changes, [[5001, -3000]]);
+  await node.offer(-3001);
+  assert.equal(JSON.parse(text).node.changes, [
+    [5002, -3000],
+    [6001, -3001],
+  ]);
   const driven = (await start(refuse, { storage, period: undefined })).node;
   const { valueEntries } = await call(driven, 'Gossip/History');
-  assert.equal([valueEntries.length, valueEntries[0].participations], [1000, 5001]);
+  assert.equal([valueEntries.length, valueEntries[0].participations], [1000, 5002]);
 });
 
-test('saves after each turn, and while the storage is busy keeps only the latest state', async () => {
+test('saves after each change, and while the storage is busy keeps only the latest state', async () => {
   const rounds = [];
   let busy = null;
+  let value = 5;
   const save = (text) => {
     rounds.push(JSON.parse(text).node.round);
     return busy?.promise;
   };
-  const { node, takeTurns } = await start(refuse, { storage: { load() {}, save } });
+  const options = { neighbors: ['down'], storage: { load() {}, save } };
+  const { node, takeTurns } = await start(() => reply('down', --value), options);
   for (let turn = 0; turn < 3; turn++) await node.gossip();
   assert.equal(rounds, [1, 2, 3]);
   busy = Promise.withResolvers();
@@ -240,15 +250,18 @@ test('continues from its own saved state, whose counts have outgrown 32 bits', a
   old.node.round += 2 ** 32;
   old.node.participations += 2 ** 32;
   const { node } = await open(() => JSON.stringify(old));
-  await node.gossip();
+  // The first turn after a restart does not ask the strategy.
+  for (let turn = 0; turn < 2; turn++) await node.gossip();
   assert.is((await inspect(node)).turns, 2001);
   assert.is((await call(node, 'Gossip/History')).valueEntries.length, 1000);
 });
 
-timedTest('a timer takes the turns, saves them, and ends with close', async () => {
+timedTest('a timer takes the turns, saves what they bring, and ends with close', async () => {
   const saved = Promise.withResolvers();
-  const save = (text) => JSON.parse(text).node.round >= 3 && saved.resolve();
-  const { node, calls } = await start(refuse, { period: '10ms', storage: { load() {}, save } });
+  const save = (text) => JSON.parse(text).node.changes.at(-1)[1] === 2 && saved.resolve();
+  let value = 5;
+  const options = { period: '10ms', storage: { load() {}, save } };
+  const { node, calls } = await start(() => reply('down', --value), options);
   await saved.promise;
   await node.close();
   const { turns, clock } = await inspect(node);
@@ -258,7 +271,7 @@ timedTest('a timer takes the turns, saves them, and ends with close', async () =
   const other = await start(() => reply('down', 0), { period: '50ms', onChange: later.resolve });
   await later.promise;
   await other.node.close();
-  assert.is(calls.up + calls.down, turns);
+  assert.is(calls.up + calls.down, turns + 2, 'one for each turn, and a goodbye to each');
 });
 
 for (const [name, platform, toAddress] of [
@@ -271,7 +284,7 @@ for (const [name, platform, toAddress] of [
     const port = await listenOn(frozen, { host: '127.0.0.1', port: 0 }, '');
     const neighbors = [`b=${toAddress(port)}`];
     const node = await createService(
-      { name: 'a', neighbors, peerPort: 0, period: 'manual' },
+      { name: 'a', neighbors, peerPort: 0, period: 'manual', peerToken: 'secret' },
       platform,
     );
     // Without the timers of deadlines, only the abort can end the exchange.
@@ -293,7 +306,8 @@ for (const [name, platform, toAddress] of [
 }
 
 test('GOSSIP_PERIOD is checked, and manual needs a program', async () => {
-  const read = (GOSSIP_PERIOD) => readNodeOptions({ HOSTNAME: 'a', NEIGHBORS: 'b', GOSSIP_PERIOD });
+  const read = (GOSSIP_PERIOD) =>
+    readNodeOptions({ HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GOSSIP_PERIOD });
   for (const period of ['10ms', '1h', '1m30s']) assert.is(read(period).period, period);
   assert.is(read('').period, undefined);
   for (const period of ['200', '0', '9ms', '61min', '-1s', 'fast']) {
