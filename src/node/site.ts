@@ -104,7 +104,9 @@ export function createNodeSite(
         options,
       );
       router.service(NewsService, implementNewsService(controller), guarded);
-      router.service(EntryService, implementEntryService(controller), { ...guarded, ...sized });
+      const entries = implementEntryService(controller);
+      router.service(EntryService, entries, guarded);
+      router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         ...saving,

@@ -29,14 +29,18 @@ const PEER_TOKEN = 'neighbors';
 const SHORT_TIMEOUT_MS = 20;
 const log = () => {};
 
+/** Only a node with a period implements these methods. */
+const ENTRIES = /EntryService/;
+const WITH_PERIOD = 'node with a period';
+
+function serveNode(period) {
+  const tokens = { token: TOKEN, peerToken: PEER_TOKEN };
+  return serveTestNode(NODE, { ...tokens, period, transport: createMemoryTransport(), log });
+}
+
 const SERVERS = {
-  node: () =>
-    serveTestNode(NODE, {
-      token: TOKEN,
-      peerToken: PEER_TOKEN,
-      transport: createMemoryTransport(),
-      log,
-    }),
+  node: () => serveNode(),
+  [WITH_PERIOD]: () => serveNode('1h'),
   async host() {
     const ports = { host: '127.0.0.1', port: 0, peerPort: 0 };
     const host = await serveHost({ ...ports, token: TOKEN, version: '1', allowOrigins: [], log });
@@ -51,6 +55,9 @@ const SERVERS = {
 
 /** Other methods get an empty message. */
 const MESSAGES = {
+  'gossip.v1.EntryService/Put': { key: 'k', value: 'v' },
+  'gossip.v1.EntryService/Get': { key: 'k' },
+  'gossip.v1.EntryService/Delete': { key: 'k' },
   'gossip.v1.NeighborService/Exchange': { name: 'sim-g0-n2', value: 1 },
   'gossip.v1.NewsService/OfferValue': { value: 1 },
   'gossip.v1.NodeService/ConfigureNode': { seed: 1n },
@@ -58,7 +65,7 @@ const MESSAGES = {
   'grpc.health.v1.Health/Watch': { service: 'grpc.health.v1.Health' },
 };
 /** These methods take more than 64 KiB. */
-const LARGE = /HostService\/(Configure|Reset|PlayEach)$/;
+const LARGE = /HostService\/(Configure|Reset|PlayEach)$|EntryService\/Put/;
 /** These methods refuse an empty message. */
 const REFUSING = /HostService\/(Configure|Reset|Play)/;
 
@@ -228,10 +235,10 @@ async function call(connection, wire, method, path, request) {
 }
 
 /** Makes the calls of one protocol to a server of its own. Returns the status of each, and the expected one. */
-async function callAll(start, protocol) {
+async function callAll(name, protocol) {
   const stopped = [];
   async function connect() {
-    const server = await start();
+    const server = await SERVERS[name]();
     const { port } = server;
     const session = http2.connect(`http://127.0.0.1:${port}`);
     const agent = new http.Agent({ keepAlive: true });
@@ -247,6 +254,7 @@ async function callAll(start, protocol) {
   try {
     for (const method of await listMethods(connection)) {
       const path = `${method.parent.typeName}/${method.name}`;
+      if (ENTRIES.test(path) !== (name === WITH_PERIOD)) continue;
       const wire = describeWire(protocol, method);
       for (const [name, request, expected] of listRequests(method, path)) {
         if (request[wire.body] === undefined) continue;
@@ -265,9 +273,9 @@ async function callAll(start, protocol) {
   return results;
 }
 
-for (const [name, start] of Object.entries(SERVERS)) {
+for (const name of Object.keys(SERVERS)) {
   test(`${name}: each method has the same status in gRPC, gRPC-web and Connect`, async () => {
-    const results = (await Promise.all(PROTOCOLS.map((each) => callAll(start, each)))).flat();
+    const results = (await Promise.all(PROTOCOLS.map((each) => callAll(name, each)))).flat();
     const wrong = results
       .filter(({ status, expected }) => status !== expected)
       .map(({ what, status }) => `${what}: ${status}`);
