@@ -58,7 +58,9 @@ function takePage(slots: Iterable<Slot>, pageSize: number) {
 }
 
 async function* watch(entries: Entries, prefix: string, left: AbortSignal, stopping: AbortSignal) {
-  let changes: Slot[] = [];
+  /** The slots that are being sent, and those that follow. */
+  let batch = [...entries.list(prefix)];
+  const changes: Slot[] = [];
   /** The bytes of the changes that the caller has not taken. */
   let lag = 0;
   let wake = (): void => {};
@@ -74,19 +76,20 @@ async function* watch(entries: Entries, prefix: string, left: AbortSignal, stopp
   // A caller that reads nothing holds this generator at a `yield`, so it cannot clean up itself.
   function end(): void {
     unwatch();
-    changes = [];
+    batch.length = 0;
+    changes.length = 0;
     for (const signal of [left, stopping]) signal.removeEventListener('abort', end);
     wake();
   }
 
   for (const signal of [left, stopping]) signal.addEventListener('abort', end);
   try {
-    for (const { write } of [...entries.list(prefix)]) yield { key: write.key, value: write.value };
-    yield { synced: true };
+    for (const { write } of batch) yield { key: write.key, value: write.value };
+    if (!isOver()) yield { synced: true };
     while (!isOver()) {
-      if (changes.length === 0) await new Promise<void>((resolve) => (wake = resolve));
-      for (const { write, bytes } of changes.splice(0)) {
-        if (isOver()) break;
+      batch = changes.splice(0);
+      if (batch.length === 0) await new Promise<void>((resolve) => (wake = resolve));
+      for (const { write, bytes } of batch) {
         lag -= bytes;
         yield { key: write.key, value: write.value };
       }

@@ -1,0 +1,191 @@
+import { Code, createClient } from '@connectrpc/connect';
+import { createGrpcTransport, createGrpcWebTransport } from '@connectrpc/connect-node';
+import { createConnectTransport } from '@connectrpc/connect-web';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { EntryService } from '../../base/gen/gossip/v1/entries_pb.ts';
+import { callJson, errorOf, LARGEST, testCluster } from '../cluster.fixture.ts';
+
+const OWNER = { 'gossip-token': 'secret' };
+const urlOf = ({ port }) => `http://127.0.0.1:${port}`;
+const overGrpc = (node) =>
+  createClient(EntryService, createGrpcTransport({ baseUrl: urlOf(node) }));
+const overGrpcWeb = (node) =>
+  createClient(EntryService, createGrpcWebTransport({ baseUrl: urlOf(node), httpVersion: '1.1' }));
+const call = (node, method, ...rest) => callJson(node, `v1.EntryService/${method}`, ...rest);
+
+function overHandler(node) {
+  const fetch = (url, init) => node.fetch(new Request(url, init));
+  const authorize = (next) => (request) => {
+    request.header.set('gossip-token', 'secret');
+    return next(request);
+  };
+  const options = { baseUrl: 'http://127.0.0.1', fetch, interceptors: [authorize] };
+  return createClient(EntryService, createConnectTransport(options));
+}
+
+/** Returns a function that reads the next message of Watch. */
+function watch(client, prefix = '') {
+  const messages = client.watch({ prefix })[Symbol.asyncIterator]();
+  return async () => {
+    const { key, value, synced } = (await messages.next()).value;
+    return synced ? 'synced' : [key, value];
+  };
+}
+
+const ENTRANCES = {
+  gRPC: ['serve', {}, overGrpc],
+  'gRPC-web': ['serve', {}, overGrpcWeb],
+  'a fetch handler': ['embed', { token: 'secret' }, overHandler],
+};
+
+for (const [entrance, [start, options, connect]] of Object.entries(ENTRANCES)) {
+  testCluster(`${entrance}: puts, gets, lists and deletes any text`, async (cluster) => {
+    await cluster.embed('b');
+    const client = connect(await cluster[start]('a', options));
+    for (const value of ['', '\uFEFFa', '🙂', '\0\r\n', '\x01'.repeat(LARGEST.length)]) {
+      const key = '\uFEFF🙂\n';
+      await client.put({ key, value });
+      assert.ok((await client.get({ key })).value === value);
+      const [listed] = (await client.list({})).entries;
+      assert.ok(listed.key === key && listed.value === value);
+      await client.delete({ key });
+      assert.is((await errorOf(client.get({ key }))).code, Code.NotFound);
+    }
+    const tooLong = await errorOf(client.put({ key: 'k', value: `${LARGEST}x` }));
+    assert.is(tooLong.code, Code.InvalidArgument);
+  });
+
+  testCluster(`${entrance}: Watch has the entries, the changes and the stop`, async (cluster) => {
+    await cluster.embed('b');
+    const node = await cluster[start]('a', options);
+    const client = connect(node);
+    for (const key of ['p/2', 'p/1', 'q', 'p/0']) await client.put({ key, value: 'old' });
+    await client.delete({ key: 'p/0' });
+    const next = watch(client, 'p/');
+    for (const message of [['p/1', 'old'], ['p/2', 'old'], 'synced'])
+      assert.equal(await next(), message);
+    for (const key of ['q', 'p/1']) await client.put({ key, value: '' });
+    await client.delete({ key: 'p/2' });
+    assert.equal(await next(), ['p/1', '']);
+    assert.equal(await next(), ['p/2', undefined]);
+    const [error] = await Promise.all([errorOf(next()), node.stop?.(1000) ?? node.close()]);
+    assert.is(error.code, Code.Unavailable);
+  });
+}
+
+testCluster('answers plain JSON, and says what is wrong with it', async ({ serve }) => {
+  const node = await serve('a');
+  const entry = { key: 'k', value: '' };
+  assert.equal(await call(node, 'Put', entry), {});
+  assert.equal(await call(node, 'Get', { key: 'k' }), entry);
+  assert.equal(await call(node, 'List'), { entries: [entry] });
+  assert.equal(await call(node, 'Delete', { key: 'k' }), {});
+  assert.is((await call(node, 'Get', { key: 'k' })).code, 'not_found');
+  for (const [request, problem] of [
+    [{ key: 'k', valeu: 'v' }, 'value is missing'],
+    [{ value: 'v' }, 'key is missing'],
+    [{ key: '\0b', value: 'v' }, 'U+0000'],
+    [{ key: 'k', value: '\uD800' }, 'value'],
+  ]) {
+    const { code, message } = await call(node, 'Put', request);
+    assert.is(code, 'invalid_argument');
+    assert.match(message, problem);
+  }
+  assert.equal(await call(node, 'List'), {});
+});
+
+testCluster('List has each key once, in pages that a gRPC client accepts', async ({ serve }) => {
+  const node = await serve('a');
+  const { entries } = node.controller.clock;
+  for (let index = 0; index < 1001; index++) entries.put(`small/${index}`, '');
+  for (let index = 0; index < 20; index++) entries.put(`large/${index}`, LARGEST);
+  const client = overGrpc(node);
+  for (const [prefix, pageSize, sizes] of [
+    ['small/', 0, [1000, 1]],
+    ['small/', 5000, [1000, 1]],
+    ['small/99', 11, [11]],
+    ['small/99', 4, [4, 4, 3]],
+    ['large/', 0, [16, 4]],
+  ]) {
+    const pages = [];
+    let pageToken = '';
+    do {
+      const page = await client.list({ prefix, pageSize, pageToken });
+      pages.push(page.entries.map(({ key }) => key));
+      pageToken = page.nextPageToken;
+    } while (pageToken !== '');
+    assert.equal(
+      pages.map(({ length }) => length),
+      sizes,
+    );
+    assert.equal(pages.flat(), [...new Set(pages.flat())].sort());
+  }
+});
+
+testCluster('Watch drops what a slow reader has not taken, and ends it', async ({ serve }) => {
+  const node = await serve('a');
+  const { entries } = node.controller.clock;
+  const next = watch(overGrpc(node));
+  assert.is(await next(), 'synced');
+  for (let index = 0; index < 300; index++) entries.put('k', LARGEST);
+  assert.is((await errorOf(next())).code, Code.ResourceExhausted);
+});
+
+testCluster('Watch does not keep the first entries for a slow reader', async ({ embed }) => {
+  await embed('b');
+  const node = await embed('a', { token: 'secret' });
+  for (let index = 0; index < 100; index++) await node.put(`${index}`, 'old');
+  const next = watch(overHandler(node));
+  await next();
+  await Promise.all(Array.from({ length: 300 }, () => node.put('k', LARGEST)));
+  let count = 0;
+  const readAll = async () => {
+    while (await next()) count++;
+  };
+  assert.is((await errorOf(readAll())).code, Code.ResourceExhausted);
+  assert.ok(count < 50, `${count}`);
+});
+
+testCluster('entries and the stop need a token, except on loopback', async ({ serve, embed }) => {
+  const methods = ['Put', 'Get', 'Delete', 'List'].map((name) => `v1.EntryService/${name}`);
+  const proxied = { 'x-forwarded-for': '203.0.113.9' };
+  for (const [node, headers, code] of [
+    [await serve('a', {}, '0.0.0.0'), OWNER, 'permission_denied'],
+    [await serve('a'), proxied, 'permission_denied'],
+    [await embed('a'), OWNER, 'permission_denied'],
+    [await serve('a', { token: 'secret' }), { 'gossip-token': 'guess' }, 'unauthenticated'],
+  ]) {
+    for (const method of [...methods, 'Gossip/StopApplication'])
+      assert.is((await callJson(node, method, { key: 'k', value: 'v' }, headers)).code, code);
+  }
+  const open = overGrpc(await serve('a', {}, '0.0.0.0'));
+  assert.is((await errorOf(watch(open)())).code, Code.PermissionDenied);
+  const guarded = await serve('a', { token: 'secret' }, '0.0.0.0');
+  assert.is((await errorOf(watch(overGrpc(guarded))())).code, Code.Unauthenticated);
+  assert.equal(await call(guarded, 'List', {}, OWNER), {});
+  assert.equal(await callJson(guarded, 'Gossip/StopApplication', {}, OWNER), {});
+  await guarded.stopped;
+});
+
+testCluster('metrics and InspectNode have counts, and no keys or values', async ({ serve }) => {
+  const node = await serve('a');
+  await call(node, 'Put', { key: 'private', value: 'private' });
+  await call(node, 'Delete', { key: 'private2' });
+  const metrics = await (await fetch(`${urlOf(node)}/metrics`)).text();
+  for (const [name, count] of Object.entries({ entries: 1, tombstones: 1, entry_bytes: 102 }))
+    assert.match(metrics, `gossip_${name}{node="a"} ${count}\n`);
+  const state = (await callJson(node, 'v1.NodeService/InspectNode')).node;
+  assert.equal([state.clock.entries, state.clock.tombstones], [1, 1]);
+  assert.not.match(metrics + JSON.stringify(state), 'private');
+});
+
+testCluster('a node without a period says that it has no entries', async ({ serve }) => {
+  const node = await serve('a', { period: undefined });
+  const { code, message } = await call(node, 'Put', { key: 'k', value: 'v' });
+  assert.is(code, 'failed_precondition');
+  assert.match(message, 'start a with period');
+  assert.is((await errorOf(watch(overGrpc(node))())).code, Code.FailedPrecondition);
+});
+
+test.run();
