@@ -17,6 +17,8 @@ const NONCE_BYTES = 12;
 /** The length of a start and of a header in base64. */
 const START_LENGTH = 16;
 const HEADER_LENGTH = 24;
+/** The decoder skips whitespace and padding, with which a reply could be bound to only a part of its request's header. */
+const HEADER = /^[A-Za-z0-9+/]{24}/;
 /** Twice the most members. Beyond it, keys are derived again. */
 const MAX_KEYS = 512;
 const INFO = utf8ToBytes(NoteSchema.typeName);
@@ -85,7 +87,8 @@ export function createSeal(name: string, tokens: readonly string[]): Seal {
       return { name, sealed: toBase64(concatBytes(header, text)) };
     },
     open(message, request) {
-      if (!isSealedMessage(message) || !isName(message.name)) return null;
+      if (!isSealedMessage(message) || !isName(message.name) || !HEADER.test(message.sealed))
+        return null;
       const opened = attempt(() => decrypt(message, request));
       return opened && isValid(opened.note) ? opened : null;
     },
