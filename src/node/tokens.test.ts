@@ -1,13 +1,19 @@
 /** What a node refuses by default. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { errorOf, testCluster } from './cluster.fixture.ts';
+import { createSeal } from './sealed/seal.ts';
 import { serveNode } from './serve-node.ts';
 import { sendRaw, startNode, testInTime, withNode, withPeer } from './served-node.fixture.ts';
 
 const OFFER = 'v1.NewsService/OfferValue';
-const GUARDED = { GOSSIP_PERIOD: '1h', PEER_TOKEN: 'fedcba9876543210fedc' };
-/** From `printf b:3 | openssl dgst -sha256 -hmac fedcba9876543210fedc`. */
-const PROOF = '8bcfc0530780ac8e5dd02d679a85a7d4';
+const GUARDED = {
+  GOSSIP_PERIOD: '1h',
+  PEER_TOKEN: 'fedcba9876543210fedc',
+  NEIGHBORS: 'b=127.0.0.1:1',
+};
 
 async function statusOf(port, method, headers = {}) {
   const response = await fetch(`http://127.0.0.1:${port}/gossip.${method}`, {
@@ -48,29 +54,68 @@ testInTime('without a token, OfferValue works only on loopback and without a pro
   }
 });
 
-testInTime('with a period, a request over TCP must prove PEER_TOKEN', () =>
+testInTime('with a period, a request over TCP must be sealed with PEER_TOKEN', () =>
   withNode(GUARDED, {}, async ({ peerPort, controller }) => {
-    for (const request of ['stranger:-100', 'b:\t3\r\n', `b@${PROOF}:-100`, `c@${PROOF}:3`])
+    const sealWith = (token, value) => createSeal('b', [token]).seal({ value }).sealed;
+    for (const request of [
+      'stranger:-100',
+      'b:\t3\r\n',
+      `b:\t~${sealWith('', -100)}\r\n`,
+      `c:\t~${sealWith(GUARDED.PEER_TOKEN, -100)}\r\n`,
+    ])
       assert.is(await sendRaw(peerPort, request), '');
     assert.is(controller.node.value(), 50);
-    assert.match(await sendRaw(peerPort, `b@${PROOF}:3`), /^sim-g0-n5@[0-9a-f]{32}:3$/);
+    const reply = await sendRaw(peerPort, `b:\t~${sealWith(GUARDED.PEER_TOKEN, 3)}\r\n`);
+    assert.match(reply, /^sim-g0-n5:\t~[\w+/=]+\r\n$/);
+    assert.is(controller.node.value(), 3);
   }),
 );
 
-testInTime('with a period, a reply over TCP must prove PEER_TOKEN, which is not sent', async () => {
+testInTime('with a period, a reply over TCP must be sealed with PEER_TOKEN', async () => {
+  const sealWith = (token) => (bytes) => {
+    const request = { sealed: `${bytes}`.split('~')[1] };
+    return `b:\t~${createSeal('b', [token]).seal({ value: 3 }, request).sealed}\r\n`;
+  };
   for (const [reply, value] of [
-    ['b:3', 50],
-    [`b@${PROOF}:3`, 3],
+    [() => 'b:3', 50],
+    [sealWith(''), 50],
+    [sealWith(GUARDED.PEER_TOKEN), 3],
   ]) {
-    await withPeer(
-      () => reply,
-      ({ port }, received) =>
-        withNode({ ...GUARDED, NEIGHBORS: `b=127.0.0.1:${port}` }, {}, async ({ controller }) => {
-          await controller.clock.takeTurn();
-          assert.is(controller.node.value(), value);
-          assert.match(`${received}`, /^sim-g0-n5@[0-9a-f]{32}:\t50\n$/);
-        }),
+    await withPeer(reply, ({ port }) =>
+      withNode({ ...GUARDED, NEIGHBORS: `b=127.0.0.1:${port}` }, {}, async ({ controller }) => {
+        await controller.clock.takeTurn();
+        assert.is(controller.node.value(), value);
+      }),
     );
+  }
+});
+
+testCluster('with a period, a node that uses the network needs PEER_TOKEN', async ({ serve }) => {
+  for (const options of [
+    { neighbors: ['b'] },
+    { neighbors: ['b=http://127.0.0.1:1'] },
+    { neighbors: undefined, join: ['seeds.invalid'] },
+    { peerHost: '0.0.0.0' },
+    { advertise: 'a.invalid:1' },
+    { acceptedPeerToken: 'old' },
+  ]) {
+    const { message } = await errorOf(serve('a', { ...options, peerToken: undefined }));
+    assert.match(message, 'peerToken is missing');
+  }
+  const short = await errorOf(serve('a', { neighbors: ['b'], peerToken: 'fifteen-letters' }));
+  assert.match(short.message, 'peerToken has fewer than 16 characters');
+});
+
+testCluster('without PEER_TOKEN, only this machine can exchange entries', async ({ serve }) => {
+  for (const name of ['a', 'localhost', '127.0.0.1']) {
+    const options = { neighbors: undefined, join: ['127.0.0.1:1'], peerToken: undefined };
+    const { port, peerPort } = await serve(name, options);
+    assert.is(await statusOf(port, 'v1.NeighborService/Exchange'), 403);
+    // Only Linux has a second address on its loopback.
+    if (process.platform !== 'linux') continue;
+    const socket = connect(peerPort, '127.0.0.2');
+    const error = await errorOf(once(socket, 'connect')).finally(() => socket.destroy());
+    assert.is(error.code, 'ECONNREFUSED');
   }
 });
 

@@ -108,8 +108,10 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
 
 /** Returns the address at which the neighbors expect the node, or undefined for all addresses. */
 async function findPeerHost(settings: PeerSettings): Promise<string | undefined> {
-  if (isLocalNode(settings) && !isLoopback(settings.name)) return '127.0.0.1';
-  if (settings.seeds.length > 0) return undefined;
+  const isLocal = isLocalNode(settings);
+  if (isLocal && !isLoopback(settings.name)) return '127.0.0.1';
+  if (!isLocal && settings.seeds.length > 0) return undefined;
   const found = await lookup(settings.name, { family: 4 }).catch(() => undefined);
-  return found?.address;
+  // A local node may have no token.
+  return found?.address ?? (isLocal ? '127.0.0.1' : undefined);
 }
