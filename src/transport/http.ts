@@ -5,6 +5,7 @@ import { visibleLine } from '../base/text/index.ts';
 import type { Endpoint } from '../server/endpoint.ts';
 import { PEER_TOKEN_HEADER } from '../server/token.ts';
 import {
+  adviseOnToken,
   EXCHANGE_DEADLINE,
   isPlainMessage,
   isSealedMessage,
@@ -65,7 +66,7 @@ export interface HttpTransport extends Required<PeerTransport> {
  * @param deadline for a whole exchange, in milliseconds
  */
 export function createHttpTransport(
-  { neighbors, peerToken, period }: PeerSettings,
+  { neighbors, peerToken, period, nameOption }: PeerSettings,
   post: PostExchange,
   others: PeerTransport | null,
   deadline = EXCHANGE_DEADLINE,
@@ -108,7 +109,7 @@ export function createHttpTransport(
         const response = await post(endpoint, { headers, body: JSON.stringify(message), signal });
         if ('unsent' in response) return fail('unreachable', response.unsent);
         const text = await readText(response, period ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES);
-        return toReply(endpoint.url, response.status, text, period !== undefined);
+        return toReply(endpoint.url, response.status, text, period && adviseOnToken(nameOption));
       } catch (error) {
         return fail('lost', (error as Error).message);
       }
@@ -116,7 +117,9 @@ export function createHttpTransport(
   };
 }
 
-function toReply(url: string, status: number, text: string, isSealed: boolean): PeerReply {
+/** @param tokenAdvice is given if the request was sealed */
+function toReply(url: string, status: number, text: string, tokenAdvice?: string): PeerReply {
+  const isSealed = tokenAdvice !== undefined;
   const json = parseJson(text);
   if (status < 300) {
     if (isSealed ? isSealedMessage(json) : isPlainMessage(json))
@@ -126,7 +129,10 @@ function toReply(url: string, status: number, text: string, isSealed: boolean): 
       : `its answer was not a name and an int32 in at most ${MAX_PLAIN_BYTES} bytes`;
     return { kind: 'lost', reason };
   }
-  const { message } = toRecord(json);
+  const { code, message } = toRecord(json);
+  // A node without a period asks for a header or a value, which would mislead.
+  if (isSealed && (code === 'unauthenticated' || code === 'invalid_argument'))
+    return { kind: 'unreachable', reason: `${url} refused the message (${tokenAdvice})` };
   const details =
     typeof message === 'string' ? visibleLine(message) : explainResponse(status, text);
   // A proxy answers 5xx whether or not it has passed the request on.

@@ -12,10 +12,12 @@ export function createMemoryTransport(): PeerTransport {
       return { close: async () => void nodes.delete(name) };
     },
     async exchange(neighbor, message) {
-      const reply = nodes.get(neighbor)?.(message);
-      return reply
-        ? { kind: 'reply', message: reply }
-        : { kind: 'unreachable', reason: `the transport has no node ${neighbor}` };
+      const answer = nodes.get(neighbor);
+      if (answer === undefined)
+        return { kind: 'unreachable', reason: `the transport has no node ${neighbor}` };
+      const reply = answer(message);
+      if (reply === null) return { kind: 'unreachable', reason: 'it refused the message' };
+      return { kind: 'reply', message: reply };
     },
   };
 }

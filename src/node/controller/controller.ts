@@ -1,6 +1,12 @@
 import { quoted } from '../../base/text/index.ts';
+import { throttleLog } from '../../server/http/log.ts';
 import type { HttpTransport } from '../../transport/http.ts';
-import type { PeerMessage, PlainMessage } from '../../transport/transport.ts';
+import {
+  adviseOnToken,
+  isSealedMessage,
+  type PeerMessage,
+  type PlainMessage,
+} from '../../transport/transport.ts';
 import type { ClockParts, NodeClock } from '../clock/clock.ts';
 import type { Entries } from '../entries/entries.ts';
 import type { GossipNode, SimulationSettings } from '../node.ts';
@@ -77,6 +83,7 @@ export function createNodeController(
   createClock?: (parts: ClockParts) => NodeClock,
 ): NodeController {
   const { log, nameOption } = settings;
+  const logThrottled = throttleLog(log);
   const stopping = new AbortController();
   const exchanges = createExchanges(node, transport, settings);
   const clock = createClock?.({ node, exchanges, transport, storage, save }) ?? null;
@@ -85,16 +92,18 @@ export function createNodeController(
   let lastPartner = '';
   let calls = 0;
   let last: Promise<unknown> = Promise.resolve();
+  /** With a clock, only the value and the entries are worth a save, and not each turn. */
+  const revision = () => clock && `${node.value()} ${clock.store.position()}`;
+  const restoredRevision = (storage?.restored && revision()) ?? undefined;
 
   function save(): Promise<boolean> {
-    if (storage === null) return Promise.resolve(true);
+    if (storage === null || revision() === restoredRevision) return Promise.resolve(true);
     const read = () => ({
       node: node.snapshot(),
       problem: node.failure() || problem,
       entries: clock?.store.snapshot() ?? storage.entries,
     });
-    // With a clock, only the value and the entries are worth a save, and not each turn.
-    return storage.save(read, clock && `${node.value()} ${clock.store.position()}`);
+    return storage.save(read, revision());
   }
 
   function describeSilence(partner: string, reason: string): string {
@@ -182,9 +191,11 @@ export function createNodeController(
     lastPartner: () => clock?.lastPartner() ?? lastPartner,
     answer(message) {
       const reply = (clock ?? exchanges).answer(message);
-      if (reply === null) return null;
       // Transports expect the reply at once. Only a response over HTTP waits for the storage.
-      void save();
+      if (reply !== null) void save();
+      // The built-in transports log a refusal themselves.
+      else if (settings.transport && (clock !== null || isSealedMessage(message)))
+        logThrottled(`refused a message: ${adviseOnToken(nameOption)}`);
       return reply;
     },
     offer(value) {
