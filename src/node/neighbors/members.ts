@@ -11,7 +11,14 @@ import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
 import { MEMBER_PREFIX, type Slot, type Store } from '../entries/store.ts';
 import type { Link } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
-import { type Calls, DROP_TURNS, MAX_MEMBERS, type Neighbors, type Topology } from './neighbors.ts';
+import {
+  type Calls,
+  DROP_TURNS,
+  MAX_MEMBERS,
+  type Neighbors,
+  RECALL_TURNS,
+  type Topology,
+} from './neighbors.ts';
 import type { Seeds } from './seeds.ts';
 
 const SUSPECT = '?';
@@ -19,8 +26,6 @@ const SUSPECT = '?';
 const RETRY_TURNS = 4;
 /** The wait doubles with each refuted suspicion, up to this many turns, because only one link may be broken. */
 const MAX_PATIENCE = 512;
-/** Once in this many turns, a node calls a seed and a dropped member. That heals a long partition. */
-const RECALL_TURNS = 10;
 
 /** Counts the turns of a member that is in doubt. */
 interface Doubt {
@@ -119,7 +124,7 @@ export function createMembers(
 
   async function recall(): Promise<void> {
     const dropped = [...suspects.values()].filter((suspect) => !links.has(suspect.name));
-    await seeds.call(dropped, announce);
+    await seeds.call(dropped);
   }
 
   store.slots.forEach(apply);
@@ -133,9 +138,10 @@ export function createMembers(
       announce();
       return false;
     },
-    onReply() {
+    onReply({ note }) {
       // A new node first catches up, or all members would send it the same writes.
-      if (status === 'member') announce();
+      const hasCaughtUp = note.hash === store.hash() || note.through === note.position;
+      if (status === 'member' || hasCaughtUp) announce();
     },
     takeTurn() {
       turn++;

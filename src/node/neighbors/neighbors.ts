@@ -11,6 +11,8 @@ import { createLink, type Link } from '../sealed/sync.ts';
 export const MAX_MEMBERS = 256;
 /** The turns for which a neighbor must be gone before it is dropped. */
 export const DROP_TURNS = 15;
+/** Once in this many turns, a node calls those that are gone and would not call it. That heals a long partition. */
+export const RECALL_TURNS = 10;
 
 /** The links to the current neighbors. */
 export interface Neighbors {

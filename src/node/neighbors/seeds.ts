@@ -14,8 +14,8 @@ const LOG_INTERVAL = 60;
 export interface Seeds {
   /** Looks the seeds up, and returns a link for each of their addresses. */
   list(): Promise<Link[]>;
-  /** Calls some seeds and one dropped member, and `onAnswer` after each call that succeeds. */
-  call(dropped: readonly NamedAddress[], onAnswer: () => void): Promise<void>;
+  /** Calls some seeds and one dropped member. */
+  call(dropped: readonly NamedAddress[]): Promise<void>;
 }
 
 /** Returns the addresses of a seed's name. It resolves to the seed itself if there are none. */
@@ -29,8 +29,6 @@ export function createSeeds(
   resolve: ResolveSeed,
   { seeds, nameOption, log }: NodeSettings,
 ): Seeds {
-  /** The addresses that have turned out to be this node's. */
-  const own = new Set<string>();
   const open = new Set<string>();
   let pending: Promise<Seed[][]> | undefined;
   let failedAttempts = 0;
@@ -38,28 +36,27 @@ export function createSeeds(
   async function list(): Promise<Link[]> {
     // A lookup that hangs must not be joined by one more in each turn.
     pending ??= Promise.all(seeds.map(resolve)).finally(() => (pending = undefined));
-    const found = (await pending).flat().map((seed) => createLink({ ...seed, isSeed: true }));
-    return found.filter((link) => !own.has(locate(link)));
+    return (await pending).flat().map((seed) => createLink({ ...seed, isSeed: true }));
   }
 
-  async function attempt(link: Link, onAnswer: () => void): Promise<void> {
+  async function attempt(link: Link): Promise<void> {
     const place = locate(link);
     if (open.has(place)) return;
     open.add(place);
     const reason = await calls.toStranger(link);
     open.delete(place);
-    if (reason === null) onAnswer();
-    else if (link.origin === origin) own.add(place);
-    else if (link.isSeed && links.size === 0 && failedAttempts++ % LOG_INTERVAL === 0)
+    // An address that leads to this node is tried again, because it may be that of a load balancer.
+    if (reason === null || link.origin === origin) return;
+    if (link.isSeed && links.size === 0 && failedAttempts++ % LOG_INTERVAL === 0)
       log(`a seed in ${nameOption('join')} does not answer`, { seed: place, reason });
   }
 
   return {
     list,
-    async call(dropped, onAnswer) {
-      const former = draw(dropped.map(createLink), 1).map((link) => attempt(link, onAnswer));
+    async call(dropped) {
+      const former = draw(dropped.map(createLink), 1).map(attempt);
       const drawn = pending ? [] : draw(await list(), links.size === 0 ? MAX_FIRST_CALLS : 1);
-      await Promise.all([...former, ...drawn.map((link) => attempt(link, onAnswer))]);
+      await Promise.all([...former, ...drawn.map(attempt)]);
     },
   };
 }
