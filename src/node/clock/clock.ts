@@ -92,9 +92,9 @@ export function createNodeClock(
   }
 
   function createTopology(): Topology {
-    if (settings.seeds.length === 0)
-      return createGraph(neighbors, calls, contact, needsMeasures, settings);
     const { origin } = seal;
+    if (settings.seeds.length === 0)
+      return createGraph(neighbors, calls, contact, origin, needsMeasures, settings);
     const seeds = createSeeds(neighbors, calls, origin, resolveSeed, settings);
     return createMembers(neighbors, calls, contact, { store, origin, seeds }, settings);
   }
@@ -104,8 +104,9 @@ export function createNodeClock(
     const link = links.get(sender.name);
     if (failures.has(sender.name)) returned.add(sender.name);
     if (link !== undefined && note.hash === store.hash()) link.told = store.position();
-    // It may be gone before this node, which is stopping too, gets its reply.
-    if (link !== undefined && note.leaving && isStopped) link.isLeaving = true;
+    // It may be gone before this node, which is stopping too, gets its reply. An earlier start's leave is a replay.
+    if (link && note.leaving && isStopped && (link.origin ?? sender.origin) === sender.origin)
+      link.isLeaving = true;
     return !isStopped && topology.onRequest(request);
   }
 

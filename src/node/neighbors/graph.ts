@@ -1,6 +1,8 @@
 /**
  * The neighbors of a node in a graph: those of its settings, without those that have left, and with callers that have
  * answered a call. A request could be a replay, so only that answer makes a neighbor.
+ *
+ * A neighbor that has left calls when it is back, if its settings list this node. Otherwise, this node must look for it.
  */
 import { throttleLog } from '../../server/http/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
@@ -8,26 +10,38 @@ import { isEntry } from '../entries/entries.ts';
 import type { Opened } from '../sealed/seal.ts';
 import { createLink, type Link } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
-import { type Calls, DROP_TURNS, MAX_MEMBERS, type Neighbors, type Topology } from './neighbors.ts';
+import {
+  type Calls,
+  DROP_TURNS,
+  MAX_MEMBERS,
+  type Neighbors,
+  RECALL_TURNS,
+  type Topology,
+} from './neighbors.ts';
 
 /**
  * Creates the topology of a graph.
  *
  * @param contact returns this node as others would list it
+ * @param origin that of this node
  * @param needsMeasures whether the strategy reads a number for each neighbor, which a caller does not bring
  */
 export function createGraph(
   { links, failures, add, remove }: Neighbors,
   calls: Calls,
   contact: () => string | undefined,
+  origin: number,
   needsMeasures: boolean,
   { neighbors, peerToken, algorithm, nameOption, log }: NodeSettings,
 ): Topology {
   const given = new Map(neighbors.map((neighbor) => [neighbor.name, neighbor]));
   /** Those to call back in the next turn. */
   const callers = new Map<string, NamedAddress>();
+  /** The neighbors of the settings that have left, and will not call. */
+  const awaited = new Map<string, NamedAddress>();
   const silentTurns = new WeakMap<Link, number>();
   const logThrottled = throttleLog(log);
+  let turn = 0;
   let greeting: 'needless' | 'due' | 'done' = 'needless';
 
   /** Returns why a caller that the settings lack cannot become a neighbor, or null if it can. */
@@ -35,19 +49,25 @@ export function createGraph(
     if (peerToken === undefined) return `to call it too, give both a ${nameOption('peerToken')}`;
     if (needsMeasures)
       return `${algorithm} needs measures of each neighbor, so list it there, or use a strategy that needs none: default, overdue or untold`;
-    return links.size >= MAX_MEMBERS ? `this node already has ${MAX_MEMBERS} neighbors` : null;
+    const isFull = links.size + callers.size >= MAX_MEMBERS;
+    return isFull ? `this node already has ${MAX_MEMBERS} neighbors` : null;
   }
 
-  function noteLeave({ name, origin }: Opened['sender']): void {
+  function noteLeave({ sender, note }: Opened): void {
+    const { name } = sender;
     const link = links.get(name);
-    // The leave of an earlier start may be replayed.
-    if (link === undefined || (link.origin ?? origin) !== origin) return;
+    if (link === undefined) return;
+    // A leave may be a replay. It counts if the start that answered last sent it, or else if it is for this start.
+    const isCurrent =
+      link.origin === undefined ? note.repair?.origin === origin : link.origin === sender.origin;
+    if (!isCurrent) return;
     remove(name);
+    if (given.has(name) && !note.callsBack) awaited.set(name, given.get(name)!);
     log('a neighbor has left', { partner: name });
   }
 
   function noteCaller({ sender: { name }, note }: Opened): boolean {
-    const obstacle = given.has(name) ? null : findObstacle();
+    const obstacle = given.has(name) || callers.has(name) ? null : findObstacle();
     if (obstacle !== null) {
       logThrottled(`answered an exchange from a node that is not in ${nameOption('neighbors')}`, {
         partner: name,
@@ -63,12 +83,15 @@ export function createGraph(
   async function callBack(caller: NamedAddress): Promise<void> {
     const link = createLink(caller);
     const reason = await calls.toStranger(link);
-    if (reason !== null)
-      return logThrottled('a caller does not answer', { partner: link.name, reason });
-    if (link.isLeaving || links.has(link.name)) return;
+    if (reason !== null && !awaited.has(link.name))
+      logThrottled('a caller does not answer', { partner: link.name, reason });
+    if (reason !== null || link.isLeaving || links.has(link.name)) return;
+    awaited.delete(link.name);
     add(caller);
     Object.assign(links.get(link.name)!, link);
-    log('a caller has become a neighbor', { partner: link.name });
+    log(given.has(link.name) ? 'a neighbor has returned' : 'a caller has become a neighbor', {
+      partner: link.name,
+    });
   }
 
   function dropIfSilent(link: Link): void {
@@ -85,17 +108,18 @@ export function createGraph(
     start() {},
     leave: async () => [...links.values()],
     onRequest(request) {
-      if (request.note.leaving) noteLeave(request.sender);
+      if (request.note.leaving) noteLeave(request);
       else if (!links.has(request.sender.name)) return noteCaller(request);
       return false;
     },
-    onReply({ sender, note }) {
-      if (note.leaving) noteLeave(sender);
+    onReply(reply) {
+      if (reply.note.leaving) return noteLeave(reply);
       // If one neighbor did not know this node, or knew that it had left, so do the others.
-      if (note.callsBack && greeting === 'needless') greeting = 'due';
+      if (reply.note.callsBack && greeting === 'needless') greeting = 'due';
     },
     takeTurn() {
       links.forEach(dropIfSilent);
+      if (++turn % RECALL_TURNS === 0) for (const entry of awaited) callers.set(...entry);
       const unmet = [...links.values()].filter(({ origin }) => origin === undefined);
       const made = [...callers.values()].map(callBack);
       callers.clear();

@@ -81,10 +81,16 @@ export function createSync(
   seal: Seal,
   transport: PeerTransport,
   hooks: SyncHooks,
-  { nameOption }: NodeSettings,
+  { neighbors, nameOption }: NodeSettings,
 ): Sync {
   /** The call that is pulling more than a page. Other calls would fetch the same writes. */
   let catchingUp: Link | null = null;
+
+  /** Returns what each note to a node says while this one is stopping. */
+  function describeLeave(receiver: string): NoteInit {
+    if (!hooks.isLeaving()) return {};
+    return { leaving: true, callsBack: neighbors.some(({ name }) => name === receiver) };
+  }
 
   async function send(
     link: Link,
@@ -92,7 +98,7 @@ export function createSync(
     signal: AbortSignal,
   ): Promise<PeerReply<Opened>> {
     const to = link.isSeed ? '' : link.name;
-    const request = seal.seal({ ...fields, to, hash: store.hash(), leaving: hooks.isLeaving() });
+    const request = seal.seal({ ...fields, to, hash: store.hash(), ...describeLeave(link.name) });
     const sent = await deliver(transport, link.name, request, signal, link.address ?? undefined);
     if (sent.kind !== 'reply') return sent;
     const reply = signal.aborted ? null : seal.open(sent.message, request);
@@ -120,7 +126,7 @@ export function createSync(
     return `${quoted(name)} answered instead: check the address of ${link.name}`;
   }
 
-  /** Exchanges pages until each node has what the other had at first. Returns the failure, if there is one. */
+  /** Exchanges pages, at least one, until each node has what the other had at first. Returns any failure. */
   async function repair(link: Link, first: Opened, signal: AbortSignal) {
     const { origin } = first.sender;
     const end = store.position();
@@ -129,7 +135,7 @@ export function createSync(
       const pushes = !note.catchingUp || hooks.isLeaving();
       const pulls = (catchingUp ?? link) === link && !hooks.isLeaving();
       const isPulled = !pulls || link.pulled >= first.note.position;
-      if (isPulled && (!pushes || link.pushed >= end)) return null;
+      if (note !== first.note && isPulled && (!pushes || link.pushed >= end)) return null;
       const { writes, through } = pushes
         ? store.read(link.pushed, size, lacking(origin, note.heads))
         : { writes: [], through: link.pushed };
@@ -174,7 +180,8 @@ export function createSync(
       const { sender, note } = reply.message;
       if (note.value === undefined) return { kind: 'lost', reason: 'its answer had no value' };
       if (note.hash === hash) Object.assign(link, { pulled: note.position, pushed: position });
-      else if (repairs && !(note.leaving && hooks.isLeaving())) {
+      // A repair names the callee's start, which shows that a leave is no replay.
+      if (hooks.isLeaving() ? !note.leaving : repairs && note.hash !== hash) {
         const failure = await repair(link, reply.message, signal);
         if (catchingUp === link) catchingUp = null;
         if (failure !== null) return failure;
@@ -187,7 +194,7 @@ export function createSync(
       if (request === null) return null;
       const { sender, note } = request;
       const reply = (fields: NoteInit) =>
-        seal.seal({ ...fields, leaving: hooks.isLeaving() }, message as SealedMessage);
+        seal.seal({ ...fields, ...describeLeave(sender.name) }, message as SealedMessage);
       // An empty reply tells the caller who is here.
       if (![seal.name, ''].includes(note.to) || sender.name === seal.name) return reply({});
       store.merge(note.writes, sender);

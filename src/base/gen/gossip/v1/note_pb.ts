@@ -112,7 +112,8 @@ export type Note = Message<"gossip.v1.Note"> & {
   catchingUp: boolean;
 
   /**
-   * In a reply: the caller was no neighbor of the sender, which will call it back.
+   * In a reply: the caller was no neighbor of the sender, which will call it back. With "leaving", also in a request:
+   * the sender's settings list the receiver, so it will call after a restart.
    *
    * @generated from field: bool calls_back = 13;
    */
