@@ -1,0 +1,200 @@
+/**
+ * Random histories of writes and faults, against a model of the stamps. GOSSIP_RUNS=full tries 1,000 of them.
+ *
+ * Each value is written once, and each key is deleted at most once, so `onEntry` shows which write a node holds.
+ */
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { type Network, type TestNode, TOKEN, withNetwork } from './network.fixture.ts';
+
+const HISTORIES = process.env.GOSSIP_RUNS === 'full' ? 500 : 10;
+const STEPS = 80;
+/** Before a rotation, and its steps: accept, switch, retire. */
+const TOKENS = [
+  { peerToken: TOKEN },
+  { peerToken: TOKEN, acceptedPeerToken: `${TOKEN}-2` },
+  { peerToken: `${TOKEN}-2`, acceptedPeerToken: TOKEN },
+  { peerToken: `${TOKEN}-2` },
+];
+const SKEWS = [0, 0, 30, -2000, 3_600_000, -86_400_000];
+/** Three such values fill the first page of a call. */
+const LARGE = 20_000;
+
+type Kind = 'members' | 'graph';
+/** The stamp that a node holds for each key. */
+type Stamps = Map<string, number>;
+
+interface Site {
+  readonly name: string;
+  readonly neighbors: string[];
+  /** The states from which it may restart. The first is empty. */
+  readonly backups: { text?: string; stamps: Stamps }[];
+  rotation: number;
+  node?: TestNode;
+  isStopping?: boolean;
+  text?: string;
+  stamps: Stamps;
+}
+
+const below = (count: number) => Math.floor(Math.random() * count);
+const oneOf = <Item>(items: readonly Item[]) => items[below(items.length)];
+const identify = (key: string, value = 'deleted') => `${key} ${value.slice(0, 12)}`;
+const isUp = ({ node }: Site) => node !== undefined && !node.isDead;
+
+/** Returns the sites of a connected graph. For some edges, only one end lists the other. */
+function drawSites(count: number): Site[] {
+  const sites: Site[] = [];
+  for (const name of 'abcdef'.slice(0, count)) {
+    const others = [...new Set(sites.length > 0 ? [oneOf(sites), oneOf(sites)] : [])];
+    for (const other of others) if (name === 'b' || below(3) > 0) other.neighbors.push(name);
+    const neighbors = others.map((other) => other.name);
+    const backups = [{ stamps: new Map() }];
+    sites.push({ name, neighbors, backups, rotation: 0, stamps: new Map() });
+  }
+  return sites;
+}
+
+/** Plays a history, checks it, and returns its messages. With `isFull`, two nodes fill their stores while apart. */
+async function play(network: Network, kind: Kind, isFull = false) {
+  const sites = drawSites(isFull ? 2 : 3 + below(4));
+  const padding = oneOf([0, LARGE]);
+  const keyCount = oneOf([4, 30]);
+  const stampOf = new Map<string, number>();
+  /** The stamps of every start of every node. */
+  const starts: Stamps[] = [];
+  const problems: string[] = [];
+
+  async function start(site: Site, backup = site.backups[0]): Promise<void> {
+    const stamps = new Map(backup.stamps);
+    starts.push(stamps);
+    const rotation = Math.min(...sites.map((other) => other.rotation + 1), TOKENS.length - 1);
+    Object.assign(site, { stamps, rotation, text: backup.text, isStopping: false });
+    const storage = { load: () => backup.text, save: (text) => Object.assign(site, { text }) };
+    site.node = await network.start(site.name, {
+      ...(kind === 'members' ? { join: ['a', 'b'] } : { neighbors: site.neighbors }),
+      ...TOKENS[rotation],
+      storage: isFull ? undefined : storage,
+      skew: oneOf(SKEWS),
+      onEntry(key, value) {
+        const stamp = stampOf.get(identify(key, value))!;
+        if (!(stamp >= (stamps.get(key) ?? 0))) problems.push(`${site.name} went back in ${key}`);
+        stamps.set(key, stamp);
+      },
+    });
+  }
+
+  async function write({ node, stamps }: Site, key: string, size: number | null): Promise<void> {
+    const value = size === null ? undefined : `${stampOf.size}`.padEnd(12 + size);
+    if (stampOf.has(identify(key, value))) return;
+    const clock = network.runAs(node!, Date.now) * 1000;
+    stampOf.set(identify(key, value), Math.max(clock, (stamps.get(key) ?? 0) + 1));
+    if (value === undefined) return node!.delete(key);
+    await node!.put(key, value).catch(({ message }) => {
+      assert.ok(isFull && message.includes('the entries would take more'), message);
+    });
+  }
+
+  function backUp({ backups, text, stamps }: Site): void {
+    if (!isFull) backups.push({ text, stamps: new Map(stamps) });
+  }
+
+  function kill(site: Site): void {
+    site.node!.isDead = true;
+    backUp(site);
+  }
+
+  async function leave(site: Site): Promise<void> {
+    const { node, stamps } = site;
+    const last = [...stamps];
+    const others = sites.filter((other) => other !== site && isUp(other) && !other.isStopping);
+    const earlierStarts = starts.length;
+    const heirs = others.map((other) => other.stamps);
+    site.isStopping = true;
+    await node!.close();
+    kill(site);
+    if (node!.lines.some((line) => line.startsWith('no neighbor that stays'))) return;
+    const hasAll = (heir: Stamps) => last.every(([key, stamp]) => heir.get(key)! >= stamp);
+    if (last.length > 0 && ![...heirs, ...starts.slice(earlierStarts)].some(hasAll))
+      problems.push(`${site.name} left with writes, and did not say so`);
+  }
+
+  function replay(): void {
+    const request = oneOf(network.sent);
+    if (request) network.deliver({ ...request, to: oneOf([request.to, oneOf(sites).name]) });
+  }
+
+  function changeNetwork(): void {
+    const side = new Set(sites.filter(() => below(2)).map(({ name }) => name));
+    const slowest = oneOf([20, 20, 600, 6000]);
+    network.delay = () => Math.random() ** 3 * slowest;
+    network.loss = oneOf([0, 0, 0.1, 0.4]);
+    network.isCut = oneOf<Network['isCut']>([
+      () => false,
+      (from, to) => side.has(from) !== side.has(to),
+      (from, to) => side.has(from) && !side.has(to),
+    ]);
+  }
+
+  async function takeStep(site: Site): Promise<void> {
+    if (!isUp(site)) return start(site, oneOf([site.backups[0], ...site.backups.slice(-3)]));
+    if (site.isStopping) return;
+    const put = () => write(site, `k${below(keyCount)}`, oneOf([0, padding, padding]));
+    async function putMany(): Promise<void> {
+      for (let count = 0; count < 8; count++) await put();
+    }
+    const remove = () => write(site, `k${below(keyCount)}`, null);
+    const end = () => (below(2) ? kill(site) : void leave(site));
+    await oneOf([put, put, putMany, remove, end, () => backUp(site), changeNetwork])();
+  }
+
+  for (const site of sites) await start(site);
+  if (isFull) {
+    network.isCut = () => true;
+    for (let key = 0; key < 280; key++) await write(sites[key % 2], `full${key}`, 65_000);
+    network.isCut = () => false;
+    await network.pass(10_000);
+    assert.is(sites[0].node!.entries().size, 280, 'a merge is never refused');
+  }
+  for (let step = 0; step < (isFull ? 12 : STEPS); step++) {
+    await takeStep(oneOf(sites));
+    for (let count = below(4); count > 0; count--) replay();
+    await network.pass(oneOf([0, 5, 30, 100, 300, 1000, below(8) ? 0 : 25_000]));
+  }
+  await network.pass(6000);
+  // A graph needs all its nodes to be connected, and members need a seed.
+  for (const site of kind === 'graph' ? sites : [sites[0]]) if (!isUp(site)) await takeStep(site);
+  const survivors = sites.filter(isUp);
+  const reached = survivors.flatMap(({ stamps }) => [...stamps]);
+  Object.assign(network, { loss: 0, delay: () => 10, isCut: () => false });
+  await network.pass(90_000);
+
+  assert.equal(problems, []);
+  const list = ({ node }: Site) => [...node!.entries()].map((entry) => identify(...entry));
+  for (const site of survivors) {
+    const { name, node, neighbors, stamps } = site;
+    assert.equal(list(site), list(survivors[0]), `${name} has other entries`);
+    for (const [key, stamp] of reached) assert.ok(stamps.get(key)! >= stamp, `${name} lost ${key}`);
+    const isNear = (other: Site) =>
+      other === site || neighbors.includes(other.name) || other.neighbors.includes(name);
+    const members = (kind === 'graph' ? sites.filter(isNear) : survivors).map(({ name }) => name);
+    assert.equal(node!.members(), members, `${name} has other members`);
+  }
+  return network.sent;
+}
+
+for (const kind of ['members', 'graph'] as const) {
+  for (let seed = 1; seed <= HISTORIES; seed++) {
+    test(`survivors converge and lose no write: ${kind}, seed ${seed}`, async () => {
+      const isFull = seed % 100 === (kind === 'members' ? 1 : 50);
+      await withNetwork((network) => play(network, kind, isFull), seed);
+    });
+  }
+
+  test(`a seed repeats each message: ${kind}`, async () => {
+    const record = async () => JSON.stringify(await withNetwork((network) => play(network, kind)));
+    const first = await record();
+    assert.ok(first === (await record()));
+  });
+}
+
+test.run();
