@@ -31,11 +31,13 @@ test('refuses anything else without waiting for more', () => {
     ['a:\t~\n', 5],
     ['a:\t~A A\n', 8],
     ['GET / HTTP/1.1\r\n', 16],
-    [`a:\t~${'A'.repeat(MAX_SEALED_BYTES)}\n`, MAX_SEALED_BYTES + 1],
-    ['a'.repeat(2 * MAX_SEALED_BYTES), MAX_SEALED_BYTES + 1],
   ])
     assert.equal(readInPieces(text, 1), [{ message: null, framing: 'none' }, bytes]);
   assert.is(readInPieces('a:\t~AAAA\na:\t~AAAA\n', 100)[0].message, null);
+  for (const start of ['a:\t~', 'a']) {
+    const [{ message }, bytes] = readInPieces(start.padEnd(2 * MAX_SEALED_BYTES, 'A'), 1024);
+    assert.equal([message, bytes], [null, MAX_SEALED_BYTES + 1024]);
+  }
 });
 
 test.run();
