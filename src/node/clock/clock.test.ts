@@ -271,7 +271,7 @@ timedTest('a timer takes the turns, saves what they bring, and ends with close',
   const other = await start(() => reply('down', 0), { period: '50ms', onChange: later.resolve });
   await later.promise;
   await other.node.close();
-  assert.is(calls.up + calls.down, turns + 2, 'one for each turn, and a goodbye to each');
+  assert.is(calls.up + calls.down, turns + 4, 'one for each turn, and two for each goodbye');
 });
 
 for (const [name, platform, toAddress] of [
