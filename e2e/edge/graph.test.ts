@@ -2,11 +2,8 @@
  * One graph on four kinds of nodes: a is examples/edge in workerd, b is examples/edge under `deno serve`, c serves HTTPS
  * on Node, and d uses only TCP. The tests build on each other. Needs Deno and wrangler on the PATH.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-web';
 import { test } from 'uvu';
@@ -16,12 +13,11 @@ import { Gossip, NewsService } from '../../src/apps/library/client.ts';
 import { findFreePorts } from '../../src/server/free-ports.ts';
 import { launchChromium } from '../../testing/chromium.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import { until } from '../../testing/until.ts';
 import { auditPage } from '../page/audit-page.ts';
 import { selectNode } from '../page/nodes-screen.ts';
 import { openTab } from '../page/tab.ts';
-
-/** How long a server may take to start, in milliseconds. */
-const HANG_MS = 120_000;
+import { kill, killAll, startProcess, startWorker } from './processes.ts';
 
 const folder = temporaryFolder();
 const at = (name) => join(folder, name);
@@ -41,7 +37,6 @@ const SHARED = {
 const TRUST = ['--tls-ca', at('ca.pem')];
 const HOSTS = ['--hosts', Object.values(URLS).join(), ...TRUST];
 const GOSSIP = [process.execPath, 'bin/gossip.js'];
-const running = new Map();
 
 async function gossip(...args) {
   const { code, stdout, stderr } = await gossipWith({ GOSSIP_TOKEN: 'owner' }, ...args);
@@ -49,52 +44,18 @@ async function gossip(...args) {
   return stdout;
 }
 
-function start(name, [program, ...args], variables) {
-  const env = { ...process.env, ...SHARED, HOSTNAME: name, ...variables };
-  const child = spawn(program, args, { env, detached: true });
-  running.set(name, child);
-  return new Promise((resolve, reject) => {
-    let said = '';
-    const fail = () => reject(new Error(`${name} did not start: ${said}`));
-    setTimeout(fail, HANG_MS).unref();
-    child.on('error', reject).on('close', fail);
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.on('data', (text) => {
-        said += text;
-        if (/listening|Ready on|Gossip is at/i.test(said)) resolve();
-      });
-    }
-  });
-}
-
-/** Kills the process group, because workerd is a child of wrangler. */
-async function kill(name) {
-  const child = running.get(name);
-  if ((child.exitCode ?? child.signalCode) !== null) return;
-  process.kill(-child.pid, 'SIGKILL');
-  await once(child, 'close');
-}
+const start = (name, command, variables) =>
+  startProcess(name, command, { ...SHARED, HOSTNAME: name, ...variables });
 
 const NODES = {
-  a(NEIGHBORS = `b=${URLS.b},c=${URLS.c}`, ...flags) {
-    const variables = { ...SHARED, NEIGHBORS };
-    const command = [
-      ...`wrangler dev --config examples/edge/wrangler.jsonc --ip 127.0.0.1 --port ${a}`.split(' '),
-      `--persist-to=${at('workerd')}`,
-      '--inspector-port=0',
-      ...flags,
-      ...Object.entries(variables).flatMap((pair) => ['--var', pair.join(':')]),
-    ];
-    return start('a', command, {
-      NODE_EXTRA_CA_CERTS: at('ca.pem'),
-      XDG_CONFIG_HOME: folder,
-      // These keep wrangler from calling Cloudflare and from looking for updates.
-      WRANGLER_SEND_METRICS: 'false',
-      WRANGLER_HIDE_BANNER: 'true',
-      CLOUDFLARE_CF_FETCH_ENABLED: 'false',
-    });
-  },
-  b() {
+  a: (NEIGHBORS = `b=${URLS.b},c=${URLS.c}`, ...flags) =>
+    startWorker(
+      'a',
+      { config: 'wrangler.jsonc', port: a, folder, flags },
+      { ...SHARED, NEIGHBORS },
+      { NODE_EXTRA_CA_CERTS: at('ca.pem') },
+    ),
+  b(variables = {}) {
     const command = `deno serve --no-prompt --allow-env --allow-net --allow-sys --host 127.0.0.1 --port ${b} examples/edge/deno.ts`;
     return start('b', command.split(' '), {
       NEIGHBORS: `a=${URLS.a},c=${URLS.c},d=127.0.0.1:${peerOfD}`,
@@ -102,6 +63,7 @@ const NODES = {
       NODE_EXTRA_CA_CERTS: at('ca.pem'),
       DENO_DIR: at('deno'),
       DENO_NO_UPDATE_CHECK: '1',
+      ...variables,
     });
   },
   c: () =>
@@ -119,10 +81,7 @@ const NODES = {
     }),
 };
 
-test.after(async () => {
-  await Promise.all([...running.keys()].map(kill));
-  rmSync('examples/edge/.wrangler/tmp', { recursive: true, force: true });
-});
+test.after(killAll);
 
 test('the nodes start', async () => {
   await gossip('certificates', folder);
@@ -197,24 +156,22 @@ test("a Worker's alarm takes its turns, and goes on after a restart without any 
   const options = { headers: { 'gossip-token': 'owner' } };
   const connect = (service, name) =>
     createClient(service, createConnectTransport({ baseUrl: URLS[name] }));
-  const startWorker = () => NODES.a(`b=${URLS.b}`, '--var', 'GOSSIP_PERIOD:manual');
+  const startWithAlarm = () => NODES.a(`b=${URLS.b}`, '--var', 'GOSSIP_PERIOD:manual');
 
-  async function waitUntil(isReady) {
-    const end = Date.now() + HANG_MS;
-    while (!isReady(JSON.parse(await gossip('inspect', URLS.b, '--format', 'json')))) {
-      assert.ok(Date.now() < end, 'the Worker does not call b');
-      await sleep(200);
-    }
-  }
+  const inspectB = async () => JSON.parse(await gossip('inspect', URLS.b, '--format', 'json'));
+  const waitUntil = (isReady) => until('the Worker calls b', async () => isReady(await inspectB()));
 
+  await kill('b');
+  // It takes no turns, so only the Worker calls.
+  await NODES.b({ GOSSIP_PERIOD: 'manual' });
   await kill('a');
-  await startWorker();
+  await startWithAlarm();
   await connect(NewsService, 'a').offerValue({ value: -1 }, options);
   await waitUntil(({ value }) => value === -1);
   await kill('a');
   await connect(NewsService, 'b').offerValue({ value: -2 }, options);
-  const before = JSON.parse(await gossip('inspect', URLS.b, '--format', 'json'));
-  await startWorker();
+  const before = await inspectB();
+  await startWithAlarm();
   // The second turn shows that the first one has ended, and has set the alarm again.
   await waitUntil(({ participations }) => participations >= before.participations + 2);
   assert.match(await gossip('inspect', URLS.a), /^its program starts each turn; .*\nvalue -2 /m);

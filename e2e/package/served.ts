@@ -1,5 +1,5 @@
 // node e2e/package/served.ts: serves two nodes with examples/library/serve.ts, in a project that has Gossip and the
-// adapter. They must pass curl's offer on over HTTP, answer `gossip inspect`, and exit when they are told to stop.
+// adapter. They must pass curl's offer and entry on over HTTP, answer `gossip inspect`, and exit when they are told to stop.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -51,7 +51,9 @@ const exits = [start('a', a, `b=http://127.0.0.1:${b}`), start('b', b, `a=http:/
 
 assert.equal(call(a, 'gossip.v1.NewsService/OfferValue', '{"value":3}'), '{"value":3}');
 while (call(b, 'gossip.Gossip/CurrentValue', '{}') !== '{"value":3}') await sleep(100);
+assert.equal(call(b, 'gossip.v1.EntryService/Put', '{"key":"k","value":"v"}'), '{}');
+while (call(a, 'gossip.v1.EntryService/List', '{}') === '{}') await sleep(100);
 for (const address of [`127.0.0.1:${b}`, `http://127.0.0.1:${b}`])
-  assert.match(inspect(address), /^Node b .*\nperiod 100ms; .*\nvalue 3 /);
+  assert.match(inspect(address), /^Node b .*\nperiod 100ms; .*\nvalue 3 .*\n1 entry /);
 for (const port of [a, b]) assert.equal(call(port, 'gossip.Gossip/StopApplication', '{}'), '{}');
 for (const [code] of await Promise.all(exits)) assert.equal(code, 0);

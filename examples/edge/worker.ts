@@ -1,5 +1,6 @@
 // A node service in a Cloudflare Durable Object. wrangler.jsonc has its variables. With GOSSIP_PERIOD=manual, it needs no
 // runner: from its first request on, an alarm starts its turns. Unlike a timer, an alarm outlasts an eviction.
+// The state is one stored value, which Cloudflare limits to 2 MB. For more entries, split it among several keys.
 import { createNodeService, type EmbeddedNode, readNodeOptions } from 'gossip/service';
 
 // The parts of Cloudflare's API that this file uses. `wrangler types` generates all of them.
