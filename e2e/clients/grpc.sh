@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # e2e/clients/grpc.sh [COMMAND…]: tests a running `gossip node`, started by COMMAND (default: node bin/gossip.js), with
 # independent clients: grpcurl, which only uses reflection, and Python's grpcio with a stub that grpcio-tools generates
-# from the published proto. grpcurl and curl offer values. grpcurl also plays a round of gossip.v1, which grpcio reads
+# from the published proto. grpcurl and curl offer values, and grpcurl puts an entry. grpcurl also plays a round of gossip.v1, which grpcio reads
 # through reflection. Then it runs mixed-nodes.ts. If Deno is installed, it tests `deno serve` with the same handlers,
 # and runs connections.ts and rejections.ts.
 # It installs the clients into a separate folder, and exits with 1 if anything fails.
@@ -66,7 +66,7 @@ start "$net.3" "$net.2" 3 11052
 second=$started
 
 call() { "$grpcurl" -plaintext "$@"; }
-services='gossip.Gossip gossip.v1.NeighborService gossip.v1.NewsService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
+services='gossip.Gossip gossip.v1.EntryService gossip.v1.NeighborService gossip.v1.NewsService gossip.v1.NodeService gossip.v1.StepService grpc.health.v1.Health grpc.reflection.v1.ServerReflection'
 same 'grpcurl list' "$services" call "$net.2:11051" list
 same 'grpcurl list gossip.Gossip' \
   'gossip.Gossip.CurrentValue gossip.Gossip.Gossip gossip.Gossip.History gossip.Gossip.Reset gossip.Gossip.StopApplication' \
@@ -115,13 +115,14 @@ stop_node() {
   wait "$started" || failed "the node with a period left with $?"
 }
 
-GOSSIP_PERIOD=1h start "$net.6" "$net.7" 7 11055 --host "$net.6"
+peer_token=0123456789abcdef
+GOSSIP_PERIOD=1h PEER_TOKEN=$peer_token start "$net.6" "$net.7" 7 11055 --host "$net.6"
 refused 'OfferValue is refused to a foreign page whose name resolves to the node' 403 \
   curl_offer -1 -H 'Origin: http://other.example' -H 'Host: other.example'
 same 'curl OfferValue without a token' '{"value": 5}' curl_offer 5
 stop_node
 
-GOSSIP_PERIOD=1h REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" "$net.7" 7 11055
+GOSSIP_PERIOD=1h PEER_TOKEN=$peer_token REQUIRE_TOKEN=True GOSSIP_TOKEN=secret start "$net.6" "$net.7" 7 11055
 refused 'curl OfferValue needs the token' unauthenticated curl_offer -1
 refused 'grpcurl OfferValue needs the token' Unauthenticated call -d '{"value": -1}' "$net.6:11055" $offer
 refused 'grpcurl OfferValue needs a value' InvalidArgument call "${token[@]}" "$net.6:11055" $offer
@@ -129,6 +130,10 @@ refused 'grpcurl Gossip is refused with a period' FailedPrecondition call "${tok
 same 'curl OfferValue' '{"value": 5}' curl_offer 5 "${token[@]}"
 same 'grpcurl OfferValue' '{"value": 0}' call "${token[@]}" -d '{"value": 0}' "$net.6:11055" $offer
 same 'curl OfferValue, of a larger value' '{"value": 0}' curl_offer 5 "${token[@]}"
+entries=gossip.v1.EntryService
+refused 'grpcurl List needs the token' Unauthenticated call "$net.6:11055" $entries/List
+same 'grpcurl Put' '{}' call "${token[@]}" -d '{"key": "k", "value": "v"}' "$net.6:11055" $entries/Put
+same 'grpcurl List' '{"entries": [{"key": "k", "value": "v"}]}' call "${token[@]}" "$net.6:11055" $entries/List
 stop_node "${token[@]}"
 
 GOSSIP_TOKEN=secret "${gossip[@]}" host --host "$net.5" --port 11054 --peer-port 11091 2>"$work/host.log" &

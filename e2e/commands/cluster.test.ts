@@ -64,14 +64,16 @@ needs(
   test,
   'POSIX',
   'curl',
-)('the printed curl line gives news, also beside a dead node', () =>
+)('the printed curl lines put an entry and give news, also beside a dead node', () =>
   withCommand('cluster ring.txt --period 50ms', async ({ child, said, ended, folder }) => {
-    await until('it prints curl', () => /OfferValue\n/.test(said.stderr));
-    const [curl] = /curl .*/.exec(said.stderr);
+    await until('it prints curl', () => /Put\n/.test(said.stderr));
+    const [curl, put] = said.stderr.match(/curl .*/g);
     const headers = readFileSync(/'@(.*?)'/.exec(curl)[1], 'utf8');
     const [, token] = /gossip-token: (.+)/.exec(headers);
     const shell = (line) => JSON.parse(execFileSync('sh', ['-c', line], { stdio: 'pipe' }));
     const offer = (value) => shell(curl.replace('"value":-1', `"value":${value}`)).value;
+    assert.equal(shell(put), {});
+    assert.equal(shell(put.replace('/Put', '/Get')), { key: 'color', value: 'blue' });
     assert.ok(offer(2 ** 31 - 1) > -1);
     assert.equal(shell(curl), { value: -1 });
     assert.ok((await fetch(/watch the nodes at (.*)/.exec(said.stderr)[1])).ok);

@@ -26,7 +26,12 @@ const ROWS = {
     command: NODE,
     methods: ['Gossip/History', 'Gossip/Reset', 'v1.NodeService/InspectNode'],
   },
-  'call its `OfferValue`': { command: NODE, methods: ['v1.NewsService/OfferValue'] },
+  'call its `OfferValue`, read and write its [entries](../guides/entries.md), and stop it if it has a period':
+    {
+      command: NODE,
+      variables: { GOSSIP_PERIOD: '1h', PEER_TOKEN: `peers-${TOKEN}` },
+      methods: ['v1.NewsService/OfferValue', 'v1.EntryService/List', 'v1.EntryService/Put'],
+    },
   'read in the web UI': {
     command: ['serve'],
     methods: ['v1.SimulationService/ListSimulations', 'v1.ClusterService/GetCluster'],
@@ -80,7 +85,11 @@ function listCallers(folder: string, hasTls: boolean) {
 }
 
 /** Starts a server, and returns for each method the callers that it admits, or null if it refuses to start. */
-function findAdmitted({ command, methods }, { flags, token = '', hasTls = false }, more: string[]) {
+function findAdmitted(
+  { command, methods, variables = {} },
+  { flags, token = '', hasTls = false },
+  more: string[],
+) {
   return inFolder({}, async (folder) => {
     if (hasTls) await gossip('certificates', folder);
     const callers = listCallers(folder, hasTls);
@@ -88,7 +97,13 @@ function findAdmitted({ command, methods }, { flags, token = '', hasTls = false 
     const url = `${hasTls ? 'https' : 'http'}://127.0.0.1:${port}`;
     const child = spawn(...commandLine(...command, ...flags, ...more, `--port=${port}`), {
       cwd: folder,
-      env: { ...process.env, HOSTNAME: 'a', NEIGHBORS: 'b=127.0.0.1:1', GOSSIP_TOKEN: token },
+      env: {
+        ...process.env,
+        HOSTNAME: 'a',
+        NEIGHBORS: 'b=127.0.0.1:1',
+        GOSSIP_TOKEN: token,
+        ...variables,
+      },
       stdio: 'ignore',
     });
     const ended = once(child, 'close');

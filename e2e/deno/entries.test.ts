@@ -7,8 +7,10 @@ import { createConnectTransport } from '@connectrpc/connect-web';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Gossip } from '../../src/apps/library/client.ts';
+import { createNodeService } from '../../src/apps/server-library/service.ts';
 import { withPeer } from '../../src/node/served-node.fixture.ts';
 import { timedTest } from '../../src/server/within.fixture.ts';
+import { until } from '../../testing/until.ts';
 import { startEntry } from './entries.ts';
 
 const describe = ({ port }) => ({ HOSTNAME: 'a', NEIGHBORS: `b=127.0.0.1:${port}` });
@@ -48,20 +50,26 @@ for (const entry of ['deno task serve', 'deno serve']) {
   }
 
   timedTest(
-    `${entry}: with a period, it takes its own turns, and ends beside a frozen neighbor`,
+    `${entry}: with a period, it takes its own turns, and leaves beside a frozen neighbor`,
     () => {
-      const frozen = Promise.withResolvers();
-      let calls = 0;
-      function answer() {
-        if (++calls < 3) return 'b:3';
-        frozen.resolve();
-        return new Promise(() => {});
-      }
-      return withPeer(answer, async (peer) => {
-        const node = await startEntry(entry, { ...describe(peer), GOSSIP_PERIOD: '20ms' });
-        await Promise.race([frozen.promise, node.ended]);
-        const { code, said } = await node.stop();
-        assert.equal([code, calls >= 3], [0, true], said);
+      const options = { name: 'b', neighbors: ['a=127.0.0.1:1'], value: 9, peerPort: 0, log() {} };
+      const neverAnswer = () => new Promise(() => {});
+      return withPeer(neverAnswer, async (frozen, received) => {
+        const b = await createNodeService({ ...options, period: 'manual' });
+        const node = await startEntry(entry, {
+          HOSTNAME: 'a',
+          NEIGHBORS: `b=127.0.0.1:${b.peerPort},frozen=127.0.0.1:${frozen.port}`,
+          NODE_VALUE: '3',
+          GOSSIP_PERIOD: '20ms',
+        });
+        try {
+          await until('it has called both', () => b.value() === 3 && received.length > 0);
+          const { code, said } = await node.stop();
+          assert.is(code, 0, said);
+          assert.equal(b.members(), ['b']);
+        } finally {
+          await Promise.all([node.stop(), b.close()]);
+        }
       });
     },
   );

@@ -43,10 +43,14 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
       wrong.push('an address or an error code is outside the details');
     if (await page.locator('.sigma-picks:not(.empty)').isVisible())
       wrong.push('the picks of the selected node fade the nodes that lack the news');
-    await page.getByText('Details', { exact: true }).click();
-    await page.getByText('Ike got no answer from Heather').waitFor();
+    const ike = await selectNode(page, 'Ike');
+    await ike.getByRole('button', { name: 'Heather' }).waitFor({ state: 'detached' });
+    await actOnNode(page, 'Ike', 'Stop');
+    await (await selectNode(page, 'Jane')).getByText('It has no neighbors now.').waitFor();
     wrong.push(...(await auditPage(tab, 'cluster-stopped')));
 
+    await actOnNode(page, 'Ike', 'Restart');
+    await says(page, 'because node Heather is down.');
     await actOnNode(page, 'Heather', 'Restart');
     await showsMoment(page, `10 of 10 nodes hold ${minimum - 2}`);
     await says(page, /Node Heather caught up [\d.]+ s after its restart/);
