@@ -34,6 +34,11 @@ suite_bench-news() {
   measure 'the heap and the missed turns of 1,000 packed nodes' node bench/endurance.ts
 }
 
+suite bench-entries long 8 'go namespaces root' '50 members beside memberlist: writes, idle costs, a joiner, and 1,000 writes a second'
+suite_bench-entries() {
+  measure 'members that carry entries, beside memberlist' npm run --silent bench -- --entries
+}
+
 suite bench-live long 4 '' 'messages per second that a live host sustains, beside bare Node'
 suite_bench-live() {
   measure 'a live host beside bare Node' node bench/live.ts

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { ENTRY_ROWS, measureEntries } from './entries/main.ts';
 import { measureNodeServices, NODE_SERVICE_ROWS } from './node-services.ts';
 import { MORE_PROTOCOL_ROWS, measureProtocols, PROTOCOL_ROWS } from './protocols.ts';
 import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.ts';
@@ -40,6 +41,9 @@ Node services and their runner, with MinIO, on Linux:
   --node-services [a,b,…] [--beside <checkout>]
                        all, or some of ${Object.keys(NODE_SERVICE_ROWS).join(', ')}
 
+Members that carry entries, beside memberlist, with Go, as root on Linux:
+  --entries [a,b,…]    all, or some of ${Object.keys(ENTRY_ROWS).join(', ')}
+
 One of the other measurements:
   --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
@@ -66,6 +70,7 @@ try {
       time: flag,
       protocols: flag,
       'node-services': flag,
+      entries: flag,
       spreading: flag,
       epidemics: flag,
       best: flag,
@@ -84,6 +89,11 @@ try {
       measureNodeServices(
         parseRows('--node-services', positionals[0] ?? 'all', Object.keys(NODE_SERVICE_ROWS)),
         table.beside,
+      ),
+    entries: () =>
+      measureEntries(
+        parseRows('--entries', positionals[0] ?? 'all', Object.keys(ENTRY_ROWS)),
+        createFolder(),
       ),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
@@ -112,7 +122,7 @@ try {
       `--${given.join(' and --')} are of different measurements: run them one by one`,
     );
   }
-  if (other !== 'soak' && !hasOwnRows && positionals.length > 0) {
+  if (other !== 'soak' && other !== 'entries' && !hasOwnRows && positionals.length > 0) {
     throw new Error(`${positionals[0]} is no flag: --help lists them`);
   }
   const table = tableOf(values);
