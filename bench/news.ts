@@ -1,9 +1,11 @@
-// node bench/news.ts [WORD…]: compares the times of `gossip cluster --news` with their predictions, and exits with 1 if
-// one is off. Only the cases with all WORDs run, as in `node bench/news.ts karate down untold`. It needs an idle machine.
+// node bench/news.ts [WORD…] [--period TIME]: compares the times of `gossip cluster --news` with their predictions, and
+// exits with 1 if one is off. Only the cases with all WORDs run, as in `node bench/news.ts karate down untold`. The
+// default periods need an idle machine.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { NewsAnswer, NewsRow } from '../src/apps/cli/cluster/answer.ts';
 import { MAX_MISSED_SHARE } from '../src/apps/cli/cluster/print.ts';
 import { commandLine, KARATE } from '../src/apps/cli/command.fixture.ts';
@@ -18,8 +20,8 @@ const folder = mkdtempSync(join(tmpdir(), 'gossip-news-'));
 const generated = join(folder, '150.yaml');
 /** Five pieces of news make a start. The periods are short, but far longer than an exchange takes on two cores. */
 const GRAPHS = {
-  karate: { path: KARATE, flags: '--period 40ms --news 60 --nodes-per-host 1' },
-  150: { path: generated, flags: '--period 50ms --news 50 --nodes-per-host 150' },
+  karate: { path: KARATE, period: '40ms', flags: '--news 60 --nodes-per-host 1' },
+  150: { path: generated, period: '50ms', flags: '--news 50 --nodes-per-host 150' },
 };
 
 function gossip(...args: string[]): string {
@@ -39,18 +41,21 @@ function report(name: string, row: NewsRow): boolean {
   return isGood;
 }
 
-const words = process.argv.slice(2);
+const { values, positionals: words } = parseArgs({
+  allowPositionals: true,
+  options: { period: { type: 'string' } },
+});
 const results: boolean[] = [];
 try {
   const family = ['barabasi-albert', '--node-count', '150', '--new-edges', '3', '--seed', '1'];
   writeFileSync(generated, gossip('generate', ...family));
-  for (const [graph, { path, flags }] of Object.entries(GRAPHS)) {
+  for (const [graph, { path, period, flags }] of Object.entries(GRAPHS)) {
     for (const [condition, down] of Object.entries(CONDITIONS)) {
       const algorithms = ALGORITHMS.filter((algorithm) =>
         words.every((word) => [graph, condition, algorithm].includes(word)),
       );
       if (algorithms.length === 0) continue;
-      const line = `--algorithm ${algorithms.join()} --down ${down} ${flags} ${SHARED_FLAGS}`;
+      const line = `--algorithm ${algorithms.join()} --down ${down} --period ${values.period ?? period} ${flags} ${SHARED_FLAGS}`;
       const answer: NewsAnswer = JSON.parse(gossip('cluster', path, ...line.split(' ')));
       for (const row of answer.algorithms)
         results.push(report(`${graph} ${condition} ${row.algorithm}`, row));
