@@ -84,6 +84,8 @@ async function measureStorm(system: System, delay: number, writers: number): Pro
 export async function measureEntries(rows: readonly string[], folder: string): Promise<void> {
   if (process.platform !== 'linux' || process.getuid!() !== 0)
     throw new Error('--entries creates network namespaces: run it as root on Linux');
+  // Frozen members cannot end by themselves.
+  process.once('SIGTERM', () => process.exit(143));
   const here = import.meta.dirname!;
   const program = join(folder, 'memberlist');
   execFileSync('go', ['build', '-buildvcs=false', '-o', program, '.'], {
