@@ -54,6 +54,6 @@ while (call(b, 'gossip.Gossip/CurrentValue', '{}') !== '{"value":3}') await slee
 assert.equal(call(b, 'gossip.v1.EntryService/Put', '{"key":"k","value":"v"}'), '{}');
 while (call(a, 'gossip.v1.EntryService/List', '{}') === '{}') await sleep(100);
 for (const address of [`127.0.0.1:${b}`, `http://127.0.0.1:${b}`])
-  assert.match(inspect(address), /^Node b .*\nperiod 100ms; .*\nvalue 3 .*\n1 entry /);
+  assert.match(inspect(address), /^Node b .*\nperiod 100ms; .*\nvalue 3 .*\n1 entry, /);
 for (const port of [a, b]) assert.equal(call(port, 'gossip.Gossip/StopApplication', '{}'), '{}');
 for (const [code] of await Promise.all(exits)) assert.equal(code, 0);

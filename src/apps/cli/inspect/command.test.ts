@@ -205,7 +205,7 @@ timedTest(
       clock.entries.put('color', 'blue');
       const { stdout } = await gossip('inspect', `127.0.0.1:${a.port}`);
       assert.match(stdout, /^period 3600s; \d+ turns taken, 0 missed, \d+ extra\nvalue 3 since /m);
-      assert.match(stdout, /^1 entry and 0 tombstones in 49 bytes$/m);
+      assert.match(stdout, /^1 entry, 0 tombstones; its store holds 49 bytes$/m);
       assert.match(stdout, /^b .* UTC\nc .* never\n\nc does not answer: /m);
       assert.not.match(stdout, 'repetition');
     } finally {

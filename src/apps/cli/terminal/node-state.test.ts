@@ -39,7 +39,7 @@ test('shows the times of a node with a period as that node has them', () => {
     `Node a at a:1: default
 period 200ms; 1,200 turns taken, 2 missed, 7 extra
 value 3 since 2030-01-02 12:00:00 UTC
-5 entries and 1 tombstone in 1,300 bytes
+5 entries, 1 tombstone; its store holds 1,300 bytes
 
 neighbor  weight  probability  last answered its call
 ────────  ──────  ───────────  ───────────────────────

@@ -68,8 +68,9 @@ function entriesText({ entries }: NodeClock): string {
   return formatCount(entries, 'entry', 'entries');
 }
 
+/** The bytes also count what the node stores about members. */
 function storeText(clock: NodeClock): string {
-  return `${entriesText(clock)} and ${formatCount(clock.tombstones, 'tombstone')} in ${formatCount(clock.entryBytes, 'byte')}`;
+  return `${entriesText(clock)}, ${formatCount(clock.tombstones, 'tombstone')}; its store holds ${formatCount(clock.entryBytes, 'byte')}`;
 }
 
 /** A node of a graph has no members. */
