@@ -22,7 +22,7 @@ const ROWS = {
     command: ['host', '--peer-port=0'],
     methods: ['v1.HostService/Describe', 'v1.HostService/Reset'],
   },
-  'read and control a node service': {
+  'read and drive a node service': {
     command: NODE,
     methods: ['Gossip/History', 'Gossip/Reset', 'v1.NodeService/InspectNode'],
   },
