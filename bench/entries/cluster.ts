@@ -67,8 +67,7 @@ export async function waitFor(measure: () => Promise<number>): Promise<number> {
 
 /** Starts a program that answers a line with a line of JSON. */
 function startProgram([program, ...args]: readonly string[]) {
-  // Linux schedules a session as one group, in which the mirror's priority would starve the members on a busy machine.
-  const child = spawn(program, args, { detached: true, stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
   const tell = (line: string): void => void child.stdin.write(`${line}\n`);
   // The next question reports it.

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { median } from '../../src/base/statistics/index.ts';
 import { exitCode, report } from '../../testing/report.ts';
-import { MEMBERS, SURVIVORS, type System, startCluster, waitFor } from './cluster.ts';
+import { type Cluster, MEMBERS, SURVIVORS, type System, startCluster, waitFor } from './cluster.ts';
 import { compareWrites } from './writes.ts';
 
 /** One way, in milliseconds. */
@@ -21,11 +21,11 @@ type Systems = Record<'gossip' | 'memberlist' | 'eager', System>;
 /** The measurements, by name. */
 export const ENTRY_ROWS: Record<string, (systems: Systems) => Promise<void>> = {
   async writes(systems) {
-    const clusters = await Promise.all(
-      DELAYS.flatMap((delay) =>
-        Object.values(systems).map((system) => startCluster(system, delay)),
-      ),
-    );
+    const clusters: Cluster[] = [];
+    // All at once, they would overload a small machine, and members would suspect each other.
+    for (const delay of DELAYS) {
+      for (const system of Object.values(systems)) clusters.push(await startCluster(system, delay));
+    }
     await compareWrites(clusters);
     for (const cluster of clusters) cluster.close();
   },

@@ -28,8 +28,6 @@ delay = float(sys.argv[1]) / 1000
 device = os.open("/dev/net/tun", os.O_RDWR)
 fcntl.ioctl(device, TUNSETIFF, struct.pack("16sH22x", b"mirror", IFF_TUN | IFF_NO_PI))
 subprocess.run(["ip", "-batch", "-"], input=SETUP, text=True, check=True)
-# If busy members make the mirror late, CUBIC takes that for a queue, and leaves slow start (HyStart).
-os.nice(-20)
 
 counts = {"bytes": 0, "messages": 0, "wireBytes": 0, "packets": 0}
 lost = set()
