@@ -1,4 +1,6 @@
+import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient } from '@connectrpc/connect';
@@ -8,17 +10,22 @@ import { startGossip } from '../../src/apps/cli/command.fixture.ts';
 import { Gossip } from '../../src/base/gen/gossip/gossip_pb.ts';
 import { BestService } from '../../src/base/gen/gossip/v1/best_pb.ts';
 import { ClusterService } from '../../src/base/gen/gossip/v1/cluster_pb.ts';
+import { EntryService } from '../../src/base/gen/gossip/v1/entries_pb.ts';
 import { HostService } from '../../src/base/gen/gossip/v1/host_pb.ts';
+import { NeighborService } from '../../src/base/gen/gossip/v1/node_pb.ts';
 import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
 import { startProcesses } from '../../src/hosts/runner/processes.ts';
 import { SECRET } from '../../src/hosts/server/live.fixture.ts';
+import { createSeal, type NoteInit, type Opened } from '../../src/node/sealed/seal.ts';
 import { NODE, startNode } from '../../src/node/served-node.fixture.ts';
+import { listenOn } from '../../src/server/listening.ts';
 import { beginRunning } from '../../testing/running.ts';
 import { callsOf } from './calls.ts';
 import { exchanges, framesOf, messagesOf } from './frames.ts';
 import { oddRunnerOf } from './live.ts';
+import { notesOverHttp, notesOverTcp } from './notes.ts';
 
 /** Bytes, and their target port. */
 export interface Input {
@@ -126,6 +133,69 @@ async function publishedNode(): Promise<Target> {
 }
 
 const TOKEN = '0123456789abcdef';
+const PEER_TOKEN = 'fedcba9876543210';
+
+/**
+ * Starts a node with a period, whose owner writes entries and reads them as a peer. Attackers know both tokens.
+ *
+ * @param variable gives it a seed or a neighbor, which is a port of this process that closes each connection
+ */
+async function nodeWithEntries(variable: 'JOIN' | 'NEIGHBORS'): Promise<Target> {
+  const other = createServer((socket) => socket.destroy());
+  const address = `127.0.0.1:${await listenOn(other, { host: '127.0.0.1', port: 0 }, 'port')}`;
+  const variables = {
+    HOSTNAME: 'a',
+    [variable]: variable === 'JOIN' ? address : `x=${address}`,
+    GOSSIP_PERIOD: '20ms',
+    GOSSIP_TOKEN: TOKEN,
+    PEER_TOKEN,
+  };
+  const { child, listening, ended } = startNode(variables, '--port', '0', '--peer-port', '0');
+  const { port, peerPort } = await listening;
+  const transport = createGrpcTransport({ baseUrl: `http://127.0.0.1:${port}` });
+  const entries = createClient(EntryService, transport);
+  const headers = { 'gossip-token': TOKEN };
+  const seal = createSeal('owner', [PEER_TOKEN]);
+
+  async function ask(note: NoteInit): Promise<Opened | null> {
+    const request = seal.seal(note);
+    return seal.open(await createClient(NeighborService, transport).exchange(request), request);
+  }
+
+  const { origin } = (await ask({}))!.sender;
+  const receiver = { name: 'a', origin, port, peerPort, peerToken: PEER_TOKEN };
+  let count = 0;
+  return {
+    pid: child.pid!,
+    port,
+    inputs: fc.oneof(
+      to(peerPort, notesOverTcp(receiver)),
+      to(port, notesOverHttp(receiver)),
+      to(port, callsOf(port, [EntryService], headers)),
+      to(port, callsOf(port, [EntryService, NeighborService], {})),
+    ),
+    async run() {
+      const entry = { key: 'of the owner', value: `${++count}` };
+      await entries.put(entry, { headers });
+      assert.equal((await entries.get(entry, { headers })).value, entry.value);
+      const received: string[] = [];
+      for (let after = 0, end = 1; after < end; ) {
+        const reply = await ask({ repair: { origin, after, maxBytes: 2 ** 20 } });
+        assert.ok(reply, 'peers refuse the notes of the node');
+        const { writes, through, position } = reply.note;
+        received.push(...writes.filter(({ key }) => key === entry.key).map(({ value }) => value!));
+        [after, end] = [through, position];
+      }
+      assert.deepEqual(received, [entry.value]);
+    },
+    async stop() {
+      child.kill('SIGKILL');
+      await ended;
+      other.close();
+    },
+  };
+}
+
 const KARATE = 'examples/karate.yaml';
 
 const simulationOf = (seed: number) => `apiVersion: gossip.io/v1
@@ -194,5 +264,7 @@ export const TARGETS: Readonly<Record<string, () => Promise<Target>>> = {
   'guests of a host': guestsOfHost,
   'peers of a live host': peersOfLiveHost,
   'a published node': publishedNode,
+  'a member with entries': () => nodeWithEntries('JOIN'),
+  'a node of a graph with entries': () => nodeWithEntries('NEIGHBORS'),
   'strangers to the page': strangersToPage,
 };
