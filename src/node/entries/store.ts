@@ -158,8 +158,9 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
     subscribe: (listener) => void listeners.push(listener),
     write(key, value) {
       const clock = Math.min(Date.now() * 1000, MAX_CLOCK);
-      const stamp = Math.max(clock, (slots.get(key)?.write.stamp ?? 0) + 1);
-      keep(toWrite(key, value, stamp, origin, ++seq));
+      // Peers refuse a note with a higher stamp. Only a faulty node gets a key that far, and the write may then lose.
+      const above = Math.min((slots.get(key)?.write.stamp ?? 0) + 1, Number.MAX_SAFE_INTEGER);
+      merge([toWrite(key, value, Math.max(clock, above), origin, ++seq)]);
       adopt([{ origin, seq }]);
     },
     snapshot: () => ({
