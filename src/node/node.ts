@@ -66,7 +66,7 @@ export interface GossipNode {
   setNeighbors(names: readonly string[]): void;
   /** Whether a neighbor has this name. */
   isNeighbor(name: string): boolean;
-  /** Takes the next turn of the run, and returns the name of the picked neighbor. */
+  /** Takes the next turn of the run, and returns the name of the picked neighbor. Empty if it has none. */
   pick(): string;
   /** Returns the neighbor of the next `pick`, or undefined if an exchange before it could change the weights. */
   nextPartner(): string | undefined;
@@ -222,7 +222,10 @@ export function createNode(
       ...(neighbors === firstNeighbors ? picker.snapshot() : { weights: null }),
     }),
 
-    pick: () => neighbors[picker.pick(++round, history.latest())],
+    pick() {
+      round++;
+      return neighbors.length === 0 ? '' : neighbors[picker.pick(round, history.latest())];
+    },
     nextPartner: () => neighbors[picker.predict(round + 1) ?? -1],
 
     miss: (partner) => picker.miss(slots.get(partner)!),

@@ -133,7 +133,6 @@ export function createNodeClock(
   });
 
   function pick(): Link | undefined {
-    if (links.size === 0) return undefined;
     // Turns are not saved, so a node that is restored for each turn, as at the edge, would always pick the same one.
     if (turns.taken === 1 && storage?.restored !== undefined)
       return [...links.values()][Math.floor(Math.random() * links.size)];

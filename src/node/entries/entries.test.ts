@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { errorOf, LARGEST, testCluster, until } from '../cluster.fixture.ts';
+import { callJson, errorOf, LARGEST, testCluster, until } from '../cluster.fixture.ts';
 
 const YEAR_MS = 365 * 24 * 3_600_000;
 
@@ -122,6 +122,12 @@ testCluster('a write needs an open node that has a period', async ({ embed }) =>
   const b = await embed('b', { period: undefined });
   assert.match((await errorOf(b.put('k', 'v'))).message, 'start b with period');
   assert.throws(() => b.get('k'), /start b with period/);
+});
+
+testCluster('a node without neighbors counts its turns', async ({ embed }) => {
+  const alone = await embed('a', { join: ['a'] });
+  for (let turn = 0; turn < 3; turn++) await alone.gossip();
+  assert.is((await callJson(alone, 'v1.NodeService/InspectNode')).node.turns, 3);
 });
 
 test.run();
