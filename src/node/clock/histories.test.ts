@@ -24,15 +24,21 @@ type Kind = 'members' | 'graph';
 /** The stamp that a node holds for each key. */
 type Stamps = Map<string, number>;
 
+/** A saved state, with the stamps that it holds. */
+interface Backup {
+  readonly text?: string;
+  readonly stamps: Stamps;
+}
+
 interface Site {
   readonly name: string;
   readonly neighbors: string[];
   /** The states from which it may restart. The first is empty. */
-  readonly backups: { text?: string; stamps: Stamps }[];
+  readonly backups: Backup[];
   rotation: number;
   node?: TestNode;
   isStopping?: boolean;
-  text?: string;
+  saved?: Backup;
   stamps: Stamps;
 }
 
@@ -68,12 +74,12 @@ async function play(network: Network, kind: Kind, isFull = false) {
     const stamps = new Map(backup.stamps);
     starts.push(stamps);
     const rotation = Math.min(...sites.map((other) => other.rotation + 1), TOKENS.length - 1);
-    Object.assign(site, { stamps, rotation, text: backup.text, isStopping: false });
-    const storage = { load: () => backup.text, save: (text) => Object.assign(site, { text }) };
+    Object.assign(site, { stamps, rotation, saved: backup, isStopping: false });
+    const save = (text: string) => (site.saved = { text, stamps: new Map(stamps) });
     site.node = await network.start(site.name, {
       ...(kind === 'members' ? { join: ['a', 'b'] } : { neighbors: site.neighbors }),
       ...TOKENS[rotation],
-      storage: isFull ? undefined : storage,
+      storage: isFull ? undefined : { load: () => backup.text, save },
       skew: oneOf(SKEWS),
       onEntry(key, value) {
         const stamp = stampOf.get(identify(key, value))!;
@@ -94,8 +100,8 @@ async function play(network: Network, kind: Kind, isFull = false) {
     });
   }
 
-  function backUp({ backups, text, stamps }: Site): void {
-    if (!isFull) backups.push({ text, stamps: new Map(stamps) });
+  function backUp({ backups, saved }: Site): void {
+    backups.push(saved!);
   }
 
   function kill(site: Site): void {
@@ -118,7 +124,9 @@ async function play(network: Network, kind: Kind, isFull = false) {
       problems.push(`${site.name} left with writes, and did not say so`);
   }
 
-  function replay(): void {
+  async function replay(): Promise<void> {
+    // What the previous action has begun must go on in its own process.
+    await network.pass(0);
     const request = oneOf(network.sent);
     if (request) network.deliver({ ...request, to: oneOf([request.to, oneOf(sites).name]) });
   }
@@ -157,7 +165,7 @@ async function play(network: Network, kind: Kind, isFull = false) {
   }
   for (let step = 0; step < (isFull ? 12 : STEPS); step++) {
     await takeStep(oneOf(sites));
-    for (let count = below(4); count > 0; count--) replay();
+    for (let count = below(4); count > 0; count--) await replay();
     await network.pass(oneOf([0, 5, 30, 100, 300, 1000, below(8) ? 0 : 25_000]));
   }
   await network.pass(6000);
