@@ -25,8 +25,11 @@ export interface TcpClient {
   close(): void;
 }
 
-/** How long after a request its connection may be used again, in milliseconds. */
-export const REUSE_WINDOW_MS = 5000;
+/**
+ * How long after a request its connection may be used again, in milliseconds. A member calls each of the others only
+ * rarely, and a new connection costs more bytes and time than its exchange. Common NATs keep an idle one for 4 minutes.
+ */
+export const REUSE_WINDOW_MS = { plain: 5000, sealed: 180_000 } as const;
 
 /**
  * Creates a client.
@@ -39,14 +42,14 @@ export function createTcpClient(
   mayKeep = UNLIMITED,
   onConnect?: (localAddress?: string) => void,
 ): TcpClient {
-  const idle = new Map<string, { readonly socket: Socket; readonly usedAt: number }>();
+  const idle = new Map<string, { readonly socket: Socket; readonly endsAt: number }>();
 
   function takeIdle(key: string): Socket | null {
     const entry = idle.get(key);
     if (entry === undefined) return null;
     idle.delete(key);
-    const { socket, usedAt } = entry;
-    if (socket.readyState === 'open' && performance.now() - usedAt < REUSE_WINDOW_MS)
+    const { socket, endsAt } = entry;
+    if (socket.readyState === 'open' && performance.now() < endsAt)
       return socket.off('data', closeIdle);
     socket.destroy();
     return null;
@@ -64,13 +67,13 @@ export function createTcpClient(
     async exchange(address, message, framing = 'keep-alive', advice, signal) {
       const key = formatAddress(address);
       const socket = takeIdle(key) ?? openFor(key, address);
-      const usedAt = performance.now();
+      const endsAt = performance.now() + REUSE_WINDOW_MS['sealed' in message ? 'sealed' : 'plain'];
       const abandon = (): void => void socket.destroy();
       signal?.addEventListener('abort', abandon);
       const reply = await exchangeOn(socket, message, framing, deadline, advice);
       signal?.removeEventListener('abort', abandon);
       if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
-      else idle.set(key, { socket, usedAt });
+      else idle.set(key, { socket, endsAt });
       return reply;
     },
     close() {

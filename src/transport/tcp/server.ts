@@ -26,7 +26,9 @@ const MAX_NEW_CONNECTIONS = 256;
  */
 const MAX_KEPT_CONNECTIONS = 256;
 /** The time for a connection's next message, in milliseconds. No initiator waits for a reply after it. */
-const MESSAGE_TIMEOUT_MS = REUSE_WINDOW_MS + EXCHANGE_DEADLINE;
+const MESSAGE_TIMEOUT_MS = REUSE_WINDOW_MS.plain + EXCHANGE_DEADLINE;
+/** The same once a sealed message has been accepted on it. */
+const SEALED_TIMEOUT_MS = REUSE_WINDOW_MS.sealed + EXCHANGE_DEADLINE;
 /** How long a peer that has connected may take to send its message when the server closes, in milliseconds. */
 const CLOSING_DEADLINE_MS = 500;
 
@@ -73,7 +75,7 @@ export function createTcpServer(
 
   function serve(socket: Socket): void {
     const { remoteAddress } = socket;
-    const timer = setTimeout(drop, MESSAGE_TIMEOUT_MS, socket);
+    let timer = setTimeout(drop, MESSAGE_TIMEOUT_MS, socket);
     let read: MessageReader | null = null;
     socket.on('data', (piece: Buffer) => {
       if (socket.writableEnded) return;
@@ -81,7 +83,10 @@ export function createTcpServer(
       const request = read(piece);
       if (request === 'incomplete') return;
       read = null;
-      timer.refresh();
+      if (request.message !== null && 'sealed' in request.message) {
+        clearTimeout(timer);
+        timer = setTimeout(drop, SEALED_TIMEOUT_MS, socket);
+      } else timer.refresh();
       respond(socket, request);
     });
     socket.on('error', () => drop(socket));
