@@ -145,12 +145,14 @@ async function serve(
   start: (flags: NodeFlags, signal: AbortSignal) => Promise<Server>,
   flags: NodeFlags,
 ): Promise<number> {
-  const { signal, stop } = onSignals();
+  const { signal, extend, stop } = onSignals();
   const interrupted = Promise.withResolvers<number>();
   signal.addEventListener('abort', () => interrupted.resolve(exitCodeOf(signal)));
   let code: number;
   try {
     const node = await start(flags, signal);
+    const hasClock = node.nodes?.some(({ controller }) => controller.clock);
+    if (hasClock) extend(HAND_OVER_DEADLINE_MS);
     if (flags.withParent) {
       // The parent can wait for this line to learn that the process is ready.
       console.log(JSON.stringify({ port: node.port, peerAddress: node.peerAddress }));
@@ -160,7 +162,6 @@ async function serve(
     // Shutdown has begun. Stop listening to standard input, so that the process does not exit with code 1 if the parent
     // closes that stream now.
     if (flags.withParent) process.stdin.removeAllListeners();
-    const hasClock = node.nodes?.some(({ controller }) => controller.clock);
     await node.stop(hasClock ? HAND_OVER_DEADLINE_MS : STOP_DEADLINE_MS);
   } catch (error) {
     if (!signal.aborted) throw error;

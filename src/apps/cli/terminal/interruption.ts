@@ -18,6 +18,8 @@ const DUPLICATE_SIGNAL_WINDOW_MS = 300;
  */
 export function onSignals(onDeadline = () => console.error('gossip: interrupted')): {
   readonly signal: AbortSignal;
+  /** Gives a later shutdown this many milliseconds for work of its own, in addition. */
+  extend(ms: number): void;
   stop(): void;
 } {
   const controller = new AbortController();
@@ -25,6 +27,7 @@ export function onSignals(onDeadline = () => console.error('gossip: interrupted'
   const names = ['SIGINT', 'SIGTERM'] as const;
   let timer: NodeJS.Timeout | undefined;
   let firstSignalAt = 0;
+  let deadline = SHUTDOWN_DEADLINE_MS;
   const listener = (name: NodeJS.Signals) => {
     if (signal.aborted) {
       if (performance.now() - firstSignalAt > DUPLICATE_SIGNAL_WINDOW_MS)
@@ -35,12 +38,15 @@ export function onSignals(onDeadline = () => console.error('gossip: interrupted'
     timer = setTimeout(() => {
       onDeadline();
       process.exit(exitCodeOf(signal));
-    }, SHUTDOWN_DEADLINE_MS);
+    }, deadline);
     controller.abort(name);
   };
   for (const name of names) process.on(name, listener);
   return {
     signal,
+    extend(ms) {
+      deadline += ms;
+    },
     stop: () => {
       clearTimeout(timer);
       for (const name of names) process.off(name, listener);
