@@ -140,4 +140,17 @@ slow(test)('a cluster admits 256 members, and a further one once there is room',
   }),
 );
 
+test('the only seed catches up within a period when it restarts without its state', () =>
+  withNetwork(async (network) => {
+    let [a] = await startAll(network, 'abc');
+    await a.put('key', 'kept');
+    for (let restart = 0; restart < 5; restart++) {
+      void a.close();
+      await network.pass(2300);
+      a = await network.start('a', JOIN);
+      await network.pass(1500);
+      assert.is(a.get('key'), 'kept');
+    }
+  }));
+
 test.run();

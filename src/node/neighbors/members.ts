@@ -27,6 +27,9 @@ const RETRY_TURNS = 4;
 /** The wait doubles with each refuted suspicion, up to this many turns, because only one link may be broken. */
 const MAX_PATIENCE = 512;
 
+/** For this many turns after a member is gone, it recalls in each. A seed that restarts may know nobody else. */
+const EAGER_TURNS = 60;
+
 /** Counts the turns of a member that is in doubt. */
 interface Doubt {
   silent: number;
@@ -51,6 +54,7 @@ export function createMembers(
   const doubts = new Map<string, Doubt>();
   const logThrottled = throttleLog(log);
   let turn = 0;
+  let eagerUntil = 0;
   let status: 'new' | 'member' | 'left' = 'new';
   /** The origin of the latest write that gave this node's name another address. */
   let rival: number | undefined;
@@ -84,6 +88,7 @@ export function createMembers(
   }
 
   function drop(member: string): void {
+    if (links.has(member)) eagerUntil = turn + EAGER_TURNS;
     doubts.delete(member);
     remove(member);
   }
@@ -146,7 +151,8 @@ export function createMembers(
     takeTurn() {
       turn++;
       const isApart = links.size === failures.size || status === 'new';
-      const recalled = isApart || turn % RECALL_TURNS === 0 ? recall() : undefined;
+      const isDue = isApart || turn < eagerUntil || turn % RECALL_TURNS === 0;
+      const recalled = isDue ? recall() : undefined;
       return Promise.all([recalled, ...[...links.values()].map(watch)]);
     },
     async leave() {
