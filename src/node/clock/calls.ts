@@ -66,11 +66,11 @@ export function createCalls(
       if (!wasSilent) log('a neighbor does not answer', { partner, reason: reply.reason });
     },
     async toStranger(link) {
-      if (isStopped) return 'this node has stopped';
+      if (isStopped) return null;
       const reply = await whileOpen(link, (signal) =>
         call(link, node.value(), { repairs: true, signal }),
       );
-      return reply.kind === 'reply' ? null : reply.reason;
+      return reply.kind === 'reply' || isStopped ? null : reply.reason;
     },
     stop() {
       isStopped = true;

@@ -85,7 +85,8 @@ export function createGraph(
     const reason = await calls.toStranger(link);
     if (reason !== null && !awaited.has(link.name))
       logThrottled('a caller does not answer', { partner: link.name, reason });
-    if (reason !== null || link.isLeaving || links.has(link.name)) return;
+    const hasAnswered = reason === null && link.origin !== undefined;
+    if (!hasAnswered || link.isLeaving || links.has(link.name)) return;
     awaited.delete(link.name);
     add(caller);
     Object.assign(links.get(link.name)!, link);

@@ -45,7 +45,7 @@ export interface Topology {
 export interface Calls {
   /** Calls a neighbor, unless a call to it is open. */
   toNeighbor(link: Link): Promise<void>;
-  /** Calls another node. Resolves to the reason if that fails, and otherwise to null. */
+  /** Calls another node. Resolves to the reason if that fails before this node stops, and otherwise to null. */
   toStranger(link: Link): Promise<string | null>;
 }
 

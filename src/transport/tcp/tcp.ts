@@ -60,7 +60,7 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
 
   /** Returns what may help if a neighbor rejects a request. */
   function advise(name: string): string | undefined {
-    if (isSealed) return shareToken;
+    if (isSealed) return `if that persists, ${shareToken}`;
     if (!unproven.has(name)) return undefined;
     return `if ${name} accepts no whitespace in name:value, set ${nameOption('peerFraming')} to false`;
   }
