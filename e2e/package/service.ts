@@ -27,7 +27,8 @@ expect('metrics', (await fetch('http://a/metrics')).ok);
 
 for (const fail of [
   async () => readNodeOptions({}),
-  // @ts-expect-error The neighbors are required.
+  // @ts-expect-error The name is required.
+  () => createNodeService({ neighbors: ['a'] }),
   () => createNodeService({ name: 'c' }),
   () => createNodeService({ name: 'c', neighbors: ['a'], algorithm: 'defualt' }),
   () => createNodeService({ name: 'c', neighbors: ['a'], ...free, peerPort: b.peerPort! }),
