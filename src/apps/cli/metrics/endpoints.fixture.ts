@@ -26,8 +26,11 @@ export async function scrapes(): Promise<Record<string, string>> {
   });
   const traffic = { sentBytes: 0, receivedBytes: 0, connections: 0, retries: 0 };
   const live = createLiveHost(createTcp(), () => null);
-  const node = { value: () => 0, participations: () => 0 };
-  const clock = { turns: { taken: 1 } };
+  const node = { value: () => 0, participations: () => 0, neighbors: () => [] };
+  const clock = {
+    turns: { taken: 1 },
+    entries: { counts: { values: 0, tombstones: 0, bytes: 0 } },
+  };
   const published = nodeMetrics({
     node,
     clock,
