@@ -74,7 +74,9 @@ export function validateOptions<Options extends NodeServiceOptions>(
   const nameOption = resolveNameOption(given);
   const problems: string[] = [];
   const reject = (problem: string): void => void problems.push(problem);
-  const options: Options & Partial<Record<(typeof TOKENS)[number], string>> = { ...given };
+  const options: Options & { token?: string; peerToken?: string; acceptedPeerToken?: string } = {
+    ...given,
+  };
   for (const key of TOKENS) {
     if (isText(given[key]))
       options[key] = readSecret(nameOption(key), given[key], 'expected', reject);
