@@ -201,7 +201,8 @@ for (const kind of ['members', 'graph'] as const) {
   test(`a seed repeats each message: ${kind}`, async () => {
     const record = async () => JSON.stringify(await withNetwork((network) => play(network, kind)));
     const first = await record();
-    assert.ok(first === (await record()));
+    const foreign = setInterval(() => Math.random(), 1);
+    assert.ok(first === (await record().finally(() => clearInterval(foreign))));
   });
 }
 

@@ -1,4 +1,5 @@
 /** For tests: replaces timers, clocks and randomness, so that minutes pass in milliseconds and a seed repeats exactly. */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { deriveKey, sequence } from '../../base/random/index.ts';
 
@@ -18,6 +19,8 @@ export interface VirtualTime {
 }
 
 const START = Date.UTC(2026, 0);
+/** Set within a test. Test files share a process, so a timer that another one has left must not draw from the seed. */
+const isVirtual = new AsyncLocalStorage<true>();
 
 /** Runs a test in virtual time. */
 export async function inVirtualTime<Result>(
@@ -65,7 +68,7 @@ export async function inVirtualTime<Result>(
     }),
   ];
   try {
-    return await use({ now: () => now, runAs, schedule, pass });
+    return await isVirtual.run(true, use, { now: () => now, runAs, schedule, pass });
   } finally {
     for (const restore of restores) restore();
   }
@@ -73,6 +76,6 @@ export async function inVirtualTime<Result>(
 
 function replace(object: object, key: string, value: (...args) => unknown): () => void {
   const original = object[key];
-  object[key] = value;
+  object[key] = (...args) => (isVirtual.getStore() ? value(...args) : original.apply(object, args));
   return () => Object.assign(object, { [key]: original });
 }
