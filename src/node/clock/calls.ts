@@ -1,14 +1,15 @@
 /** The open calls of a node that has a period, and their outcomes. */
+import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
 import type { Calls } from '../neighbors/neighbors.ts';
 import type { GossipNode } from '../node.ts';
-import type { Errand, Link, Sync } from '../sealed/sync.ts';
+import type { Link, Sync } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
 
 /** Makes the calls of a node. */
 export interface OpenCalls extends Calls {
   /** As in `Calls`. With news, it only passes them on, and repairs nothing. */
-  toNeighbor(link: Link, news?: Errand['news']): Promise<void>;
+  toNeighbor(link: Link, news?: Write[]): Promise<void>;
   isOpen(link: Link): boolean;
   /** When each neighbor last answered a call, as a time of `Date.now()`. */
   readonly answeredAt: WeakMap<Link, number>;
@@ -50,10 +51,9 @@ export function createCalls(
       if (open.has(link) || isStopped) return;
       const partner = link.name;
       const wasSilent = failures.has(partner);
-      const reply = await whileOpen(link, (signal) => {
-        const errand = { news, repairs: news === undefined, signal };
-        return exchangeWith(partner, ({ value }) => call(link, value, errand), signal);
-      });
+      const reply = await whileOpen(link, (signal) =>
+        exchangeWith(partner, ({ value }) => call(link, value, signal, news), signal),
+      );
       // It may have left or moved in the meantime.
       if (links.get(partner) !== link) return void failures.delete(partner);
       if (isStopped) return;
@@ -67,9 +67,7 @@ export function createCalls(
     },
     async toStranger(link) {
       if (isStopped) return null;
-      const reply = await whileOpen(link, (signal) =>
-        call(link, node.value(), { repairs: true, signal }),
-      );
+      const reply = await whileOpen(link, (signal) => call(link, node.value(), signal));
       return reply.kind === 'reply' || isStopped ? null : reply.reason;
     },
     stop() {

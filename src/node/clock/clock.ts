@@ -159,7 +159,7 @@ export function createNodeClock(
   }
 
   async function sayGoodbye(link: Link, signal: AbortSignal): Promise<boolean> {
-    const { kind } = await sync.call(link, node.value(), { repairs: true, signal });
+    const { kind } = await sync.call(link, node.value(), signal);
     // A member whose tombstone has arrived will not answer again.
     if (!link.isSeed && links.get(link.name) !== link) link.isLeaving = true;
     return kind === 'reply';

@@ -121,11 +121,11 @@ export function createGraph(
     takeTurn() {
       links.forEach(dropIfSilent);
       if (++turn % RECALL_TURNS === 0) for (const entry of awaited) callers.set(...entry);
-      const unmet = [...links.values()].filter(({ origin }) => origin === undefined);
       const made = [...callers.values()].map(callBack);
       callers.clear();
       if (greeting !== 'due') return Promise.all(made);
       greeting = 'done';
+      const unmet = [...links.values()].filter(({ origin }) => origin === undefined);
       return Promise.all([...made, ...unmet.map((link) => calls.toNeighbor(link))]);
     },
   };

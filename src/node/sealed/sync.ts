@@ -6,7 +6,7 @@
  * to, and without what the receiver's heads cover. Only the caller remembers how far that is, and only from replies,
  * which cannot be replayed.
  */
-import type { Head } from '../../base/gen/gossip/v1/note_pb.ts';
+import type { Head, Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { quoted } from '../../base/text/index.ts';
 import type { NamedAddress } from '../../transport/names.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type SealedMessage,
 } from '../../transport/transport.ts';
 import { deliver } from '../controller/exchanges.ts';
-import type { Page, Slot, Store } from '../entries/store.ts';
+import type { Slot, Store } from '../entries/store.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NoteInit, Opened, Seal, Sender } from './seal.ts';
 
@@ -41,15 +41,6 @@ export interface Link extends NamedAddress {
   isLeaving?: boolean;
 }
 
-/** What a call is for. */
-export interface Errand {
-  /** The writes that the first request carries. */
-  readonly news?: Page['writes'];
-  /** Whether to repair what differs then. */
-  readonly repairs: boolean;
-  readonly signal: AbortSignal;
-}
-
 /** What calls need of their node. */
 export interface SyncHooks {
   isLeaving(): boolean;
@@ -64,8 +55,17 @@ export interface SyncHooks {
 
 /** Makes and answers calls. */
 export interface Sync {
-  /** Calls a node with this one's integer, and resolves to its name and its integer. It never rejects. */
-  call(link: Link, value: number, errand: Errand): Promise<PeerReply<PlainMessage>>;
+  /**
+   * Calls a node with this one's integer, and resolves to its name and its integer. It never rejects.
+   *
+   * @param news the writes to pass on. Without them, the call repairs what differs
+   */
+  call(
+    link: Link,
+    value: number,
+    signal: AbortSignal,
+    news?: Write[],
+  ): Promise<PeerReply<PlainMessage>>;
   /** Returns the reply to a request, or null if it is no valid note under one of the tokens. */
   answer(message: unknown): SealedMessage | null;
 }
@@ -171,7 +171,8 @@ export function createSync(
   }
 
   return {
-    async call(link, value, { news, repairs, signal }) {
+    async call(link, value, signal, news) {
+      const repairs = news === undefined;
       const position = store.position();
       const hash = store.hash();
       const opening = { value, writes: news, compares: repairs, contact: hooks.contact() };
