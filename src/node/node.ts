@@ -2,6 +2,7 @@ import { hexToBytes } from '@noble/hashes/utils.js';
 import { deriveStreamKey, integer, Purpose } from '../base/random/index.ts';
 import { drawSeed, wordsOfHash } from '../base/random/seeds.ts';
 import type { PickWeights } from '../strategies/partners/partners.ts';
+import { runCallback } from './callbacks.ts';
 import { RANDOM_START_MAXIMUM } from './defaults.ts';
 import { type Change, createValueHistory, type ValueHistory } from './history.ts';
 import { createPicker, type Picker, type PickerSnapshot } from './picker.ts';
@@ -249,10 +250,6 @@ function toSlots(names: readonly string[]): Map<string, number> {
   return new Map(names.map((name, slot) => [name, slot]));
 }
 
-/** Calls `onChange` once the current exchange is complete, so that it may use the node, and cannot break it. */
 function reportChange(value: number, { onChange, log }: NodeSettings): void {
-  if (onChange === undefined) return;
-  Promise.resolve(value)
-    .then(onChange)
-    .catch((error) => log('onChange failed', { problem: `${error}` }));
+  if (onChange !== undefined) runCallback('onChange', () => onChange(value), log);
 }

@@ -2,7 +2,7 @@
 import { GossipError } from '../base/errors/index.ts';
 import { isName } from '../base/schema/index.ts';
 import { isLoopback } from '../server/address.ts';
-import { type Endpoint, parseEndpoint } from '../server/endpoint.ts';
+import { type Endpoint, formatEndpoint, parseEndpoint } from '../server/endpoint.ts';
 
 /** A node's name, and its address or URL if one was given. */
 export interface NamedAddress {
@@ -18,6 +18,11 @@ export function parseNamedAddress(text: string): NamedAddress | null {
   if (address === undefined) return { name, address: null };
   const endpoint = readEndpoint(address);
   return endpoint && { name, address: endpoint };
+}
+
+/** Returns where a node is: its address or URL, or else its name. */
+export function locate({ name, address }: NamedAddress): string {
+  return address === null ? name : formatEndpoint(address);
 }
 
 /** A node through which others join. Its name is unknown, so it goes by its host. */

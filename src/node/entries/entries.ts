@@ -1,5 +1,6 @@
 /** The part of the store that users read and write, with its limits. */
 import { formatCount } from '../../base/text/index.ts';
+import { runCallback } from '../callbacks.ts';
 import { CallError } from '../controller/call-error.ts';
 import type { NodeSettings } from '../settings.ts';
 import { countBytes, MEMBER_PREFIX, measureWrite, type Slot, type Store } from './store.ts';
@@ -38,15 +39,11 @@ export function createEntries(store: Store, { onEntry, log }: NodeSettings): Ent
     if (isEntry(slot)) counts[slot.write.value === undefined ? 'tombstones' : 'values'] += step;
   }
 
-  function report({ write: { key, value } }: Slot): void {
-    // After the current exchange, so that the callback may use the node, and cannot break it.
-    Promise.resolve()
-      .then(() => onEntry!(key, value))
-      .catch((error) => log('onEntry failed', { problem: `${error}` }));
-  }
-
   for (const slot of store.slots.values()) tally(slot, 1);
-  if (onEntry !== undefined) listeners.add(report);
+  if (onEntry !== undefined)
+    listeners.add(({ write }) =>
+      runCallback('onEntry', () => onEntry(write.key, write.value), log),
+    );
   store.subscribe((slot, replaced) => {
     tally(slot, 1);
     if (replaced === undefined) sortedKeys = null;

@@ -1,6 +1,5 @@
 /** The neighbors of a node that has a period. Unlike those under a runner, they come and go. */
-import { formatEndpoint } from '../../server/endpoint.ts';
-import type { NamedAddress } from '../../transport/names.ts';
+import { locate, type NamedAddress } from '../../transport/names.ts';
 import type { Failure } from '../controller/exchanges.ts';
 import type { Slot } from '../entries/store.ts';
 import type { GossipNode } from '../node.ts';
@@ -56,13 +55,12 @@ export function createNeighbors(
   failures: Map<string, Failure>,
 ): Neighbors {
   const links = new Map(given.map((contact) => [contact.name, createLink(contact)]));
-  const format = ({ address }: NamedAddress) => address && formatEndpoint(address);
   return {
     links,
     failures,
     add(contact) {
       const old = links.get(contact.name);
-      if (old !== undefined && format(old) === format(contact)) return;
+      if (old !== undefined && locate(old) === locate(contact)) return;
       links.set(contact.name, createLink({ name: contact.name, address: contact.address }));
       failures.delete(contact.name);
       if (old === undefined) node.setNeighbors([...links.keys()]);

@@ -1,6 +1,5 @@
 /** The calls with which a node finds its cluster: to its seeds, and to members that it has dropped. */
-import { formatEndpoint } from '../../server/endpoint.ts';
-import type { NamedAddress, Seed } from '../../transport/names.ts';
+import { locate, type NamedAddress, type Seed } from '../../transport/names.ts';
 import { createLink, type Link } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { Calls, Neighbors } from './neighbors.ts';
@@ -59,10 +58,6 @@ export function createSeeds(
       await Promise.all([...former, ...drawn.map(attempt)]);
     },
   };
-}
-
-function locate({ name, address }: NamedAddress): string {
-  return address === null ? name : formatEndpoint(address);
 }
 
 function draw(links: Link[], count: number): Link[] {
