@@ -14,6 +14,7 @@ import {
   type PeerReply,
   type PeerSettings,
   type PeerTransport,
+  refuse,
 } from './transport.ts';
 
 /** The path of an exchange, after a node's URL. */
@@ -90,6 +91,7 @@ export function createHttpTransport(
       receive = answer;
       return {
         port: listener?.port,
+        host: listener?.host,
         async close() {
           receive = () => 'closed';
           await listener?.close();
@@ -132,15 +134,15 @@ function toReply(url: string, status: number, text: string, tokenAdvice?: string
   const { code, message } = toRecord(json);
   // A node without a period asks for a header or a value, which would mislead.
   if (isSealed && (code === 'unauthenticated' || code === 'invalid_argument'))
-    return { kind: 'unreachable', reason: `${url} refused the message (${tokenAdvice})` };
+    return refuse(`${url} refused the message (${tokenAdvice})`);
   const details =
     typeof message === 'string' ? visibleLine(message) : explainResponse(status, text);
+  const reason = `${url} answered HTTP ${status}${details && `: ${details}`}`;
+  // A node without a peer token says so itself.
+  if (isSealed && code === 'permission_denied') return refuse(reason);
   // A proxy answers 5xx whether or not it has passed the request on.
-  const isRefused = status < 500 && !INTERRUPTED_STATUSES.includes(status);
-  return {
-    kind: isRefused ? 'unreachable' : 'lost',
-    reason: `${url} answered HTTP ${status}${details && `: ${details}`}`,
-  };
+  const isUnread = status < 500 && !INTERRUPTED_STATUSES.includes(status);
+  return { kind: isUnread ? 'unreachable' : 'lost', reason };
 }
 
 /**

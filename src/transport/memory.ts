@@ -1,5 +1,5 @@
 import { inputError } from '../base/errors/index.ts';
-import type { PeerMessage, PeerTransport } from './transport.ts';
+import { type PeerMessage, type PeerTransport, refuse } from './transport.ts';
 
 /** Creates a transport within one process. Pass the same transport to all nodes of a graph. */
 export function createMemoryTransport(): PeerTransport {
@@ -16,7 +16,7 @@ export function createMemoryTransport(): PeerTransport {
       if (answer === undefined)
         return { kind: 'unreachable', reason: `the transport has no node ${neighbor}` };
       const reply = answer(message);
-      if (reply === null) return { kind: 'unreachable', reason: 'it refused the message' };
+      if (reply === null) return refuse('it refused the message');
       return { kind: 'reply', message: reply };
     },
   };

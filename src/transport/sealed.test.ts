@@ -5,7 +5,10 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { callJson, LARGEST, PEER_TOKEN, testCluster, until } from '../node/cluster.fixture.ts';
+import { createNodePlatform } from '../node/node-platform.ts';
+import { resolveOptions } from '../node/settings.ts';
 import { listenOn } from '../server/listening.ts';
+import { createHttpTransport } from './http.ts';
 import { createMemoryTransport } from './memory.ts';
 
 const ADVICE = 'give both nodes a period, the same peerToken and a current release';
@@ -102,6 +105,34 @@ for (const [name, start] of Object.entries(TRANSPORTS)) {
     });
   }
 }
+
+/** Sends b a message that no token opens, as a node with these options. */
+function sendUnopenable(options) {
+  const own = { name: 'a', period: '1h', peerToken: PEER_TOKEN, neighbors: ['b'] };
+  const settings = resolveOptions({ ...own, ...options });
+  const { createTransport, postExchange } = createNodePlatform();
+  const others = settings.transport ?? createTransport(settings);
+  const transport = createHttpTransport(settings, postExchange, others);
+  return transport.exchange('b', { name: 'a', sealed: 'A'.repeat(100) });
+}
+
+for (const name of ['TCP', 'HTTP', 'HTTP to a fetch handler', 'memory']) {
+  for (const peerToken of [PEER_TOKEN, undefined]) {
+    const title = `${name}: a node with ${peerToken ? 'another' : 'no'} token refuses`;
+    testCluster(title, async (cluster) => {
+      const [, options] = await TRANSPORTS[name](cluster, { peerToken });
+      const { kind, isRefused, reason } = await sendUnopenable(options);
+      assert.equal([kind, isRefused], ['unreachable', true]);
+      if (name !== 'memory') assert.match(reason, 'the same peerToken');
+    });
+  }
+}
+
+test('a connection that only closes is no refusal', async () => {
+  const proxy = createTcpServer((socket) => socket.once('data', () => socket.end()));
+  const { kind, isRefused } = await sendUnopenable(through(`127.0.0.1:${await listen(proxy)}`));
+  assert.equal([kind, isRefused], ['lost', undefined]);
+});
 
 for (const [scheme, portName] of [
   ['', 'peerPort'],

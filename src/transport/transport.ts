@@ -24,8 +24,8 @@ export type PeerMessage = PlainMessage | SealedMessage;
 /** The outcome of an exchange for its initiator. */
 export type PeerReply<Message = PeerMessage> =
   | { readonly kind: 'reply'; readonly message: Message }
-  /** The partner did not read the message, so nothing changed. */
-  | { readonly kind: 'unreachable'; readonly reason: string }
+  /** The partner did not read the message, so nothing changed. With `isRefused`, it is up, but `answer` returned null. */
+  | { readonly kind: 'unreachable'; readonly reason: string; readonly isRefused?: boolean }
   /** It is unknown whether the partner took part. */
   | { readonly kind: 'lost'; readonly reason: string };
 
@@ -69,6 +69,8 @@ export interface PeerSettings extends Contacts {
 export interface PeerListener {
   /** The port on which it listens, if the transport has ports. */
   readonly port?: number;
+  /** The IP address of that port: `::` or `0.0.0.0` for all. */
+  readonly host?: string;
   /** Answers the exchanges that have begun, and accepts no more. */
   close(): Promise<void>;
 }
@@ -78,6 +80,11 @@ export const EXCHANGE_DEADLINE = 5000;
 
 /** The most bytes of a sealed message, in any transport's form. A page and the heads take under 400 KiB of it. */
 export const MAX_SEALED_BYTES = 512 * 1024;
+
+/** Returns the outcome of a message that a running node has refused. */
+export function refuse(reason: string): PeerReply {
+  return { kind: 'unreachable', reason, isRefused: true };
+}
 
 /** Returns what to do if a node with a period and another one refuse each other's messages. */
 export function adviseOnToken(nameOption: PeerSettings['nameOption']): string {

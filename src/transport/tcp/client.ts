@@ -1,9 +1,16 @@
 import { connect, type Socket } from 'node:net';
 import { type Address, formatAddress } from '../../server/address.ts';
 import { lookUpIPv4First } from '../../server/lookup.ts';
-import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply } from '../transport.ts';
+import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply, refuse } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
-import { type Framing, formatPeerMessage, GOODBYE, readPlain, readSealed } from './messages.ts';
+import {
+  type Framing,
+  formatPeerMessage,
+  GOODBYE,
+  REFUSAL,
+  readPlain,
+  readSealed,
+} from './messages.ts';
 
 /** Initiates exchanges over TCP. It keeps one idle connection to each partner that allows it. */
 export interface TcpClient {
@@ -128,8 +135,8 @@ function exchangeOn(
     settle({ kind: isSent ? 'lost' : 'unreachable', reason });
   }
 
-  function failAsRejected(reason: string): void {
-    fail(advice === undefined ? reason : `${reason} (${advice})`);
+  function withAdvice(reason: string): string {
+    return advice === undefined ? reason : `${reason} (${advice})`;
   }
 
   function onData(piece: Buffer): void {
@@ -137,10 +144,11 @@ function exchangeOn(
     const reply = read(piece);
     if (reply === 'incomplete') return;
     const keepsAlive = framing === 'keep-alive' && reply.framing === framing;
+    const isOnly = (line: string) => received === piece.length && piece.toString() === line;
     if (reply.message !== null) settle({ kind: 'reply', message: reply.message }, keepsAlive);
-    else if (isReused && received === piece.length && piece.toString() === GOODBYE)
-      settle({ kind: 'unreachable', reason: 'it has stopped' });
-    else failAsRejected(`its answer was not ${isSealed ? 'a sealed message' : 'name:value'}`);
+    else if (isReused && isOnly(GOODBYE)) settle({ kind: 'unreachable', reason: 'it has stopped' });
+    else if (isSealed && isOnly(REFUSAL)) settle(refuse(withAdvice('it refused the message')));
+    else fail(withAdvice(`its answer was not ${isSealed ? 'a sealed message' : 'name:value'}`));
   }
 
   function onError({ code, message: reason }: NodeJS.ErrnoException): void {
@@ -151,7 +159,7 @@ function exchangeOn(
   }
 
   function onClose(): void {
-    failAsRejected(`it closed without ${received === 0 ? 'an' : 'a complete'} answer`);
+    fail(withAdvice(`it closed without ${received === 0 ? 'an' : 'a complete'} answer`));
   }
 
   socket.on('data', onData).on('error', onError).on('close', onClose);

@@ -24,6 +24,9 @@ const FRAMINGS = {
 /** A node that stops sends this on a connection that it kept, and ignores any request that it has not answered yet. */
 export const GOODBYE = '\n';
 
+/** A node with a period sends this before it closes, if it cannot open a sealed message. A proxy would only close. */
+export const REFUSAL = 'refused\n';
+
 /** How a message marks its end. */
 export type Framing = keyof typeof FRAMINGS;
 

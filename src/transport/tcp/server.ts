@@ -1,5 +1,10 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { EXCHANGE_DEADLINE, MAX_SEALED_BYTES, type PeerMessage } from '../transport.ts';
+import {
+  EXCHANGE_DEADLINE,
+  isSealedMessage,
+  MAX_SEALED_BYTES,
+  type PeerMessage,
+} from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
 import { REUSE_WINDOW_MS } from './client.ts';
 import {
@@ -7,6 +12,7 @@ import {
   formatPeerMessage,
   GOODBYE,
   type MessageReader,
+  REFUSAL,
   type ReceivedMessage,
   readPlain,
 } from './messages.ts';
@@ -33,7 +39,8 @@ const SEALED_TIMEOUT_MS = REUSE_WINDOW_MS.sealed + EXCHANGE_DEADLINE;
 const CLOSING_DEADLINE_MS = 500;
 
 /**
- * Creates a server. A connection that sends an invalid message, or none, is closed without a reply.
+ * Creates a server. A connection that sends an invalid message, or none, is closed without a reply. A sealed
+ * message that `answer` does not accept gets `REFUSAL`.
  *
  * @param answer returns the reply. For an invalid or truncated message, it gets null and returns null
  */
@@ -60,7 +67,8 @@ export function createTcpServer(
     const reply = answer(message, socket, framing);
     const hasRoom = server.listening && (kept.has(socket) || kept.size < MAX_KEPT_CONNECTIONS);
     waiting.delete(socket);
-    if (reply === null) drop(socket);
+    if (reply === null && isSealedMessage(message)) socket.end(REFUSAL, () => drop(socket));
+    else if (reply === null) drop(socket);
     else if (framing === 'keep-alive' && hasRoom && mayKeep(socket)) {
       kept.add(socket);
       socket.write(formatPeerMessage(reply, framing));

@@ -90,6 +90,7 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
       if (!listensOnAll) ownHost = bound;
       return {
         port,
+        host: bound,
         async close() {
           client.close();
           // Only a runner's run suffers from a lost exchange, and a frozen neighbor would use up the whole wait.
