@@ -34,53 +34,98 @@ const MAX_STEM_LENGTH = 40;
  * @param strategyDirectory where the nodes find the strategy, if it is custom
  */
 export function createNodeVariables(
-  { plan, graph: planned, measures }: MeasuredPlanGraph,
+  origin: MeasuredPlanGraph,
   addresses: readonly NodeAddress[],
   strategyDirectory?: string,
 ): Variables[] {
+  const { plan, graph: planned } = origin;
   const { graph } = planned.source;
-  const { algorithm } = plan;
   const names = nameNodes(graph);
-  const peers = addresses.map(
-    ({ host, peerPort }, node) => `${names[node]}=${formatAddress({ host, port: peerPort })}`,
-  );
   const values = computeStartValues(plan, planned);
-  const { view, moveTo } = createView(graph, algorithm.strategy, measures);
+  const neighbors = createNeighborVariables(origin, names, addresses, (a, b) => a - b);
   const shared = {
-    ALGORITHM: algorithm.name,
-    ...(algorithm.sha256 !== null && strategyDirectory && { STRATEGY_DIR: strategyDirectory }),
-    ...createParameterVariables(plan),
+    ...createStrategyVariables(plan, strategyDirectory),
     REPETITIONS: `${plan.spec.repetitions}`,
     SEED: `${plan.seed}`,
     GRAPH_HASH: bytesToHex(contentHash(graph)),
   };
-  return addresses.map(({ host, port, peerPort }, node) => {
-    const neighbors = [...graph.neighbors.subarray(graph.offsets[node], graph.offsets[node + 1])];
+  return addresses.map((address, node) => ({
+    HOSTNAME: names[node],
+    NODE_INDEX: `${node}`,
+    NODE_VALUE: `${values[node]}`,
+    ...neighbors[node],
+    ...(plan.algorithm.strategy.learning && {
+      NODE_NUMBERS: [node, ...listNeighbors(graph, node)]
+        .map((index) => numberOf(graph, index))
+        .join(),
+    }),
+    ...shared,
+    ...createPortVariables(address),
+  }));
+}
+
+/**
+ * Returns NEIGHBORS for each node, and the measures of these neighbors that the strategy needs.
+ *
+ * @param compare sorts the indexes of a node's neighbors
+ */
+export function createNeighborVariables(
+  { plan, graph: planned, measures }: MeasuredPlanGraph,
+  names: readonly string[],
+  addresses: readonly NodeAddress[],
+  compare: (a: number, b: number) => number,
+): Variables[] {
+  const { graph } = planned.source;
+  const { strategy } = plan.algorithm;
+  const peers = addresses.map(
+    ({ host, peerPort }, node) => `${names[node]}=${formatAddress({ host, port: peerPort })}`,
+  );
+  const { view, moveTo } = createView(graph, strategy, measures);
+  return names.map((_, node) => {
+    const neighbors = listNeighbors(graph, node);
+    const slots = [...neighbors.keys()].sort((a, b) => compare(neighbors[a], neighbors[b]));
     moveTo(node);
-    const measured = algorithm.strategy.measures.map((measure) => {
+    const measured = strategy.measures.map((measure) => {
       const numbers = view.measures[measure];
       const items =
         measure === 'sameCommunity'
-          ? neighbors.filter((_, slot) => numbers[slot] === 1).map((neighbor) => names[neighbor])
-          : neighbors.map((_, slot) => numbers[slot]);
+          ? slots.filter((slot) => numbers[slot] === 1).map((slot) => names[neighbors[slot]])
+          : slots.map((slot) => numbers[slot]);
       return [OPTION_VARIABLES.get(`measures.${measure}`), items.join()];
     });
     return {
-      HOSTNAME: names[node],
-      NODE_INDEX: `${node}`,
-      NODE_VALUE: `${values[node]}`,
-      NEIGHBORS: neighbors.map((neighbor) => peers[neighbor]).join(),
-      ...(algorithm.strategy.learning && {
-        NODE_NUMBERS: [node, ...neighbors].map((index) => numberOf(graph, index)).join(),
-      }),
+      NEIGHBORS: slots.map((slot) => peers[neighbors[slot]]).join(),
       ...Object.fromEntries(measured),
-      ...shared,
-      GRPC_PORT: `${port}`,
-      PEER_PORT: `${peerPort}`,
-      // Without this, a node would look up its HOSTNAME, which is not a host name here.
-      PEER_HOST: isLoopback(host) ? host : '0.0.0.0',
     };
   });
+}
+
+function listNeighbors({ offsets, neighbors }: Graph, node: number): Uint32Array {
+  return neighbors.subarray(offsets[node], offsets[node + 1]);
+}
+
+/** Returns the variables with which a node listens at an address. */
+export function createPortVariables({ host, port, peerPort }: NodeAddress): Variables {
+  return {
+    GRPC_PORT: `${port}`,
+    PEER_PORT: `${peerPort}`,
+    // Without this, a node would look up its HOSTNAME, which is not a host name here.
+    PEER_HOST: isLoopback(host) ? host : '0.0.0.0',
+  };
+}
+
+/**
+ * Returns the variables of a plan's strategy and its parameters.
+ *
+ * @param directory where the nodes find the strategy, if it is custom
+ */
+export function createStrategyVariables(plan: SimulationPlan, directory?: string): Variables {
+  const { name, sha256 } = plan.algorithm;
+  return {
+    ALGORITHM: name,
+    ...(sha256 !== null && directory && { STRATEGY_DIR: directory }),
+    ...createParameterVariables(plan),
+  };
 }
 
 /** Divides a graph's nodes among the processes or pods that hold them. */

@@ -16,7 +16,7 @@ const EXTENSIONS = ['.ts', '.js', '.mjs', '.json'];
 /** Valid keys of a ConfigMap. */
 const KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 /** Maximum size of a ConfigMap, in bytes. */
-const MAX_BYTES = 2 ** 20;
+export const MAX_CONFIG_MAP_BYTES = 2 ** 20;
 
 /** The contents of the custom code files and the modules they import, by file name. */
 export interface CodeFiles {
@@ -50,9 +50,9 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
       bytes += name.length + Buffer.byteLength(data[name]);
     }
   }
-  if (bytes > MAX_BYTES) {
+  if (bytes > MAX_CONFIG_MAP_BYTES) {
     throw inputError(
-      `the ${field} in ${directories.join(' and ')} total ${bytes} bytes, but Kubernetes allows at most ${MAX_BYTES}: use a folder with only the required files`,
+      `the ${field} in ${directories.join(' and ')} total ${bytes} bytes, but Kubernetes allows at most ${MAX_CONFIG_MAP_BYTES}: use a folder with only the required files`,
     );
   }
   const hash = createHash('sha256').update(JSON.stringify(Object.entries(data).sort()));

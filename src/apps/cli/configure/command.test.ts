@@ -421,7 +421,6 @@ test('with --period, refuses what needs a runner', async () => {
     ['--period 1ms', 'a duration from 10ms to 1h'],
     ['--period manual', 'a duration from 10ms to 1h'],
     ['--period 1s,2s', 'a duration from 10ms to 1h'],
-    ['--period 1s --format kubernetes', 'use --format compose, env or json'],
     ['--period 1s --latency 5ms', "'--latency'; it is a flag of gossip run"],
     ['--period 1s --algorithm weighted_factor --factor 1,2', 'only one value for factor'],
     ...[

@@ -3,12 +3,9 @@ import { inputError } from '../../../base/errors/index.ts';
 import { isName } from '../../../base/schema/index.ts';
 import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
 import { PERIOD_RANGE } from '../../../node/clock/period.ts';
-import { createMeasurer } from '../../../simulator/index.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { namesWhere, type SettingName } from '../../../simulator/model/settings.ts';
-import type { PlannedGraph, SimulationPlan } from '../../../simulator/plan/index.ts';
 import { requireOneGraph, SUPPORTED_SETTINGS } from '../../../simulator/plan/node-services.ts';
-import type { MeasuredPlanGraph } from '../../../simulator/run/executors/executor.ts';
 import { isFolder } from '../../../storage/open.ts';
 import { parseS3Address } from '../../../storage/s3-address.ts';
 import { codeFolders, STRATEGIES_FLAG } from '../flags/code-folders.ts';
@@ -26,22 +23,25 @@ import { notice } from '../terminal/print.ts';
 import {
   formatCompose,
   formatComposeWithPeriod,
+  IMAGE,
   WEB_PORT,
   warnOfSharedProject,
   warnOfSize,
 } from './compose.ts';
 import { writeFolder, writeFolderWithPeriod } from './folder.ts';
+import { measureGraph } from './measure.ts';
 import {
   describeNodes,
   FIRST_LOCAL_PORT,
+  fillPattern,
   INDEX,
-  listLocalAddresses,
-  listNamedAddresses,
   MAX_PORT,
+  NAME,
   PEER_PORT_OFFSET,
 } from './nodes.ts';
 import { checkForOwnClocks, needsTokens, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
+import { writeStatefulSet } from './stateful-set.ts';
 import { locateTokens, writeWithTokens } from './tokens.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
@@ -54,6 +54,7 @@ interface ConfigureFlags extends Omit<RunFlags, 'format' | 'jobs'> {
   readonly projectName?: string;
   readonly firstPort?: number;
   readonly hostNames?: string;
+  readonly image?: string;
   readonly keep?: string;
   readonly nodesPerHost?: number;
   readonly tls?: boolean;
@@ -65,6 +66,7 @@ const FORMATS_OF_FLAGS: Readonly<Partial<Record<keyof ConfigureFlags, readonly F
   results: ['compose', 'env'],
   firstPort: ['compose', 'env', 'json'],
   hostNames: ['env', 'json'],
+  image: ['kubernetes'],
   keep: ['kubernetes'],
   nodesPerHost: ['kubernetes'],
   tls: ['kubernetes'],
@@ -102,6 +104,7 @@ export function configureCommand(done: (code: number) => void): Command {
       'gossip configure graph.txt --format kubernetes --keep 10min',
       'gossip configure graph.txt --seed 1 --format env --output nodes',
       'gossip configure graph.txt --period 1s --output compose.yaml',
+      'gossip configure --nodes 5 --period 1s --format kubernetes',
     )
     .shortHelp({
       flags: {
@@ -115,7 +118,7 @@ export function configureCommand(done: (code: number) => void): Command {
         '--project-name': 'name of the Compose project',
         '--results': 's3://bucket, instead of a volume',
         '--first-port': 'the lowest port to use',
-        '--host-names': `machines of the nodes: node-${INDEX}`,
+        '--host-names': `machines of the nodes: ${NAME}.lan`,
         '--keep': 'how long pods stay up, such as 10min',
       },
     });
@@ -123,7 +126,7 @@ export function configureCommand(done: (code: number) => void): Command {
   simulationOptions(command, only)
     .option(
       '--period <duration>',
-      `with --format compose, env or json, write nodes that take their own turns, and no runner; the time between two turns of a node is ${PERIOD_RANGE} (default: a runner starts each turn)`,
+      `write nodes that take their own turns, and no runner. With --format kubernetes, they are a StatefulSet that --name names, and with --nodes, its pods join each other. The time between two turns of a node is ${PERIOD_RANGE} (default: a runner starts each turn)`,
       parsePeriodFlag,
     )
     .option(...STRATEGIES_FLAG)
@@ -168,8 +171,13 @@ function formatOptions(command: Command): Command {
     )
     .option(
       '--host-names <pattern>',
-      `with --format env or json, the host name of each node's machine or container, such as node-${INDEX}; all nodes then use the port ${HOST_PORT}, or --first-port, and the next one (default: 127.0.0.1)`,
+      `with --format env or json, the host name of each node's machine or container, such as node-${INDEX}, or ${NAME}.example.org with its label, which then also names its file; all nodes then use the port ${HOST_PORT}, or --first-port, and the next one (default: 127.0.0.1)`,
       parseHostNames,
+    )
+    .option(
+      '--image <image>',
+      `with --format kubernetes and --period, the container image of the pods (default: ${IMAGE})`,
+      parseImage,
     )
     .option(
       '--keep <duration>',
@@ -185,7 +193,7 @@ function formatOptions(command: Command): Command {
 }
 
 async function configure(paths: readonly string[], flags: ConfigureFlags): Promise<void> {
-  const { format, period, output, hostNames, firstPort, results, tls } = flags;
+  const { format, period, output, results, tls } = flags;
   validateFlags(flags);
   // As a setting, the period would ask for a timed simulation. Nodes with a period start only once.
   const settings = { ...flags, period: undefined, ...(period && { redraw: 'graph' }) };
@@ -196,45 +204,40 @@ async function configure(paths: readonly string[], flags: ConfigureFlags): Promi
   plan.warnings.forEach(notice);
   if (period) checkForOwnClocks(planned);
   if (format === 'kubernetes') {
+    if (period) return writeStatefulSet(planned, period, flags);
     const fields = deploymentFlags({ ...flags, deployment: 'node-services' });
     const options = { ...codeFolders(flags), deployment: { ...fields, ...(tls && { tls }) } };
     return writeTexts(output, [formatClusterResources(planned, options)]);
   }
-  const origin = await measureGraph(plan, graph);
-  const { nodeCount } = graph.source.graph;
   if (format === 'compose') {
+    const origin = await measureGraph(plan);
     if (period) {
       const text = await formatComposeWithPeriod(origin, period, flags, locateTokens(output));
       await writeWithTokens(output, text);
     } else {
       await writeTexts(output, [await formatCompose(origin, formatResources(planned), flags)]);
     }
-    warnOfSize(nodeCount);
+    warnOfSize(graph.source.graph.nodeCount);
     return warnOfSharedProject(output, flags.projectName);
   }
-  const nodes = describeNodes(
-    origin,
-    hostNames === undefined
-      ? listLocalAddresses(nodeCount, firstPort)
-      : listNamedAddresses(nodeCount, hostNames, firstPort),
-    period,
-  );
+  const nodes = await describeNodes(planned, flags);
   if (format === 'env') {
     const folder = output ?? DEFAULT_FOLDER;
     if (period) return writeFolderWithPeriod(folder, nodes, period);
     return writeFolder(folder, nodes, formatResources(planned), results);
   }
   const { name, id, seed } = plan;
+  const listed = nodes.map(({ label, address, variables }) => ({ label, address, variables }));
   const data = period
-    ? { seed, nodes }
-    : { simulation: name, id, seed, nodes, resources: formatResources(planned) };
+    ? { ...(nodes[0].variables.SEED && { seed }), nodes: listed }
+    : { simulation: name, id, seed, nodes: listed, resources: formatResources(planned) };
   const text = `${JSON.stringify(data, null, 2)}\n`;
   if (needsTokens(nodes[0].variables)) return writeWithTokens(output, text);
   return writeTexts(output, [text]);
 }
 
 function validateFlags(flags: ConfigureFlags): void {
-  const { format, period, results } = flags;
+  const { format, period, results, image } = flags;
   if (period) rejectRunnerFlags(flags);
   for (const [flag, formats] of Object.entries(FORMATS_OF_FLAGS)) {
     if (!Object.hasOwn(flags, flag) || formats.includes(format)) continue;
@@ -242,15 +245,13 @@ function validateFlags(flags: ConfigureFlags): void {
       `${toFlag(flag)} does not apply to --format ${format}: remove the flag, or use --format ${formats.join(' or ')}`,
     );
   }
+  if (image !== undefined && !period)
+    throw inputError(
+      "--image does not apply to a Simulation, whose pods have the operator's image: remove the flag, or add --period",
+    );
   // A folder in a container would be lost with it.
   if (results !== undefined && (format === 'compose' || !isFolder(results)))
     parseS3Address(results);
-}
-
-async function measureGraph(plan: SimulationPlan, graph: PlannedGraph): Promise<MeasuredPlanGraph> {
-  const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
-  const measures = await measurer.measure(graph, plan.algorithm.strategy.measures, plan.seed);
-  return { plan, graph, measures };
 }
 
 function parseProjectName(name: string): string {
@@ -261,8 +262,14 @@ function parseProjectName(name: string): string {
 }
 
 function parseHostNames(pattern: string): string {
-  if (pattern.includes(INDEX) && isName(pattern.replaceAll(INDEX, '0'))) return pattern;
+  const example = fillPattern(pattern, '0');
+  if (example !== pattern && isName(example)) return pattern;
   throw new InvalidArgumentError(
-    `It must be a host name that contains ${INDEX}, such as node-${INDEX}.`,
+    `It must be a host name that contains ${INDEX} or else ${NAME}, such as node-${INDEX} or ${NAME}.example.org.`,
   );
+}
+
+function parseImage(image: string): string {
+  if (/^\S+$/.test(image)) return image;
+  throw new InvalidArgumentError('It must name an image, such as registry.example.org/gossip:1.0.');
 }

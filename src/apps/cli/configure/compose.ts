@@ -3,7 +3,6 @@ import { basename, dirname, posix, resolve } from 'node:path';
 import { readSources } from '../../../base/plugins/sources.ts';
 import { visibleLine } from '../../../base/text/index.ts';
 import { formatYaml } from '../../../base/text/yaml.ts';
-import { labelOf } from '../../../graph/index.ts';
 import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
 import { createNodeVariables } from '../../../runner/node-variables.ts';
 import { formatAddress } from '../../../server/address.ts';
@@ -13,13 +12,14 @@ import type { MeasuredPlanGraph } from '../../../simulator/run/executors/executo
 import { PORTABLE_VARIABLES } from '../../../storage/minio-settings.ts';
 import type { LoadedStrategy } from '../../../strategies/index.ts';
 import { notice } from '../terminal/print.ts';
-import { INDEX, listNamedAddresses } from './nodes.ts';
+import { listLabels, toNamedAddress } from './nodes.ts';
 import { formatOffer, withPeriod } from './own-clocks.ts';
 import { formatSetTokens, NODE_TOKENS } from './tokens.ts';
 
 /** The port of the web UI in its container, and by default on the machine. */
 export const WEB_PORT = 8080;
-const IMAGE = 'localhost/gossip:dev';
+/** The image that the manual has users build. */
+export const IMAGE = 'localhost/gossip:dev';
 const IMAGE_VARIABLE = `\${GOSSIP_IMAGE:-${IMAGE}}`;
 const HOW_TO_BUILD = `# First build the image in a clone of Gossip, or set GOSSIP_IMAGE to one that you have built:
 #   docker build --tag ${IMAGE} .
@@ -136,8 +136,8 @@ function passTokens(
 
 /** Creates what both kinds of files have. `flags` tell a runner or the web UI about the nodes. */
 async function createParts(origin: MeasuredPlanGraph, firstPort?: number, period?: string) {
-  const { graph } = origin.graph.source;
-  const addresses = listNamedAddresses(graph.nodeCount, `node-${INDEX}`);
+  const labels = listLabels(origin.graph.source.graph);
+  const addresses = labels.map((_, node) => toNamedAddress(`node-${node}`));
   const code = await readCode(origin.plan.algorithm);
   const hasCode = code.length > 0;
   const mounts = code.map(({ target }, index) => ({ source: `strategy-${index}`, target }));
@@ -152,7 +152,7 @@ async function createParts(origin: MeasuredPlanGraph, firstPort?: number, period
     const service = {
       ...gossip,
       command: ['node'],
-      labels: { 'io.gossip.label': escapeDollars(labelOf(graph, node)) },
+      labels: { 'io.gossip.label': escapeDollars(labels[node]) },
       environment: period ? withPeriod(variables, period) : variables,
       healthcheck: createHealthCheck(port, addresses.length),
       ...(node === 0 && { ports: [`${nodeAddress}:${port}`] }),

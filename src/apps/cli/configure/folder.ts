@@ -1,11 +1,10 @@
 /** The folder of `gossip configure --format env`. */
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { formatCount, shellPath, shellWord, visibleLine } from '../../../base/text/index.ts';
-import { formatVariables } from '../../../runner/node-variables.ts';
+import { formatCount, shellPath, shellWord } from '../../../base/text/index.ts';
 import { type OutputFile, writeOutputs } from '../output/write-outputs.ts';
 import { notice } from '../terminal/print.ts';
-import type { DescribedNode } from './nodes.ts';
+import { type DescribedNode, formatNodeFile } from './nodes.ts';
 import { formatOffer, needsTokens } from './own-clocks.ts';
 import { createTokenFiles, formatSetTokens } from './tokens.ts';
 
@@ -38,7 +37,7 @@ export async function writeFolder(
     `--hosts ${shellWord(nodes.map(({ address }) => address).join())}`,
   ];
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')}. Start each node, and then the runner:
-  gossip node --variables ${shellPath(locateVariables(folder, 0))}
+  gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
   gossip runner ${shellPath(simulation)} ${flags.join(' ')}`);
 }
 
@@ -60,7 +59,7 @@ export async function writeFolderWithPeriod(
   const serve = tokens ? 'GOSSIP_TOKEN= gossip serve' : 'gossip serve';
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node.
 ${setTokens}Start each node:
-  gossip node --variables ${shellPath(locateVariables(folder, 0))}
+  gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
 Give one of them news, which is a value below their minimum:
   ${formatOffer(addresses[0], variables)}
 Look at another one, or at all of them under Nodes in the web UI:
@@ -68,8 +67,22 @@ Look at another one, or at all of them under Nodes in the web UI:
   ${serve} --hosts ${shellWord(addresses.join())}${insecure}`);
 }
 
-function locateVariables(folder: string, node: number): string {
-  return join(folder, `node-${node}.env`);
+function locateVariables(folder: string, { id }: DescribedNode): string {
+  // The prefix keeps a label such as "tokens", or "con" on Windows, from naming another file.
+  return join(folder, `node-${id}.env`);
+}
+
+/** Returns the paths of the nodes' files that are in a folder already. A user's own files and copies are not among them. */
+async function findNodeFiles(folder: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const name of await readdir(folder).catch(() => [])) {
+    const [, id] = /^node-(.+)\.env$/.exec(name) ?? [];
+    if (id === undefined) continue;
+    const path = join(folder, name);
+    const text = await readFile(path, 'utf8').catch(() => '');
+    if (text.startsWith(/^\d+$/.test(id) ? '# "' : `# "${id}"`)) paths.push(path);
+  }
+  return paths;
 }
 
 async function writeFiles(
@@ -77,18 +90,19 @@ async function writeFiles(
   nodes: readonly DescribedNode[],
   others: readonly OutputFile[],
 ): Promise<void> {
-  const files = nodes.map(({ label, variables }, node) => ({
+  const files = nodes.map((node) => ({
     path: locateVariables(folder, node),
-    text: `# ${visibleLine(JSON.stringify(label))}\n${formatVariables(variables)}`,
+    text: formatNodeFile(node.label, node.variables),
   }));
   const written = [...files.map(({ path, text }) => ({ path, content: text })), ...others];
   const paths = new Set(written.map(({ path }) => path));
   // The files of an earlier graph would start nodes that do not belong to this one.
-  const obsolete = (await readdir(folder).catch(() => []))
-    .filter((name) => /^node-\d+\.env$/.test(name) && !paths.has(join(folder, name)))
-    .map((name) => ({ path: join(folder, name), content: null }));
+  const obsolete = (await findNodeFiles(folder))
+    .filter((path) => !paths.has(path))
+    .map((path) => ({ path, content: null }));
+  // They go first: where names ignore case, one of them may be the file of a label whose case has changed.
   await writeOutputs(
-    [...written, ...obsolete].map((file) => ({ ...file, flag: '--output' })),
+    [...obsolete, ...written].map((file) => ({ ...file, flag: '--output' })),
     folder,
   );
   warnAboutDocker(files);

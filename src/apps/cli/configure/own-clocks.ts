@@ -15,11 +15,11 @@ const RUNNER_SETTINGS = ['repetitions', 'redraw', 'maxRounds', 'tolerance', 'vis
 
 /** Throws GossipError `input` for flags that need a runner. */
 export function rejectRunnerFlags(flags: { readonly format: string }): void {
-  if (flags.format === 'kubernetes')
-    throw inputError(
-      '--period does not apply to --format kubernetes, because the operator always starts a runner: remove the flag, or use --format compose, env or json',
-    );
-  const given = [...RUNNER_SETTINGS, 'name', 'results'].find((name) => Object.hasOwn(flags, name));
+  // On Kubernetes, --name names the objects.
+  const others = flags.format === 'kubernetes' ? ['keep', 'nodesPerHost', 'tls'] : ['name'];
+  const given = [...RUNNER_SETTINGS, 'results', ...others].find((name) =>
+    Object.hasOwn(flags, name),
+  );
   if (given === undefined) return;
   throw inputError(
     `${toFlag(given)} does not apply to nodes with --period, which have no runner and store no runs: remove one of the two flags`,
@@ -44,9 +44,13 @@ export function checkForOwnClocks({ simulation, plan }: PlannedSimulation): void
 }
 
 /** Turns the variables of a node that a runner drives into those of a node with this period. On a network, it needs tokens. */
-export function withPeriod({ REPETITIONS, ...variables }: Variables, period: string): Variables {
-  const isOnNetwork = !isLoopback(variables.PEER_HOST);
-  return { ...variables, GOSSIP_PERIOD: period, ...(isOnNetwork && { REQUIRE_TOKEN: 'True' }) };
+export function withPeriod(
+  { REPETITIONS, PEER_HOST, ...variables }: Variables,
+  period: string,
+): Variables {
+  // On a network, such a node listens on IPv4 and IPv6 by default.
+  const access: Variables = isLoopback(PEER_HOST) ? { PEER_HOST } : { REQUIRE_TOKEN: 'True' };
+  return { ...variables, ...access, GOSSIP_PERIOD: period };
 }
 
 /** Checks whether a node does not start without tokens. */
@@ -56,7 +60,8 @@ export function needsTokens({ REQUIRE_TOKEN }: Variables): boolean {
 
 /** Returns a curl command that offers a value below the start values of all nodes, if an int32 can be. */
 export function formatOffer(address: string, nodes: readonly Variables[]): string {
-  const minimum = Math.min(...nodes.map(({ NODE_VALUE }) => Number(NODE_VALUE)));
+  // A node that draws its own value has at least 0.
+  const minimum = Math.min(...nodes.map(({ NODE_VALUE }) => Number(NODE_VALUE ?? 0)));
   const body = JSON.stringify({ value: Math.max(minimum - 1, MIN_VALUE) });
   const flags = `-H 'Content-Type: application/json' -d '${body}' -w '\\n' http://${address}/gossip.v1.NewsService/OfferValue`;
   if (!needsTokens(nodes[0])) return `curl ${flags}`;

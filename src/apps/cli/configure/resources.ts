@@ -51,11 +51,15 @@ export function formatClusterResources(
     metadata: { name: configMapName(name, files) },
     data: files.data,
   }));
-  const objects = [
+  return formatForKubectl([
     ...labeledGraphs([submission]).map(buildGraph),
     ...configMaps,
     submission.resource,
-  ];
+  ]);
+}
+
+/** Returns a YAML file with objects for `kubectl apply`, and warns if that command may refuse their size. */
+export function formatForKubectl(objects: readonly object[]): string {
   // The copy also has the namespace, and a few more characters are escaped in it.
   if (
     objects.some((object) => Buffer.byteLength(JSON.stringify(object)) > 0.9 * MAX_ANNOTATION_BYTES)

@@ -12,6 +12,8 @@ import { notice } from '../terminal/print.ts';
 
 /** The variables that each node needs. */
 export const NODE_TOKENS = ['GOSSIP_TOKEN', 'PEER_TOKEN'];
+/** The words with which a shell assigns new tokens. */
+const NEW_TOKENS = NODE_TOKENS.map((name) => `${name}=$(openssl rand -hex 16)`).join(' ');
 
 /** Returns the path of the tokens beside the file of --output, or undefined if the output is no file. */
 export function locateTokens(output?: string): string | undefined {
@@ -46,8 +48,13 @@ export async function writeWithTokens(output: string | undefined, text: string):
 
 /** Returns the command of a POSIX shell that exports the tokens of a file, or new ones. */
 export function formatSetTokens(path?: string): string {
-  if (path === undefined)
-    return `export ${NODE_TOKENS.map((name) => `${name}=$(openssl rand -hex 16)`).join(' ')}`;
+  if (path === undefined) return `export ${NEW_TOKENS}`;
   // A shell looks for a name without a folder in PATH.
   return `set -a; . ${shellPath(path.includes(sep) ? path : `./${path}`)}; set +a`;
+}
+
+/** Returns the command of a POSIX shell that creates a Secret with new tokens. It fails if the Secret exists. */
+export function formatCreateSecret(secret: string): string {
+  // printf is built into the shell, so no process has a token as an argument.
+  return `printf '%s\\n' ${NEW_TOKENS} | kubectl create secret generic ${secret} --from-env-file=/dev/stdin`;
 }

@@ -13,7 +13,7 @@ import {
 import { isEncrypted } from './secret.ts';
 
 /** The ports of DNS servers, which are 5353 with OpenShift and 8053 with Gardener. */
-const DNS_PORTS = [
+export const DNS_PORTS = [
   ...[53, 5353, 8053].map((port) => ({ protocol: 'UDP', port })),
   { protocol: 'TCP', port: 53 },
 ];

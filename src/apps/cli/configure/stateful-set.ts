@@ -1,0 +1,139 @@
+/** The file of `gossip configure --period --format kubernetes`, which needs no operator. */
+import { inputError } from '../../../base/errors/index.ts';
+import { formatCount, quoted } from '../../../base/text/index.ts';
+import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
+import {
+  type Files,
+  isClusterName,
+  MAX_NAME_LENGTH,
+  namePeerService,
+  nameSecret,
+} from '../../../kubernetes/standalone/cluster.ts';
+import { buildClusterObjects } from '../../../kubernetes/standalone/objects.ts';
+import { locateFiles } from '../../../kubernetes/standalone/stateful-set.ts';
+import {
+  MAX_CONFIG_MAP_BYTES,
+  readCodeFiles,
+  rejectUnsentImports,
+} from '../../../kubernetes/submit/code-files.ts';
+import { MAX_MEMBERS } from '../../../node/neighbors/neighbors.ts';
+import type { Variables } from '../../../node/variables.ts';
+import { createPortVariables, createStrategyVariables } from '../../../runner/node-variables.ts';
+import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
+import type { SettingName } from '../../../simulator/model/settings.ts';
+import type { PlannedSimulation, SimulationPlan } from '../../../simulator/plan/index.ts';
+import { type CodeFlags, codeFolders } from '../flags/code-folders.ts';
+import { writeTexts } from '../output/write-texts.ts';
+import { notice } from '../terminal/print.ts';
+import { IMAGE } from './compose.ts';
+import { formatNodeFile, listLabels, toNamedAddress } from './nodes.ts';
+import { withPeriod } from './own-clocks.ts';
+import { formatForKubectl } from './resources.ts';
+import { createSiteVariables } from './sites.ts';
+import { formatCreateSecret } from './tokens.ts';
+
+interface StatefulSetFlags extends CodeFlags {
+  readonly name?: string;
+  readonly image?: string;
+  readonly output?: string;
+}
+
+/** The default name without a graph. It lacks the number of nodes, so that another number changes the same cluster. */
+const DEFAULT_NAME = 'gossip';
+const STRATEGIES = locateFiles('strategies');
+
+/** The settings that need a graph, or variables that differ between the pods. */
+const GRAPH_SETTINGS: readonly SettingName[] = [
+  'seed',
+  'start',
+  'sources',
+  'randomInitialization',
+  'connect',
+  'orderNodes',
+  'communities',
+  'measureDecimals',
+];
+
+/**
+ * Writes or prints the objects of nodes with a period, and says how to create their Secret.
+ *
+ * @throws GossipError `input` if Kubernetes cannot take them, or if nodes that join cannot follow the simulation
+ */
+export async function writeStatefulSet(
+  planned: PlannedSimulation,
+  period: string,
+  flags: StatefulSetFlags,
+): Promise<void> {
+  const { plan } = planned;
+  const [{ source }] = plan.graphs;
+  const joins = plan.spec.nodes !== undefined && plan.spec.nodeTable === undefined;
+  const { name = joins ? DEFAULT_NAME : source.name, image = IMAGE, output } = flags;
+  if (!isClusterName(name))
+    throw inputError(
+      `Kubernetes cannot name the objects ${quoted(name)}: give a --name of at most ${MAX_NAME_LENGTH} lowercase letters, digits and "-", which begins with a letter and does not end with "-"`,
+    );
+  const objects = buildClusterObjects({
+    name,
+    image,
+    replicas: source.graph.nodeCount,
+    variables: joins ? createJoinVariables(planned, name, period) : {},
+    files: {
+      ...(!joins && { variables: await createPodFiles(planned, name, period) }),
+      ...(plan.algorithm.sha256 !== null && { strategies: readStrategies(plan, flags) }),
+    },
+  });
+  const createSecret = formatCreateSecret(nameSecret(name));
+  const header = `# Node services with a period of ${period}, which clients reach at ${name}:${HOST_PORT}. Written by gossip configure.
+# Create the Secret with their tokens once, in the namespace in which you apply this file:
+#   ${createSecret}
+`;
+  await writeTexts(output, [header, formatForKubectl(objects)]);
+  notice(`the pods need a Secret with their tokens; to create it once: ${createSecret}`);
+}
+
+function createJoinVariables(planned: PlannedSimulation, name: string, period: string): Variables {
+  validateJoin(planned);
+  const JOIN = namePeerService(name);
+  const strategy = createStrategyVariables(planned.plan, STRATEGIES);
+  return withPeriod({ JOIN, ...strategy, ...createPortVariables(toNamedAddress(JOIN)) }, period);
+}
+
+function validateJoin({ simulation: { spec }, plan: { algorithm } }: PlannedSimulation): void {
+  if (spec.nodes! > MAX_MEMBERS)
+    throw inputError(
+      `--nodes is ${spec.nodes}, but at most ${MAX_MEMBERS} pods can join one cluster: use fewer, or give a graph instead`,
+    );
+  if (algorithm.strategy.measures.length > 0)
+    throw inputError(
+      `--algorithm ${algorithm.name} needs measures of a graph, which the pods of --nodes do not have: use default, overdue or untold, or give a graph instead`,
+    );
+  const given = GRAPH_SETTINGS.find((setting) => spec[setting] !== undefined);
+  if (given === undefined) return;
+  throw inputError(
+    `${toFlag(given)} does not apply to the pods of --nodes, which have no graph and share their variables: remove it, or give a graph instead`,
+  );
+}
+
+/** A node has the name of its pod and not its label, because the pod's volume opens only under the same name. */
+async function createPodFiles(
+  planned: PlannedSimulation,
+  name: string,
+  period: string,
+): Promise<Files> {
+  const labels = listLabels(planned.plan.graphs[0].source.graph);
+  const pods = labels.map((_, node) => `${name}-${node}`);
+  const addresses = pods.map((pod) => toNamedAddress(`${pod}.${namePeerService(name)}`));
+  const sites = await createSiteVariables(planned, pods, addresses, STRATEGIES);
+  const texts = sites.map((site, node) => formatNodeFile(labels[node], withPeriod(site, period)));
+  const bytes = Buffer.byteLength(texts.join(''));
+  if (bytes > MAX_CONFIG_MAP_BYTES)
+    throw inputError(
+      `the variables of the pods have ${formatCount(bytes, 'byte')}, but a ConfigMap holds at most ${formatCount(MAX_CONFIG_MAP_BYTES, 'byte')}: use a graph with fewer edges, or a shorter --name`,
+    );
+  return Object.fromEntries(pods.map((pod, node) => [`${pod}.env`, texts[node]]));
+}
+
+function readStrategies({ algorithm }: SimulationPlan, flags: CodeFlags): Files {
+  rejectUnsentImports('strategies', algorithm);
+  return readCodeFiles('strategies', codeFolders(flags).strategies).data;
+}
