@@ -43,6 +43,8 @@ export interface NodeSetup extends RunSettings {
 export interface DriverSettings extends RetrySettings {
   /** Returns the nodes in the order of their turns. It is called before the first run, and after each failure. */
   connect(): Promise<readonly DrivenNode[]>;
+  /** As `NodeProvider.explain`. */
+  explain?(error: unknown): Promise<unknown>;
   readonly signal: AbortSignal;
 }
 
@@ -63,7 +65,7 @@ const BACKOFF_MS = 1000;
 
 /** Creates a driver. It does not close the clients of the nodes. */
 export function createNodeDriver(settings: DriverSettings): NodeDriver {
-  const { connect, signal } = settings;
+  const { connect, explain, signal } = settings;
   const runnerId = crypto.randomUUID();
   let nodes: readonly DrivenNode[] = [];
   /** The ids that are no sign of a later runner: ours, none, and those that the nodes had before. */
@@ -127,11 +129,15 @@ export function createNodeDriver(settings: DriverSettings): NodeDriver {
       if (failures > 0) await sleep(failures * BACKOFF_MS, undefined, { signal });
       if (next === null) nodes = await connect();
       next = null;
-      await (canReset ? reset(nodes) : configure(setup, run, repetition));
-      const group = createNodeGroup(nodes, startStates, () => check(setup, run));
-      const result = await executeRun(group, setup, repetition, signal, onRound);
-      next = { setup, run: run + 1 };
-      return { ...result, counts: { ...result.counts, ...group.counts } };
+      try {
+        await (canReset ? reset(nodes) : configure(setup, run, repetition));
+        const group = createNodeGroup(nodes, startStates, () => check(setup, run));
+        const result = await executeRun(group, setup, repetition, signal, onRound);
+        next = { setup, run: run + 1 };
+        return { ...result, counts: { ...result.counts, ...group.counts } };
+      } catch (error) {
+        throw explain === undefined || signal.aborted ? error : await explain(error);
+      }
     });
 }
 

@@ -16,6 +16,8 @@ export interface NodeProvider {
    * again after a run has failed. The nodes of the call before are then no longer needed.
    */
   connect(origin: MeasuredPlanGraph, signal: AbortSignal): Promise<readonly ConnectedNode[]>;
+  /** Returns a plainer error for a failed call if it knows the cause, such as a killed process, and else the same. */
+  explain?(error: unknown): Promise<unknown>;
   /** Closes the clients, and stops the nodes if it has started them. */
   close(): Promise<void>;
 }
@@ -28,6 +30,7 @@ export function createNodeExecutor(
 ): Executor {
   const abort = new AbortController();
   const { signal } = abort;
+  const { explain } = provider;
   let nodes: readonly ConnectedNode[] = [];
   let isRunning = false;
   let last: RunSetup | undefined;
@@ -45,7 +48,7 @@ export function createNodeExecutor(
     async execute(setup, repetition, onRound) {
       const origin = setup.origin!;
       if (origin.plan !== last?.origin?.plan || origin.graph !== last.origin.graph)
-        drive = createNodeDriver({ ...retry, signal, connect: () => connect(origin) });
+        drive = createNodeDriver({ ...retry, signal, explain, connect: () => connect(origin) });
       if (setup !== last) nodeSetup = toNodeSetup(setup);
       last = setup;
       isRunning = true;

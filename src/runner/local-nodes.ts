@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import pLimit from 'p-limit';
-import { type Message, msg, setting, withErrorPlace } from '../base/errors/index.ts';
+import { GossipError, type Message, msg, setting, withErrorPlace } from '../base/errors/index.ts';
 import { labelOf } from '../graph/index.ts';
 import { allOrClose, type ConnectedNode, closeAll } from '../node/client.ts';
 import { NODE_VARIABLES, type Variables } from '../node/variables.ts';
@@ -24,6 +25,7 @@ export interface LocalNodes extends NodeProvider {
     signal: AbortSignal,
     down?: readonly number[],
   ): Promise<readonly ConnectedNode[]>;
+  explain(error: unknown): Promise<unknown>;
   /** Returns the nodes of the last call of `connect`, their token, and what they run. */
   current(): {
     readonly nodes: readonly ConnectedNode[];
@@ -39,6 +41,8 @@ export interface LocalNodes extends NodeProvider {
 const HOST = '127.0.0.1';
 /** A process loads its handlers at the first call. If all did so at once, the calls could miss their deadline. */
 const CONCURRENT_CONNECTIONS = 8;
+/** How long the end of a process may be reported after a call to it has failed, in milliseconds. */
+const EXIT_DELAY_MS = 500;
 
 /**
  * Creates a provider whose processes serve one graph after the other. It replaces them only after a failure.
@@ -91,6 +95,14 @@ export function createLocalNodes(
     return token;
   }
 
+  async function explain(error: unknown): Promise<unknown> {
+    if (started === undefined) return error;
+    const ends = started.children.map(({ ended }) => ended);
+    const fate = await Promise.race([...ends, sleep(EXIT_DELAY_MS, null)]);
+    if (fate === null) return error;
+    return new GossipError('failed', msg`a node process ${fate}`, { cause: error });
+  }
+
   return {
     async connect(origin, signal, down = []) {
       const hasFailed = origin.plan === latest?.plan && origin.graph === latest.graph;
@@ -129,9 +141,12 @@ export function createLocalNodes(
             isDirect: true,
           }).finally(onConnect),
         ),
-      );
+      ).catch(async (error) => {
+        throw signal.aborted ? error : await explain(error);
+      });
       return nodes;
     },
+    explain,
     close,
     supervise(report) {
       const { children, token } = started!;

@@ -1,5 +1,4 @@
 /** `gossip cluster --news`. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { RUNNING_FOR } from '../../../analysis/best/running-cluster.ts';
 import {
   GossipError,
@@ -28,8 +27,6 @@ import type { Timings } from './answer.ts';
 import { type ClusterFlags, PERIODS } from './flags.ts';
 import { renderForCluster } from './messages.ts';
 
-/** How long the end of a process may be reported after a call to it has failed, in milliseconds. */
-const EXIT_DELAY_MS = 500;
 /** A longer wait is announced, because without a terminal nothing else shows that the command is working. In seconds. */
 const MAX_SILENT_SECONDS = 10;
 
@@ -148,8 +145,8 @@ async function measureAll(
     }
     return measured;
   } catch (error) {
-    await sleep(EXIT_DELAY_MS, undefined, { signal }).catch(() => {});
-    if (!death.signal.aborted) throw error;
+    const explained = signal.aborted ? error : await provider.explain(error);
+    if (!death.signal.aborted) throw explained;
     throw new GossipError('failed', msg`cannot time news, because ${death.signal.reason}`);
   }
 }
