@@ -4,6 +4,7 @@ import { formatCount, quoted } from '../../base/text/index.ts';
 import { components, labelOf } from '../../graph/index.ts';
 import { computeRunStart } from '../model/node/progress.ts';
 import { resolveDefault, type SettingName, settingsWhere } from '../model/settings.ts';
+import { MAX_COMPLETE_NODES } from '../networks/nodes-graph.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from './plan.ts';
 
 /** The most node services that a graph may have. */
@@ -91,6 +92,19 @@ export function validateNodeCount(
   if (nodes <= MAX_NODE_SERVICES) return;
   throw inputError(
     msg`the graph ${graph} has ${formatCount(nodes, 'node')}, but at most ${formatCount(MAX_NODE_SERVICES, 'node service')} can run: ${inMemory}`,
+  );
+}
+
+/**
+ * Throws GossipError `input` if a value of the flag for `nodes` is too large for node services. Call it before planning,
+ * which would first generate the graph, and name only the limits of simulations in memory.
+ */
+export function validateRequestedNodes(values: unknown, inMemory: Message = IN_MEMORY): void {
+  const nodes = Math.max(...[values ?? []].flat().map(Number));
+  if (!(nodes > MAX_NODE_SERVICES)) return;
+  const alternative = nodes > MAX_COMPLETE_NODES ? '' : msg`, or ${inMemory}`;
+  throw inputError(
+    msg`${setting('nodes')} is set to ${nodes}, but at most ${formatCount(MAX_NODE_SERVICES, 'node service')} can run: lower it${alternative}`,
   );
 }
 

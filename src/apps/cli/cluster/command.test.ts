@@ -17,7 +17,11 @@ for (const [line, expected] of [
   ['karate --news 1 --down 33', '--down 33 of 34 nodes leaves fewer than 2'],
   ['karate --news 1 --down 0.01', 'rounds to 0 nodes'],
   ['--nodes 2 --news 1 --down 0.5', 'leaves fewer than 2'],
-  ['--nodes 1001', 'at most 1,000 node services can run: simulate it with gossip run\n'],
+  [
+    '--nodes 1001',
+    'at most 1,000 node services can run: lower it, or simulate it with gossip run\n',
+  ],
+  ['--nodes 20000', '--nodes is set to 20000, but at most 1,000 node services can run: lower it\n'],
   ['karate --loss 0.1', "unknown option '--loss'"],
   ['maelstrom', 'has a Simulation'],
 ]) {

@@ -2,6 +2,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { formatCount } from '../../../base/text/index.ts';
 import { warnOfTimetable } from '../../../node/clock/period.ts';
 import type { SimulationPlan } from '../../../simulator/plan/index.ts';
+import { validateRequestedNodes } from '../../../simulator/plan/node-services.ts';
 import { openPlanner } from '../run/plan-from-flags.ts';
 import { notice } from '../terminal/print.ts';
 import type { ClusterFlags } from './flags.ts';
@@ -17,6 +18,7 @@ export async function planCluster(
   // In a plan, these two would ask for simulations that node services refuse.
   { period, runningFor, ...flags }: ClusterFlags,
 ): Promise<SimulationPlan[]> {
+  validateRequestedNodes(flags.nodes);
   const planWith = await openPlanner(paths, { ...flags, format: 'table', jobs: 1 }, true);
   const [{ simulation }] = await planWith({});
   if (!simulation.isPlain)
