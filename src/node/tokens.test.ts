@@ -57,13 +57,13 @@ testInTime('without a token, OfferValue works only on loopback and without a pro
 testInTime('with a period, a request over TCP must be sealed with PEER_TOKEN', () =>
   withNode(GUARDED, {}, async ({ peerPort, controller }) => {
     const sealWith = (token, value) => createSeal('b', [token]).seal({ value }).sealed;
-    for (const request of [
-      'stranger:-100',
-      'b:\t3\r\n',
-      `b:\t~${sealWith('', -100)}\r\n`,
-      `c:\t~${sealWith(GUARDED.PEER_TOKEN, -100)}\r\n`,
+    for (const [request, reply] of [
+      ['stranger:-100', ''],
+      ['b:\t3\r\n', ''],
+      [`b:\t~${sealWith('', -100)}\r\n`, 'refused\n'],
+      [`c:\t~${sealWith(GUARDED.PEER_TOKEN, -100)}\r\n`, 'refused\n'],
     ])
-      assert.is(await sendRaw(peerPort, request), '');
+      assert.is(await sendRaw(peerPort, request), reply);
     assert.is(controller.node.value(), 50);
     const reply = await sendRaw(peerPort, `b:\t~${sealWith(GUARDED.PEER_TOKEN, 3)}\r\n`);
     assert.match(reply, /^sim-g0-n5:\t~[\w+/=]+\r\n$/);

@@ -32,6 +32,11 @@ export function isLoopback(host: string): boolean {
   return /^(localhost|127(\.\d{1,3}){3}|::1|\[::1\])$/.test(host);
 }
 
+/** Returns a host without the brackets that an IPv6 address has before a port. */
+export function removeBrackets(host: string): string {
+  return host.replace(/^\[(.*:.*)\]$/, '$1');
+}
+
 /** Checks whether a text is an origin exactly as browsers send it: a scheme and a host, without a path. */
 export function isOrigin(text: string): boolean {
   return URL.canParse(text) && new URL(text).origin === text;

@@ -36,6 +36,11 @@ needs(test, 'IPv6')('a server on all addresses accepts IPv4 and IPv6', async () 
   assert.equal(await reach(createServer(), ['127.0.0.1', '::1']), ['127.0.0.1', '::1']);
 });
 
+test('an IPv6 address may have brackets', async () => {
+  const server = createServerWithoutIPv6();
+  await listenOn(server, { host: '[::]', port: 0 }, '').finally(() => server.close());
+});
+
 test('a server on all addresses accepts IPv4 if the kernel has no IPv6', async () => {
   assert.equal(await reach(createServerWithoutIPv6(), ['127.0.0.1']), ['127.0.0.1']);
 });

@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type ListenOptions, type Server } from 'node:net';
 import { inputError, type Message, msg, setting } from '../base/errors/index.ts';
-import { type Address, formatAddress } from './address.ts';
+import { type Address, formatAddress, removeBrackets } from './address.ts';
 
 /** All addresses of a machine: those of IPv6 and IPv4, or only the latter if the kernel has no IPv6. */
 export const ANY_ADDRESS = '::';
 
 /** The address and port to listen on. */
 export interface Listening {
-  /** An address or a host name. Defaults to all addresses of this machine. */
+  /** An address, with or without brackets, or a host name. Defaults to all addresses of this machine. */
   readonly host?: string;
   /** 0 selects a free port. */
   readonly port: number;
@@ -30,7 +30,7 @@ export async function listenOn(
   portSetting: Message,
   hostSetting = setting('host'),
 ): Promise<number> {
-  await bind(server, { port, host, backlog: 4096 }).catch((error) => {
+  await bind(server, { port, host: host && removeBrackets(host), backlog: 4096 }).catch((error) => {
     throw inputError(listenProblem(error, host, port, portSetting, hostSetting), { cause: error });
   });
   ownServers.set(server, portSetting);

@@ -44,10 +44,13 @@ interface ExchangeResponse {
 /**
  * Posts an exchange to a neighbor once, and follows no redirect. It resolves to the reason if the request certainly did
  * not arrive, and rejects after any other failure. Connect's clients do not tell these cases apart.
+ *
+ * @param isSealed whether the request is of no use to another machine, so that it may go to a last known address
  */
 export type PostExchange = (
   neighbor: Endpoint,
   request: ExchangeRequest,
+  isSealed?: boolean,
 ) => Promise<ExchangeResponse | { readonly unsent: string }>;
 
 /** Posts with `fetch`, whose errors do not say whether the request was sent. */
@@ -108,7 +111,8 @@ export function createHttpTransport(
         reason: timeout.aborted ? `no answer in ${deadline} ms` : reason,
       });
       try {
-        const response = await post(endpoint, { headers, body: JSON.stringify(message), signal });
+        const request = { headers, body: JSON.stringify(message), signal };
+        const response = await post(endpoint, request, 'sealed' in message);
         if ('unsent' in response) return fail('unreachable', response.unsent);
         const text = await readText(response, period ? MAX_SEALED_BYTES : MAX_PLAIN_BYTES);
         return toReply(endpoint.url, response.status, text, period && adviseOnToken(nameOption));

@@ -1,8 +1,9 @@
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { type Address, formatAddress } from '../../server/address.ts';
-import { lookUpIPv4First } from '../../server/lookup.ts';
+import { lookUpIPv4First, lookUpOrRecall } from '../../server/lookup.ts';
 import { EXCHANGE_DEADLINE, type PeerMessage, type PeerReply, refuse } from '../transport.ts';
 import { UNLIMITED } from './budget.ts';
+import { connectTo } from './connect.ts';
 import {
   type Framing,
   formatPeerMessage,
@@ -62,39 +63,48 @@ export function createTcpClient(
     return null;
   }
 
-  function openFor(key: string, address: Address): Socket {
-    const socket = open(address);
-    if (onConnect) socket.once('connect', () => onConnect(socket.localAddress));
-    return socket.once('close', () => {
-      if (idle.get(key)?.socket === socket) idle.delete(key);
-    });
+  /** Resolves to the reason if it fails. */
+  async function open(address: Address, isSealed: boolean, signal?: AbortSignal) {
+    const key = formatAddress(address);
+    const lookUp = isSealed ? lookUpOrRecall : lookUpIPv4First;
+    try {
+      const socket = await connectTo(address, lookUp, deadline, signal);
+      onConnect?.(socket.localAddress);
+      return socket.unref().once('close', () => {
+        if (idle.get(key)?.socket === socket) idle.delete(key);
+      });
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }
+
+  function close(): void {
+    for (const { socket } of idle.values()) socket.destroy();
+    idle.clear();
   }
 
   return {
     async exchange(address, message, framing = 'keep-alive', advice, signal) {
       const key = formatAddress(address);
-      const socket = takeIdle(key) ?? openFor(key, address);
-      const endsAt = performance.now() + REUSE_WINDOW_MS['sealed' in message ? 'sealed' : 'plain'];
+      const isSealed = 'sealed' in message;
+      const startedAt = performance.now();
+      const reused = takeIdle(key);
+      const socket = reused ?? (await open(address, isSealed, signal));
+      if (typeof socket === 'string') return { kind: 'unreachable', reason: socket };
       const abandon = (): void => void socket.destroy();
       signal?.addEventListener('abort', abandon);
-      const reply = await exchangeOn(socket, message, framing, deadline, advice);
+      const request = { message, framing, advice, isReused: reused !== null, startedAt };
+      const reply = await exchangeOn(socket, request, deadline);
       signal?.removeEventListener('abort', abandon);
+      // After a change of this machine's address, or of its NAT, each of the others would cost a deadline too.
+      if (reused !== null && reply.kind === 'lost') close();
+      const endsAt = startedAt + REUSE_WINDOW_MS[isSealed ? 'sealed' : 'plain'];
       if (socket.destroyed || idle.has(key) || !mayKeep(socket)) socket.destroy();
       else idle.set(key, { socket, endsAt });
       return reply;
     },
-    close() {
-      for (const { socket } of idle.values()) socket.destroy();
-      idle.clear();
-    },
+    close,
   };
-}
-
-function open({ host, port }: Address): Socket {
-  // An error closes the socket, and only an exchange in progress has to report it.
-  return connect({ host, port, lookup: lookUpIPv4First, noDelay: true })
-    .on('error', () => {})
-    .unref();
 }
 
 /** Data on an idle connection is a goodbye, or would be taken for the next reply. */
@@ -102,26 +112,27 @@ function closeIdle(this: Socket): void {
   this.destroy();
 }
 
+interface Request {
+  readonly message: PeerMessage;
+  readonly framing: Framing;
+  readonly advice?: string;
+  readonly isReused: boolean;
+  /** When the deadline began, as a time of `performance.now()`. */
+  readonly startedAt: number;
+}
+
 /** Closes the socket, unless the request and the reply say that it can carry another exchange. */
 function exchangeOn(
   socket: Socket,
-  message: PeerMessage,
-  framing: Framing,
+  { message, framing, advice, isReused, startedAt }: Request,
   deadline: number,
-  advice?: string,
 ): Promise<PeerReply> {
   const { promise, resolve } = Promise.withResolvers<PeerReply>();
-  const timer = setTimeout(fail, deadline, `no answer in ${deadline} ms`);
-  const isReused = !socket.connecting;
-  let isSent = false;
+  const remaining = Math.max(Math.round(startedAt + deadline - performance.now()), 0);
+  const timer = setTimeout(fail, remaining, `no answer in ${deadline} ms`);
   const isSealed = 'sealed' in message;
   const read = isSealed ? readSealed() : readPlain();
   let received = 0;
-
-  function send(): void {
-    isSent = true;
-    socket.write(formatPeerMessage(message, framing));
-  }
 
   function settle(reply: PeerReply, keepsAlive = false): void {
     clearTimeout(timer);
@@ -132,7 +143,7 @@ function exchangeOn(
   }
 
   function fail(reason: string): void {
-    settle({ kind: isSent ? 'lost' : 'unreachable', reason });
+    settle({ kind: 'lost', reason });
   }
 
   function withAdvice(reason: string): string {
@@ -163,7 +174,6 @@ function exchangeOn(
   }
 
   socket.on('data', onData).on('error', onError).on('close', onClose);
-  if (isReused) send();
-  else socket.once('connect', send);
+  socket.write(formatPeerMessage(message, framing));
   return promise;
 }

@@ -1,8 +1,8 @@
-import { lookup } from 'node:dns/promises';
-import type { AddressInfo } from 'node:net';
-import { formatAddress, isLoopback } from '../../server/address.ts';
+import { type AddressInfo, isIPv4 } from 'node:net';
+import { formatAddress } from '../../server/address.ts';
 import { throttleLog } from '../../server/http/index.ts';
 import { isWildcard, listenOn } from '../../server/listening.ts';
+import { recall } from '../../server/lookup.ts';
 import { isLocalNode, type Seed, UNPRIVILEGED_PORT } from '../names.ts';
 import {
   adviseOnToken,
@@ -13,6 +13,7 @@ import {
 import type { SocketBudget } from './budget.ts';
 import { createTcpClient } from './client.ts';
 import { readPlain, readSealed } from './messages.ts';
+import { chooseOwnHost, findPeerHost } from './own-address.ts';
 import { createTcpServer } from './server.ts';
 
 /** The peer port of the original Python implementation, which needs a privilege on most systems. */
@@ -23,16 +24,14 @@ export function findCallerHost(settings: PeerSettings): string | undefined {
   return isLocalNode(settings) ? '127.0.0.1' : undefined;
 }
 
-/** Returns a seed once for each address of its host, or unchanged if it has a URL or the lookup fails. */
+/** Returns a seed once for each address of its host, or unchanged if it has a URL or no address is known in a moment. */
 export async function resolveSeed(seed: Seed): Promise<Seed[]> {
   const { host, port, url } = seed.address;
-  const found = url ? [] : await lookup(host, { all: true }).catch(() => []);
-  // As in `lookUpIPv4First`, a node may listen only on the IPv4 address of a name that has both.
-  const preferred = found.filter(({ family }) => family === 4);
-  const addresses = (preferred.length > 0 ? preferred : found).map(({ address }) => address);
-  return found.length > 0
-    ? addresses.map((host) => ({ ...seed, address: { host, port } }))
-    : [seed];
+  const found = url ? undefined : await recall(host);
+  if (found === undefined) return [seed];
+  // A node may listen only on the IPv4 address of a name that has both.
+  const addresses = found.some(isIPv4) ? found.filter(isIPv4) : found;
+  return addresses.map((host) => ({ ...seed, address: { host, port } }));
 }
 
 /** Creates the TCP transport of one node. messages.ts describes its protocol. */
@@ -52,10 +51,8 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
   let ownHost: string | undefined;
   let listensOnAll = false;
 
-  /** Keeps the first address beyond loopback, so that a machine with several does not alternate between them. */
   function noteHost(localAddress?: string): void {
-    if (listensOnAll && (ownHost === undefined || isLoopback(ownHost)))
-      ownHost = localAddress?.replace(/^::ffff:/, '') ?? ownHost;
+    if (listensOnAll) ownHost = chooseOwnHost(ownHost, localAddress);
   }
 
   /** Returns what may help if a neighbor rejects a request. */
@@ -82,19 +79,27 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
         logThrottled(`refused a message ${problem}`, { from: socket.remoteAddress });
         return null;
       };
-      const { server, close } = createTcpServer(respond, budget, isSealed ? readSealed : readPlain);
+      const createServer = () =>
+        createTcpServer(respond, budget, isSealed ? readSealed : readPlain);
+      const servers = [createServer()];
+      const [{ server }] = servers;
       const address = { host: settings.peerHost ?? (await findPeerHost(settings)), port };
       port = await listenOn(server, address, nameOption('peerPort'), nameOption('peerHost'));
       const bound = (server.address() as AddressInfo).address;
       listensOnAll = isWildcard(bound);
       if (!listensOnAll) ownHost = bound;
+      if (isSealed && settings.peerHost === undefined && bound === '127.0.0.1') {
+        // No single socket covers both loopback addresses. The machine may lack the second one.
+        servers.push(createServer());
+        await listenOn(servers[1].server, { host: '::1', port }, '').catch(() => {});
+      }
       return {
         port,
         host: bound,
         async close() {
           client.close();
           // Only a runner's run suffers from a lost exchange, and a frozen neighbor would use up the whole wait.
-          await close(isSealed ? 0 : undefined);
+          await Promise.all(servers.map(({ close }) => close(isSealed ? 0 : undefined)));
         },
       };
     },
@@ -105,14 +110,4 @@ export function createTcpTransport(settings: PeerSettings, budget?: SocketBudget
       return reply;
     },
   };
-}
-
-/** Returns the address at which the neighbors expect the node, or undefined for all addresses. */
-async function findPeerHost(settings: PeerSettings): Promise<string | undefined> {
-  const isLocal = isLocalNode(settings);
-  if (isLocal && !isLoopback(settings.name)) return '127.0.0.1';
-  if (!isLocal && settings.seeds.length > 0) return undefined;
-  const found = await lookup(settings.name, { family: 4 }).catch(() => undefined);
-  // A local node may have no token.
-  return found?.address ?? (isLocal ? '127.0.0.1' : undefined);
 }

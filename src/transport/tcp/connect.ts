@@ -1,0 +1,77 @@
+import { connect, isIP, type Socket } from 'node:net';
+import type { Address } from '../../server/address.ts';
+import type { LookUp } from '../../server/lookup.ts';
+
+/** The head start of each address over the next, in milliseconds. */
+const ATTEMPT_DELAY_MS = 250;
+
+/**
+ * Connects to the first address of a host that answers. As in RFC 8305 (Happy Eyeballs), an attempt goes on when the
+ * next one begins. `net.connect` would end it, and so fail on a slow link.
+ *
+ * @param deadline for the lookup and all attempts, in milliseconds
+ * @returns a socket whose errors only close it, unless the caller listens for them
+ * @throws an error whose message gives the reason
+ */
+export function connectTo(
+  { host, port }: Address,
+  lookUp: LookUp,
+  deadline: number,
+  signal?: AbortSignal,
+): Promise<Socket> {
+  const { promise, resolve, reject } = Promise.withResolvers<Socket>();
+  const attempts = new Set<Socket>();
+  const reasons: string[] = [];
+  const timeout = setTimeout(expire, deadline);
+  let delay: NodeJS.Timeout | undefined;
+  let isOver = false;
+
+  function end(): void {
+    isOver = true;
+    clearTimeout(timeout);
+    clearTimeout(delay);
+    signal?.removeEventListener('abort', abandon);
+    for (const socket of attempts) socket.destroy();
+  }
+
+  function fail(reason: string): void {
+    end();
+    reject(new Error(reason));
+  }
+
+  function abandon(): void {
+    fail('the call was abandoned');
+  }
+
+  function expire(): void {
+    const step = attempts.size === 0 ? ` to the lookup of ${host}` : '';
+    fail(`no answer${step} in ${deadline} ms`);
+  }
+
+  function attemptNext(addresses: string[]): void {
+    if (isOver) return;
+    clearTimeout(delay);
+    if (addresses.length === 0) {
+      if (attempts.size === 0) fail(reasons.join('; '));
+      return;
+    }
+    const socket = connect({ host: addresses.shift(), port, noDelay: true });
+    attempts.add(socket);
+    delay = setTimeout(attemptNext, ATTEMPT_DELAY_MS, addresses);
+    socket.on('error', ({ message }) => {
+      attempts.delete(socket);
+      reasons.push(message);
+      attemptNext(addresses);
+    });
+    socket.once('connect', () => {
+      attempts.delete(socket);
+      end();
+      resolve(socket);
+    });
+  }
+
+  signal?.addEventListener('abort', abandon);
+  const found = isIP(host) ? Promise.resolve([host]) : lookUp(host);
+  found.then((addresses) => attemptNext([...addresses])).catch(({ message }) => fail(message));
+  return promise;
+}
