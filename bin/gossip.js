@@ -12,6 +12,7 @@ Or run "npm run package" in a checkout and install the resulting tarball, which 
   process.exitCode = 2;
 } else {
   if (process.argv[2] === 'node' && !process.argv.includes('--large-heap')) preferLittleMemory();
+  if (process.argv[2] === 'node' && !process.argv.includes('--with-parent')) allowSlowLookups();
   const {
     HOME,
     LOCALAPPDATA,
@@ -39,6 +40,15 @@ function preferLittleMemory() {
     process.getBuiltinModule(`node:${name}`);
   const v8 = process.getBuiltinModule('node:v8');
   v8.setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=20 --no-turbofan');
+}
+
+/**
+ * The lookup of a dead neighbor's name may hold a thread for minutes. Lookups get half of libuv's threads, by default
+ * two, and files keep the rest. The pool reads its size at its first use. The many nodes of a parent have no names to
+ * look up.
+ */
+function allowSlowLookups() {
+  process.env.UV_THREADPOOL_SIZE ??= '64';
 }
 
 /** Runs this command on the Node that `npm ci` installed in the checkout, or says how to get a newer Node. */

@@ -3,7 +3,13 @@
  * processes may start at once, so it is bundled without the other commands.
  */
 import { hostCommand, loadNodeCommand } from './node/command.ts';
+import { abandonThreads, exitSoon } from './node/prompt-exit.ts';
 import { runProcess } from './program/process.ts';
 import { runProgram } from './program/program.ts';
 
-runProcess((args) => runProgram({ node: loadNodeCommand, host: async () => hostCommand }, args));
+runProcess(async (args) => {
+  const code = await runProgram({ node: loadNodeCommand, host: async () => hostCommand }, args);
+  exitSoon(code);
+  return code;
+});
+process.on('exit', abandonThreads);
