@@ -6,7 +6,7 @@
  * variables.ts declares a node's environment variables, environment.ts reads them into the options of options.ts, and
  * settings.ts validates those. For the nodes of a graph, ../runner/node-variables.ts computes the values.
  *
- * open-node.ts assembles a node from node.ts (its state), weights.ts, storage.ts, controller/ and a transport.
+ * open-node.ts assembles a node from node.ts (its state), weights.ts, saved/, controller/ and a transport.
  * Its turns come from a runner, or from clock/ if it has a period. It then holds entries/, exchanges them in the calls of
  * sealed/, and has neighbors/ that come and go.
  * site.ts has its routes, and steps/ the handlers of a run. Two entries serve them: service.ts as a fetch handler, and

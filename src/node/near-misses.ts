@@ -11,7 +11,7 @@ const UNRELATED = ['NODE', 'NODEJS', 'FLAVOR', 'FACTORY', 'SPEED', 'SED', 'PR_TO
 /** Two edits turn a shorter name into another word, such as FACTOR into FAVOR. */
 const MIN_LENGTH_FOR_TWO_EDITS = 7;
 
-/** Without one of these, a node would run another algorithm than intended, or be open to anyone. */
+/** Without one of these, a node would run another algorithm than intended, lose its entries, or be open to anyone. */
 const CRITICAL = [
   'ALGORITHM',
   'FACTOR',
@@ -19,13 +19,14 @@ const CRITICAL = [
   'WEIGHTING_PARAM_A',
   'FAVOR',
   'PARAMETERS',
+  'STATE_FILE',
   'GOSSIP_TOKEN',
   'PEER_TOKEN',
   'REQUIRE_TOKEN',
 ];
 
 /**
- * Throws GossipError `input` for a near miss of the algorithm, a parameter or a token. Only Gossip's own programs call
+ * Throws GossipError `input` for a near miss of the algorithm, a parameter, the state's file or a token. Only Gossip's own programs call
  * this: the environment of an embedded node belongs to another program.
  *
  * @param known the variables that the caller reads

@@ -1,13 +1,17 @@
 import { type Agent, request } from 'node:http';
 import { usesTls } from '../server/endpoint.ts';
-import { createAgent } from '../server/http/agent.ts';
+import { type AgentRequest, createAgent } from '../server/http/agent.ts';
+import { lookUpAll, lookUpOrRecall } from '../server/lookup.ts';
 import { metricsText } from '../server/telemetry/metrics.ts';
 import { type ClientCredentials, followRenewals } from '../server/tls/credentials.ts';
 import { openIsolatedStrategies } from '../strategies/files/strategy-files.ts';
 import { EXCHANGE_PATH, type PostExchange } from '../transport/http.ts';
 import type { SocketBudget } from '../transport/tcp/budget.ts';
+import { connectTo } from '../transport/tcp/connect.ts';
 import { createTcpTransport, resolveSeed } from '../transport/tcp/tcp.ts';
+import { EXCHANGE_DEADLINE } from '../transport/transport.ts';
 import type { Platform } from './open-node.ts';
+import { openStateFile } from './saved/state-file.ts';
 
 /**
  * Creates the platform of Node and Deno: TCP, folders of strategies, and metrics.
@@ -21,6 +25,7 @@ export function createNodePlatform(
   return {
     createTransport: (settings) => createTcpTransport(settings, budget),
     resolveSeed,
+    openStateFile,
     postExchange: createPost(credentials),
     openStrategies: ({ strategyDirectory }) =>
       openIsolatedStrategies(strategyDirectory ? [strategyDirectory] : []),
@@ -35,20 +40,23 @@ function createPost(credentials?: ClientCredentials): PostExchange {
     credentials ?? {},
     () => new Map(),
   );
-  return (neighbor, { body, ...options }) =>
+  return (neighbor, { body, headers, signal }, isSealed) =>
     new Promise((resolve, reject) => {
       const agents = currentAgents();
       const agent = agents.get(neighbor.url!) ?? createAgent(neighbor, credentials);
       agents.set(neighbor.url!, agent);
-      const call = request(neighbor.url + EXCHANGE_PATH, { ...options, method: 'POST', agent });
+      const lookUp = isSealed ? lookUpOrRecall : lookUpAll;
+      const openSocket = () => connectTo(neighbor, lookUp, EXCHANGE_DEADLINE, signal);
+      const options: AgentRequest = { method: 'POST', headers, signal, agent, openSocket };
+      const call = request(neighbor.url + EXCHANGE_PATH, options);
       let isSent = false;
       function send(): void {
         isSent = true;
         call.end(body);
       }
       call.on('socket', (socket) => {
-        if (call.reusedSocket) send();
-        else socket.once(usesTls(neighbor) ? 'secureConnect' : 'connect', send);
+        if (call.reusedSocket || !usesTls(neighbor)) send();
+        else socket.once('secureConnect', send);
       });
       call.on('response', (response) => resolve({ status: response.statusCode!, body: response }));
       call.on('error', (error: NodeJS.ErrnoException) => {
@@ -71,6 +79,5 @@ function explainConnectionError(
         : "add the certificate of its authority to this node's CA file, such as ca.pem";
     return `its certificate cannot be verified (${code}): ${fix}`;
   }
-  // The error has no message if the host has several addresses.
-  return message || code;
+  return message;
 }

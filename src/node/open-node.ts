@@ -12,8 +12,9 @@ import type { ClockParts, NodeClock } from './clock/clock.ts';
 import { createNodeController, type NodeController } from './controller/controller.ts';
 import type { ResolveSeed } from './neighbors/seeds.ts';
 import { createNode } from './node.ts';
+import type { NodeStorage } from './options.ts';
+import { openNodeStorage } from './saved/storage.ts';
 import type { NodeSettings } from './settings.ts';
-import { openNodeStorage } from './storage.ts';
 import { loadWeights, type NodeWeights } from './weights.ts';
 
 /** What a node needs beyond web APIs. */
@@ -23,6 +24,8 @@ export interface Platform {
   /** Looks up a seed for that transport. */
   readonly resolveSeed?: ResolveSeed;
   readonly postExchange: PostExchange;
+  /** Returns the storage of `stateFile`. */
+  openStateFile(settings: NodeSettings): NodeStorage;
   /** Returns the built-in strategies, and those in the folder of the settings. */
   openStrategies(settings: NodeSettings): Algorithms;
   /** If absent, the node has no /metrics. */
@@ -60,8 +63,10 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
   const settings = { ...given, algorithm: weights.algorithm, numbers: weights.numbers };
   const others = settings.transport ?? createDefaultTransport(settings, platform);
   const transport = createHttpTransport(settings, platform.postExchange, others);
-  const storage = await openNodeStorage(settings, weights);
-  const node = createNode(settings, weights, storage?.restored?.node);
+  const medium = settings.stateFile ? platform.openStateFile(settings) : settings.storage;
+  const storage = medium ? await openNodeStorage(medium, settings, weights) : null;
+  const value = storage?.value ?? settings.value;
+  const node = createNode({ ...settings, value }, weights, storage?.restored?.node);
   const createClock = await loadClock(settings, weights, platform);
   const controller = createNodeController(node, transport, settings, storage, createClock);
   const listener = await transport.listen(name, controller.answer);
@@ -80,6 +85,20 @@ export async function openNode(given: NodeSettings, platform: Platform): Promise
     transport,
     listener,
   };
+}
+
+/**
+ * Saves a node with a `stateFile` for the first time. Call it once the node has all its ports, so that a second start
+ * of a running node never touches the file.
+ *
+ * @throws GossipError `input` if that fails
+ */
+export async function checkStateFile({ controller, settings }: OpenedNode): Promise<void> {
+  const { stateFile, nameOption } = settings;
+  if (stateFile === undefined || (await controller.save())) return;
+  throw inputError(
+    `${nameOption('stateFile')} ${stateFile} cannot be written: see the log for the cause. Give each node its own file in a folder to which this user can write; in a container, mount that folder, and not the file`,
+  );
 }
 
 /** Only a node with a period loads its code, because hundreds of others may start at once. */

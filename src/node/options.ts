@@ -7,7 +7,8 @@ export interface NodeServiceOptions {
   readonly name: string;
   /**
    * Its neighbors, each as `name`, `name:port`, `name=host:port` or `name=URL`. Over TCP, a name without a host is the
-   * host name, and the default port is this node's `peerPort`. A neighbor with a URL is called over HTTP.
+   * host name, and the default port is this node's `peerPort`. A neighbor with a URL is called over HTTP. With a
+   * period, one that is given only by its host, or as `host:port`, may answer with any name.
    */
   readonly neighbors?: readonly string[];
   /**
@@ -85,6 +86,8 @@ export interface NodeServiceOptions {
   readonly peerInsecure?: boolean;
   /** Where it keeps its state, from which a node with the same options continues. Default: only in memory. */
   readonly storage?: NodeStorage;
+  /** In place of `storage`, on Node and Deno: the path of a file. Its folder must exist. */
+  readonly stateFile?: string;
   /** Called with the new value after each change. It may not be saved yet. Errors are logged. */
   readonly onChange?: (value: number) => unknown;
   /**
@@ -104,8 +107,10 @@ export interface NodeServiceOptions {
 export interface NodeStorage {
   /** Returns the text that was saved last, or null or undefined if there is none. It is called once, at the start. */
   load(): string | null | undefined | Promise<string | null | undefined>;
-  /** Replaces the text. If it returns a promise, the node's response and the next call of `save` wait for it. */
+  /** Replaces the text. If it returns a promise, a write waits up to 5 s for it, and the next call until it settles. */
   save(state: string): unknown;
+  /** Adds to the end of the text, in place of most calls of `save`. A crash may leave any beginning of the addition. */
+  append?(text: string): unknown;
 }
 
 /**
@@ -113,7 +118,7 @@ export interface NodeStorage {
  * saved. They reject with a GossipError `failed` if it cannot be saved, or if the node is closed. Entries need a period.
  */
 export interface EmbeddedNode {
-  /** Answers calls in gRPC-web and Connect, and /healthz. On Node and Deno, it also answers /metrics. */
+  /** Answers calls in gRPC-web and Connect, and /healthz and /readyz. On Node and Deno, it also answers /metrics. */
   readonly fetch: (request: Request) => Promise<Response>;
   /**
    * Finishes the exchanges in flight, rejects new ones, and leaves the transport. It may be called again. A node with a

@@ -11,6 +11,7 @@ import {
   serveOnePort,
 } from '../server/http/index.ts';
 import { removePathPrefix } from '../server/http/pages.ts';
+import { ANY_ADDRESS } from '../server/listening.ts';
 import type { Credentials } from '../server/tls/credentials.ts';
 import { EXCHANGE_PATH } from '../transport/http.ts';
 import type { SocketBudget } from '../transport/tcp/budget.ts';
@@ -19,7 +20,7 @@ import { rejectManualPeriod } from './clock/period.ts';
 import type { NodeController } from './controller/controller.ts';
 import { listMessageLimits } from './message-limits.ts';
 import { createNodePlatform } from './node-platform.ts';
-import { openNode } from './open-node.ts';
+import { checkStateFile, openNode } from './open-node.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { resolveOptions } from './settings.ts';
 import type { Audience } from './site.ts';
@@ -76,7 +77,7 @@ export async function serveNode(
   const address = { host: host ?? findCallerHost(settings), port: options.port };
   const stopped = Promise.withResolvers<void>();
   let stopping: Promise<void> | null = null;
-  let web: OnePort;
+  let web: OnePort | undefined;
 
   function stop(deadline = STOP_DEADLINE): Promise<void> {
     stopping ??= shutDown(deadline);
@@ -90,7 +91,8 @@ export async function serveNode(
       sleep(deadline, undefined, { ref: false }),
     ]);
     await opened.listener.close();
-    await web.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
+    await opened.controller.save();
+    await web!.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
     log('stopped');
   }
 
@@ -136,12 +138,15 @@ export async function serveNode(
 
   try {
     web = await serveOnePort(load, address, settings.nameOption('port'), credentials);
+    await checkStateFile(opened);
   } catch (error) {
-    await opened.listener.close();
+    await Promise.all([opened.listener.close(), web?.close(0)]);
     throw error;
   }
   const ports = { port: web.port, peerPort: opened.listener.port ?? 0 };
   log('listening', {
+    host: address.host ?? ANY_ADDRESS,
+    peerHost: opened.listener.host,
     ...ports,
     algorithm: opened.settings.algorithm,
     ...(settings.join ? { join: settings.join } : { neighbors: settings.neighbors.length }),

@@ -98,7 +98,7 @@ test('onChange gets each new value, and its errors are logged', async () => {
   await post(a, 'Gossip/Reset', '{}');
   await setImmediate();
   assert.equal(values, [3, 2, 1, 7]);
-  assert.equal(lines, new Array(4).fill('onChange failed'));
+  assert.equal(lines, new Array(3).fill('onChange failed'), 'the fourth is throttled');
 });
 
 test('without a period, gossip() rejects if its exchange is lost', async () => {

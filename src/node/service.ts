@@ -4,7 +4,7 @@ import { createAlgorithms } from '../strategies/algorithms.ts';
 import { postWithFetch } from '../transport/http.ts';
 import { CallError } from './controller/call-error.ts';
 import type { Entries } from './entries/entries.ts';
-import { openNode, type Platform } from './open-node.ts';
+import { checkStateFile, openNode, type Platform } from './open-node.ts';
 import type { EmbeddedNode, NodeServiceOptions } from './options.ts';
 import { checkValue, resolveOptions } from './settings.ts';
 import { createNodeSite } from './site.ts';
@@ -20,6 +20,10 @@ export async function createService(
   const opened = await openNode(resolveOptions(options), platform);
   const { controller, listener, settings } = opened;
   let closing: Promise<void> | undefined;
+  await checkStateFile(opened).catch(async (error) => {
+    await listener.close();
+    throw error;
+  });
 
   function close(): Promise<void> {
     closing ??= shutDown();
@@ -104,6 +108,11 @@ function throwForProgram(cause: unknown): never {
 /** The platform of runtimes that have only web APIs. */
 export const WEB_PLATFORM: Platform = {
   postExchange: postWithFetch,
+  openStateFile({ nameOption }) {
+    throw inputError(
+      `this runtime cannot write the file of ${nameOption('stateFile')}: remove it, and pass the option storage`,
+    );
+  },
   openStrategies({ strategyDirectory, nameOption }) {
     if (strategyDirectory === undefined) return createAlgorithms();
     throw inputError(

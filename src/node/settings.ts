@@ -10,6 +10,7 @@ import { jsonLog } from '../server/http/log.ts';
 import type { Measure } from '../strategies/index.ts';
 import {
   type Contacts,
+  type NamedAddress,
   parseNamedAddress,
   parseNodeNumber,
   parseSeed,
@@ -18,10 +19,15 @@ import {
 import { MAX_VALUE, MIN_VALUE } from '../transport/transport.ts';
 import { MANUAL, PERIOD_RANGE, parsePeriod } from './clock/period.ts';
 import { DEFAULT_REPETITIONS } from './defaults.ts';
+import { guardLog } from './log.ts';
 import type { NodeServiceOptions } from './options.ts';
 import { findTokenProblems } from './tokens.ts';
 
 const TOKENS = ['token', 'peerToken', 'acceptedPeerToken'] as const;
+const ALTERNATIVES = [
+  ['strategies', 'strategyDirectory'],
+  ['storage', 'stateFile'],
+] as const;
 const JOIN_PERIOD = '1s';
 
 type Defaulted = 'algorithm' | 'repetitions' | 'index' | 'log' | 'nameOption';
@@ -30,7 +36,15 @@ type Defaulted = 'algorithm' | 'repetitions' | 'index' | 'log' | 'nameOption';
 export interface NodeSettings
   extends Omit<NodeServiceOptions, Defaulted | 'neighbors'>,
     Required<Pick<NodeServiceOptions, Defaulted>>,
-    Contacts {}
+    Contacts {
+  readonly neighbors: readonly Neighbor[];
+}
+
+/** A neighbor of the settings. */
+export interface Neighbor extends NamedAddress {
+  /** Whether it is given only by its address, which then serves as its name here. */
+  readonly hasAnyName?: boolean;
+}
 
 /**
  * Validates options, and adds their defaults.
@@ -47,16 +61,22 @@ export function resolveOptions(given: NodeServiceOptions): NodeSettings {
     repetitions: options.repetitions ?? DEFAULT_REPETITIONS,
     index: options.index ?? parseIndex(name) ?? 0,
     // Several nodes may share a process, and so a log.
-    log: (message, fields) => log(message, { node: name, ...fields }),
+    log: guardLog((message, fields) => log(message, { node: name, ...fields })),
     nameOption: options.nameOption ?? String,
   };
 }
 
-function resolveContacts(options: NodeServiceOptions): Contacts & Pick<NodeSettings, 'period'> {
+function resolveContacts(
+  options: NodeServiceOptions,
+): Pick<NodeSettings, 'period' | 'neighbors' | 'seeds'> {
   const { neighbors = [], join, peerPort, period = join && JOIN_PERIOD } = options;
   return {
     period,
-    neighbors: neighbors.map((text) => parseNamedAddress(text)!),
+    neighbors: neighbors.map((text) => ({
+      ...parseNamedAddress(text)!,
+      // To a program's own transport, a name alone is no address.
+      hasAnyName: !text.includes('=') && (options.transport === undefined || text.includes(':')),
+    })),
     seeds: join?.map((text) => parseSeed(text, peerPort)!) ?? [],
   };
 }
@@ -192,6 +212,7 @@ const CHECKS: Readonly<Record<keyof NodeServiceOptions | 'port', Check>> = {
   storage: mustBe('an object with the methods load and save', (input) =>
     [toRecord(input).load, toRecord(input).save].every(isFunction),
   ),
+  stateFile: mustBe('the path of a file', isText),
   // `readNodeOptions` returns it for whoever serves the handler.
   port: checkPort,
   peerPort: checkPort,
@@ -246,8 +267,10 @@ export function* findProblems(options: NodeServiceOptions): Generator<string> {
     yield `${nameOption('numbers')} must have ${names.length + 1} different numbers: one for this node, then one for each name in ${NEIGHBORS}`;
   if (seed !== undefined && (index ?? parseIndex(name)) === undefined)
     yield `${nameOption('index')} is missing, and ${NAME} (${name}) does not end in -n<number>: ${nameOption('seed')} needs the node's index in the graph, so that nodes draw different numbers`;
-  if (options.strategies !== undefined && options.strategyDirectory !== undefined)
-    yield `${nameOption('strategies')} cannot be combined with ${nameOption('strategyDirectory')}: remove one of them`;
+  for (const [one, other] of ALTERNATIVES) {
+    if (options[one] !== undefined && options[other] !== undefined)
+      yield `${nameOption(one)} cannot be combined with ${nameOption(other)}: remove one of them`;
+  }
   yield* findTokenProblems({ ...options, ...resolveContacts(options) }, nameOption);
 }
 

@@ -18,7 +18,6 @@ import { isName } from '../base/schema/index.ts';
 import type { FetchSite } from '../server/http/connect/fetch.ts';
 import { standardServices } from '../server/http/connect/standard-services.ts';
 import { isProxied } from '../server/http/gate/proxies.ts';
-import { throttleLog } from '../server/http/log.ts';
 import { PEER_TOKEN_HEADER, TOKEN_HEADER, tokensMatch } from '../server/token.ts';
 import { adviseOnToken, MAX_SEALED_BYTES } from '../transport/transport.ts';
 import type { NodeController } from './controller/controller.ts';
@@ -37,7 +36,7 @@ export type Audience = 'anyone' | 'loopback' | 'certified';
 /**
  * Returns the services and endpoints of a node, which all of its entries serve: gossip.Gossip, gossip.v1.NodeService,
  * gossip.v1.NewsService, gossip.v1.EntryService, gossip.v1.StepService, gossip.v1.NeighborService, health, reflection,
- * /healthz and /metrics.
+ * /healthz, /readyz and /metrics.
  *
  * @param stop called for StopApplication; the response does not wait for the node to stop
  */
@@ -81,11 +80,14 @@ export function createNodeSite(
       throw new ConnectError('the node could not save its state: see its log', Code.Unavailable);
     });
   // Even an empty list would replace the server's interceptors.
-  const saving = settings.storage && { interceptors: [saveBeforeResponse] };
+  const saving = controller.hasStorage ? { interceptors: [saveBeforeResponse] } : {};
+  // A node with a period has no run to repeat, so its reads need not wait for a storage that may hang.
+  const reading = period === undefined ? saving : {};
+  const findFault = () => (controller.cannotSave() ? 'cannot save its state: see its log' : null);
 
   return {
     routes(router) {
-      const options = { requestGate, ...saving };
+      const options = { requestGate, ...reading };
       for (const [method, step] of STEP_METHODS)
         router.rpc(
           method,
@@ -93,11 +95,13 @@ export function createNodeSite(
           options,
         );
       // The interceptor would not save the state between the steps of a stream.
-      if (!settings.storage) router.service(StepService, implementStepService(opened), options);
+      if (!controller.hasStorage)
+        router.service(StepService, implementStepService(opened), options);
       router.rpc(Gossip.method.history, () => readHistory(controller), options);
       const guarded = { requestGate: admitOwner, ...saving };
       const sized = period === undefined ? {} : { readMaxBytes: MAX_SEALED_BYTES };
-      router.rpc(Gossip.method.stopApplication, stopApplication, period ? guarded : options);
+      const owned = { requestGate: admitOwner, ...reading };
+      router.rpc(Gossip.method.stopApplication, stopApplication, period ? owned : options);
       router.rpc(
         NodeService.method.configureNode,
         (request, { signal }) => configureNode(opened, request, () => signal.aborted),
@@ -105,17 +109,20 @@ export function createNodeSite(
       );
       router.service(NewsService, implementNewsService(controller), guarded);
       const entries = implementEntryService(controller);
-      router.service(EntryService, entries, guarded);
+      router.service(EntryService, entries, owned);
+      router.rpc(EntryService.method.delete, entries.delete, guarded);
       router.rpc(EntryService.method.put, entries.put, { ...guarded, ...sized });
       router.service(NeighborService, implementNeighborService(opened), {
         requestGate: (context) => admitNeighbor(settings, context),
         ...saving,
         ...sized,
       });
-      standardServices(router, controller.stopping);
+      standardServices(router, controller.stopping, controller.cannotSave);
     },
     pages: {
       isServing: () => !controller.stopping.aborted,
+      findFault,
+      probeReadiness: async () => controller.clock?.probeReadiness() ?? null,
       metrics: platform.formatMetrics?.(nodeMetrics(controller), { node: name }),
     },
     allowOrigins,
@@ -149,7 +156,6 @@ function implementNeighborService({
   transport,
   settings,
 }: OpenedNode): ServiceImpl<typeof NeighborService> {
-  const logThrottled = throttleLog(settings.log);
   return {
     exchange(message) {
       const reply = transport.receive(isName(message.name) ? message : null);
@@ -160,7 +166,7 @@ function implementNeighborService({
       if (settings.period === undefined && message.sealed === undefined)
         throw new ConnectError("an exchange needs a node's name and a value", Code.InvalidArgument);
       const problem = `refused a message without the token: ${adviseOnToken(settings.nameOption)}`;
-      logThrottled(problem);
+      settings.log(problem);
       throw new ConnectError(problem, Code.Unauthenticated);
     },
   };

@@ -28,7 +28,7 @@ export const NODE_VARIABLES = z.object({
   NEIGHBORS: sets(
     'neighbors',
     text.transform((given) => given && splitList(given)),
-    'Required without `JOIN`. Its neighbors, each as `name`, `name:port` or `name=host:port` for TCP, or as `name=URL` for HTTP. A name alone is a host name, whose port is `PEER_PORT`.',
+    'Required without `JOIN`. Its neighbors, each as `name`, `name:port` or `name=host:port` for TCP, or as `name=URL` for HTTP. A name alone is a host name, whose port is `PEER_PORT`. With a period, a neighbor without `=` may answer with any name, and any other must have the given one.',
   ),
   JOIN: sets(
     'join',
@@ -54,6 +54,11 @@ export const NODE_VARIABLES = z.object({
     'period',
     text.transform((given) => given || undefined),
     'The time between the turns that the node takes itself, from `10ms` to `1h`. It then needs no runner, and refuses one. Default: it takes a turn only when `Gossip` is called.',
+  ),
+  STATE_FILE: sets(
+    'stateFile',
+    text.transform((given) => given || undefined),
+    'A file in which the node saves its value and its entries before it acknowledges a write, and from which it continues after a restart. Its folder must exist. Default: they are only in memory.',
   ),
   GRPC_PORT: sets(
     'port',

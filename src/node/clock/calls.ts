@@ -1,15 +1,22 @@
 /** The open calls of a node that has a period, and their outcomes. */
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
+import type { PeerReply, PlainMessage } from '../../transport/transport.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
 import type { Calls } from '../neighbors/neighbors.ts';
 import type { GossipNode } from '../node.ts';
-import type { Link, Sync } from '../sealed/sync.ts';
+import type { Link } from '../sealed/link.ts';
+import type { Sync } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
+
+/** A neighbor that fails again and again is logged as back at most once in this many milliseconds. */
+const FLAP_MS = 2000;
 
 /** Makes the calls of a node. */
 export interface OpenCalls extends Calls {
   /** As in `Calls`. With news, it only passes them on, and repairs nothing. */
   toNeighbor(link: Link, news?: Write[]): Promise<void>;
+  /** Repairs the entries. It leaves the value out, which only turns may spread. */
+  toCatchUp(link: Link): Promise<unknown>;
   isOpen(link: Link): boolean;
   /** When each neighbor last answered a call, as a time of `Date.now()`. */
   readonly answeredAt: WeakMap<Link, number>;
@@ -33,7 +40,29 @@ export function createCalls(
 ): OpenCalls {
   const open = new Map<Link, AbortController>();
   const answeredAt = new WeakMap<Link, number>();
+  /** Whether the log last called each neighbor silent, and when it last called it back. */
+  const logged = new WeakMap<Link, { readonly isSilent: boolean; readonly backAt: number }>();
   let isStopped = false;
+
+  function logChange(link: Link, reason?: string): void {
+    const { isSilent, backAt } = logged.get(link) ?? { isSilent: false, backAt: -Infinity };
+    const partner = link.name;
+    if (reason !== undefined && !isSilent) {
+      logged.set(link, { isSilent: true, backAt });
+      log('a neighbor does not answer', { partner, reason });
+    } else if (reason === undefined && isSilent && performance.now() - backAt >= FLAP_MS) {
+      logged.set(link, { isSilent: false, backAt: performance.now() });
+      log('a neighbor answers again', { partner });
+    }
+  }
+
+  async function carry(...request: Parameters<Sync['call']>): Promise<PeerReply<PlainMessage>> {
+    const reply = await call(...request);
+    if (reply.kind !== 'reply') return reply;
+    const { value } = reply.message.note;
+    if (value === undefined) return { kind: 'lost', reason: 'its answer had no value' };
+    return { kind: 'reply', message: { name: request[0].name, value } };
+  }
 
   async function whileOpen<Result>(link: Link, make: (signal: AbortSignal) => Promise<Result>) {
     const abort = new AbortController();
@@ -50,21 +79,18 @@ export function createCalls(
     async toNeighbor(link, news) {
       if (open.has(link) || isStopped) return;
       const partner = link.name;
-      const wasSilent = failures.has(partner);
       const reply = await whileOpen(link, (signal) =>
-        exchangeWith(partner, ({ value }) => call(link, value, signal, news), signal),
+        exchangeWith(partner, ({ value }) => carry(link, value, signal, news), signal),
       );
       // It may have left or moved in the meantime.
       if (links.get(partner) !== link) return void failures.delete(partner);
       if (isStopped) return;
-      if (reply.kind === 'reply') {
-        answeredAt.set(link, Date.now());
-        if (wasSilent) log('a neighbor answers again', { partner });
-        return;
-      }
-      node.miss(partner);
-      if (!wasSilent) log('a neighbor does not answer', { partner, reason: reply.reason });
+      if (reply.kind === 'reply') answeredAt.set(link, Date.now());
+      else node.miss(partner);
+      logChange(link, failures.get(partner)?.reason);
     },
+    toCatchUp: async (link) =>
+      isStopped || whileOpen(link, (signal) => call(link, undefined, signal)),
     async toStranger(link) {
       if (isStopped) return null;
       const reply = await whileOpen(link, (signal) => call(link, node.value(), signal));

@@ -12,19 +12,20 @@ import type { SealedMessage } from '../../transport/transport.ts';
 import type { Exchanges } from '../controller/exchanges.ts';
 import { createEntries, type Entries } from '../entries/entries.ts';
 import { createStore, type Store } from '../entries/store.ts';
-import { createGraph } from '../neighbors/graph.ts';
-import { createMembers } from '../neighbors/members.ts';
-import { createNeighbors, type Topology } from '../neighbors/neighbors.ts';
-import { createSeeds, type ResolveSeed } from '../neighbors/seeds.ts';
+import { createNeighbors } from '../neighbors/neighbors.ts';
+import type { ResolveSeed } from '../neighbors/seeds.ts';
+import { createTopology } from '../neighbors/topology.ts';
 import type { GossipNode } from '../node.ts';
+import type { OpenedStorage } from '../saved/storage.ts';
+import type { Link } from '../sealed/link.ts';
 import { createSeal, type Opened } from '../sealed/seal.ts';
-import { createSync, type Link, type Sync, type SyncHooks } from '../sealed/sync.ts';
+import { createSync, type Sync, type SyncHooks } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
-import type { OpenedStorage } from '../storage.ts';
 import { createCalls } from './calls.ts';
 import { createExtraTurns } from './extra-turns.ts';
 import { handOver } from './hand-over.ts';
 import { parsePeriod } from './period.ts';
+import { createReadiness } from './readiness.ts';
 import { startTicker } from './ticker.ts';
 
 /** Takes the turns of a node, and keeps track of which neighbors answer. */
@@ -41,6 +42,8 @@ export interface NodeClock {
   lastPartner(): string;
   /** As `Sync.answer`. */
   answer(message: unknown): SealedMessage | null;
+  /** As `Readiness.probe`. */
+  probeReadiness(): Promise<string | null>;
   /** Starts the timer, unless the period is `manual`. */
   start(): void;
   /** Takes a turn, and resolves when its calls have ended, whether or not they were answered. */
@@ -84,21 +87,6 @@ export function createNodeClock(
   let isStopped = false;
   let lastPicked = '';
 
-  /** Returns this node as others would list it, once that is known. */
-  function contact(): string | undefined {
-    const address = settings.advertise ?? transport.address();
-    if (address !== undefined) return `${name}=${address}`;
-    return settings.transport && name;
-  }
-
-  function createTopology(): Topology {
-    const { origin } = seal;
-    if (settings.seeds.length === 0)
-      return createGraph(neighbors, calls, contact, origin, needsMeasures, settings);
-    const seeds = createSeeds(neighbors, calls, origin, resolveSeed, settings);
-    return createMembers(neighbors, calls, contact, { store, origin, seeds }, settings);
-  }
-
   function onRequest(request: Opened): boolean {
     const { sender, note } = request;
     const link = links.get(sender.name);
@@ -117,13 +105,24 @@ export function createNodeClock(
 
   const call: Sync['call'] = (...request) => sync.call(...request);
   const calls = createCalls(node, exchanges, links, call, afterCall, settings);
-  const topology = createTopology();
+  const topology = createTopology(
+    { neighbors, calls, store, origin: seal.origin, transport },
+    settings,
+    needsMeasures,
+    resolveSeed,
+  );
+  const readiness = createReadiness(links, calls, topology, settings);
   const hooks: SyncHooks = {
     isLeaving: () => isStopped,
+    isReady: readiness.isReady,
     contact: topology.contact,
     meet: exchanges.meet,
     onRequest,
-    onReply: topology.onReply,
+    onReply(...reply) {
+      topology.onReply(...reply);
+      readiness.onReply(...reply);
+    },
+    onRefusal: readiness.onRefusal,
   };
   const sync: Sync = createSync(store, seal, transport, hooks, settings);
   const listFree = () => [...links.values()].filter((link) => !calls.isOpen(link));
@@ -150,7 +149,7 @@ export function createNodeClock(
     const others = [...returned].map((caller) => links.get(caller));
     returned.clear();
     const made = [partner, ...others].map((link) => link && calls.toNeighbor(link));
-    await Promise.all([...made, topology.takeTurn()]);
+    await Promise.all([...made, topology.takeTurn(), readiness.takeTurn()]);
   }
 
   function tick(missed: number): void {
@@ -170,6 +169,7 @@ export function createNodeClock(
     turns,
     store,
     takeTurn,
+    probeReadiness: readiness.probe,
     entries: createEntries(store, settings),
     answeredAt: (neighbor) => calls.answeredAt.get(links.get(neighbor)!),
     lastPartner: () =>

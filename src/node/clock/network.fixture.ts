@@ -69,7 +69,8 @@ function createNetwork(time: VirtualTime) {
       const message = deliver(request);
       transmit(owner, () => {
         clearTimeout(timer);
-        resolve(message ? { kind: 'reply', message } : { kind: 'unreachable', reason: 'refused' });
+        if (message) resolve({ kind: 'reply', message });
+        else resolve({ kind: 'unreachable', reason: 'refused', isRefused: message === null });
       });
     });
     return promise;

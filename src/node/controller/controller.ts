@@ -1,5 +1,4 @@
 import { quoted } from '../../base/text/index.ts';
-import { throttleLog } from '../../server/http/log.ts';
 import type { HttpTransport } from '../../transport/http.ts';
 import {
   adviseOnToken,
@@ -10,8 +9,9 @@ import {
 import type { ClockParts, NodeClock } from '../clock/clock.ts';
 import type { Entries } from '../entries/entries.ts';
 import type { GossipNode, SimulationSettings } from '../node.ts';
+import type { SavedState } from '../saved/format.ts';
+import type { OpenedStorage } from '../saved/storage.ts';
 import type { NodeSettings } from '../settings.ts';
-import type { OpenedStorage } from '../storage.ts';
 import { CallError } from './call-error.ts';
 import { type Counters, createExchanges, type Failure } from './exchanges.ts';
 
@@ -54,6 +54,9 @@ export interface NodeController {
   reset(isAbandoned?: IsAbandoned): Promise<void>;
   /** Begins a simulation. Throws `unavailable` if the node is stopping. */
   configure(settings: SimulationSettings, isAbandoned?: IsAbandoned): Promise<void>;
+  readonly hasStorage: boolean;
+  /** Whether the latest save has failed, or is overdue. */
+  cannotSave(): boolean;
   /** Saves the current state, if the node has a storage. Resolves to false if that fails. */
   save(): Promise<boolean>;
   /**
@@ -83,7 +86,6 @@ export function createNodeController(
   createClock?: (parts: ClockParts) => NodeClock,
 ): NodeController {
   const { log, nameOption } = settings;
-  const logThrottled = throttleLog(log);
   const stopping = new AbortController();
   const exchanges = createExchanges(node, transport, settings);
   const clock = createClock?.({ node, exchanges, transport, storage, save }) ?? null;
@@ -92,18 +94,18 @@ export function createNodeController(
   let lastPartner = '';
   let calls = 0;
   let last: Promise<unknown> = Promise.resolve();
-  /** With a clock, only the value and the entries are worth a save, and not each turn. */
-  const revision = () => clock && `${node.value()} ${clock.store.position()}`;
-  const restoredRevision = (storage?.restored && revision()) ?? undefined;
+  const saver = storage?.connect(readState, node.value, clock?.store);
 
-  function save(): Promise<boolean> {
-    if (storage === null || revision() === restoredRevision) return Promise.resolve(true);
-    const read = () => ({
+  function readState(): SavedState {
+    return {
       node: node.snapshot(),
       problem: node.failure() || problem,
-      entries: clock?.store.snapshot() ?? storage.entries,
-    });
-    return storage.save(read, revision());
+      entries: clock?.store.snapshot() ?? storage?.entries,
+    };
+  }
+
+  function save(): Promise<boolean> {
+    return saver?.save() ?? Promise.resolve(true);
   }
 
   function describeSilence(partner: string, reason: string): string {
@@ -186,6 +188,8 @@ export function createNodeController(
     startedAt: node.changedAt(),
     clock,
     save,
+    hasStorage: saver !== undefined,
+    cannotSave: () => saver?.isFailing() ?? false,
     stopping: stopping.signal,
     problem: findProblem,
     lastPartner: () => clock?.lastPartner() ?? lastPartner,
@@ -195,7 +199,7 @@ export function createNodeController(
       if (reply !== null) void save();
       // The built-in transports log a refusal themselves.
       else if (settings.transport && (clock !== null || isSealedMessage(message)))
-        logThrottled(`refused a message: ${adviseOnToken(nameOption)}`);
+        log(`refused a message: ${adviseOnToken(nameOption)}`);
       return reply;
     },
     offer(value) {

@@ -7,7 +7,7 @@ import { countBytes, MEMBER_PREFIX, measureWrite, type Slot, type Store } from '
 
 const MAX_KEY_BYTES = 1024;
 const MAX_VALUE_BYTES = 64 * 1024;
-/** The size of all entries at which a node refuses to grow them. A node with a storage saves them all for each write. */
+/** The size of all entries at which a node refuses to grow them. A storage without `append` gets them all for each write. */
 export const MAX_STORE_BYTES = 16 * 1024 * 1024;
 
 /** The entries of a node. Methods throw `CallError`s. */

@@ -1,8 +1,8 @@
 /** A last-writer-wins map, with a log of its writes in the order of their arrival. note.proto defines the terms. */
 import type { Head, Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { word } from '../../base/random/index.ts';
+import { type SavedEntries, toSavedWrites } from '../saved/format.ts';
 import type { Sender } from '../sealed/seal.ts';
-import type { SavedEntries } from '../storage.ts';
 
 /** Begins the keys that hold members instead of users' values. */
 export const MEMBER_PREFIX = '\0';
@@ -164,13 +164,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
       adopt([{ origin, seq }]);
     },
     snapshot: () => ({
-      writes: read(0, Infinity, () => true).writes.map(({ key, value, stamp, origin, seq }) => [
-        key,
-        value ?? null,
-        stamp,
-        origin,
-        seq,
-      ]),
+      writes: toSavedWrites(read(0, Infinity, () => true).writes),
       heads: heads().map(({ origin, seq }) => [origin, seq]),
     }),
   };

@@ -7,8 +7,8 @@
 import { throttleLog } from '../../server/http/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
 import { isEntry } from '../entries/entries.ts';
+import { createLink, type Link } from '../sealed/link.ts';
 import type { Opened } from '../sealed/seal.ts';
-import { createLink, type Link } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
 import {
   type Calls,
@@ -107,6 +107,7 @@ export function createGraph(
     isNews: isEntry,
     contact,
     start() {},
+    listSeeds: async () => [],
     leave: async () => [...links.values()],
     onRequest(request) {
       if (request.note.leaving) noteLeave(request);
@@ -114,6 +115,9 @@ export function createGraph(
       return false;
     },
     onReply(reply) {
+      // It may have called, and become a second neighbor, before this node learned its name.
+      const { ownName } = reply.sender;
+      if (ownName !== undefined) remove(ownName);
       if (reply.note.leaving) return noteLeave(reply);
       // If one neighbor did not know this node, or knew that it had left, so do the others.
       if (reply.note.callsBack && greeting === 'needless') greeting = 'due';

@@ -6,10 +6,9 @@
  * it with a new write (Das, Gupta and Motivala, "SWIM", 2002). Otherwise, each node drops it after its own wait. A drop
  * is never written, so a node that was cut off does not spread its view when it is back.
  */
-import { throttleLog } from '../../server/http/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
 import { MEMBER_PREFIX, type Slot, type Store } from '../entries/store.ts';
-import type { Link } from '../sealed/sync.ts';
+import type { Link } from '../sealed/link.ts';
 import type { NodeSettings } from '../settings.ts';
 import {
   type Calls,
@@ -52,7 +51,6 @@ export function createMembers(
   /** The suspected members, including the dropped ones, each with the turn in which this node heard of it. */
   const suspects = new Map<string, NamedAddress & { readonly turn: number }>();
   const doubts = new Map<string, Doubt>();
-  const logThrottled = throttleLog(log);
   let turn = 0;
   let eagerUntil = 0;
   let status: 'new' | 'member' | 'left' = 'new';
@@ -81,7 +79,7 @@ export function createMembers(
   function noteRival(listed: string, writer: number): void {
     if (status !== 'member' || listed === contact()) return;
     if (rival === writer)
-      logThrottled(`another member has the same name: give each its own ${nameOption('name')}`, {
+      log(`another member has the same name: give each its own ${nameOption('name')}`, {
         other: listed,
       });
     rival = writer;
@@ -99,7 +97,7 @@ export function createMembers(
     if (own === undefined || status === 'left') return;
     const listed = store.slots.get(ownKey)?.write.value;
     if (status === 'new' && listed === undefined && links.size >= MAX_MEMBERS) {
-      logThrottled(
+      log(
         `the cluster already has ${MAX_MEMBERS} members, so none calls this node: stop one, or use a graph`,
       );
       return;
@@ -139,13 +137,13 @@ export function createMembers(
     isNews: ({ write }) => write.origin === origin,
     contact: () => undefined,
     start: () => void recall(),
+    listSeeds: seeds.list,
     onRequest() {
       announce();
       return false;
     },
-    onReply({ note }) {
+    onReply(_, hasCaughtUp) {
       // A new node first catches up, or all members would send it the same writes.
-      const hasCaughtUp = note.hash === store.hash() || note.through === note.position;
       if (status === 'member' || hasCaughtUp) announce();
     },
     takeTurn() {

@@ -3,8 +3,8 @@ import { locate, type NamedAddress } from '../../transport/names.ts';
 import type { Failure } from '../controller/exchanges.ts';
 import type { Slot } from '../entries/store.ts';
 import type { GossipNode } from '../node.ts';
+import { createLink, type Link } from '../sealed/link.ts';
 import type { Opened } from '../sealed/seal.ts';
-import { createLink, type Link } from '../sealed/sync.ts';
 
 /** A cluster admits no further member beyond this many, and a node in a graph no further caller. */
 export const MAX_MEMBERS = 256;
@@ -31,7 +31,10 @@ export interface Topology {
   contact(): string | undefined;
   /** Returns `Note.callsBack`. */
   onRequest(request: Opened): boolean;
-  onReply(reply: Opened): void;
+  /** As in `SyncHooks`. */
+  onReply(reply: Opened, hasCaughtUp: boolean): void;
+  /** As `Seeds.list`. */
+  listSeeds(): Promise<Link[]>;
   /** Makes the calls that should not wait for the first turn. */
   start(): void;
   /** Does the work of a turn, and resolves when its calls have ended. */

@@ -1,6 +1,6 @@
 /** The calls with which a node finds its cluster: to its seeds, and to members that it has dropped. */
 import { locate, type NamedAddress, type Seed } from '../../transport/names.ts';
-import { createLink, type Link } from '../sealed/sync.ts';
+import { createLink, drawLinks, type Link } from '../sealed/link.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { Calls, Neighbors } from './neighbors.ts';
 
@@ -17,7 +17,7 @@ export interface Seeds {
   call(dropped: readonly NamedAddress[]): Promise<void>;
 }
 
-/** Returns the addresses of a seed's name. It resolves to the seed itself if there are none. */
+/** Returns the addresses of a seed's name. It resolves to the seed itself if there are none, or the lookup hangs. */
 export type ResolveSeed = (seed: Seed) => Promise<Seed[]>;
 
 /** Creates the seeds of the settings. */
@@ -29,13 +29,11 @@ export function createSeeds(
   { seeds, nameOption, log }: NodeSettings,
 ): Seeds {
   const open = new Set<string>();
-  let pending: Promise<Seed[][]> | undefined;
   let failedAttempts = 0;
 
   async function list(): Promise<Link[]> {
-    // A lookup that hangs must not be joined by one more in each turn.
-    pending ??= Promise.all(seeds.map(resolve)).finally(() => (pending = undefined));
-    return (await pending).flat().map((seed) => createLink({ ...seed, isSeed: true }));
+    const resolved = await Promise.all(seeds.map(resolve));
+    return resolved.flat().map((seed) => createLink({ ...seed, isSeed: true }));
   }
 
   async function attempt(link: Link): Promise<void> {
@@ -53,14 +51,10 @@ export function createSeeds(
   return {
     list,
     async call(dropped) {
-      const former = draw(dropped.map(createLink), 1).map(attempt);
-      const drawn = pending ? [] : draw(await list(), links.size === 0 ? MAX_FIRST_CALLS : 1);
+      const former = drawLinks(dropped.map(createLink), 1).map(attempt);
+      const free = (await list()).filter((link) => !open.has(locate(link)));
+      const drawn = drawLinks(free, links.size === 0 ? MAX_FIRST_CALLS : 1);
       await Promise.all([...former, ...drawn.map(attempt)]);
     },
   };
-}
-
-function draw(links: Link[], count: number): Link[] {
-  const take = () => links.splice(Math.floor(Math.random() * links.length), 1);
-  return Array.from({ length: count }, take).flat();
 }

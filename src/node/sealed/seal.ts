@@ -30,6 +30,8 @@ export type NoteInit = Omit<MessageInitShape<typeof NoteSchema>, '$typeName'>;
 export interface Sender {
   readonly name: string;
   readonly origin: number;
+  /** What it calls itself, if this node knows it only by its address, which is then `name`. */
+  readonly ownName?: string;
 }
 
 /** An authenticated note. */

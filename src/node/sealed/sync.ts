@@ -8,7 +8,6 @@
  */
 import type { Head, Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { quoted } from '../../base/text/index.ts';
-import type { NamedAddress } from '../../transport/names.ts';
 import {
   adviseOnToken,
   type PeerReply,
@@ -19,60 +18,46 @@ import {
 import { deliver } from '../controller/exchanges.ts';
 import type { Slot, Store } from '../entries/store.ts';
 import type { NodeSettings } from '../settings.ts';
+import { createAliases } from './aliases.ts';
+import type { Link } from './link.ts';
 import type { NoteInit, Opened, Seal, Sender } from './seal.ts';
 
 /** The pages of a call grow from the first size to the second, so that a slow link gets one through in time. */
 export const FIRST_PAGE_BYTES = 64 * 1024;
 const MAX_PAGE_BYTES = 256 * 1024;
 
-/** Another node, and what this one knows of it. To forget that costs only bytes. */
-export interface Link extends NamedAddress {
-  /** A seed may have any name. */
-  readonly isSeed?: boolean;
-  /** The origin of its latest reply, for which `pulled` and `pushed` hold. */
-  origin?: number;
-  /** This node has everything up to this position of the other. */
-  pulled: number;
-  /** The other has everything up to this position of this node. */
-  pushed: number;
-  /** The position of this node up to which the other needs no extra turn. It is only a guess. */
-  told: number;
-  /** Whether its latest reply said that it is stopping. */
-  isLeaving?: boolean;
-}
-
 /** What calls need of their node. */
 export interface SyncHooks {
   isLeaving(): boolean;
+  isReady(): boolean;
   /** Returns `Note.contact`. */
   contact(): string | undefined;
   /** Applies the integer of a request, and returns the node's own afterward. */
   meet(message: PlainMessage): number;
   /** Is called after the writes of a request are merged. Returns `Note.callsBack`. */
   onRequest(request: Opened): boolean;
-  onReply(reply: Opened): void;
+  /** @param hasCaughtUp whether this node now has all that the sender had */
+  onReply(reply: Opened, hasCaughtUp: boolean): void;
+  /** Is called if a node that is up has another token. */
+  onRefusal(): void;
 }
 
 /** Makes and answers calls. */
 export interface Sync {
   /**
-   * Calls a node with this one's integer, and resolves to its name and its integer. It never rejects.
+   * Calls a node, and resolves to its first reply. It never rejects.
    *
+   * @param value this node's integer. Without it, the call concerns only the entries
    * @param news the writes to pass on. Without them, the call repairs what differs
    */
   call(
     link: Link,
-    value: number,
+    value: number | undefined,
     signal: AbortSignal,
     news?: Write[],
-  ): Promise<PeerReply<PlainMessage>>;
+  ): Promise<PeerReply<Opened>>;
   /** Returns the reply to a request, or null if it is no valid note under one of the tokens. */
   answer(message: unknown): SealedMessage | null;
-}
-
-/** Creates the link to a node of which nothing is known. */
-export function createLink(contact: Pick<Link, 'name' | 'address' | 'isSeed'>): Link {
-  return { ...contact, pulled: 0, pushed: 0, told: 0 };
 }
 
 /** Connects a store to a transport. */
@@ -85,6 +70,7 @@ export function createSync(
 ): Sync {
   /** The call that is pulling more than a page. Other calls would fetch the same writes. */
   let catchingUp: Link | null = null;
+  const aliases = createAliases(neighbors);
 
   /** Returns what each note to a node says while this one is stopping. */
   function describeLeave(receiver: string): NoteInit {
@@ -97,24 +83,30 @@ export function createSync(
     fields: NoteInit,
     signal: AbortSignal,
   ): Promise<PeerReply<Opened>> {
-    const to = link.isSeed ? '' : link.name;
+    const to = link.isSeed || aliases.has(link.name) ? '' : link.name;
     const request = seal.seal({ ...fields, to, hash: store.hash(), ...describeLeave(link.name) });
     const sent = await deliver(transport, link.name, request, signal, link.address ?? undefined);
+    if (sent.kind === 'unreachable' && sent.isRefused) hooks.onRefusal();
     if (sent.kind !== 'reply') return sent;
-    const reply = signal.aborted ? null : seal.open(sent.message, request);
-    if (reply === null)
+    const opened = signal.aborted ? null : seal.open(sent.message, request);
+    if (opened === null) {
+      hooks.onRefusal();
       return {
         kind: 'lost',
         reason: `its answer was not sealed with the token (${adviseOnToken(nameOption)})`,
       };
-    const { sender, note } = reply;
+    }
+    const { sender, note } = opened;
     const problem = findMistake(link, sender);
     link.isLeaving = note.leaving;
     if (sender.origin !== link.origin) Object.assign(link, { pulled: 0, pushed: 0 });
     link.origin = sender.origin;
     if (problem !== null) return { kind: 'unreachable', reason: problem };
-    store.merge(note.writes, sender);
-    hooks.onReply(reply);
+    // It has ignored a request for another name.
+    if (to !== '' && to !== sender.name) return send(link, fields, signal);
+    const reply = aliases.apply(opened);
+    store.merge(note.writes, reply.sender);
+    hooks.onReply(reply, note.hash === store.hash() || note.through === note.position);
     return { kind: 'reply', message: reply };
   }
 
@@ -122,7 +114,7 @@ export function createSync(
     if (origin === seal.origin) return 'that is the address of this node';
     if (name === seal.name)
       return `it has the same name as this node: give each its own ${nameOption('name')}`;
-    if (link.isSeed || name === link.name) return null;
+    if (link.isSeed || aliases.learn(link.name, name)) return null;
     return `${quoted(name)} answered instead: check the address of ${link.name}`;
   }
 
@@ -152,24 +144,6 @@ export function createSync(
     }
   }
 
-  function respond({ sender, note }: Opened): NoteInit {
-    const { repair, value, compares, hash } = note;
-    if (repair === undefined) {
-      return {
-        value: value === undefined ? undefined : hooks.meet({ name: sender.name, value }),
-        heads: compares && hash !== store.hash() ? store.heads() : [],
-      };
-    }
-    if (repair.origin !== seal.origin) return {};
-    if (repair.complete) store.adopt(note.heads);
-    const maxBytes = Math.min(repair.maxBytes, MAX_PAGE_BYTES);
-    const page =
-      maxBytes === 0
-        ? { through: repair.after }
-        : store.read(repair.after, maxBytes, lacking(sender.origin, note.heads));
-    return { ...page, heads: store.heads() };
-  }
-
   return {
     async call(link, value, signal, news) {
       const repairs = news === undefined;
@@ -178,8 +152,7 @@ export function createSync(
       const opening = { value, writes: news, compares: repairs, contact: hooks.contact() };
       const reply = await send(link, opening, signal);
       if (reply.kind !== 'reply') return reply;
-      const { sender, note } = reply.message;
-      if (note.value === undefined) return { kind: 'lost', reason: 'its answer had no value' };
+      const { note } = reply.message;
       if (note.hash === hash) Object.assign(link, { pulled: note.position, pushed: position });
       // A repair names the callee's start, which shows that a leave is no replay.
       if (hooks.isLeaving() ? !note.leaving : repairs && note.hash !== hash) {
@@ -188,11 +161,12 @@ export function createSync(
         if (failure !== null) return failure;
       }
       link.told = Math.max(link.told, link.pushed);
-      return { kind: 'reply', message: { name: sender.name, value: note.value } };
+      return reply;
     },
     answer(message) {
-      const request = seal.open(message);
-      if (request === null) return null;
+      const opened = seal.open(message);
+      if (opened === null) return null;
+      const request = aliases.apply(opened);
       const { sender, note } = request;
       const reply = (fields: NoteInit) =>
         seal.seal({ ...fields, ...describeLeave(sender.name) }, message as SealedMessage);
@@ -200,11 +174,35 @@ export function createSync(
       if (![seal.name, ''].includes(note.to) || sender.name === seal.name) return reply({});
       store.merge(note.writes, sender);
       const callsBack = hooks.onRequest(request);
-      const fields = respond(request);
-      const state = { hash: store.hash(), position: store.position() };
+      const fields = respond(request, store, seal.origin, hooks);
+      const state = { hash: store.hash(), position: store.position(), starting: !hooks.isReady() };
       return reply({ ...fields, ...state, callsBack, catchingUp: catchingUp !== null });
     },
   };
+}
+
+/** Returns what the reply to a request says about the integer and the entries. */
+function respond(
+  { sender, note }: Opened,
+  store: Store,
+  origin: number,
+  hooks: SyncHooks,
+): NoteInit {
+  const { repair, value, compares, hash } = note;
+  if (repair === undefined) {
+    return {
+      value: value === undefined ? undefined : hooks.meet({ name: sender.name, value }),
+      heads: compares && hash !== store.hash() ? store.heads() : [],
+    };
+  }
+  if (repair.origin !== origin) return {};
+  if (repair.complete) store.adopt(note.heads);
+  const maxBytes = Math.min(repair.maxBytes, MAX_PAGE_BYTES);
+  const page =
+    maxBytes === 0
+      ? { through: repair.after }
+      : store.read(repair.after, maxBytes, lacking(sender.origin, note.heads));
+  return { ...page, heads: store.heads() };
 }
 
 /** Returns whether the node with this origin and these heads may lack a write. */

@@ -50,9 +50,9 @@ const HANDLERS = new Map([
 
 /** Answers the calls of a run if they are plain (see `isPlainCall`) and have the token. All others go to `next`. */
 export function withDirectCalls(opened: OpenedNode, next: AdmittedHandler): AdmittedHandler {
-  const { token, storage } = opened.settings;
+  const { token } = opened.settings;
   // Connect's interceptor must save the state before each response.
-  if (storage) return next;
+  if (opened.controller.hasStorage) return next;
   return (request, response, message) => {
     const handler = HANDLERS.get(request.url!);
     const isDirect =

@@ -1,8 +1,12 @@
 import type { ConnectRouter } from '@connectrpc/connect';
 
-/** The data behind a service's /healthz and /metrics endpoints. */
+/** The data behind a service's /healthz, /readyz and /metrics endpoints. */
 export interface PageSource {
   isServing(): boolean;
+  /** Returns what makes the service unhealthy, or null if nothing does. */
+  findFault?(): string | null;
+  /** Resolves to why a healthy service should get no calls yet, or to null. If absent, there is no /readyz. */
+  probeReadiness?(): Promise<string | null>;
   /** Returns the metrics in the text format of Prometheus. If absent, there is no /metrics. */
   metrics?(): Promise<string>;
 }
@@ -27,16 +31,25 @@ export function metricsPage(body: string): Page {
   return { status: 200, type: 'text/plain; version=0.0.4; charset=utf-8', body };
 }
 
-/** Returns the response for /healthz: 200 while serving, and 503 when stopping. */
-export function healthPage(isServing: boolean): Page {
-  return isServing ? textPage('serving\n') : textPage('stopping\n', 503);
+/** Returns the response for /healthz: 200 while serving, and 503 when stopping or with a fault. */
+export function healthPage(isServing: boolean, fault?: string | null): Page {
+  if (!isServing) return textPage('stopping\n', 503);
+  return fault ? textPage(`${fault}\n`, 503) : textPage('serving\n');
 }
 
-/** Returns the response for /healthz or /metrics, or null for any other path. */
+async function readinessPage(source: PageSource): Promise<Page> {
+  const problem = await source.probeReadiness!();
+  const health = healthPage(source.isServing(), source.findFault?.() ?? problem);
+  return health.status === 200 ? textPage('ready\n') : health;
+}
+
+/** Returns the response for /healthz, /readyz or /metrics, or null for any other path. */
 export async function page(path: string, source: PageSource): Promise<Page | null> {
   switch (path) {
     case '/healthz':
-      return healthPage(source.isServing());
+      return healthPage(source.isServing(), source.findFault?.());
+    case '/readyz':
+      return source.probeReadiness ? readinessPage(source) : null;
     case '/metrics':
       return source.metrics ? metricsPage(await source.metrics()) : null;
     default:

@@ -23,17 +23,21 @@ import {
  * Registers health and reflection for the services that the router has, so call it last.
  *
  * @param stopping aborted when the services are no longer SERVING
+ * @param hasFault whether they are NOT_SERVING for the moment. `Watch` does not follow it
  */
-export function standardServices(router: ConnectRouter, stopping: AbortSignal): void {
+export function standardServices(
+  router: ConnectRouter,
+  stopping: AbortSignal,
+  hasFault = (): boolean => false,
+): void {
   const services = [...router.handlers.map(({ service }) => service), Health, ServerReflection];
   reflectionService(router, [...new Set(services.map(({ file }) => file))]);
   const names = router.handlers.map(({ service }) => service.typeName);
-  healthService(router, [...names, Health.typeName], stopping);
+  healthService(router, [...names, Health.typeName], stopping, hasFault);
 }
 
 /**
- * Registers the service grpc.health.v1.Health. The process and all of the services are SERVING until `stopping` is
- * aborted.
+ * Registers the service grpc.health.v1.Health. The process and all of the services have the same status.
  *
  * @param services the fully qualified names of the services
  */
@@ -41,9 +45,12 @@ function healthService(
   router: ConnectRouter,
   services: readonly string[],
   stopping: AbortSignal,
+  hasFault: () => boolean,
 ): void {
   const isKnown = (service: string) => service === '' || services.includes(service);
-  const now = () => ({ status: stopping.aborted ? Status.NOT_SERVING : Status.SERVING });
+  const now = () => ({
+    status: stopping.aborted || hasFault() ? Status.NOT_SERVING : Status.SERVING,
+  });
   router.service(Health, {
     check({ service }) {
       if (isKnown(service)) return now();

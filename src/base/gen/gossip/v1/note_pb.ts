@@ -19,7 +19,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/note.proto.
  */
 export const file_gossip_v1_note: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIqMCCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEg8KB2NvbnRhY3QYByABKAkSEAoIY29tcGFyZXMYCCABKAgSIQoGcmVwYWlyGAkgASgLMhEuZ29zc2lwLnYxLlJlcGFpchIQCghwb3NpdGlvbhgKIAEoARIPCgd0aHJvdWdoGAsgASgBEhMKC2NhdGNoaW5nX3VwGAwgASgIEhIKCmNhbGxzX2JhY2sYDSABKAhCCAoGX3ZhbHVlIkwKBlJlcGFpchIOCgZvcmlnaW4YASABKAESDQoFYWZ0ZXIYAiABKAESEQoJbWF4X2J5dGVzGAMgASgNEhAKCGNvbXBsZXRlGAQgASgIIiMKBEhlYWQSDgoGb3JpZ2luGAEgASgBEgsKA3NlcRgCIAEoASJeCgVXcml0ZRILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBARINCgVzdGFtcBgDIAEoARIOCgZvcmlnaW4YBCABKAESCwoDc2VxGAUgASgBQggKBl92YWx1ZWIGcHJvdG8z");
+  fileDesc("ChRnb3NzaXAvdjEvbm90ZS5wcm90bxIJZ29zc2lwLnYxIrUCCgROb3RlEgoKAnRvGAEgASgJEhIKBXZhbHVlGAIgASgRSACIAQESDAoEaGFzaBgDIAEoARIgCgZ3cml0ZXMYBCADKAsyEC5nb3NzaXAudjEuV3JpdGUSHgoFaGVhZHMYBSADKAsyDy5nb3NzaXAudjEuSGVhZBIPCgdsZWF2aW5nGAYgASgIEg8KB2NvbnRhY3QYByABKAkSEAoIY29tcGFyZXMYCCABKAgSIQoGcmVwYWlyGAkgASgLMhEuZ29zc2lwLnYxLlJlcGFpchIQCghwb3NpdGlvbhgKIAEoARIPCgd0aHJvdWdoGAsgASgBEhMKC2NhdGNoaW5nX3VwGAwgASgIEhIKCmNhbGxzX2JhY2sYDSABKAgSEAoIc3RhcnRpbmcYDiABKAhCCAoGX3ZhbHVlIkwKBlJlcGFpchIOCgZvcmlnaW4YASABKAESDQoFYWZ0ZXIYAiABKAESEQoJbWF4X2J5dGVzGAMgASgNEhAKCGNvbXBsZXRlGAQgASgIIiMKBEhlYWQSDgoGb3JpZ2luGAEgASgBEgsKA3NlcRgCIAEoASJeCgVXcml0ZRILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBARINCgVzdGFtcBgDIAEoARIOCgZvcmlnaW4YBCABKAESCwoDc2VxGAUgASgBQggKBl92YWx1ZWIGcHJvdG8z");
 
 /**
  * A request or its reply. All that it claims stays true, so it may be lost, late or repeated.
@@ -118,6 +118,13 @@ export type Note = Message<"gossip.v1.Note"> & {
    * @generated from field: bool calls_back = 13;
    */
   callsBack: boolean;
+
+  /**
+   * In a reply: the sender is not ready, so it may lack entries that the cluster had before it started.
+   *
+   * @generated from field: bool starting = 14;
+   */
+  starting: boolean;
 };
 
 /**

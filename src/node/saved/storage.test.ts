@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createMemoryTransport } from '../transport/memory.ts';
-import { createService, WEB_PLATFORM } from './service.ts';
+import { createMemoryTransport } from '../../transport/memory.ts';
+import { createService, WEB_PLATFORM } from '../service.ts';
 
 const VERSION_1 = readFileSync('testing/data/saved-nodes/version-1.json', 'utf8');
 const OPTIONS = {
@@ -206,7 +206,7 @@ test('refuses a state that it cannot use, and leaves it in the storage', async (
   const saved = JSON.parse(VERSION_1);
   const changing = (changes) => JSON.stringify({ ...saved, ...changes });
   for (const [text, message] of [
-    [changing({ version: 3 }), 'version 3, but'],
+    [changing({ version: 4 }), 'version 4, but'],
     [changing({ name: 'b' }), 'its own storage'],
     [changing({ node: { ...saved.node, execution: 3 } }), 'does not hold'],
     [changing({ node: { ...saved.node, changes: [] } }), 'does not hold'],
