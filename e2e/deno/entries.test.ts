@@ -1,15 +1,18 @@
 /** How both entries of Deno end. */
 import { once } from 'node:events';
+import { mkdirSync } from 'node:fs';
 import { connect } from 'node:net';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-web';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { Gossip } from '../../src/apps/library/client.ts';
+import { EntryService, Gossip } from '../../src/apps/library/client.ts';
 import { createNodeService } from '../../src/apps/server-library/service.ts';
 import { withPeer } from '../../src/node/served-node.fixture.ts';
 import { timedTest } from '../../src/server/within.fixture.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { until } from '../../testing/until.ts';
 import { startEntry } from './entries.ts';
 
@@ -102,5 +105,21 @@ for (const entry of ['deno task serve', 'deno serve']) {
     );
   }
 }
+
+timedTest('deno task serve: STATE_FILE keeps an entry through a restart', async () => {
+  const STATE_FILE = join(temporaryFolder(), 'with a space, and a comma', 'a.state');
+  mkdirSync(dirname(STATE_FILE));
+  const variables = { ...describe({ port: 1 }), GOSSIP_PERIOD: '1s', STATE_FILE };
+  for (const value of [undefined, 'first']) {
+    const node = await startEntry('deno task serve', variables);
+    try {
+      const client = createClient(EntryService, createConnectTransport({ baseUrl: node.url }));
+      assert.is((await client.list({})).entries[0]?.value, value);
+      await client.put({ key: 'k', value: 'first' });
+    } finally {
+      await node.stop();
+    }
+  }
+});
 
 test.run();
