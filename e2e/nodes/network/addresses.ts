@@ -1,0 +1,80 @@
+/** Where nodes listen, and what happens when that changes. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import * as assert from 'uvu/assert';
+import { addMachine, ip, setHosts, setUpMachine } from './machine.ts';
+import { startNode, untilAllAnswer } from './nodes.ts';
+
+/** Starts ash and elm, each with the host at which it calls the other, and waits until both have had an answer. */
+async function startPair(elmHost: string, ashHost: string, shared = {}) {
+  const nodes = await Promise.all([
+    startNode('ash', { ...shared, NEIGHBORS: `elm=${elmHost}:7001` }),
+    startNode('elm', { ...shared, NEIGHBORS: `ash=${ashHost}:7000`, PEER_PORT: '7001' }),
+  ]);
+  await Promise.all(nodes.map(untilAllAnswer));
+  return nodes;
+}
+
+/** The cases, by title. */
+export const ADDRESS_CASES = {
+  async 'a node whose own name resolves to loopback answers on both families, and logs where'() {
+    setUpMachine(['192.0.2.1', '2001:db8::2'], ['127.0.1.1 ash elm']);
+    const [{ listening }] = await startPair('[2001:db8::2]', '192.0.2.1');
+    assert.equal([listening.host, listening.peerHost], ['::', '::']);
+  },
+
+  async 'neighbors at [::1] need no settings, and their nodes stay on loopback'() {
+    setUpMachine(['192.0.2.1', '2001:db8::2']);
+    const [{ listening }] = await startPair('[::1]', '[::1]', { PEER_TOKEN: undefined });
+    assert.equal([listening.host, listening.peerHost], ['127.0.0.1', '127.0.0.1']);
+    for (const host of ['192.0.2.1', '2001:db8::2']) {
+      const [error] = await once(connect(7000, host), 'error');
+      assert.is(error.code, 'ECONNREFUSED');
+    }
+  },
+
+  async 'neighbors may mix [::1] and localhost'() {
+    setUpMachine();
+    await startPair('[::1]', 'localhost', { PEER_TOKEN: undefined });
+  },
+
+  async 'PEER_HOST and --host may have brackets'() {
+    setUpMachine();
+    const nodes = await Promise.all([
+      startNode('ash', { NEIGHBORS: 'elm=[::1]:7001', PEER_HOST: '[::]' }),
+      startNode(
+        'elm',
+        { NEIGHBORS: 'ash=[::1]:7000', PEER_PORT: '7001' },
+        { flags: ['--host', '[::1]'], host: '[::1]' },
+      ),
+    ]);
+    await Promise.all(nodes.map(untilAllAnswer));
+    assert.equal(
+      nodes.map(({ listening }) => listening.peerHost),
+      ['::', '::1'],
+    );
+  },
+
+  async 'a node answers at its new address, to which its name has followed'() {
+    setUpMachine(['192.0.2.1', '192.0.2.2'], ['192.0.2.1 ash', '192.0.2.2 elm']);
+    const nodes = await startPair('elm', 'ash');
+    ip('address del 192.0.2.2/32 dev lo');
+    ip('address add 192.0.2.3 dev lo');
+    setHosts(['192.0.2.1 ash', '192.0.2.3 elm']);
+    await Promise.all(nodes.map(untilAllAnswer));
+  },
+
+  async 'a member advertises its new address'() {
+    setUpMachine();
+    const prefix = await addMachine('192.0.2.2');
+    const variables = { JOIN: '192.0.2.1' };
+    const [ash] = await Promise.all([
+      startNode('ash', variables),
+      startNode('elm', variables, { prefix }),
+    ]);
+    await untilAllAnswer(ash);
+    ip('address del 192.0.2.2/24 dev far', prefix);
+    ip('address add 192.0.2.3/24 dev far', prefix);
+    await untilAllAnswer(ash);
+  },
+};
