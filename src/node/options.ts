@@ -60,8 +60,8 @@ export interface NodeServiceOptions {
    */
   readonly peerPort?: number;
   /**
-   * The address of that port. Default: 127.0.0.1 if all neighbors or seeds have a loopback address and a port;
-   * otherwise the address of `name`, or all addresses if it has none or the node joins.
+   * The address of that port. Default: 127.0.0.1, and with a period also ::1, if all neighbors or seeds have a loopback
+   * address and a port. Otherwise all addresses, but a node without a period uses the address of `name` if it has one.
    */
   readonly peerHost?: string;
   /** With false, its requests over TCP are exactly `name:value`, each on a new connection. Not with a period. Default: true. */

@@ -55,7 +55,7 @@ export interface ServedNode {
  * Serves a node on Node's HTTP servers, which add native gRPC to the protocols of the fetch handler. The caller starts
  * its clock.
  *
- * @param host the address of `port`. Default: 127.0.0.1 if the neighbors are all on this machine, else all addresses
+ * @param host the address of `port`. Default: loopback if the neighbors are all on this machine, else all addresses
  * @param credentials make `port` serve HTTPS. With `ca`, callers need a runner's certificate, and neighbors a host's
  * @throws GossipError `input` if the options are invalid, or if the node cannot listen on a port or address
  */

@@ -73,7 +73,7 @@ export const NODE_VARIABLES = z.object({
   PEER_HOST: sets(
     'peerHost',
     text,
-    'The address of that port. Default: 127.0.0.1 if all neighbors or seeds have a loopback address and a port; otherwise the address of `HOSTNAME`, or all addresses if it has none or the node joins.',
+    'The address of that port. Default: 127.0.0.1, and with a period also ::1, if all neighbors or seeds have a loopback address and a port. Otherwise all addresses, but a node without a period uses the address of `HOSTNAME` if it has one.',
   ),
   PEER_FRAMING: sets(
     'peerFraming',

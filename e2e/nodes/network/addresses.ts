@@ -38,6 +38,17 @@ export const ADDRESS_CASES = {
     await startPair('[::1]', 'localhost', { PEER_TOKEN: undefined });
   },
 
+  async 'neighbors with URLs at [::1] need no settings'() {
+    setUpMachine();
+    const start = (name: string, GRPC_PORT: string, NEIGHBORS: string) =>
+      startNode(name, { GRPC_PORT, NEIGHBORS, PEER_PORT: undefined }, { host: '[::1]' });
+    const nodes = await Promise.all([
+      start('ash', '8100', 'elm=http://[::1]:8101'),
+      start('elm', '8101', 'ash=http://[::1]:8100'),
+    ]);
+    await Promise.all(nodes.map(untilAllAnswer));
+  },
+
   async 'PEER_HOST and --host may have brackets'() {
     setUpMachine();
     const nodes = await Promise.all([

@@ -8,7 +8,7 @@ import type { Link } from '../sealed/link.ts';
 import type { Sync } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
 
-/** A neighbor that fails again and again is logged as back at most once in this many milliseconds. */
+/** A silent neighbor is logged as back, or with another reason, at most once in this many milliseconds. */
 const FLAP_MS = 2000;
 
 /** Makes the calls of a node. */
@@ -40,20 +40,18 @@ export function createCalls(
 ): OpenCalls {
   const open = new Map<Link, AbortController>();
   const answeredAt = new WeakMap<Link, number>();
-  /** Whether the log last called each neighbor silent, and when it last called it back. */
-  const logged = new WeakMap<Link, { readonly isSilent: boolean; readonly backAt: number }>();
+  /** Why the log last called each neighbor silent, if it did, and until when it reports only a new silence. */
+  const logged = new WeakMap<Link, { readonly reason?: string; readonly heldUntil: number }>();
   let isStopped = false;
 
   function logChange(link: Link, reason?: string): void {
-    const { isSilent, backAt } = logged.get(link) ?? { isSilent: false, backAt: -Infinity };
-    const partner = link.name;
-    if (reason !== undefined && !isSilent) {
-      logged.set(link, { isSilent: true, backAt });
-      log('a neighbor does not answer', { partner, reason });
-    } else if (reason === undefined && isSilent && performance.now() - backAt >= FLAP_MS) {
-      logged.set(link, { isSilent: false, backAt: performance.now() });
-      log('a neighbor answers again', { partner });
-    }
+    const { reason: before, heldUntil = 0 } = logged.get(link) ?? {};
+    const now = performance.now();
+    const wasSilent = before !== undefined;
+    if (reason === before || (wasSilent && now < heldUntil)) return;
+    logged.set(link, { reason, heldUntil: wasSilent ? now + FLAP_MS : heldUntil });
+    if (reason === undefined) log('a neighbor answers again', { partner: link.name });
+    else log('a neighbor does not answer', { partner: link.name, reason });
   }
 
   async function carry(...request: Parameters<Sync['call']>): Promise<PeerReply<PlainMessage>> {

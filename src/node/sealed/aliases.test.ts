@@ -46,6 +46,7 @@ test('another node may take over such an address', () =>
 test('nothing passes to or from another node at the address of a named neighbor', () =>
   withNetwork(async (network) => {
     const a = await network.start('a', { neighbors: ['b=there:90'], value: 50 });
+    await network.pass(3000);
     const other = await network.start('other', { host: 'there', neighbors: ['c'], value: -7 });
     await a.put('mine', 'v');
     await other.put('theirs', 'v');

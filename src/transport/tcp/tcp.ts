@@ -3,7 +3,7 @@ import { formatAddress } from '../../server/address.ts';
 import { throttleLog } from '../../server/http/index.ts';
 import { isWildcard, listenOn } from '../../server/listening.ts';
 import { recall } from '../../server/lookup.ts';
-import { isLocalNode, type Seed, UNPRIVILEGED_PORT } from '../names.ts';
+import { isLocalNode, listAddresses, type Seed, UNPRIVILEGED_PORT } from '../names.ts';
 import {
   adviseOnToken,
   EXCHANGE_DEADLINE,
@@ -21,7 +21,10 @@ const ORIGINAL_PORT = 90;
 
 /** Returns the default address of the port for the node's callers, or undefined for all addresses. */
 export function findCallerHost(settings: PeerSettings): string | undefined {
-  return isLocalNode(settings) ? '127.0.0.1' : undefined;
+  if (!isLocalNode(settings)) return undefined;
+  // Neighbors with a URL call this port, presumably as the node calls theirs.
+  const urls = settings.period ? listAddresses(settings).filter((address) => address?.url) : [];
+  return urls.length > 0 && urls.every((address) => address?.host === '::1') ? '::1' : '127.0.0.1';
 }
 
 /** Returns a seed once for each address of its host, or unchanged if it has a URL or no address is known in a moment. */

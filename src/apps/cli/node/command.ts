@@ -30,7 +30,7 @@ const HOST_DEFAULTS = { port: 50051, peerPort: 50052, host: '127.0.0.1' };
 const NODE_DEFAULTS = {
   port: 'GRPC_PORT',
   peerPort: 'PEER_PORT',
-  host: '127.0.0.1 if all neighbors or seeds have a loopback address and a port, otherwise all addresses',
+  host: 'loopback if all neighbors or seeds have a loopback address and a port, otherwise all addresses',
 };
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 1500;
@@ -95,7 +95,7 @@ function nodeCommand(done: (code: number) => void): Command {
     )
     .option(
       '--variables <file>',
-      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, PEER_FRAMING, STRATEGY_DIR, ALLOW_ORIGINS, GOSSIP_PATH_PREFIX and GOSSIP_PERIOD; a pod gives the URL of its runner",
+      "read the node's variables from this file instead of the environment, which only adds its tokens, PEER_INSECURE, PEER_FRAMING, STRATEGY_DIR, ALLOW_ORIGINS, GOSSIP_PATH_PREFIX, GOSSIP_PERIOD and STATE_FILE; a pod gives the URL of its runner",
     )
     // bin/gossip.js reads it, before this code is loaded.
     .addOption(new Option('--large-heap', 'prefer speed to a small heap').hideHelp())
