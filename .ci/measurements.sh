@@ -37,6 +37,7 @@ suite_bench-news() {
 suite bench-entries long 8 'go namespaces root' '50 members beside memberlist: writes, idle costs, a joiner, and 1,000 writes a second'
 suite_bench-entries() {
   measure 'members that carry entries, beside memberlist' npm run --silent bench -- --entries
+  measure 'Put with STATE_FILE' npm run --silent bench -- --state-file
 }
 
 suite bench-live long 4 '' 'messages per second that a live host sustains, beside bare Node'

@@ -45,6 +45,7 @@ Members that carry entries, beside memberlist, with Go, as root on Linux:
   --entries [a,b,…]    all, or some of ${Object.keys(ENTRY_ROWS).join(', ')}
 
 One of the other measurements:
+  --state-file         Put on a node with STATE_FILE, beside one without and a bare synced write
   --time               the event engine up to a million nodes, and with many items
   --spreading          the SI process, beside EoN and NDlib
   --epidemics          sir and cascade, beside graph-tool and cynetdiff
@@ -71,6 +72,7 @@ try {
       protocols: flag,
       'node-services': flag,
       entries: flag,
+      'state-file': flag,
       spreading: flag,
       epidemics: flag,
       best: flag,
@@ -95,6 +97,7 @@ try {
         parseRows('--entries', positionals[0] ?? 'all', Object.keys(ENTRY_ROWS)),
         createFolder(),
       ),
+    'state-file': async () => (await import('./state-file.ts')).measureStateFile(createFolder()),
     spreading: async () => (await import('./spreading.ts')).compareSpreading(),
     epidemics: async () => (await import('./epidemics.ts')).compareEpidemics(createFolder()),
     best: async () => (await import('./best.ts')).measureBest(createFolder()),
