@@ -9,6 +9,7 @@ import { patchDenoHttp2 } from './deno-http2.ts';
 import { endRequestWithResponse } from './early-response.ts';
 import { catchingErrors, type HttpHandler } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
+import { answerInOrder, limitPipelining } from './pipelining.ts';
 import { answerUnlessReset } from './reset-streams.ts';
 import { silentConnections } from './silent-connections.ts';
 
@@ -63,6 +64,7 @@ export async function serveOnePort(
 
   const http1Server = http.createServer();
   const idle = keepIdleConnections(http1Server);
+  http1Server.on('connection', limitPipelining);
   const http1Listeners = http1Server.listeners('connection') as ((socket: Socket) => void)[];
 
   /** Loads the handler, and returns a function that serves a connection whose first bytes have been read. */
@@ -85,7 +87,7 @@ export async function serveOnePort(
       endRequestWithResponse(request, response);
       handler(request, response);
     };
-    http1Server.on('request', counted);
+    answerInOrder(http1Server, counted);
     let http2Server: Http2Server | null = null;
     return (socket, head) => {
       if (socket.destroyed) return;

@@ -6,6 +6,7 @@ import { rejectForeignPage } from './gate/names.ts';
 import { catchingErrors } from './handler.ts';
 import { keepIdleConnections } from './idle-connections.ts';
 import { type Page, textPage } from './pages.ts';
+import { answerInOrder, limitPipelining } from './pipelining.ts';
 
 /** A running server started by `servePages`. */
 export interface ServedPages {
@@ -39,8 +40,9 @@ export async function servePages(
     ? (await import('node:https')).createServer(credentials)
     : createServer();
   keepIdleConnections(server);
-  server.on(
-    'request',
+  server.on(credentials ? 'secureConnection' : 'connection', limitPipelining);
+  answerInOrder(
+    server,
     catchingErrors(async (request, response) => {
       const { status, type, body } = await renderPage(request as IncomingMessage);
       response.writeHead(status, { 'Content-Type': type });

@@ -14,6 +14,7 @@ import {
   type TimeLimits,
   waitForFirstBytes,
 } from './message.ts';
+import { createPacer } from './pacing.ts';
 
 /**
  * Handles a request that has passed admission control (see `createGate`). `message` is the complete request body, or
@@ -75,7 +76,7 @@ const REFLECTION: Methods = {
  * - the caller's identity and permissions,
  * - the size of the message,
  * - how long the message takes to arrive, and the caller's deadline,
- * - the number of open calls.
+ * - the number of open calls, and of those that begin at once.
  */
 export function createGate(
   rules: GateRules,
@@ -87,6 +88,7 @@ export function createGate(
   const calls = limitUnauthenticatedCalls(maxCalls);
   const readLarge = createLargeMessageReader(largest);
   const admit = createMessageBudget(MAX_SMALL_MESSAGE_BYTES);
+  const pace = createPacer();
 
   function judge(request: HttpRequest, path: string): ReturnType<GateRules['judge']> {
     const role = path === rules.peerPath ? 'host' : 'runner';
@@ -142,10 +144,12 @@ export function createGate(
     const message = await read(request, path, { patience, deadline }, closed);
     if (isOver) return;
     if (message !== null && 'code' in message) return rejectRequest(request, response, message);
+    call?.received();
+    await pace(closed);
+    if (isOver) return;
     const remainingMs = deadline - performance.now();
     if (remainingMs <= 0) return rejectRequest(request, response, EXPIRED);
     if (remainingMs < Infinity) writeTimeout(request.headers, remainingMs);
-    call?.received();
     await answer(request, response, message);
   };
 }
