@@ -50,7 +50,7 @@ const startMemberInWorkerd = () =>
   startWorker(
     'worker',
     { config: 'member.jsonc', port: worker, folder },
-    describe('worker', 'node'),
+    { ...describe('worker', 'node'), ALARM_MS: 1000 },
   );
 
 async function put(name, key, value) {

@@ -156,7 +156,8 @@ test("a Worker's alarm takes its turns, and goes on after a restart without any 
   const options = { headers: { 'gossip-token': 'owner' } };
   const connect = (service, name) =>
     createClient(service, createConnectTransport({ baseUrl: URLS[name] }));
-  const startWithAlarm = () => NODES.a(`b=${URLS.b}`, '--var', 'GOSSIP_PERIOD:manual');
+  const startWithAlarm = () =>
+    NODES.a(`b=${URLS.b}`, '--var', 'GOSSIP_PERIOD:manual', 'ALARM_MS:1000');
 
   const inspectB = async () => JSON.parse(await gossip('inspect', URLS.b, '--format', 'json'));
   const waitUntil = (isReady) => until('the Worker calls b', async () => isReady(await inspectB()));

@@ -1,48 +1,70 @@
 // A node service in a Cloudflare Durable Object. wrangler.jsonc has its variables. With GOSSIP_PERIOD=manual, it needs no
 // runner: from its first request on, an alarm starts its turns. Unlike a timer, an alarm outlasts an eviction.
-// The state is one stored value, which Cloudflare limits to 2 MB. For more entries, split it among several keys.
+// StopApplication then stops the node until the next deployment.
 import { createNodeService, type EmbeddedNode, readNodeOptions } from 'gossip/service';
+import { createSplitStorage, type DurableStorage } from './durable-storage.ts';
 
-// The parts of Cloudflare's API that this file uses. `wrangler types` generates all of them.
-type Env = { HOSTNAME: string; NODE: { getByName(name: string): GossipNode } };
-type Storage = {
-  kv: { get(key: string): string | undefined; put(key: string, value: string): void };
-  getAlarm(): Promise<number | null>;
-  setAlarm(time: number): Promise<void>;
+type Context = { storage: DurableStorage; waitUntil(work: Promise<unknown>): void };
+type Env = {
+  HOSTNAME: string;
+  ALARM_MS?: string;
+  DEPLOYMENT: { id: string };
+  NODE: { getByName(name: string): GossipNode };
 };
 
-const PERIOD_MS = 1000;
+// Long enough for the free plan (docs/guides/node-service.md), and shorter than the 10 s after which an idle object is
+// evicted. New entries do not wait for a turn.
+const DEFAULT_ALARM_MS = 8000;
 
 /** Cloudflare runs at most one instance of this object, and evicts it when it is idle. */
 export class GossipNode {
-  readonly #node: Promise<EmbeddedNode>;
-  readonly #storage: Storage;
+  readonly #context: Context;
+  readonly #env: Env;
   readonly #usesAlarm: boolean;
+  readonly #node: Promise<EmbeddedNode>;
 
-  constructor({ storage }: { storage: Storage }, env: Env) {
-    const { kv } = storage;
+  constructor(context: Context, env: Env) {
     const options = readNodeOptions(env);
-    this.#storage = storage;
+    this.#context = context;
+    this.#env = env;
     this.#usesAlarm = options.period === 'manual';
     this.#node = createNodeService({
       ...options,
-      storage: { load: () => kv.get('state'), save: (state) => kv.put('state', state) },
-      // There is no process to end, so the node stays ready for the next runner.
-      onStop() {},
+      storage: createSplitStorage(context.storage),
+      onStop: () => this.#stop(),
     });
   }
 
   async fetch(request: Request): Promise<Response> {
-    if (this.#usesAlarm && (await this.#storage.getAlarm()) === null)
-      await this.#storage.setAlarm(Date.now() + PERIOD_MS);
+    if (this.#isStopped())
+      return new Response('the node was stopped: deploy it again\n', { status: 503 });
+    if (this.#usesAlarm && (await this.#context.storage.getAlarm()) === null)
+      await this.#setAlarm();
     return (await this.#node).fetch(request);
   }
 
   async alarm(): Promise<void> {
-    // An earlier deployment may have set the alarm.
+    // The alarm may be that of an earlier deployment.
+    if (!this.#usesAlarm || this.#isStopped()) return;
+    await this.#setAlarm();
+    // The next alarm waits for this method, so it must not wait for a frozen neighbor.
+    this.#context.waitUntil((await this.#node).gossip());
+  }
+
+  #setAlarm(): Promise<void> {
+    const delay = Number(this.#env.ALARM_MS ?? DEFAULT_ALARM_MS);
+    return this.#context.storage.setAlarm(Date.now() + delay);
+  }
+
+  async #stop(): Promise<void> {
+    // A node without an alarm costs nothing while idle, so it stays ready for the next runner.
     if (!this.#usesAlarm) return;
-    await this.#storage.setAlarm(Date.now() + PERIOD_MS);
-    await (await this.#node).gossip();
+    this.#context.storage.kv.put('stopped', this.#env.DEPLOYMENT.id);
+    await (await this.#node).close();
+  }
+
+  #isStopped(): boolean {
+    return this.#context.storage.kv.get('stopped') === this.#env.DEPLOYMENT.id;
   }
 }
 
