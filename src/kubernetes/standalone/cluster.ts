@@ -10,6 +10,8 @@ export interface StandaloneCluster {
   /** The name of the StatefulSet and of the Service for clients. All other names begin with it. */
   readonly name: string;
   readonly image: string;
+  /** The arguments of `gossip`, in which $(HOSTNAME) stands for the name of the pod. */
+  readonly args: string[];
   readonly replicas: number;
   /** The variables that all pods share. */
   readonly variables: Variables;

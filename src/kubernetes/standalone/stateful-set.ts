@@ -61,12 +61,11 @@ export function buildStatefulSetSpec(cluster: StandaloneCluster): Json<V1Statefu
 }
 
 function buildContainer(cluster: StandaloneCluster): Json<V1Container> {
-  const { image, files } = cluster;
-  const ownFile = `${locateFiles('variables')}/$(HOSTNAME).env`;
+  const { image, args, files } = cluster;
   return {
     name: 'node',
     image,
-    args: files.variables ? ['node', '--variables', ownFile] : ['node'],
+    args,
     env: buildEnvironment(cluster),
     ports: [
       { name: 'grpc', containerPort: HOST_PORT },

@@ -126,7 +126,7 @@ export function configureCommand(done: (code: number) => void): Command {
   simulationOptions(command, only)
     .option(
       '--period <duration>',
-      `write nodes that take their own turns, and no runner. With --format kubernetes, they are a StatefulSet that --name names, and with --nodes, its pods join each other. The time between two turns of a node is ${PERIOD_RANGE} (default: a runner starts each turn)`,
+      `the time between two turns of a node: ${PERIOD_RANGE}. The nodes then need no runner. With --format kubernetes, they are a StatefulSet that --name names, and with --nodes, its pods join each other (default: a runner starts each turn)`,
       parsePeriodFlag,
     )
     .option(...STRATEGIES_FLAG)

@@ -41,6 +41,7 @@ interface StatefulSetFlags extends CodeFlags {
 /** The default name without a graph. It lacks the number of nodes, so that another number changes the same cluster. */
 const DEFAULT_NAME = 'gossip';
 const STRATEGIES = locateFiles('strategies');
+const POD_FILE = `${locateFiles('variables')}/$(HOSTNAME).env`;
 
 /** The settings that need a graph, or variables that differ between the pods. */
 const GRAPH_SETTINGS: readonly SettingName[] = [
@@ -75,6 +76,7 @@ export async function writeStatefulSet(
   const objects = buildClusterObjects({
     name,
     image,
+    args: joins ? ['node'] : ['node', '--variables', POD_FILE],
     replicas: source.graph.nodeCount,
     variables: joins ? createJoinVariables(planned, name, period) : {},
     files: {
