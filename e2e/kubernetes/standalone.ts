@@ -1,0 +1,209 @@
+// node e2e/kubernetes/standalone.ts: disturbs the clusters of `gossip configure --period --format kubernetes` while a
+// client writes, and checks that no acknowledged write is lost. On the cluster that KUBECONFIG names, which needs
+// Gossip's image but no operator.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { gossip } from '../../src/apps/cli/command.fixture.ts';
+import { PATIENCE, until } from '../../testing/kubernetes/cluster.ts';
+import { check, exitCode, skip } from '../../testing/report.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
+import {
+  createNamespace,
+  deleteNamespace,
+  inNamespace,
+  runClient,
+  runInShell,
+  startClient,
+  startWriter,
+} from './standalone/namespace.ts';
+
+/** Longer than a node waits for neighbors that it cannot reach, before it is ready without them. */
+const REJECTED_MS = 20_000;
+const folder = temporaryFolder();
+
+createNamespace(8 + 5);
+try {
+  await checkJoining();
+  await checkGraph();
+} finally {
+  deleteNamespace();
+}
+process.exitCode = exitCode();
+
+async function checkJoining(): Promise<void> {
+  const name = 'gossip';
+  await step('five pods join, and a put through one is read through all', async () => {
+    const createSecret = await configure('--nodes', '5');
+    runInShell(createSecret);
+    assert.throws(() => runInShell(createSecret), /already exists/);
+    startClient(name);
+    await settle(name, 5);
+    await spread(name, 'first');
+  });
+  const stopWriter = startWriter(name);
+  await step('a deleted pod returns', async () => {
+    inNamespace('delete', 'pod', `${name}-2`);
+    await settle(name, 5);
+  });
+  for (const replicas of [8, 4]) {
+    await step(`kubectl scale makes ${replicas} pods`, async () => {
+      inNamespace('scale', 'statefulset', name, `--replicas=${replicas}`);
+      await settle(name, replicas);
+      await spread(name, `among-${replicas}`);
+    });
+  }
+  await step('a rolling restart replaces all pods', async () => {
+    inNamespace('rollout', 'restart', 'statefulset', name);
+    await settle(name, 4);
+  });
+  await step('a wrong PEER_TOKEN stops a rolling restart at the first pod', () =>
+    rollWrongToken(name),
+  );
+  await step('all pods return after they are deleted at once', async () => {
+    await withoutNewPods(() => inNamespace('delete', 'pods', '-l', selectPods(name)));
+    await settle(name, 4);
+  });
+  await checkWrites(name, stopWriter);
+}
+
+async function rollWrongToken(name: string): Promise<void> {
+  const secret = `secret/${name}-tokens`;
+  const setToken = (PEER_TOKEN: string) =>
+    inNamespace('patch', secret, '-p', JSON.stringify({ data: { PEER_TOKEN } }));
+  const right = inNamespace('get', secret, '-o', 'jsonpath={.data.PEER_TOKEN}');
+  const before = listPods(name);
+  setToken(btoa('not-the-token-of-the-others'));
+  inNamespace('rollout', 'restart', 'statefulset', name);
+  await until('the last pod runs again', PATIENCE, () => {
+    const last = listPods(name)[3];
+    return last?.isRunning && last.uid !== before[3].uid;
+  });
+  await sleep(REJECTED_MS);
+  const after = listPods(name);
+  setToken(right);
+  assert.deepEqual(after.slice(0, 3), before.slice(0, 3));
+  assert.equal(after[3].isReady, false);
+}
+
+async function checkGraph(): Promise<void> {
+  const name = 'ring';
+  const graph = join(folder, `${name}.txt`);
+  const flags = [graph, '--algorithm', 'custom', '--strategies', folder];
+  const strategy = `export default {
+    summary: 'prefers hubs',
+    parameters: {},
+    measures: ['degree'],
+    weigh: (view, _, out) => out.set(view.measures.degree.subarray(0, view.degree)),
+  };`;
+  writeFileSync(join(folder, 'custom.js'), strategy);
+  await step('a ring of five sites starts, with a custom strategy', async () => {
+    writeFileSync(graph, 'a b\nb c\nc d\nd e\ne a\n');
+    runInShell(await configure(...flags));
+    startClient(name);
+    await settle(name, 5);
+  });
+  const stopWriter = startWriter(name);
+  await step('the same graph replaces no pod', async () => {
+    const before = listPods(name);
+    await configure(...flags);
+    await settle(name, 5);
+    assert.deepEqual(listPods(name), before);
+  });
+  await step('a write spreads past a deleted pod', async () => {
+    await withoutNewPods(async () => {
+      inNamespace('delete', 'pod', `${name}-1`);
+      await spread(name, 'the-long-way');
+      assert.equal(listPods(name).length, 4);
+    });
+    await settle(name, 5);
+  });
+  await step('the removal of the middle site replaces all pods', async () => {
+    const before = listPods(name);
+    writeFileSync(graph, 'a b\nb d\nd e\ne a\n');
+    await configure(...flags);
+    await settle(name, 4);
+    assert(listPods(name).every(({ uid }, index) => uid !== before[index].uid));
+  });
+  await checkWrites(name, stopWriter);
+}
+
+/** Each step builds on the ones before it, so after a failure it would only wait for its time limit. */
+async function step(what: string, action: () => Promise<void>): Promise<void> {
+  if (exitCode() !== 0) return skip(what, 'an earlier step failed');
+  await check(what, () => action().then(() => []));
+}
+
+/** Writes a file and applies it. Returns the printed command that creates the Secret. */
+async function configure(...args: string[]): Promise<string> {
+  const file = join(folder, 'cluster.yaml');
+  const flags = ['--period', '1s', '--format', 'kubernetes', '--output', file, '--force'];
+  const { code, stderr } = await gossip('configure', ...args, ...flags);
+  assert.equal(code, 0, stderr);
+  inNamespace('apply', '-f', file);
+  return /printf .*/.exec(stderr)[0];
+}
+
+/** Keeps deleted pods from returning, and so from helping, until an action has ended. */
+async function withoutNewPods(action: () => unknown): Promise<void> {
+  inNamespace('create', 'quota', 'no-pods', '--hard=pods=0');
+  await action();
+  inNamespace('delete', 'quota', 'no-pods');
+}
+
+function selectPods(name: string): string {
+  return `app.kubernetes.io/instance=${name}`;
+}
+
+function listPods(name: string) {
+  const { items } = JSON.parse(inNamespace('get', 'pods', '-l', selectPods(name), '-o', 'json'));
+  return items.map(({ metadata, status }) => ({
+    uid: metadata.uid,
+    address: status.podIP,
+    revision: metadata.labels['controller-revision-hash'],
+    restarts: status.containerStatuses?.[0].restartCount,
+    isRunning: status.phase === 'Running',
+    isReady: status.containerStatuses?.[0].ready && !metadata.deletionTimestamp,
+  }));
+}
+
+/** Waits until a cluster has exactly this many pods, all ready and up to date. None may have crashed. */
+async function settle(name: string, replicas: number): Promise<void> {
+  await until(`${replicas} pods of ${name} are ready`, PATIENCE, async () => {
+    await sleep(1000);
+    const { metadata, status } = JSON.parse(inNamespace('get', 'statefulset', name, '-o', 'json'));
+    const pods = listPods(name);
+    assert(!pods.some(({ restarts }) => restarts > 0), 'a container has restarted');
+    return (
+      status.observedGeneration === metadata.generation &&
+      pods.length === replicas &&
+      pods.every(({ isReady, revision }) => isReady && revision === status.updateRevision)
+    );
+  });
+}
+
+/** Puts a key through the first pod, and waits until all pods have it. */
+async function spread(name: string, key: string): Promise<void> {
+  runClient(name, 'put', listPods(name)[0].address, key);
+  await waitForKeys(name, [key]);
+}
+
+async function waitForKeys(name: string, keys: readonly string[]): Promise<void> {
+  for (const { address } of listPods(name)) {
+    await until(`${address} has ${keys.length} keys`, PATIENCE, () =>
+      new Set(runClient(name, 'list', address)).isSupersetOf(new Set(keys)),
+    );
+  }
+}
+
+async function checkWrites(name: string, stop: ReturnType<typeof startWriter>): Promise<void> {
+  const { acknowledged, failed } = await stop();
+  await step(
+    `each pod has all ${acknowledged.length} acknowledged writes; ${failed} failed`,
+    () => {
+      assert(acknowledged.length > failed, 'most writes failed');
+      return waitForKeys(name, acknowledged);
+    },
+  );
+}
