@@ -139,7 +139,7 @@ for (const [name, sendCalls] of Object.entries({
       while (begun < 30 * 32) {
         const before = begun;
         await nextTurn();
-        assert.ok(begun - before <= 16, `${begun - before} calls began at once`);
+        assert.ok(begun - before <= 8, `${begun - before} calls began at once`);
       }
     });
   });

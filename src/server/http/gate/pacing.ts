@@ -1,5 +1,5 @@
 /** The maximum number of calls that begin in one turn of the event loop. Fewer would slow down busy clients. */
-const MAX_CALLS_PER_TURN = 16;
+const MAX_CALLS_PER_TURN = 8;
 
 /** Resolves when a call may begin. A call whose `closed` resolves first gives up its place. */
 export type Pacer = (closed: Promise<void>) => Promise<void>;
