@@ -5,7 +5,11 @@ import { HOST_PORT } from '../../../kubernetes/operator/names.ts';
 import { PERIOD_RANGE } from '../../../node/clock/period.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { namesWhere, type SettingName } from '../../../simulator/model/settings.ts';
-import { requireOneGraph, SUPPORTED_SETTINGS } from '../../../simulator/plan/node-services.ts';
+import {
+  requireOneGraph,
+  SUPPORTED_SETTINGS,
+  validateRequestedNodes,
+} from '../../../simulator/plan/node-services.ts';
 import { isFolder } from '../../../storage/open.ts';
 import { parseS3Address } from '../../../storage/s3-address.ts';
 import { codeFolders, STRATEGIES_FLAG } from '../flags/code-folders.ts';
@@ -41,7 +45,7 @@ import {
 } from './nodes.ts';
 import { checkForOwnClocks, needsTokens, rejectRunnerFlags } from './own-clocks.ts';
 import { formatClusterResources, formatResources } from './resources.ts';
-import { writeStatefulSet } from './stateful-set.ts';
+import { validateMemberCount, writeStatefulSet } from './stateful-set.ts';
 import { locateTokens, writeWithTokens } from './tokens.ts';
 
 const FORMATS = ['compose', 'kubernetes', 'env', 'json'] as const;
@@ -249,6 +253,8 @@ function validateFlags(flags: ConfigureFlags): void {
     throw inputError(
       "--image does not apply to a Simulation, whose pods have the operator's image: remove the flag, or add --period",
     );
+  if (period && format === 'kubernetes') validateMemberCount(Number(flags.nodes));
+  validateRequestedNodes(flags.nodes, 'simulate it with gossip run --deployment memory');
   // A folder in a container would be lost with it.
   if (results !== undefined && (format === 'compose' || !isFolder(results)))
     parseS3Address(results);

@@ -120,6 +120,7 @@ test('warns of a file that kubectl apply may refuse, and refuses one that no Con
 test('refuses what the pods could not do, or would ignore', async () => {
   for (const [flags, message] of [
     ['--nodes 257', 'at most 256 pods'],
+    ['--nodes 20000', 'at most 256 pods'],
     ['--nodes 3 --algorithm community_based', 'needs measures of a graph'],
     ['--nodes 3 --seed 1', '--seed does not apply to the pods of --nodes'],
     ['--nodes 3 --start numbers', '--start does not apply to the pods of --nodes'],

@@ -100,11 +100,16 @@ function createJoinVariables(planned: PlannedSimulation, name: string, period: s
   return withPeriod({ JOIN, ...strategy, ...createPortVariables(toNamedAddress(JOIN)) }, period);
 }
 
-function validateJoin({ simulation: { spec }, plan: { algorithm } }: PlannedSimulation): void {
-  if (spec.nodes! > MAX_MEMBERS)
+/** Throws GossipError `input` if so many pods cannot join one cluster. */
+export function validateMemberCount(nodes: number): void {
+  if (nodes > MAX_MEMBERS)
     throw inputError(
-      `--nodes is ${spec.nodes}, but at most ${MAX_MEMBERS} pods can join one cluster: use fewer, or give a graph instead`,
+      `--nodes is ${nodes}, but at most ${MAX_MEMBERS} pods can join one cluster: use fewer, or give a graph instead`,
     );
+}
+
+function validateJoin({ simulation: { spec }, plan: { algorithm } }: PlannedSimulation): void {
+  validateMemberCount(spec.nodes!);
   if (algorithm.strategy.measures.length > 0)
     throw inputError(
       `--algorithm ${algorithm.name} needs measures of a graph, which the pods of --nodes do not have: use default, overdue or untold, or give a graph instead`,

@@ -159,7 +159,8 @@ const WRITERS = [
   'apps/cli/runner/pod-report.ts',
   'base/runtime/disk-cache.ts',
   'kubernetes/submit/fetch.ts',
-  // The storage of results.
+  // The storage of a node's state, and that of results.
+  'node/saved/state-file.ts',
   'storage/directory.ts',
   'storage/file-system.ts',
   // `npm run generate`.

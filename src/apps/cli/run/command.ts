@@ -6,6 +6,7 @@ import type { ProcessSettings } from '../../../hosts/runner/process-executor.ts'
 import { MAX_UNPACKED_NODES } from '../../../simulator/estimate/packing.ts';
 import { MAX_LIVE_HOSTS } from '../../../simulator/model/time/settings.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulator/plan/index.ts';
+import { validateRequestedNodes } from '../../../simulator/plan/node-services.ts';
 import { checkOptions } from '../flags/check-flags.ts';
 import { type CodeFlags, codeArguments, codeFolders } from '../flags/code-folders.ts';
 import { createChoiceOption, integerFlag } from '../flags/flags.ts';
@@ -99,6 +100,7 @@ export function runCommand(done: (code: number) => void): Command {
     );
   return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
     checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
+    if (flags.deployment === 'node-services') validateRequestedNodes(flags.nodes);
     if (flags.on === 'kubernetes') {
       const flag = (['trace', 'log', 'only', 'overlay', 'check'] as const).find(
         (name) => flags[name] !== undefined,
