@@ -8,6 +8,7 @@ import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { Write } from '../../base/gen/gossip/v1/note_pb.ts';
 import { mapValues, toRecord } from '../../base/schema/record.ts';
+import type { Log } from '../../server/http/log.ts';
 import type { NodeSnapshot } from '../node.ts';
 
 /** Version 2 adds `entries`, and version 3 the further lines. */
@@ -101,29 +102,36 @@ export function formatWrites(writes: readonly Write[]): string {
  * Reads a saved text. Returns null if it is not the state of a node.
  *
  * @param place names the storage in messages
- * @throws GossipError `input` if a later release has saved it
+ * @throws GossipError `input` if a later release has saved it, or if a line is damaged
  */
-export function parseSaved(text: string, place: string): Saved | null {
+export function parseSaved(text: string, place: string, log: Log): Saved | null {
   const [first, ...further] = text.trimEnd().split('\n');
   const state = parseJson(first);
   // An editor may have spread the state over several lines.
-  if (state === undefined) return validate(parseJson(text), [], place);
+  const saved = validateState(state ?? parseJson(text), place);
+  if (saved?.entries === undefined || state === undefined) return saved;
   const appended = further.map(parseJson);
-  if (appended.at(-1) === undefined) appended.pop();
-  return validate(state, appended, place);
+  if (appended.length > 0 && appended.at(-1) === undefined) {
+    appended.pop();
+    log(`the last line of ${place} is incomplete, as after a crash during a save, and is ignored`);
+  }
+  const writes = appended.flatMap((line, index) => {
+    const { data } = WRITES.safeParse(line);
+    if (data !== undefined) return data;
+    throw inputError(
+      `line ${index + 2} of ${place} is damaged: restore a backup, or delete that line to start without its writes`,
+    );
+  });
+  return { ...saved, entries: { ...saved.entries, writes: saved.entries.writes.concat(writes) } };
 }
 
-function validate(state: unknown, appended: unknown[], place: string): Saved | null {
+function validateState(state: unknown, place: string): Saved | null {
   const { version } = toRecord(state);
   if (typeof version === 'number' && version > VERSION)
     throw inputError(
       `${place} holds a state of version ${version}, but this release reads only versions up to ${VERSION}: update Gossip`,
     );
-  const saved = SAVED.safeParse(state).data;
-  const writes = z.array(WRITES).safeParse(appended).data?.flat();
-  if (saved === undefined || writes === undefined) return null;
-  if (saved.entries === undefined) return writes.length === 0 ? saved : null;
-  return { ...saved, entries: { ...saved.entries, writes: saved.entries.writes.concat(writes) } };
+  return SAVED.safeParse(state).data ?? null;
 }
 
 function parseJson(text: string): unknown {

@@ -6,6 +6,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -60,7 +61,7 @@ testFile('a write adds a line, and the file stays small', async ({ restart, stat
   assert.is((await restart()).get('k'), a.get('k'));
 });
 
-testFile('a crash may leave any part of the last line', async ({ restart, stateFile }) => {
+testFile('a crash may leave any part of the last line', async ({ restart, stateFile, logOf }) => {
   const a = await restart();
   await a.put('first', 'v');
   const acknowledged = readFileSync(stateFile);
@@ -75,6 +76,7 @@ testFile('a crash may leave any part of the last line', async ({ restart, stateF
     assert.equal(listEntries(await restart()), { first: 'v', third: 'v' });
   });
   await fc.assert(property, { seed: 1, numRuns: 20 });
+  assert.match(logOf('a'), 'is incomplete');
 });
 
 testFile('version 3 opens, also as an editor saves it', async ({ restart, stateFile }) => {
@@ -95,8 +97,8 @@ testFile('a node leaves alone a file that is not its state', async ({ restart, s
   const [state, ...lines] = readFileSync(VERSION_3, 'utf8').split('\n');
   for (const [text, message] of [
     ['a b\n', 'does not hold'],
-    [[state, 'damaged', ...lines].join('\n'), 'does not hold'],
-    [`${state}\n[["k"]]\n`, 'does not hold'],
+    [[state, 'damaged', ...lines].join('\n'), 'is damaged'],
+    [`${state}\n[["k"]]\n`, 'is damaged'],
     [state.replace('"name":"a"', '"name":"z"'), 'holds the state of the node "z"'],
   ]) {
     writeFileSync(stateFile, text);
@@ -109,7 +111,7 @@ testFile('a node leaves alone a file that is not its state', async ({ restart, s
 
 testFile('a node does not start without a file that it can write', async (context) => {
   const { restart, serve, folder, stateFile } = context;
-  for (const path of [folder, join(folder, 'absent', 'a.state')])
+  for (const path of [folder, join(folder, 'absent', 'a.state'), join(folder, 'absent/')])
     assert.match((await errorOf(restart({ stateFile: path }))).message, 'cannot be used');
   await restart();
   mkdirSync(`${stateFile}.a.tmp`);
@@ -126,6 +128,25 @@ testFile('a second start of a running node leaves its file', async ({ serve, sta
   const text = readFileSync(stateFile, 'utf8');
   assert.match((await errorOf(serve('a', { stateFile, port: a.port }))).message, 'in use');
   assert.is(readFileSync(stateFile, 'utf8'), text);
+});
+
+testFile('of two nodes with one file, only one acknowledges writes', async ({ restart }) => {
+  const first = await restart();
+  await first.put('early', 'v');
+  const second = await restart();
+  await second.put('second', 'v');
+  for (const key of ['refused', 'also refused']) await errorOf(first.put(key, LARGEST));
+  await second.put('late', LARGEST);
+  assert.equal([...(await restart()).entries().keys()], ['early', 'late', 'second']);
+});
+
+testFile('a link is followed, also before its target exists', async (context) => {
+  if (process.platform === 'win32') return;
+  const { restart, folder, stateFile } = context;
+  mkdirSync(join(folder, 'volume'));
+  symlinkSync(join('volume', 'state'), stateFile);
+  await (await restart()).put('k', 'v');
+  assert.is((await restart({ stateFile: join(folder, 'volume', 'state') })).get('k'), 'v');
 });
 
 testFile('a file that is deleted is written again', async ({ restart, stateFile }) => {

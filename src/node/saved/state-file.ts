@@ -1,6 +1,7 @@
 /** A node's storage in a file. A save has reached the disk when it resolves, and a crash during one keeps the last. */
+import { Buffer } from 'node:buffer';
 import { constants } from 'node:fs';
-import { open, readFile, realpath, rename, stat } from 'node:fs/promises';
+import { open, readFile, readlink, realpath, rename, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import process from 'node:process';
 import { inputError } from '../../base/errors/index.ts';
@@ -13,25 +14,52 @@ const OWNER_ONLY = 0o600;
 /** Returns the storage of `stateFile`. Its `load` throws GossipError `input` if the file cannot be read. */
 export function openStateFile({ name, stateFile, nameOption }: NodeSettings): NodeStorage {
   let path = resolve(stateFile!);
-  /** Whether the file has had no state since the node started. */
-  let isNew = true;
-
-  /** Returns the size of the file, or 0 if there is none. */
-  async function measure(): Promise<number> {
-    const found = await stat(path).catch(ignoreAbsence);
-    if (found === undefined || found.isFile()) return found?.size ?? 0;
-    throw new Error('it is not a file');
-  }
+  /** The size that this node has left the file with. After a failed write, it is between the two. */
+  let expected = { min: 0, max: 0 };
 
   async function load(): Promise<string | null> {
-    // A rename would replace a link, instead of its target.
-    path = (await realpath(path).catch(ignoreAbsence)) ?? path;
+    if (/[\\/]$/.test(stateFile!)) throw new Error('it names a folder');
+    const size = await measure(path);
+    path = await followLinks(path);
     await stat(dirname(path));
-    isNew = (await measure()) === 0;
-    return isNew ? null : new TextDecoder().decode(await readFile(path));
+    const bytes = size === 0 ? new Uint8Array() : await readFile(path);
+    expected = { min: bytes.length, max: bytes.length };
+    return new TextDecoder().decode(bytes) || null;
+  }
+
+  /** A second node with this file would overwrite acknowledged writes. Unlike a lock, this check cannot outlast a crash. */
+  async function checkUnchanged(): Promise<number> {
+    const size = await measure(path);
+    if (size === 0 || (size >= expected.min && size <= expected.max)) return size;
+    throw new Error(
+      `another process has written to ${stateFile}: give each node its own file, and restart this one`,
+    );
+  }
+
+  async function save(text: string): Promise<void> {
+    const temporary = `${path}.${name}.tmp`;
+    await checkUnchanged();
+    await writeSynced(temporary, 'w', text);
+    await checkUnchanged();
+    await rename(temporary, path);
+    const size = Buffer.byteLength(text);
+    expected = { min: size, max: size };
+    await syncFolder(dirname(path));
+  }
+
+  async function append(text: string): Promise<void> {
+    const before = await checkUnchanged();
+    if (before === 0) throw new Error('the file is gone');
+    const after = before + Buffer.byteLength(text);
+    expected = { min: before, max: after };
+    // It must not create the file, which would lack its first line.
+    await writeSynced(path, constants.O_WRONLY | constants.O_APPEND, text);
+    expected = { min: after, max: after };
   }
 
   return {
+    save,
+    append,
     load: () =>
       load().catch((cause) => {
         throw inputError(
@@ -39,18 +67,23 @@ export function openStateFile({ name, stateFile, nameOption }: NodeSettings): No
           { cause },
         );
       }),
-    async save(text) {
-      const temporary = `${path}.${name}.tmp`;
-      await writeSynced(temporary, 'w', text);
-      if (isNew && (await measure()) > 0)
-        throw new Error(`another node has just created ${stateFile}: give each node its own file`);
-      await rename(temporary, path);
-      isNew = false;
-      await syncFolder(dirname(path));
-    },
-    // It must not create a file that is gone, which would lack the first line.
-    append: (text) => writeSynced(path, constants.O_WRONLY | constants.O_APPEND, text),
   };
+}
+
+/** Returns the size of a file, or 0 if there is none. */
+async function measure(path: string): Promise<number> {
+  const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+  });
+  if (!found) return 0;
+  if (!found.isFile()) throw new Error('it is not a file');
+  return found.size;
+}
+
+/** A rename would replace a link instead of its target. `realpath` fails if that does not exist yet. */
+async function followLinks(path: string): Promise<string> {
+  const target = await readlink(path).catch(() => null);
+  return target === null ? path : followLinks(resolve(await realpath(dirname(path)), target));
 }
 
 async function writeSynced(path: string, flags: string | number, text: string): Promise<void> {
@@ -68,8 +101,4 @@ async function syncFolder(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const folder = await open(path, 'r');
   await folder.sync().finally(() => folder.close());
-}
-
-function ignoreAbsence(error: NodeJS.ErrnoException): undefined {
-  if (error.code !== 'ENOENT') throw error;
 }

@@ -52,7 +52,7 @@ export async function openNodeStorage(
   const { name, stateFile, log } = settings;
   const owner = { name, settings: describeSettings(settings, weights) };
   const text = await load(storage);
-  const saved = text === null ? undefined : parseSaved(text, namePlace(settings));
+  const saved = text === null ? undefined : parseSaved(text, namePlace(settings), log);
   if (saved === null) throw createInvalidError(settings);
   const { restored, value } = saved ? restore(saved, settings, weights) : ({} as Restored);
   /** What the storage holds, if that is known. Only a node without a period compares it. */
