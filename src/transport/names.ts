@@ -10,8 +10,10 @@ export interface NamedAddress {
   readonly address: Endpoint | null;
 }
 
-/** Parses `name`, `name:port`, `name=host:port` or `name=URL`. Returns null for any other text. */
+/** Parses `name`, `name:port`, `name=host:port`, `name=URL` or `[IPv6]:port`. Returns null for any other text. */
 export function parseNamedAddress(text: string): NamedAddress | null {
+  const ipv6 = text.startsWith('[') ? readEndpoint(text) : null;
+  if (ipv6 !== null) return { name: text, address: ipv6 };
   const [, name = '', port, elsewhere] = /^([^:=]*)(?::(\d+)|=(.*))?$/.exec(text.trim()) ?? [];
   if (!isName(name)) return null;
   const address = port === undefined ? elsewhere : `${name}:${port}`;

@@ -62,7 +62,9 @@ export function createGraph(
       link.origin === undefined ? note.repair?.origin === origin : link.origin === sender.origin;
     if (!isCurrent) return;
     remove(name);
-    if (given.has(name) && !note.callsBack) awaited.set(name, given.get(name)!);
+    // The next node at an address may have another name, under which its calls would not count.
+    const mayNotCall = !note.callsBack || sender.ownName !== undefined;
+    if (given.has(name) && mayNotCall) awaited.set(name, given.get(name)!);
     log('a neighbor has left', { partner: name });
   }
 

@@ -43,6 +43,27 @@ test('another node may take over such an address', () =>
     assert.is(first.value(), 3);
   }));
 
+test('a node with another name may follow one that has left such an address', () =>
+  withNetwork(async (network) => {
+    const start = (name, host, neighbor) =>
+      network.start(name, { host, neighbors: [neighbor], peerToken: undefined });
+    const a = await start('a', '::1', 'there:90');
+    const b = await start('b', 'there', 'a=[::1]:90');
+    await network.pass(3000);
+    void b.close();
+    await network.pass(1000);
+    const next = await start('next', 'there', '[::1]:90');
+    await network.pass(12_000);
+    assert.equal(
+      [a.members(), next.members()],
+      [
+        ['a', 'there'],
+        ['[::1]:90', 'next'],
+      ],
+    );
+    assert.not.match(next.lines.join(), 'does not answer');
+  }));
+
 test('nothing passes to or from another node at the address of a named neighbor', () =>
   withNetwork(async (network) => {
     const a = await network.start('a', { neighbors: ['b=there:90'], value: 50 });
