@@ -58,8 +58,8 @@ export async function writeFolderWithPeriod(
   // The web UI sends GOSSIP_HOSTS_TOKEN to the nodes, and would ask its visitors for GOSSIP_TOKEN.
   const serve = tokens ? 'GOSSIP_TOKEN= gossip serve' : 'gossip serve';
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node.
-${setTokens}Start each node:
-  gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
+${setTokens}Start each node${tokens ? ', with a file in which it keeps its entries' : ''}:
+  ${tokens ? `STATE_FILE=node-${nodes[0].id}.state ` : ''}gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
 Give one of them news, which is a value below their minimum:
   ${formatOffer(addresses[0], variables)}
 Look at another one, or at all of them under Nodes in the web UI:

@@ -86,6 +86,7 @@ export async function writeStatefulSet(
   });
   const createSecret = formatCreateSecret(nameSecret(name));
   const header = `# Node services with a period of ${period}, which clients reach at ${name}:${HOST_PORT}. Written by gossip configure.
+# The cluster must be able to pull ${image}. To name another image, write this file again with --image.
 # Create the Secret with their tokens once, in the namespace in which you apply this file:
 #   ${createSecret}
 `;
