@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { timedTest } from '../server/within.fixture.ts';
 import { createMemoryTransport } from '../transport/memory.ts';
 import { createNodePlatform } from './node-platform.ts';
@@ -72,11 +71,6 @@ export async function callJson(
     },
   );
   return (await ('fetch' in node ? node.fetch(request) : fetch(request))).json();
-}
-
-/** For tests: waits until a condition holds. */
-export async function until(holds: () => unknown): Promise<void> {
-  while (!(await holds())) await sleep(5, undefined, { ref: false });
 }
 
 /** For tests: returns the error of a call that must fail. */

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 
 /** Time limit of a test, in milliseconds: what takes longer hangs, even on a busy machine. */
@@ -15,4 +16,9 @@ export function within<T>(what: string, promise: Promise<T>): Promise<T> {
 /** Defines a test with a time limit. On a timeout, the error contains its name. */
 export function timedTest(title: string, body: () => Promise<void>): void {
   test(title, () => within(title, body()));
+}
+
+/** For tests: waits until a condition holds. */
+export async function until(holds: () => unknown): Promise<void> {
+  while (!(await holds())) await sleep(5, undefined, { ref: false });
 }

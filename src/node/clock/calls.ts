@@ -8,8 +8,11 @@ import type { Link } from '../sealed/link.ts';
 import type { Sync } from '../sealed/sync.ts';
 import type { NodeSettings } from '../settings.ts';
 
-/** A silent neighbor is logged as back, or with another reason, at most once in this many milliseconds. */
+/** A neighbor that has failed is logged in another state at most once in this many milliseconds. */
 const FLAP_MS = 2000;
+
+/** One that refuses is up, but has another token or another name. */
+type NeighborState = 'answers' | 'silent' | 'refuses';
 
 /** Makes the calls of a node. */
 export interface OpenCalls extends Calls {
@@ -40,18 +43,19 @@ export function createCalls(
 ): OpenCalls {
   const open = new Map<Link, AbortController>();
   const answeredAt = new WeakMap<Link, number>();
-  /** Why the log last called each neighbor silent, if it did, and until when it reports only a new silence. */
-  const logged = new WeakMap<Link, { readonly reason?: string; readonly heldUntil: number }>();
+  /** What the log last said of each neighbor, and until when it reports only a new silence. */
+  const logged = new WeakMap<Link, { readonly state: NeighborState; readonly heldUntil: number }>();
   let isStopped = false;
 
-  function logChange(link: Link, reason?: string): void {
-    const { reason: before, heldUntil = 0 } = logged.get(link) ?? {};
+  function logChange(link: Link, reply: PeerReply): void {
+    const { state: before = 'answers', heldUntil = 0 } = logged.get(link) ?? {};
+    const state = classify(reply);
     const now = performance.now();
-    const wasSilent = before !== undefined;
-    if (reason === before || (wasSilent && now < heldUntil)) return;
-    logged.set(link, { reason, heldUntil: wasSilent ? now + FLAP_MS : heldUntil });
-    if (reason === undefined) log('a neighbor answers again', { partner: link.name });
-    else log('a neighbor does not answer', { partner: link.name, reason });
+    const wasFailing = before !== 'answers';
+    if (state === before || (wasFailing && now < heldUntil)) return;
+    logged.set(link, { state, heldUntil: wasFailing ? now + FLAP_MS : heldUntil });
+    if (reply.kind === 'reply') log('a neighbor answers again', { partner: link.name });
+    else log('a neighbor does not answer', { partner: link.name, reason: reply.reason });
   }
 
   async function carry(...request: Parameters<Sync['call']>): Promise<PeerReply<PlainMessage>> {
@@ -85,7 +89,7 @@ export function createCalls(
       if (isStopped) return;
       if (reply.kind === 'reply') answeredAt.set(link, Date.now());
       else node.miss(partner);
-      logChange(link, failures.get(partner)?.reason);
+      logChange(link, reply);
     },
     toCatchUp: async (link) =>
       isStopped || whileOpen(link, (signal) => call(link, undefined, signal)),
@@ -99,4 +103,9 @@ export function createCalls(
       for (const abort of open.values()) abort.abort();
     },
   };
+}
+
+function classify(reply: PeerReply): NeighborState {
+  if (reply.kind === 'reply') return 'answers';
+  return reply.kind === 'unreachable' && reply.isRefused ? 'refuses' : 'silent';
 }

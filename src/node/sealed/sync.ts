@@ -13,6 +13,7 @@ import {
   type PeerReply,
   type PeerTransport,
   type PlainMessage,
+  refuse,
   type SealedMessage,
 } from '../../transport/transport.ts';
 import { deliver } from '../controller/exchanges.ts';
@@ -101,7 +102,7 @@ export function createSync(
     link.isLeaving = note.leaving;
     if (sender.origin !== link.origin) Object.assign(link, { pulled: 0, pushed: 0 });
     link.origin = sender.origin;
-    if (problem !== null) return { kind: 'unreachable', reason: problem };
+    if (problem !== null) return refuse(problem);
     // It has ignored a request for another name.
     if (to !== '' && to !== sender.name) return send(link, fields, signal);
     const reply = aliases.apply(opened);

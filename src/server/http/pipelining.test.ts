@@ -5,8 +5,8 @@ import { connect, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { until } from '../../../testing/until.ts';
 import { listenOn } from '../listening.ts';
+import { until } from '../within.fixture.ts';
 import { type AdmittedHandler, createGate } from './gate/gate.ts';
 import { serveOnePort } from './one-port.ts';
 import { textPage } from './pages.ts';
@@ -48,7 +48,7 @@ test('answers the requests of a connection one at a time, in order, with their b
   await withGate(echo, async (port) => {
     let received = '';
     send(port, bodies.map(post).join('')).on('data', (text) => (received += text));
-    await until('all are answered', () => received.includes(bodies.at(-1)!));
+    await until(() => received.includes(bodies.at(-1)!));
     assert.equal(received.match(/<\d+>/g), bodies.join('').match(/<\d+>/g));
     assert.is(events.join(' '), bodies.map(() => 'begin end').join(' '));
   });
@@ -96,7 +96,7 @@ test('a connection carries any number of requests in turn, and of responses that
   try {
     for (let sent = 20; sent <= 100; sent += 20) {
       socket.write((get('/') + post('unread')).repeat(10));
-      await until(`${sent} are answered`, () => received.match(/200 OK/g)?.length === sent);
+      await until(() => received.match(/200 OK/g)?.length === sent);
     }
   } finally {
     await server.close(0);
@@ -109,7 +109,7 @@ test('drops the waiting requests of a client that has left', async () => {
     (_, response) => closed.push(once(response, 'close')),
     async (port) => {
       const socket = send(port, get('/').repeat(10));
-      await until('the first one begins', () => closed.length > 0);
+      await until(() => closed.length > 0);
       socket.destroy();
       await closed[0];
       await nextTurn();

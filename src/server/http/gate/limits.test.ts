@@ -1,8 +1,9 @@
 import { request } from 'node:http';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { callJson, LARGEST, testCluster, until } from '../../../node/cluster.fixture.ts';
+import { callJson, LARGEST, testCluster } from '../../../node/cluster.fixture.ts';
 import { MAX_SEALED_BYTES } from '../../../transport/transport.ts';
+import { until } from '../../within.fixture.ts';
 
 const PUT = '/gossip.v1.EntryService/Put';
 const HEADERS = { 'content-type': 'application/json', 'gossip-token': 'secret' };
