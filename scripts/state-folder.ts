@@ -2,5 +2,4 @@
 import { dirname } from 'node:path';
 import process from 'node:process';
 
-// In Deno's lists of paths, two commas stand for one.
-console.log(dirname(process.env.STATE_FILE || '.no-state/file').replaceAll(',', ',,'));
+console.log(dirname(process.env.STATE_FILE || '.no-state/file'));

@@ -107,7 +107,7 @@ for (const entry of ['deno task serve', 'deno serve']) {
 }
 
 timedTest('deno task serve: STATE_FILE keeps an entry through a restart', async () => {
-  const STATE_FILE = join(temporaryFolder(), 'with a space, and a comma', 'a.state');
+  const STATE_FILE = join(temporaryFolder(), 'with a space', 'a.state');
   mkdirSync(dirname(STATE_FILE));
   const variables = { ...describe({ port: 1 }), GOSSIP_PERIOD: '1s', STATE_FILE };
   for (const value of [undefined, 'first']) {

@@ -82,7 +82,7 @@ export const EXCHANGE_DEADLINE = 5000;
 export const MAX_SEALED_BYTES = 512 * 1024;
 
 /** Returns the outcome of a message that a running node has refused. */
-export function refuse(reason: string): PeerReply {
+export function refuse(reason: string): PeerReply<never> {
   return { kind: 'unreachable', reason, isRefused: true };
 }
 
