@@ -26,7 +26,7 @@ const folder = temporaryFolder();
 createNamespace(8 + 5);
 try {
   await checkJoining();
-  await checkGraph();
+  if (exitCode() === 0) await checkGraph();
 } finally {
   deleteNamespace();
 }
@@ -171,6 +171,8 @@ function listPods(name: string) {
 /** Waits until a cluster has exactly this many pods, all ready and up to date. None may have crashed. */
 async function settle(name: string, replicas: number): Promise<void> {
   await until(`${replicas} pods of ${name} are ready`, PATIENCE, async () => {
+    // After a quota has refused its pods, the controller backs off for up to 17 minutes, unless the object changes.
+    inNamespace('annotate', 'statefulset', name, '--overwrite', `checked-at=${Date.now()}`);
     await sleep(1000);
     const { metadata, status } = JSON.parse(inNamespace('get', 'statefulset', name, '-o', 'json'));
     const pods = listPods(name);
