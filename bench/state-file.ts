@@ -27,7 +27,7 @@ async function time(work: () => Promise<unknown>): Promise<number> {
 }
 
 async function fill(stateFile: string, keys: number): Promise<void> {
-  const options = { name: 'a', neighbors: ['b'], period: 'manual', stateFile };
+  const options = { name: 'a', neighbors: ['b'], period: 'manual', stateFile, log() {} };
   const node = await createNodeService({ ...options, transport: createMemoryTransport() });
   await Promise.all(Array.from({ length: keys }, (_, key) => node.put(nameKey(key), drawValue())));
 }
