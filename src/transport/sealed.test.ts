@@ -4,11 +4,11 @@ import { connect, createServer as createTcpServer } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { until } from '../server/within.fixture.ts';
 import { callJson, LARGEST, PEER_TOKEN, testCluster } from '../node/cluster.fixture.ts';
 import { createNodePlatform } from '../node/node-platform.ts';
 import { resolveOptions } from '../node/settings.ts';
 import { listenOn } from '../server/listening.ts';
+import { until } from '../server/within.fixture.ts';
 import { createHttpTransport } from './http.ts';
 import { createMemoryTransport } from './memory.ts';
 
