@@ -1,4 +1,6 @@
 /** Sends news to nodes that take their own turns, and stops and restarts one, from the view Nodes. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { serveNodes } from '../../../src/node/index.ts';
 import { createMemoryTransport } from '../../../src/transport/memory.ts';
@@ -12,10 +14,13 @@ import { enterToken } from '../token.ts';
 const says = (page: Page, text: string | RegExp) =>
   page.getByRole('status').getByText(text).waitFor();
 
-/** In the kite, Heather connects Ike and Jane to the rest. */
+/** In the kite, Heather connects Ike and Jane to the rest. Jane gets a label that is no host name. */
 export async function disturbCluster(stage: Stage): Promise<string[]> {
   const flags = '--period 200ms --nodes-per-host 5'.split(' ');
-  const cluster = await startCluster('examples/networks/kite.txt', ...flags);
+  const kite = await readFile('examples/networks/kite.txt', 'utf8');
+  const file = join(stage.folder, 'labeled-kite.txt');
+  await writeFile(file, kite.replaceAll('Jane', '東京'));
+  const cluster = await startCluster(file, ...flags);
   return inTab(stage, cluster.url, async (tab) => {
     const { page } = tab;
     await showsMoment(page, /^10 of 10 nodes hold/);
@@ -46,7 +51,12 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
     const ike = await selectNode(page, 'Ike');
     await ike.getByRole('button', { name: 'Heather' }).waitFor({ state: 'detached' });
     await actOnNode(page, 'Ike', 'Stop');
-    await (await selectNode(page, 'Jane')).getByText('It has no neighbors now.').waitFor();
+    await page.getByLabel('Find node').fill('東京');
+    await page.getByLabel('Find node').press('Enter');
+    await page
+      .getByRole('region', { name: 'Node 東京' })
+      .getByText('It has no neighbors now.')
+      .waitFor();
     wrong.push(...(await auditPage(tab, 'cluster-stopped')));
 
     await actOnNode(page, 'Ike', 'Restart');

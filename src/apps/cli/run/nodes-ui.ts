@@ -1,8 +1,10 @@
 /** The web UI that `--keep` and `gossip cluster` serve for their local node services. */
 import { randomBytes } from 'node:crypto';
 import { errorText, type Message, msg } from '../../../base/errors/index.ts';
+import { labelOf } from '../../../graph/index.ts';
 import type { NodeClient } from '../../../node/client.ts';
 import type { LocalNodes } from '../../../runner/local-nodes.ts';
+import { nameNodes } from '../../../runner/node-variables.ts';
 import type { Supervisor } from '../../../runner/supervisor.ts';
 import { jsonLog } from '../../../server/http/index.ts';
 import type { CodeFolders } from '../../../simulator/plugins/index.ts';
@@ -76,10 +78,18 @@ export async function serveNodesUi(
   let isAnnounced = false;
 
   const show = (provider: LocalNodes, rights: NodeRights): void => {
-    const { nodes, token } = provider.current();
+    const { nodes, token, origin } = provider.current();
+    const { graph } = origin.graph.source;
+    const labels = new Map(nameNodes(graph).map((name, node) => [name, labelOf(graph, node)]));
     const share = rights === WHILE_RUNNING ? withRunnersDeadline : (client: NodeClient) => client;
     const clients = new Map(nodes.map(({ address, client }) => [address, share(client)]));
-    server.setHosts({ addresses: [...clients.keys()], clients, identity: { token }, ...rights });
+    server.setHosts({
+      addresses: [...clients.keys()],
+      clients,
+      labels,
+      identity: { token },
+      ...rights,
+    });
   };
 
   return {

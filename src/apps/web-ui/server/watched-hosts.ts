@@ -36,6 +36,8 @@ export interface WatchedHostsOptions {
   readonly identity: Identity;
   /** Clients that a runner in this process has and closes, by address. Using them saves a connection to each node. */
   readonly clients?: ReadonlyMap<string, NodeClient>;
+  /** The label in the graph for each name of a node service, if this process has started them. */
+  readonly labels?: ReadonlyMap<string, string>;
   /** Computes the layout of the graph. */
   readonly draw: (graph: HostsGraph) => Promise<GraphPicture>;
 }
@@ -55,7 +57,7 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
     for (const watcher of watchers) watcher(event);
   }
   // This outlives the watchers, so that a node that is down is still known after the page is reloaded.
-  const knownNodes = createKnownNodes(options.addresses, options.draw);
+  const knownNodes = createKnownNodes(options.addresses, options.draw, options.labels);
   function watch(emit: (event: HostsEvent) => void): () => void {
     watchers.add(emit);
     following ??= followAll(options, knownNodes, emitToAll);
@@ -77,13 +79,13 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
 }
 
 /** Each address is first called as a host, so a problem speaks of a host even where a node service is known. */
-function nameNode(problem: string, name: string | undefined): string {
+function nameNode(problem: string, name: string): string {
   return name ? problem.replace(/^the (host|node) at/, () => `node ${name} at`) : problem;
 }
 
 /** Follows all hosts until `end` is called. */
 function followAll(
-  { addresses, identity, clients, draw }: WatchedHostsOptions,
+  { addresses, identity, clients, labels, draw }: WatchedHostsOptions,
   knownNodes: KnownNodes,
   emit: (event: HostsEvent) => void,
 ) {
@@ -167,7 +169,8 @@ function followAll(
         onProblem(text) {
           if (text === null) unreachable.delete(address);
           else {
-            unreachable.set(address, nameNode(text, knownNodes.states.get(address)?.name));
+            const name = knownNodes.states.get(address)?.name ?? '';
+            unreachable.set(address, nameNode(text, labels?.get(name) ?? name));
             poller.markDown(address);
           }
           if (!areProblemsDue) setTimeout(emitProblems, PROBLEMS_DELAY_MS);

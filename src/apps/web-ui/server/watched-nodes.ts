@@ -30,10 +30,15 @@ export interface KnownNodes {
   report(): Promise<WatchedNodes>;
 }
 
-/** Creates an empty record of the node services at these addresses. */
+/**
+ * Creates an empty record of the node services at these addresses.
+ *
+ * @param labels what the picture calls the nodes with these names
+ */
 export function createKnownNodes(
   addresses: readonly string[],
   draw: (graph: HostsGraph) => Promise<GraphPicture>,
+  labels?: ReadonlyMap<string, string>,
 ): KnownNodes {
   const states = new Map<string, NodeState>();
   const down = new Set<string>();
@@ -49,7 +54,8 @@ export function createKnownNodes(
       const built = buildNodesGraph(nodes);
       // A node that leaves is still linked by its own last list, so the picture stays.
       const key = JSON.stringify([built.names, listEdgeEndpoints(built.graph)]);
-      if (drawn?.key !== key) drawn = { key, graph: draw(built) };
+      const names = built.names.map((name) => labels?.get(name) ?? name);
+      if (drawn?.key !== key) drawn = { key, graph: draw({ ...built, names }) };
       const graph = await drawn.graph;
       return create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown });
     },

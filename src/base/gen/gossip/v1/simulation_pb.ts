@@ -3334,7 +3334,8 @@ export type WatchedNodes = Message<"gossip.v1.WatchedNodes"> & {
   nodes: NodeState[];
 
   /**
-   * These nodes, in the same order, and the edges among them.
+   * These nodes, in the same order, and the edges among them. If the server has started the nodes, the names here are
+   * their labels in the graph, which may differ from NodeState.name.
    *
    * @generated from field: gossip.v1.GraphPicture graph = 2;
    */

@@ -12,7 +12,8 @@ function path(...states) {
     neighbors: [...['b', 'ac', 'b'][node]].map((name) => ({ name })),
     ...more,
   }));
-  return { nodes, addresses: ['a', 'b', 'c'], isDown: nodes.map(({ down }) => !!down) };
+  const names = ['a', 'b', 'c'];
+  return { nodes, graph: { names }, addresses: names, isDown: nodes.map(({ down }) => !!down) };
 }
 
 const DOWN = { down: true };

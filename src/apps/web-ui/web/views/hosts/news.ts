@@ -86,14 +86,15 @@ export function describeNews(news: News, report: WatchedNodes): string {
 }
 
 /** Polling often misses the short time in which a restarted node has its start value. */
-function describeCatchUp({ value, startMs }: News, { nodes, isDown }: WatchedNodes): string {
+function describeCatchUp({ value, startMs }: News, { nodes, isDown, graph }: WatchedNodes): string {
   const [latest] = nodes
     .filter((state, node) => !isDown[node] && state.value === value)
     .filter(({ startedAtMs = 0 }) => startedAtMs > startMs)
     .sort((a, b) => b.startedAtMs! - a.startedAtMs!);
   if (latest === undefined) return '';
   const delay = formatSeconds(latest.clock!.changedAtMs - latest.startedAtMs!);
-  return ` Node ${shortName(latest.name)} caught up ${delay} after its restart.`;
+  const label = graph!.names[nodes.indexOf(latest)];
+  return ` Node ${shortName(label)} caught up ${delay} after its restart.`;
 }
 
 const TWO_DIGITS = new Intl.NumberFormat('en', {

@@ -18,7 +18,14 @@ function report(...states) {
     ...more,
   }));
   const addresses = nodes.map(({ name }) => `${name}:1`);
-  return { nodes, addresses, addressCount: nodes.length, isDown: nodes.map(({ down }) => !!down) };
+  const graph = { names: nodes.map(({ name }) => name) };
+  return {
+    nodes,
+    graph,
+    addresses,
+    addressCount: nodes.length,
+    isDown: nodes.map(({ down }) => !!down),
+  };
 }
 
 const START = report([[3]], [[8]], [[15]]);

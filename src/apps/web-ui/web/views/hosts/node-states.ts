@@ -73,7 +73,7 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
     ),
     flashes,
     exchange: call?.hasFailed ? null : call,
-    exchangeText: call ? describeCall(call, nodes) : '',
+    exchangeText: call ? describeCall(call, report.graph!.names) : '',
   };
 }
 
@@ -112,12 +112,9 @@ export function listNewFailures(last: NodeState, { neighbors }: NodeState): stri
     .map(({ name }) => name);
 }
 
-function describeCall(
-  { initiator, partner, hasFailed }: Flash,
-  nodes: readonly NodeState[],
-): string {
+function describeCall({ initiator, partner, hasFailed }: Flash, labels: readonly string[]): string {
   const verb = hasFailed ? 'got no answer from' : 'asked';
-  return `${shortName(nodes[initiator].name)} ${verb} ${shortName(nodes[partner].name)}`;
+  return `${shortName(labels[initiator])} ${verb} ${shortName(labels[partner])}`;
 }
 
 /** Describes all nodes: "run 3, round 2: 7 of 8 nodes hold 5, 1 down". */
@@ -152,6 +149,7 @@ export function describeAlgorithms(nodes: readonly NodeState[]): string {
 
 /** A neighbor, as a node sees it. */
 export interface Neighbor {
+  /** Its label, if the report has it. */
   readonly name: string;
   /** Its index in the report; -1 if it is not watched, or has never answered. */
   readonly node: number;
@@ -164,13 +162,13 @@ export interface Neighbor {
 }
 
 /** Lists a node's neighbors, the most likely first. Those that are down without having left keep their probability. */
-export function listNeighbors({ nodes, isDown }: WatchedNodes, of: number): Neighbor[] {
+export function listNeighbors({ nodes, isDown, graph }: WatchedNodes, of: number): Neighbor[] {
   const indexes = indexNames(nodes);
   const { neighbors } = nodes[of];
   const chances = pickProbabilities(neighbors);
   const rows = neighbors.map((neighbor, slot): Neighbor => {
-    const { name } = neighbor;
-    const node = indexes.get(name) ?? -1;
+    const node = indexes.get(neighbor.name) ?? -1;
+    const name = graph!.names[node] ?? neighbor.name;
     const note = node === -1 ? 'not seen' : isDown[node] ? 'down' : '';
     return { name, node, ...readWeight(neighbor), chance: chances[slot], note };
   });

@@ -15,7 +15,7 @@ function path(...states) {
       .map((name) => ({ name, ...failed[name] })),
     ...more,
   }));
-  return { nodes, isDown: nodes.map(({ down }) => !!down) };
+  return { nodes, graph: { names }, isDown: nodes.map(({ down }) => !!down) };
 }
 
 const DOWN = { down: true };
@@ -49,6 +49,14 @@ test('a failed call to a node that is up counts, unless that node has restarted 
   assert.equal(describeTrouble(path([3, MISSED_B], [3, { startedAtMs: 11 }])), {
     problems: [],
     details: [],
+  });
+});
+
+test('calls nodes by their labels', () => {
+  const graph = { names: ['db main', '東京'] };
+  assert.equal(describeTrouble({ ...path([3, MISSED_B], [3, DOWN]), graph }), {
+    problems: ['Node 東京 is down.'],
+    details: ['db main got no answer from 東京: ECONNREFUSED'],
   });
 });
 

@@ -86,7 +86,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
         <p class="quiet">Select a node to see its history, and how it picks among its neighbors.</p>
       ) : (
         <NodeSection
-          name={nodes[selected].name}
+          name={graph!.names[selected]}
           found={panel.found}
           onClose={() => panel.select(null)}
           actions={
@@ -145,6 +145,7 @@ const DRAW_COLUMNS = {
 function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
   const state = report.nodes[node];
   const { name, value, participations, history } = state;
+  const label = report.graph!.names[node];
   const parameters = Object.entries(JSON.parse(state.executions[state.execution - 1]));
   return (
     <>
@@ -158,10 +159,10 @@ function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
       </p>
       <LineChart
         title="Value by exchange"
-        lines={[{ label: name, values: history, color: 'var(--series-1)' }]}
+        lines={[{ label, values: history, color: 'var(--series-1)' }]}
         steps={{ name: 'exchange', first: participations + 1 - history.length }}
         height={110}
-        fileName={`node ${name}`}
+        fileName={`node ${label}`}
       />
       {state.neighbors.length === 0 ? (
         <p>It has no neighbors now.</p>
@@ -176,6 +177,7 @@ function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
         {state.algorithm}
         {parameters.map(([parameter, setting]) => ` ${parameter}=${setting}`)} at{' '}
         {report.addresses[node]}
+        {name !== label && `, with the host name ${name}`}
       </p>
     </>
   );
