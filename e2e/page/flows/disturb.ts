@@ -30,7 +30,9 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
     ).map((name) => `nodes on clocks have the button "${name}"`);
     const minimum = Number(/hold (\d+)/.exec(await page.locator('.moment').innerText())![1]);
 
-    await actOnNode(page, 'Diane', 'Send news');
+    await (await selectNode(page, 'Diane'))
+      .getByRole('button', { name: 'Send news' })
+      .dblclick({ delay: 100 });
     await says(
       page,
       new RegExp(`news ${minimum - 1} reached 10 of 10 nodes in [\\d.]+ s \\([\\d.]+ period`),
@@ -61,7 +63,9 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
 
     await actOnNode(page, 'Ike', 'Restart');
     await says(page, 'because node Heather is down.');
-    await actOnNode(page, 'Heather', 'Restart');
+    const heather = await selectNode(page, 'Heather');
+    await heather.getByRole('button', { name: 'Restart' }).click();
+    await heather.getByRole('button', { name: 'Restarting…', disabled: true }).waitFor();
     await showsMoment(page, `10 of 10 nodes hold ${minimum - 2}`);
     await says(page, /Node Heather caught up [\d.]+ s after its restart/);
     await page.locator('.problems p').first().waitFor({ state: 'detached' });

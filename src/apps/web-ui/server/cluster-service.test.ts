@@ -3,6 +3,7 @@ import { createConnectTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
+import { SimulationService } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { serveNode } from '../../../node/index.ts';
 import { createMemoryTransport } from '../../../transport/memory.ts';
 import { MIN_VALUE } from '../../../transport/transport.ts';
@@ -19,7 +20,7 @@ const errorOf = (call) =>
   );
 
 /** Serves the nodes a and b, whose clocks are not started, and a web UI that watches them. */
-async function withPair({ newsRefusal = null, b = {}, ...options }, use) {
+async function withPair({ newsRefusal = null, b = {}, supervisor = undefined, ...options }, use) {
   const shared = {
     transport: createMemoryTransport(),
     token: NODE_TOKEN,
@@ -35,9 +36,19 @@ async function withPair({ newsRefusal = null, b = {}, ...options }, use) {
   const hosts = { addresses, identity: { token: NODE_TOKEN }, readOnlyReason: null, newsRefusal };
   const values = () => nodes.map(({ controller }) => controller.node.value());
   try {
-    await withServer({ hosts, ...options }, (baseUrl) => {
+    await withServer({ hosts: { ...hosts, supervisor }, ...options }, (baseUrl) => {
       const transport = createConnectTransport({ baseUrl, httpVersion: '1.1' });
-      return use({ client: createClient(ClusterService, transport), nodes, addresses, values });
+      const client = createClient(ClusterService, transport);
+      /** Returns the first report to a new viewer that passes the check. */
+      async function view(check) {
+        const messages = createClient(SimulationService, transport).watchHosts(
+          { includesDownNodes: true },
+          { timeoutMs: 30_000 },
+        );
+        for await (const { nodeServices } of messages)
+          if (nodeServices !== undefined && check(nodeServices)) return nodeServices;
+      }
+      return use({ client, view, nodes, addresses, values });
     });
   } finally {
     await Promise.all(nodes.map((node) => node.stop()));
@@ -56,6 +67,19 @@ test('each piece of news is below all values, even those of a node that is down'
       'no node named "b" is up',
     );
   }));
+
+test('every viewer sees that a node is stopping, until it is down', () => {
+  const stopped = Promise.withResolvers();
+  const supervisor = { stop: () => stopped.promise };
+  return withPair({ supervisor }, async ({ client, view, nodes }) => {
+    const response = client.stopNode({ node: 'b' });
+    assert.equal((await view(({ stopping }) => stopping.length > 0)).stopping, ['b']);
+    stopped.resolve(nodes[1].stop());
+    await response;
+    const { stopping, isDown } = await view(() => true);
+    assert.equal([stopping, isDown], [[], [false, true]]);
+  });
+});
 
 test('says so if no value is smaller', () =>
   withPair({ b: { value: MIN_VALUE } }, async ({ client, values }) => {

@@ -7,6 +7,7 @@ import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { Hosts } from './hosts.ts';
 import { sendNews } from './send-news.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
+import type { NodeChange } from './watched-nodes.ts';
 
 /** Creates the handlers for the nodes that `hosts` watches. */
 export function clusterHandlers(hosts: Hosts): ServiceImpl<typeof ClusterService> {
@@ -17,6 +18,13 @@ export function clusterHandlers(hosts: Hosts): ServiceImpl<typeof ClusterService
       'only the web UI of gossip cluster can stop and restart nodes',
       Code.PermissionDenied,
     );
+  }
+
+  function makeChange(change: NodeChange, make: () => Promise<void>): Promise<void> {
+    return hosts
+      .watched()
+      .withNodes((poller) => poller.change(change, make))
+      .catch(revealFailure);
   }
 
   return {
@@ -31,12 +39,16 @@ export function clusterHandlers(hosts: Hosts): ServiceImpl<typeof ClusterService
       return { value: await sent.catch(revealFailure) };
     },
     async stopNode({ node }) {
-      await getSupervisor().stop(node).catch(revealFailure);
+      const supervisor = getSupervisor();
+      await makeChange({ kind: 'stopping', name: node }, () => supervisor.stop(node));
       return {};
     },
     async restartNode({ node }) {
-      await getSupervisor().restart(node).catch(revealFailure);
-      hosts.watched().retryNow();
+      const supervisor = getSupervisor();
+      await makeChange({ kind: 'restarting', name: node }, async () => {
+        await supervisor.restart(node);
+        hosts.watched().retryNow();
+      });
       return {};
     },
   };

@@ -20,6 +20,15 @@ const TICK_MS = 500;
 const PATIENCE_TICKS = 4;
 /** The maximum number of nodes that are polled per second. Polls take CPU time from a running simulation. */
 const MAX_POLL_RATE = 200;
+/** How long a stop or a restart counts as pending after it is done, if no poll shows it, in milliseconds. */
+const EFFECT_DEADLINE_MS = 2 * SHORT_DEADLINE;
+const EFFECT_CHECK_MS = 50;
+
+/** A stop or a restart of the node with this name. */
+export interface NodeChange {
+  readonly kind: 'stopping' | 'restarting';
+  readonly name: string;
+}
 
 /** What is known of node services. It outlasts the connections, so that a node that is down keeps its last state. */
 export interface KnownNodes {
@@ -27,6 +36,8 @@ export interface KnownNodes {
   readonly states: Map<string, NodeState>;
   /** The addresses at which the latest call has failed. */
   readonly down: Set<string>;
+  /** The changes whose effect the states do not show yet. */
+  readonly pending: Set<NodeChange>;
   report(): Promise<WatchedNodes>;
 }
 
@@ -42,22 +53,27 @@ export function createKnownNodes(
 ): KnownNodes {
   const states = new Map<string, NodeState>();
   const down = new Set<string>();
+  const pending = new Set<NodeChange>();
+  const listPending = (wanted: NodeChange['kind']): string[] =>
+    [...pending].filter(({ kind }) => kind === wanted).map(({ name }) => name);
   let drawn: { readonly key: string; readonly graph: Promise<GraphPicture> } | undefined;
   return {
     states,
     down,
+    pending,
     async report() {
       const known = addresses.filter((address) => states.has(address));
       if (known.length === 0) return create(WatchedNodesSchema);
       const nodes = known.map((address) => states.get(address)!);
       const isDown = known.map((address) => down.has(address));
+      const changes = { stopping: listPending('stopping'), restarting: listPending('restarting') };
       const built = buildNodesGraph(nodes);
       // A node that leaves is still linked by its own last list, so the picture stays.
       const key = JSON.stringify([built.names, listEdgeEndpoints(built.graph)]);
       const names = built.names.map((name) => labels?.get(name) ?? name);
       if (drawn?.key !== key) drawn = { key, graph: draw({ ...built, names }) };
       const graph = await drawn.graph;
-      return create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown });
+      return create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown, ...changes });
     },
   };
 }
@@ -80,6 +96,8 @@ export interface NodePoller {
   callAlone(
     call: (clients: Map<string, NodeClient>, refresh: () => Promise<WatchedNodes>) => Promise<void>,
   ): Promise<WatchedNodes>;
+  /** Calls `make`, and reports the change as pending until it fails, or until a poll shows its effect. */
+  change(change: NodeChange, make: () => Promise<void>): Promise<void>;
 }
 
 /** Polls nodes, and reports all of them after each change, until the signal aborts. */
@@ -127,6 +145,12 @@ export function pollNodes(
     const nodes = await known.report();
     if (!signal.aborted) emit(nodes);
     return nodes;
+  }
+
+  /** Reports at once, unless the first report is still waiting for nodes. */
+  async function announce(): Promise<void> {
+    hasChanged = true;
+    if (untried.size === 0) await report();
   }
 
   async function keepPolling(): Promise<never> {
@@ -188,7 +212,34 @@ export function pollNodes(
         return report();
       });
     },
+    change: (change, make) => trackChange(known, change, make, announce),
   };
+}
+
+async function trackChange(
+  { states, down, pending }: KnownNodes,
+  change: NodeChange,
+  make: () => Promise<void>,
+  announce: () => Promise<void>,
+): Promise<void> {
+  const before = [...states].find(([, { name }]) => name === change.name);
+  function hasEffect(): boolean {
+    if (before === undefined) return true;
+    const [address, { startedAtMs }] = before;
+    if (change.kind === 'stopping') return down.has(address);
+    return states.get(address)?.startedAtMs !== startedAtMs;
+  }
+  pending.add(change);
+  try {
+    await announce();
+    await make();
+    const end = performance.now() + EFFECT_DEADLINE_MS;
+    while (!hasEffect() && performance.now() < end)
+      await sleep(EFFECT_CHECK_MS, undefined, { ref: false });
+  } finally {
+    pending.delete(change);
+    await announce();
+  }
 }
 
 /** Returns a report without the nodes that are down, and without their edges. */

@@ -194,6 +194,7 @@ export const ClusterService: GenService<{
   },
   /**
    * Starts a node again with its start value, in a new process. If the node is up, it is stopped first.
+   * Like StopNode, it responds once WatchHosts reports the effect.
    *
    * @generated from rpc gossip.v1.ClusterService.RestartNode
    */

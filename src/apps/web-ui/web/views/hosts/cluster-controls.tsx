@@ -1,7 +1,9 @@
 /** The controls of nodes that take their own turns. */
+import type { Message } from '@bufbuild/protobuf';
 import { createClient } from '@connectrpc/connect';
 import { useMemo } from 'preact/hooks';
 import { ClusterService } from '../../../../../base/gen/gossip/v1/cluster_pb.ts';
+import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createServerTransport } from '../../calls/transport.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { CallStatus } from './call-status.tsx';
@@ -37,15 +39,21 @@ export function ClusterBar({ cluster, calls, services }: ClusterProps & { servic
   );
 }
 
-/** The buttons in the panel of a node. */
-export function NodeActions(props: ClusterProps & { node: string; isDown: boolean }) {
-  const { cluster, calls, node, isDown } = props;
+/** The buttons in the panel of a node. They are inactive until the effect of the last one shows. */
+export function NodeActions(props: ClusterProps & { report: WatchedNodes; index: number }) {
+  const { cluster, calls, report, index } = props;
   const { client, rights } = cluster;
-  function stopOrRestart(): void {
-    // Disabling the button instead would take the focus from it.
-    if (calls.isPending) return;
-    if (isDown) void calls.send(() => client.restartNode({ node }));
-    else void calls.send(() => client.stopNode({ node }));
+  const node = report.nodes[index].name;
+  const isDown = report.isDown[index];
+  const change = describeChange(report, node);
+  const isBusy = calls.isPending || change !== null;
+  function toButton(call: () => Promise<Message>) {
+    return {
+      // A disabled button would lose the focus.
+      'aria-disabled': isBusy,
+      // The effect of a double click's first half can show before its second.
+      onClick: ({ detail }: MouseEvent) => isBusy || detail > 1 || calls.send(call),
+    };
   }
   return (
     <p class="row">
@@ -54,15 +62,23 @@ export function NodeActions(props: ClusterProps & { node: string; isDown: boolea
         class="main"
         title="Offer this node a value below the minimum. This cannot be undone."
         disabled={rights?.newsRefusal !== '' || isDown}
-        onClick={() => calls.send(() => client.sendNews({ node }))}
+        {...toButton(() => client.sendNews({ node }))}
       >
         Send news
       </button>
       {rights?.mayStop && (
-        <button type="button" onClick={stopOrRestart}>
-          {isDown ? 'Restart' : 'Stop'}
+        <button
+          type="button"
+          {...toButton(() => (isDown ? client.restartNode({ node }) : client.stopNode({ node })))}
+        >
+          {change ?? (isDown ? 'Restart' : 'Stop')}
         </button>
       )}
     </p>
   );
+}
+
+function describeChange({ stopping, restarting }: WatchedNodes, name: string): string | null {
+  if (restarting.includes(name)) return 'Restarting…';
+  return stopping.includes(name) ? 'Stopping…' : null;
 }

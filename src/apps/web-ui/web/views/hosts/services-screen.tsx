@@ -104,12 +104,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
           }
         >
           {nodes[selected].clock && (
-            <NodeActions
-              node={nodes[selected].name}
-              isDown={isDown[selected]}
-              cluster={cluster}
-              calls={calls}
-            />
+            <NodeActions report={report} index={selected} cluster={cluster} calls={calls} />
           )}
           <NodeDetails report={shown} node={selected} when={when} onSelect={panel.select} />
         </NodeSection>
