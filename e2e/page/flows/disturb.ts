@@ -42,7 +42,8 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
     wrong.push(...(await auditPage(tab, 'cluster-news')), ...(await findClipped(tab)));
 
     await actOnNode(page, 'Heather', 'Stop');
-    await says(page, 'Node Heather is down.');
+    await says(page, 'Node Heather is down. Nodes Ike and 東京 are cut off.');
+    await page.getByRole('rowheader', { name: 'Ike cut off' }).waitFor();
     await actOnNode(page, 'Diane', 'Send news');
     await says(page, /reached 7 of 10 nodes .* 1 was down and 2 were cut off/);
     await says(page, 'The nodes cannot all agree, because node Heather is down.');

@@ -1,5 +1,6 @@
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { indexNames } from '../../../../../node/state.ts';
+import { computeBounds } from '../../graph/geometry.ts';
 
 /** The nodes that are up, by their indexes, and whether a value can still get from one to another. */
 export interface Components {
@@ -35,4 +36,18 @@ export function findComponents({ nodes, isDown }: WatchedNodes): Components {
     }
   }
   return { up, hasUnseen, componentOf };
+}
+
+/** Lists the nodes that are up, but outside the largest component that has the minimum. */
+export function listCutOff(report: WatchedNodes): number[] {
+  const { up, componentOf } = findComponents(report);
+  const [minimum] = computeBounds(up.map((node) => report.nodes[node].value));
+  const sizes = new Map<number, number>();
+  for (const component of up.map(componentOf))
+    sizes.set(component, (sizes.get(component) ?? 0) + 1);
+  const [main] = up
+    .filter((node) => report.nodes[node].value === minimum)
+    .map(componentOf)
+    .sort((a, b) => sizes.get(b)! - sizes.get(a)!);
+  return up.filter((node) => componentOf(node) !== main);
 }

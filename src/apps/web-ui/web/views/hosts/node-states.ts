@@ -4,7 +4,7 @@ import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_
 import { formatCount } from '../../../../../base/text/index.ts';
 import { indexNames, pickProbabilities } from '../../../../../node/state.ts';
 import { formsRumor, markReceived } from '../../../../../simulator/pictures/paint.ts';
-import { createSet } from '../../../replay/affected.ts';
+import { type Affected, countBytes, createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
 import type { Flash } from '../../graph/flashes.ts';
 import { computeBounds } from '../../graph/geometry.ts';
@@ -13,6 +13,7 @@ import { computePaint } from '../../graph/paint.ts';
 import type { NeighborPick } from '../../graph/picks.ts';
 import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
+import { listCutOff } from './components.ts';
 import { haveClocks, type News } from './news.ts';
 
 /** The latest report of node services, which has at least one node, and the one before. */
@@ -45,9 +46,7 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
     return last === undefined || !isSameRun(last, nodes[node]) || last.value <= minimum;
   });
   const holding = up.filter(({ value }) => value === minimum).length;
-  const none = new Uint8Array();
-  const down = createSet((node) => isDown[node], nodes.length);
-  const affected = isDown.includes(true) ? { down, cutOff: none, restarted: none } : undefined;
+  const affected = listAffected(report);
   const flashes = listFlashes(report, previous);
   const isStepped = !haveClocks(report);
   const call = isStepped && flashes.length === 1 ? flashes[0] : null;
@@ -75,6 +74,17 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
     exchange: call?.hasFailed ? null : call,
     exchangeText: call ? describeCall(call, report.graph!.names) : '',
   };
+}
+
+function listAffected(report: WatchedNodes): Affected | undefined {
+  const { nodes, isDown } = report;
+  const cutOff = new Set(listCutOff(report));
+  const affected = {
+    down: createSet((node) => isDown[node], nodes.length),
+    cutOff: createSet((node) => cutOff.has(node), nodes.length),
+    restarted: new Uint8Array(),
+  };
+  return countBytes(affected) === 0 ? undefined : affected;
 }
 
 /** Whether two states of nodes belong to the same run. */

@@ -24,7 +24,7 @@ const problemsOf = (report) => describeTrouble(report).problems;
 
 test('one line names the nodes that are down, and error codes are details', () => {
   assert.equal(describeTrouble(path([3, MISSED_B], [3, DOWN], [3])), {
-    problems: ['Node b is down.'],
+    problems: ['Node b is down. Node c is cut off.'],
     details: ['a got no answer from b: ECONNREFUSED'],
   });
   assert.equal(problemsOf(path([3], ...Array(7).fill([3, DOWN]))), [
@@ -34,13 +34,21 @@ test('one line names the nodes that are down, and error codes are details', () =
 
 test('says first that the nodes cannot agree, as soon as that is certain', () => {
   assert.equal(problemsOf(path([3], [5], [3, DOWN], [8])), [
-    'The nodes cannot all agree, because node c is down.',
+    'The nodes cannot all agree, because node c is down. Node d is cut off.',
   ]);
-  assert.equal(problemsOf(path([3], [3, DOWN], [8], [3])), ['Node b is down.']);
+  assert.equal(problemsOf(path([3], [3, DOWN], [8], [3])), ['Node b is down. Node a is cut off.']);
   const unseen = { neighbors: [{ name: 'x' }] };
-  assert.equal(problemsOf(path([3], [3, DOWN], [8, unseen])), ['Node b is down.']);
+  assert.equal(problemsOf(path([3], [3, DOWN], [8, unseen])), [
+    'Node b is down. Node c is cut off.',
+  ]);
   assert.equal(problemsOf(path([3, { neighbors: [] }], [8, { neighbors: [] }])), [
-    'The nodes cannot all agree, because they are not connected.',
+    'The nodes cannot all agree, because they are not connected. Node b is cut off.',
+  ]);
+});
+
+test('the nodes that the minimum cannot reach are cut off, even if they are the most', () => {
+  assert.equal(problemsOf(path([2], [3, DOWN], [3], [3])), [
+    'The nodes cannot all agree, because node b is down. Nodes c and d are cut off.',
   ]);
 });
 
