@@ -4,9 +4,12 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createClient } from '@connectrpc/connect';
+import { createConnectTransport } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { commandLine, inFolder, wordsOf } from '../../src/apps/cli/command.fixture.ts';
+import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { needs } from '../../src/base/needs.fixture.ts';
 import { until } from '../../testing/until.ts';
 
@@ -137,6 +140,28 @@ needs(test, 'POSIX')('the token of the web UI stops and restarts nodes that shar
     assert.is(await ended, 130);
     assert.is(said.stderr.match(/ down: /g).length, 6);
     assertNothingIsLeft(folder, children);
+  }),
+);
+
+/** Returns the first report that a new viewer of the web UI gets. */
+async function viewNodes(said) {
+  const [, baseUrl, token] = /nodes at (.*)#.*token=(.*)/.exec(said.stderr);
+  const transport = createConnectTransport({ baseUrl, httpVersion: '1.1' });
+  const messages = createClient(SimulationService, transport).watchHosts(
+    { includesDownNodes: true },
+    { headers: { 'gossip-token': token } },
+  );
+  for await (const { nodeServices } of messages) if (nodeServices) return nodeServices;
+}
+
+needs(test, 'POSIX')('the web UI has the nodes that went down before its first viewer', () =>
+  withCommand('cluster ring.txt --nodes-per-host 2', async ({ child, said }) => {
+    await until('it prints curl', () => /curl /.test(said.stderr));
+    process.kill(listChildren(child)[0], 'SIGKILL');
+    await until('it reports the nodes', () => /1 other node are down/.test(said.stderr));
+    const { graph, isDown } = await viewNodes(said);
+    assert.equal([graph.names, graph.sources.length], [[...'abcd'], 4]);
+    assert.is(isDown.filter(Boolean).length, 2);
   }),
 );
 

@@ -81,12 +81,13 @@ export async function serveNodesUi(
     const { nodes, token, origin } = provider.current();
     const { graph } = origin.graph.source;
     const labels = new Map(nameNodes(graph).map((name, node) => [name, labelOf(graph, node)]));
+    const states = new Map(nodes.map(({ address, state }) => [address, state]));
     const share = rights === WHILE_RUNNING ? withRunnersDeadline : (client: NodeClient) => client;
     const clients = new Map(nodes.map(({ address, client }) => [address, share(client)]));
     server.setHosts({
       addresses: [...clients.keys()],
       clients,
-      labels,
+      started: { labels, states },
       identity: { token },
       ...rights,
     });

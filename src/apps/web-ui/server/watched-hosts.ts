@@ -6,7 +6,13 @@ import type { Identity } from '../../../server/caller.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import type { HostsGraph } from './host-graph.ts';
 import { createRoundFeed, type RoundEvent } from './round-feed.ts';
-import { createKnownNodes, type KnownNodes, type NodePoller, pollNodes } from './watched-nodes.ts';
+import {
+  createKnownNodes,
+  type KnownNodes,
+  type NodePoller,
+  pollNodes,
+  type StartedNodes,
+} from './watched-nodes.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
@@ -36,8 +42,8 @@ export interface WatchedHostsOptions {
   readonly identity: Identity;
   /** Clients that a runner in this process has and closes, by address. Using them saves a connection to each node. */
   readonly clients?: ReadonlyMap<string, NodeClient>;
-  /** The label in the graph for each name of a node service, if this process has started them. */
-  readonly labels?: ReadonlyMap<string, string>;
+  /** Present if this process has started the nodes. */
+  readonly started?: StartedNodes;
   /** Computes the layout of the graph. */
   readonly draw: (graph: HostsGraph) => Promise<GraphPicture>;
 }
@@ -57,7 +63,7 @@ export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
     for (const watcher of watchers) watcher(event);
   }
   // This outlives the watchers, so that a node that is down is still known after the page is reloaded.
-  const knownNodes = createKnownNodes(options.addresses, options.draw, options.labels);
+  const knownNodes = createKnownNodes(options.addresses, options.draw, options.started);
   function watch(emit: (event: HostsEvent) => void): () => void {
     watchers.add(emit);
     following ??= followAll(options, knownNodes, emitToAll);
@@ -85,7 +91,7 @@ function nameNode(problem: string, name: string): string {
 
 /** Follows all hosts until `end` is called. */
 function followAll(
-  { addresses, identity, clients, labels, draw }: WatchedHostsOptions,
+  { addresses, identity, clients, started, draw }: WatchedHostsOptions,
   knownNodes: KnownNodes,
   emit: (event: HostsEvent) => void,
 ) {
@@ -170,7 +176,7 @@ function followAll(
           if (text === null) unreachable.delete(address);
           else {
             const name = knownNodes.states.get(address)?.name ?? '';
-            unreachable.set(address, nameNode(text, labels?.get(name) ?? name));
+            unreachable.set(address, nameNode(text, started?.labels.get(name) ?? name));
             poller.markDown(address);
           }
           if (!areProblemsDue) setTimeout(emitProblems, PROBLEMS_DELAY_MS);

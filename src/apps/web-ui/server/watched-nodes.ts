@@ -41,17 +41,21 @@ export interface KnownNodes {
   report(): Promise<WatchedNodes>;
 }
 
-/**
- * Creates an empty record of the node services at these addresses.
- *
- * @param labels what the picture calls the nodes with these names
- */
+/** What this process knows of the node services that it has started. */
+export interface StartedNodes {
+  /** The label in the graph for each name. */
+  readonly labels: ReadonlyMap<string, string>;
+  /** The first state at each address. With it, a node is known even if it goes down before anyone watches. */
+  readonly states: ReadonlyMap<string, NodeState>;
+}
+
+/** Creates the record of the node services at these addresses. */
 export function createKnownNodes(
   addresses: readonly string[],
   draw: (graph: HostsGraph) => Promise<GraphPicture>,
-  labels?: ReadonlyMap<string, string>,
+  started?: StartedNodes,
 ): KnownNodes {
-  const states = new Map<string, NodeState>();
+  const states = new Map(started?.states);
   const down = new Set<string>();
   const pending = new Set<NodeChange>();
   const listPending = (wanted: NodeChange['kind']): string[] =>
@@ -70,7 +74,7 @@ export function createKnownNodes(
       const built = buildNodesGraph(nodes);
       // A node that leaves is still linked by its own last list, so the picture stays.
       const key = JSON.stringify([built.names, listEdgeEndpoints(built.graph)]);
-      const names = built.names.map((name) => labels?.get(name) ?? name);
+      const names = built.names.map((name) => started?.labels.get(name) ?? name);
       if (drawn?.key !== key) drawn = { key, graph: draw({ ...built, names }) };
       const graph = await drawn.graph;
       return create(WatchedNodesSchema, { nodes, graph, addresses: known, isDown, ...changes });
