@@ -50,11 +50,13 @@ export async function faults(stage: Stage): Promise<string[]> {
         const expected = momentOf(run, round) + ending;
         if (moment !== expected) wrong.push(`${moment}, not ${expected}`);
       }
-      await page.goto(linkTo('&round=2&exchange=11'));
+      await page.goto(linkTo('&round=2&exchange=11&node=11'));
       await page
         .locator('.moment')
         .getByText(/^11 asked 0: .*, request lost$/)
         .waitFor();
+      await page.getByText('In round 2, exchange 11, this node asked').waitFor();
+      await page.getByText('up to round 2, exchange 11.').waitFor();
       await findNode(page, 33);
       await page.getByText('This node is down.').waitFor();
       return [...wrong, ...(await auditPage(tab, 'faults'))];

@@ -276,4 +276,25 @@ test('the history of an epidemic has its stopped nodes, and a node has beta', as
   assert.equal([plain.beta, plain.stopped[1]], [undefined, undefined]);
 });
 
+test('within a round, a node has the history up to the exchange that was just made', async () => {
+  const { client } = clientOf(() => simulated({ memory: 'complex', priorPartnerFactor: 0.25 }));
+  const node = 4;
+  const round = 1;
+  const seen = await client.getExchanges({ place, round });
+  const whole = await client.getNode({ place, node, round });
+  const turn = seen.initiators.indexOf(node);
+  let participations = 0;
+  for (const [at, initiator] of seen.initiators.entries()) {
+    const within = await client.getNode({ place, node, round, exchange: at + 1 });
+    participations += +(initiator === node || seen.partners[at] === node);
+    assert.is(within.participations, participations);
+    assert.equal(within.choice, at < turn ? undefined : whole.choice);
+    if (at === turn) assert.is(within.values.at(-1), seen.initiatorsAfter[at]);
+  }
+  for (const exchange of [seen.initiators.length, 99, 0])
+    assert.equal(await client.getNode({ place, node, round, exchange }), whole);
+  const [code] = await refusal(client.getNode({ place, node, round: 99, exchange: 1 }));
+  assert.is(code, (await refusal(client.getNode({ place, node, round: 99 })))[0]);
+});
+
 test.run();

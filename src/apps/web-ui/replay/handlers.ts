@@ -117,7 +117,7 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
         fates: Array.from(seen.fates, (fate) => FATE_CODES[fate]),
       };
     },
-    async getNode({ place, node, round }, { signal }) {
+    async getNode({ place, node, round, exchange }, { signal }) {
       const run = await runAt(place);
       const { names } = run;
       if (node >= names.length) {
@@ -127,7 +127,10 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
         );
       }
       const replay = requireReplay(run);
-      const history = await replay.node(node, round, (other) => names[other], signal);
+      const nameOf = (other: number) => names[other];
+      const history = await (round === 0 || exchange === 0
+        ? replay.node(node, round, nameOf, signal)
+        : replay.nodeWithin(node, { round, exchange }, nameOf, signal));
       if (history === null) throw await roundOutOfRangeError(run, round, signal);
       const { values, participations, weights, meetings, choice } = history;
       const named = { graph: replay.configuration.graph, names };

@@ -49,6 +49,13 @@ export interface Replay {
     nameOf: (node: number) => string,
     signal?: AbortSignal,
   ): Promise<NodeHistory | null>;
+  /** Like `node`, but stops after the first `exchange` exchanges (at least 1) of the round. */
+  nodeWithin(
+    node: number,
+    position: { readonly round: number; readonly exchange: number },
+    nameOf: (node: number) => string,
+    signal?: AbortSignal,
+  ): Promise<NodeHistory | null>;
 }
 
 /** Creates the replay of one run. `repetition` is the number of the run, starting at 1. */
@@ -133,6 +140,22 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
       serialize(async () =>
         (await reach(target, node, signal)) === null ? null : recorder!.history(nameOf),
       ),
+    nodeWithin: (node, { round: target, exchange }, nameOf, signal) =>
+      serialize(async () => {
+        const activeSteps = await reach(target - 1, node, signal);
+        if (activeSteps === null || hasEnded) return null;
+        // The recorder will lack the rest of the round, so no call can continue from it.
+        round = Infinity;
+        const recordNow = () => {
+          recorder!.record(target);
+          return recorder!.history(nameOf);
+        };
+        let history: NodeHistory | undefined;
+        activeSteps.runRound(target, () => {
+          if (activeSteps.exchanges().initiators.length === exchange) history = recordNow();
+        });
+        return history ?? recordNow();
+      }),
   };
 }
 
@@ -177,7 +200,7 @@ interface NeighborExchanges {
 /** Collects the history of one node during a run. */
 interface NodeRecorder {
   readonly node: number;
-  /** Must be called after each round. */
+  /** Must be called once for each round: after it, or where the history ends within it. */
   record(round: number): void;
   history(nameOf: (node: number) => string): NodeHistory;
 }

@@ -41,8 +41,12 @@ export interface Steps {
    * @param pause see `Host.reset`
    */
   reset(repetition: number, noted: number | null, pause?: Pause): Promise<Progress>;
-  /** Simulates one round (1-based). */
-  runRound(round: number): RoundActivity & Progress;
+  /**
+   * Simulates one round (1-based).
+   *
+   * @param afterExchange is called after each exchange, and may inspect the run
+   */
+  runRound(round: number, afterExchange?: () => void): RoundActivity & Progress;
   /** Returns the exchanges of the last round. The result is valid until the next round is simulated. */
   exchanges(): RoundExchanges;
   /** Returns the weights that a node will use to pick its next partner, one per neighbor. */
@@ -75,11 +79,15 @@ export function createSteps(configuration: HostConfiguration): Steps {
   /** The latest round, or 0 during the earlier rounds of a running cluster, which are not recorded. */
   let current = 0;
   let firstPlace = 0;
+  /** Whether node `noted` still has its turn ahead of it in the round in progress. */
+  let isTurnAhead = false;
+  let afterExchange: (() => void) | undefined;
 
   const watcher: Watcher = {
     onTurn(node, counter, place, { round, turns: { key } }) {
       if (node !== noted || current === 0) return;
       firstPlace = place;
+      isTurnAhead = false;
       const weights = partners.weightsOf(node, values[node], round);
       choosing = { weights, counter, key, ordinal: 0 };
     },
@@ -104,6 +112,7 @@ export function createSteps(configuration: HostConfiguration): Steps {
       exchanges.initiatorsAfter.push(after);
       exchanges.partnersAfter.push(values[partner]);
       if (configuration.faults !== undefined) exchanges.fates.push(fate);
+      afterExchange?.();
     },
   };
   const engine = createGeneral(configuration, watcher);
@@ -113,7 +122,8 @@ export function createSteps(configuration: HostConfiguration): Steps {
   return {
     values,
     participations,
-    weightsOf: (node) => partners.weightsOf(node, values[node], current + 1),
+    weightsOf: (node) =>
+      partners.weightsOf(node, values[node], isTurnAhead ? current : current + 1),
     reset(repetition, node, pause) {
       noted = node;
       notedPick = null;
@@ -121,10 +131,14 @@ export function createSteps(configuration: HostConfiguration): Steps {
       current = 0;
       return engine.reset(repetition, pause);
     },
-    runRound(round) {
+    runRound(round, listener) {
       current = round;
       exchanges = createList();
-      return engine.runRound(round);
+      afterExchange = listener;
+      isTurnAhead = true;
+      const result = engine.runRound(round);
+      isTurnAhead = false;
+      return result;
     },
     exchanges: () => exchanges,
     explain(nameOf) {

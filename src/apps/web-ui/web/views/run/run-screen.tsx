@@ -135,7 +135,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
               value={track.shown.values[selected]}
               state={stateOf(track.shown.paint, selected)}
               faults={describeNodeStatus(track.shown.paint.affected, selected)}
-              round={track.position.round - (track.position.exchange === null ? 0 : 1)}
+              position={track.position}
               known={known}
               onRound={(round) => moments.go({ round, exchange: null })}
               onSelect={select}

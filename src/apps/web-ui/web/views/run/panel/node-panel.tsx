@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../../base/text/index.ts';
 import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
@@ -8,6 +8,7 @@ import { LineChart } from '../../../charts/line-chart.tsx';
 import { getRumorValue, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { useSettled } from '../../../use-settled.ts';
+import type { Position } from '../run-params.ts';
 import { valuesOfNode } from '../stage/shown-values.ts';
 import { describeLoss } from '../words.ts';
 import { Neighbors, NodeSection } from './node-section.tsx';
@@ -30,8 +31,7 @@ interface NodePanelProps {
   readonly state: string | null;
   /** The faults that affect the node at the selected moment, such as "down", or an empty string if there are none. */
   readonly faults: string;
-  /** The last round that is complete at the selected moment. */
-  readonly round: number;
+  readonly position: Position;
   readonly known: LoadedHistory;
   readonly onRound: (round: number) => void;
   readonly onSelect: (node: number | null) => void;
@@ -40,27 +40,30 @@ interface NodePanelProps {
 }
 
 /**
- * The debounce delay before a round's details are requested, in milliseconds. It avoids a request for every round that
- * the user passes while dragging the timeline.
+ * The debounce delay before a moment's details are requested, in milliseconds. It avoids a request for every moment
+ * that the user passes while dragging the timeline.
  */
 const DEBOUNCE_MS = 200;
 
 /** The history of a node: its values, its neighbors and exchanges, and how it selected its most recent partner. */
 export function NodePanel(props: NodePanelProps) {
-  const { node, name, value, known, found, onSelect, onRound } = props;
+  const { node, name, value, position, known, found, onSelect, onRound } = props;
   const { folder, graph, execution, run } = props.place;
-  const round = useSettled(props.round, DEBOUNCE_MS);
+  // As one text, so that the round of one moment is never paired with the exchange of another.
+  const moment = useSettled(`${position.round} ${position.exchange ?? 0}`, DEBOUNCE_MS);
+  const [round, exchange] = moment.split(' ').map(Number);
   const { value: history, error } = useCall('getNode', {
     place: { folder, graph, execution, run },
     node,
     round,
+    exchange,
   });
-  // Keep showing the node's details for the previous round until the response for the new round arrives.
-  const [shown, setShown] = useState(history);
-  useEffect(() => {
-    if (history !== undefined) setShown(history);
-  }, [history]);
-  const seen = history ?? (shown?.node === node ? shown : undefined);
+  // Keep showing the node's details for the previous moment until the response for the new one arrives.
+  const latest = useRef({ history, exchange });
+  if (history !== undefined && history !== latest.current.history)
+    latest.current = { history, exchange };
+  const seen = latest.current.history?.node === node ? latest.current.history : undefined;
+  const within = latest.current.exchange === 0 ? '' : `, exchange ${latest.current.exchange}`;
   const values = useMemo(() => valuesOfNode(known.decoder, node), [known, node]);
   const rumor = getRumorValue(known.decoder.beginning);
   return (
@@ -76,7 +79,7 @@ export function NodePanel(props: NodePanelProps) {
         )}
         {props.faults !== '' && ` This node is ${props.faults}.`}
         {seen !== undefined &&
-          ` This node took part in ${formatCount(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
+          ` This node took part in ${formatCount(seen.participations, 'exchange')} up to round ${seen.values.length - 1}${within}.`}
       </p>
       {rumor !== null ? (
         <RumorChanges values={values} rumor={rumor} onRound={onRound} />
@@ -84,7 +87,7 @@ export function NodePanel(props: NodePanelProps) {
         <LineChart
           title="Value by round"
           lines={[{ label: name, values, color: 'var(--series-1)' }]}
-          marker={props.round}
+          marker={position.round - (position.exchange === null ? 0 : 1)}
           onPick={onRound}
           height={110}
           fileName={`node ${name}`}
