@@ -6,7 +6,7 @@ import { auditPage } from '../audit-page.ts';
 import { findNode, runLink, saidAt } from '../run-screen.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
-import { momentOf, storedRun } from '../stored.ts';
+import { folderOf, momentOf, storedRun } from '../stored.ts';
 
 /** Node 0 is the only neighbor of node 11. */
 const FAULTS = {
@@ -38,6 +38,11 @@ export async function faults(stage: Stage): Promise<string[]> {
   );
   await gossip('run', 'examples/karate.yaml', file, '--results', results);
   const run = await storedRun(results, 'faults', 'karate');
+  const crash = '--algorithm untold --running-for 5 --crash 0.5@1 --seed 1 --repetitions 1'.split(
+    ' ',
+  );
+  await gossip('run', 'examples/karate.yaml', ...crash, '--results', results);
+  const crashed = await folderOf(results, 'karate-untold');
   const served = await serve(['--results', results]);
   const linkTo = (more: string) => served.url + runLink(run.folder, run.graph, 1, more);
   try {
@@ -59,7 +64,13 @@ export async function faults(stage: Stage): Promise<string[]> {
       await page.getByText('up to round 2, exchange 11.').waitFor();
       await findNode(page, 33);
       await page.getByText('This node is down.').waitFor();
-      return [...wrong, ...(await auditPage(tab, 'faults'))];
+      wrong.push(...(await auditPage(tab, 'faults')));
+
+      await page.goto(served.url + runLink(crashed, 'karate'));
+      await page.locator('.moment b', { hasText: /^round 0 of .*, 17 down$/ }).waitFor();
+      await page.goto(served.url + runLink(crashed, 'karate', 1, '&round=99'));
+      await page.locator('.moment').getByText('The run was cut off').waitFor();
+      return [...wrong, ...(await auditPage(tab, 'faults-cut-off'))];
     });
   } finally {
     await served.stop();

@@ -9,6 +9,7 @@ import {
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
+  RunEnding,
   type RunPlace,
   RunPlaceSchema,
   SimulationService,
@@ -16,6 +17,7 @@ import {
 import { complete, ring } from '../../../graph/generators/index.ts';
 import { BASE, withEpidemic } from '../../../simulator/model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../../simulator/model/configuration.ts';
+import { simulateWith } from '../../library/simulate-with.ts';
 import { countNodes } from './affected.ts';
 import { type OpenedRun, openReplay, runHandlers } from './handlers.ts';
 import { createHistoryDecoder } from './history-decoder.ts';
@@ -295,6 +297,39 @@ test('within a round, a node has the history up to the exchange that was just ma
     assert.equal(await client.getNode({ place, node, round, exchange }), whole);
   const [code] = await refusal(client.getNode({ place, node, round: 99, exchange: 1 }));
   assert.is(code, (await refusal(client.getNode({ place, node, round: 99 })))[0]);
+});
+
+/** Returns the rounds of the first run on a ring of 5 nodes, two of which crash in round 1. */
+async function roundsWithCrashes(options: object) {
+  const hosts: HostConfiguration[] = [];
+  const faults = { crash: { nodes: [0, 2], at: 1 } };
+  await simulateWith(
+    '0 1\n1 2\n2 3\n3 4\n4 0',
+    { repetitions: 1, seed: 1, faults, ...options },
+    (host) => {
+      hosts.push(host);
+    },
+  );
+  const { client } = clientOf(() => simulated(hosts[0]));
+  const decoder = createHistoryDecoder();
+  for await (const { part } of client.readHistory({ place })) decoder.add(part!);
+  return decoder.rounds;
+}
+
+test('nodes are down in round 0 only in a running cluster', async () => {
+  const countDown = async (options: object) =>
+    (await roundsWithCrashes(options)).map(({ affected }) => countNodes(affected?.down));
+  assert.equal((await countDown({ runningFor: 5 })).slice(0, 2), [2, 2]);
+  assert.equal((await countDown({})).slice(0, 2), [0, 2]);
+});
+
+test('the last round says why a run has not converged', async () => {
+  const listEndings = async (options: object) =>
+    (await roundsWithCrashes(options)).map(({ ending }) => ending);
+  assert.equal(await listEndings({}), [undefined, RunEnding.CUT_OFF]);
+  assert.equal(await listEndings({ until: { fixed: 1 } }), [undefined, undefined]);
+  const endless = await listEndings({ until: { fixed: MAX_ROUNDS + 1 } });
+  assert.is(endless.at(-1), RunEnding.ROUND_LIMIT);
 });
 
 test.run();

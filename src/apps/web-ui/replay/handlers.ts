@@ -88,9 +88,9 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
       const simulation = 'problem' in run.replay ? undefined : run.replay.configuration;
       let encoder: HistoryEncoder | null = null;
       let round = 0;
-      for await (const { values, stopped } of yielding(run.history(signal), signal)) {
+      for await (const { values, stopped, ending } of yielding(run.history(signal), signal)) {
         encoder ??= createHistoryEncoder({ ...about, simulation, start: values.slice() });
-        const part = encoder.add(round++, values, stopped);
+        const part = encoder.add(round++, values, stopped, ending);
         if (part !== null) yield { part };
       }
       const part = encoder?.flush() ?? null;

@@ -1,8 +1,9 @@
 import { GossipError } from '../../../base/errors/index.ts';
-import type {
-  HistoryBeginning,
-  HistoryPart,
-  Round,
+import {
+  type HistoryBeginning,
+  type HistoryPart,
+  type Round,
+  RunEnding,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type Affected, countBytes } from './affected.ts';
 import { type CodeScale, createCodeScale, type ValueCodes } from './scale.ts';
@@ -52,7 +53,7 @@ export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
   function addRound(message: Round): void {
     if (beginning === null) throw invalidHistoryError('it has no beginning');
     const { nodes } = beginning;
-    const { round, changed, holding, distinct, spread, affected, stopped } = message;
+    const { round, changed, holding, distinct, spread, affected, stopped, ending } = message;
     const before = cache.figures.at(-1);
     if (before !== undefined && round <= before.round) {
       throw invalidHistoryError(`round ${round} comes after round ${before.round}`);
@@ -92,6 +93,7 @@ export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
         spread,
         ...(affected && { affected }),
         ...(stopped && { stopped }),
+        ...(ending !== RunEnding.UNSPECIFIED && { ending }),
       },
       changedNodes,
       latest,
@@ -147,6 +149,8 @@ export interface RoundFigures {
   readonly affected?: Affected;
   /** The set of nodes that have stopped spreading the rumor. Absent if the history does not tell them from active ones. */
   readonly stopped?: Uint8Array;
+  /** Why the run ended after this round. Absent unless it is known to have ended without converging. */
+  readonly ending?: RunEnding;
 }
 
 /** A compact, random-access store for the value codes of many rounds. */

@@ -6,6 +6,7 @@ import {
   HistoryPartSchema,
   type Round,
   RoundSchema,
+  type RunEnding,
   type RunPlace,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { mix } from '../../../base/random/index.ts';
@@ -51,8 +52,14 @@ export interface HistoryEncoder {
    * GossipError `input` if a value is not one of the start values.
    *
    * @param stopped 1 for each node that has stopped spreading the rumor, if that is known
+   * @param ending why the run ends after this round, if it has not converged
    */
-  add(round: number, values: Float64Array, stopped?: Uint8Array): HistoryPart | null;
+  add(
+    round: number,
+    values: Float64Array,
+    stopped?: Uint8Array,
+    ending?: RunEnding,
+  ): HistoryPart | null;
   /** Returns a part with the remaining rounds; null if there are none. */
   flush(): HistoryPart | null;
 }
@@ -80,11 +87,18 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   const last = new Float64Array(nodes);
   const faults = run.simulation && createFaults(run.simulation);
   faults?.begin(run.place?.run ?? 1);
+  // In a running cluster, the faults of round 1 have been there before the start values appear.
+  const firstFaultyRound = run.simulation?.runningFor ? 0 : 1;
   let isFirst = true;
   let rounds: Round[] = [];
   let bytes = 8 * beginning.levels.length;
 
-  function write(round: number, values: Float64Array, stopped?: Uint8Array): void {
+  function write(
+    round: number,
+    values: Float64Array,
+    stopped?: Uint8Array,
+    ending?: RunEnding,
+  ): void {
     const changed: number[] = [];
     const written: number[] = [];
     let before = 0;
@@ -105,8 +119,12 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
       holding: computeProgress(aggregate, values, ends).holding,
       distinct: countDistinct(scale.kind === 'levels' ? codes : values),
       spread: spread(values),
-      affected: faults && round > 0 ? listAffected(faults.ofRound(round), nodes) : undefined,
+      affected:
+        faults && round >= firstFaultyRound
+          ? listAffected(faults.ofRound(round), nodes)
+          : undefined,
       stopped: stopped && createSet((node) => stopped[node] === 1, nodes),
+      ending,
     });
     if (scale.kind === 'steps') message.steps = Uint8Array.from(written);
     else message[scale.kind] = written;
@@ -125,8 +143,8 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   }
 
   return {
-    add(round, values, stopped) {
-      write(round, values, stopped);
+    add(round, values, stopped, ending) {
+      write(round, values, stopped, ending);
       return bytes >= PART_BYTES ? flush() : null;
     },
     flush,

@@ -1,3 +1,4 @@
+import { RunEnding } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
   createHost,
   createSteps,
@@ -21,6 +22,8 @@ export interface Snapshot {
   readonly values: Float64Array;
   /** See `LocalHost.stopped`. */
   readonly stopped?: Uint8Array;
+  /** Set after the last round of a run that has not converged. */
+  readonly ending?: RunEnding;
 }
 
 /**
@@ -121,8 +124,10 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     let progress = await historyHost.reset(repetition, yieldIfDue);
     for (let completedRounds = 0; ; progress = await historyHost.runRound(++completedRounds)) {
       await yieldIfDue();
-      yield { values: await historyHost.values(), stopped: historyHost.stopped() };
-      if (endsAfter(completedRounds, progress)) return;
+      const isLast = endsAfter(completedRounds, progress);
+      const ending = isLast ? findEnding(progress) : undefined;
+      yield { values: await historyHost.values(), stopped: historyHost.stopped(), ending };
+      if (isLast) return;
     }
   }
 
@@ -157,6 +162,12 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
         return history ?? recordNow();
       }),
   };
+}
+
+/** Returns why a run has ended with this progress, unless it has converged. */
+function findEnding({ converged, cutOff }: Progress): RunEnding | undefined {
+  if (converged) return undefined;
+  return cutOff === undefined ? RunEnding.ROUND_LIMIT : RunEnding.CUT_OFF;
 }
 
 /** Copies the exchanges, since the next round overwrites them. */

@@ -55,7 +55,7 @@ export interface Faults {
 
 /** The fields of a configuration that determine the faults. */
 export interface FaultsConfiguration
-  extends Pick<HostConfiguration, 'faults' | 'behavior' | 'seed' | 'graphWords'> {
+  extends Pick<HostConfiguration, 'faults' | 'behavior' | 'seed' | 'graphWords' | 'runningFor'> {
   readonly graph: { readonly nodeCount: number };
 }
 

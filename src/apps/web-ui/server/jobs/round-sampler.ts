@@ -52,10 +52,10 @@ export function createRoundSampler(
   let shown: RunPlace | null = null;
 
   function begin(setup: RunSetup, { folder, graph, execution, run }: RunPlace): void {
-    const { aggregate, tolerance, faults, seed, graphWords } = setup.host;
+    const { aggregate, tolerance, faults, seed, graphWords, runningFor } = setup.host;
     const start = computeRunStart(setup.host, run).values;
     const place = { folder, graph, execution, run };
-    const simulation = { faults, seed, graphWords, graph: { nodeCount: start.length } };
+    const simulation = { faults, seed, graphWords, runningFor, graph: { nodeCount: start.length } };
     post({ kind: 'run', place, aggregate, tolerance, start, simulation }, [
       start.buffer as ArrayBuffer,
     ]);

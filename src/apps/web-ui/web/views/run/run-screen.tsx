@@ -76,7 +76,8 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
     change({ node: node === null ? null : `${node}` }),
   );
   const [link] = useState(createCameraLink);
-  const statusText = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
+  const said = [track?.text, track?.exchangeText, track?.endingText];
+  const statusText = useSettled(said.filter(Boolean).join('; '), 600);
 
   if (track === null) return <RunPlaceholder known={known} nodes={names.length} />;
   const view = { picture, places, communities, selected, link, sizes: sized.sizes };

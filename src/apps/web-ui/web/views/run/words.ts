@@ -1,4 +1,5 @@
 import { Fate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
+import { RunEnding } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { shellPath } from '../../../../../base/text/index.ts';
 import { type Affected, countNodes, hasNode } from '../../../replay/affected.ts';
 import { formatNumber } from '../../charts/axis.ts';
@@ -44,6 +45,15 @@ export function momentText(moment: Moment): string {
       ? ['', ...faults].join(', ')
       : ` (of all these, ${faults.join(', ')})`;
   return `${whenText(moment)}: ${holdingText(moment)}${suffix}`;
+}
+
+/** Says why a run ended without converging. Returns an empty string if there is no such reason. */
+export function describeEnding(ending: RunEnding | undefined): string {
+  if (ending === RunEnding.CUT_OFF)
+    return 'The run was cut off: crashes or a disconnected graph made nodes permanently unreachable.';
+  return ending === RunEnding.ROUND_LIMIT
+    ? 'The run reached the round limit without converging.'
+    : '';
 }
 
 /** Describes the faults that affect a node, such as "down". Returns an empty string if there are none. */

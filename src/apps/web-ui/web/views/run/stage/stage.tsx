@@ -10,7 +10,7 @@ import type { Track } from './use-track.ts';
 
 /** What a stage draws. */
 export interface StageTrack
-  extends Pick<Track, 'shown' | 'text' | 'exchangeText'>,
+  extends Pick<Track, 'shown' | 'text' | 'exchangeText' | 'endingText'>,
     Pick<GraphViewProps, 'exchange' | 'flight' | 'flashes'> {
   /** The number of nodes of which the share is taken. The default is all. */
   readonly counted?: number;
@@ -70,6 +70,7 @@ export function Stage(props: StageProps) {
         <p class="moment" aria-hidden="true">
           <b>{text}</b>{' '}
           {track.exchangeText !== '' && <span class="exchange">{track.exchangeText}</span>}
+          {track.endingText && <span class="ending">{track.endingText}</span>}
         </p>
       </div>
       <ValueLegend

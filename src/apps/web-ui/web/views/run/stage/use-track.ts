@@ -11,7 +11,7 @@ import {
 import { exchangesAt, positionAt, type Time } from '../playback/stepping.ts';
 import { lastKnownRound } from '../playback/use-moments.ts';
 import type { Position } from '../run-params.ts';
-import { momentText } from '../words.ts';
+import { describeEnding, momentText } from '../words.ts';
 import { type ShownValues, useShown } from './shown-values.ts';
 
 /** Everything needed to draw a run at one moment. */
@@ -24,6 +24,8 @@ export interface Track {
   /** `text` describes the moment. `exchangeText` describes the highlighted exchange, and is empty if there is none. */
   readonly text: string;
   readonly exchangeText: string;
+  /** At the end of a run that has not converged, why it ended. */
+  readonly endingText?: string;
 }
 
 interface TrackSettings {
@@ -84,12 +86,14 @@ export function useTrack(settings: TrackSettings): Track | null {
     exchanges: countExchanges(position.round),
     nodes: names.length,
   });
+  const isAtEnd = position.round === last && position.exchange === null;
   return {
     shown,
     position,
     exchange,
     flight,
     text,
+    endingText: isAtEnd ? describeEnding(known.decoder.rounds.at(-1)?.ending) : '',
     exchangeText:
       exchange === null
         ? ''
