@@ -99,4 +99,20 @@ test('partial views show when a node is in no view, and have no false deaths', a
   assert.equal([falseDeaths, marked], [undefined, 0]);
 });
 
+test('explains each running node that is drawn as dead without a false death', () => {
+  const describe = (...spans) =>
+    describeLanes({
+      length: 9,
+      lanes: [{ node: 0, spans, falseDeaths: [] }],
+      nodeCount: 1,
+      nodesWithEvents: 1,
+      falseDeaths: 0,
+    });
+  const dead = (from, until) => ({ state: 'dead for some', from, until });
+  const down = (from, until) => ({ state: 'down', from, until });
+  assert.match(describe(dead(0, 5)), '1 running node declared dead during the warm-up');
+  assert.match(describe(down(1, 4), dead(2, 5)), '1 node still considered dead after coming back');
+  assert.is(describe(down(0, 9), dead(0, 9)), '');
+});
+
 test.run();

@@ -82,8 +82,45 @@ export const FALSE_DEATH_TEXT =
 /** Returns what readers must know besides the legend, such as how many nodes are left out. It may be empty. */
 export function describeLanes(membership: MembershipLanes): string {
   const isPartial = membership.falseDeaths === undefined;
-  const partial = isPartial ? 'Views are partial, so “alive” means in at least one view.' : '';
-  return `${describeOmitted(membership)} ${partial}`.trim();
+  const notes = isPartial
+    ? ['Views are partial, so “alive” means in at least one view.']
+    : describeUncounted(membership.lanes);
+  return [describeOmitted(membership), ...notes].join(' ').trim();
+}
+
+/** Counts the running nodes that are drawn as dead from the start. The count of false deaths leaves out the warm-up. */
+export function countDeadFromWarmUp(lanes: readonly Lane[]): number {
+  return lanes.filter((lane) => isRunningButDead(lane, 0)).length;
+}
+
+function isRunningButDead({ spans }: Lane, time: number): boolean {
+  const states = spans
+    .filter(({ from, until }) => from <= time && time < until)
+    .map(({ state }) => state);
+  return (
+    (states.includes('dead for some') || states.includes('dead for all')) &&
+    !states.includes('down')
+  );
+}
+
+/** Explains the running nodes that are drawn as dead without a false death. */
+function describeUncounted(lanes: readonly Lane[]): string[] {
+  const early = countDeadFromWarmUp(lanes);
+  const returned = lanes.filter((lane) =>
+    lane.spans.some(({ state, until }) => state === 'down' && isRunningButDead(lane, until)),
+  ).length;
+  const notes: string[] = [];
+  if (early > 0) {
+    notes.push(
+      `The picture begins with ${formatCount(early, 'running node')} declared dead during the warm-up, which is not counted.`,
+    );
+  }
+  if (returned > 0) {
+    notes.push(
+      `The picture shows ${formatCount(returned, 'node')} still considered dead after coming back, which is no false death.`,
+    );
+  }
+  return notes;
 }
 
 function describeOmitted(membership: MembershipLanes): string {

@@ -1,7 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { describeLanes } from '../../../../analysis/membership/marks.ts';
 import { slow } from '../../../../base/slow.fixture.ts';
 import { runLineup } from '../views/ask/lineup.fixture.ts';
+import { runTimedRequest } from '../views/ask/run-timed.ts';
 import { TIMED_LESSONS } from './timed-lessons.ts';
 
 /** Runs each variant of a lesson. */
@@ -42,6 +44,14 @@ slow(test)('haste notices a crash sooner, and has more false alarms only with lo
   assert.match(good.effect, /know of a crash after .*down from/);
   assert.not.match(good.effect, 'marked failed');
   assert.match(bad.effect, /down from.* marked failed .*up from/);
+});
+
+test('the picture of patient nodes with loss says why a running node is dead at first', async () => {
+  const { variants } = TIMED_LESSONS.find(({ name }) => name === 'crash')!;
+  const [{ options }] = variants[1].lineup.sides;
+  const { membership } = await runTimedRequest({ options, isRecorded: true }, () => {});
+  assert.is(membership.falseDeaths, 0);
+  assert.match(describeLanes(membership), '1 running node declared dead during the warm-up');
 });
 
 test.run();

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { memo } from 'preact/compat';
 import {
   BELIEVED,
+  countDeadFromWarmUp,
   DOWNTIME,
   describeLanes,
   FALSE_DEATH_PATH,
@@ -38,6 +39,7 @@ export function Membership({ scene, time, length, selected, onSelect, children }
   const membership = scene.recording.membership!;
   const { falseDeaths } = membership;
   const lanes = membership.lanes.toSorted((a, b) => a.node - b.node);
+  const period = countDeadFromWarmUp(lanes) > 0 ? 'after the warm-up' : 'in this run';
   const placeAt = (at: number) => ({ left: `${toPercent(at, length)}%` });
   return (
     <div class="timed-stage">
@@ -45,7 +47,9 @@ export function Membership({ scene, time, length, selected, onSelect, children }
         {children}
         <p class="moment membership-summary">
           {falseDeaths !== undefined && (
-            <b>{formatCount(falseDeaths, 'false death')} in this run</b>
+            <b>
+              {formatCount(falseDeaths, 'false death')} {period}
+            </b>
           )}
           <span>Select a node’s row for its history. {describeLanes(membership)}</span>
         </p>
