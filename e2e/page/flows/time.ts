@@ -83,6 +83,7 @@ export async function timedItems(stage: Stage): Promise<string[]> {
     const wrong = await auditPage(tab, 'time-overview');
     await press(page, link);
     let lasts = 0;
+    let explained = 0;
     for (let item = 1; item <= ITEMS; item++) {
       if (item > 1) await press(page, page.getByLabel('Show'), 'ArrowDown');
       await page.getByText(`Item ${item - 1} reached all ${NODES - 1} receivers`).waitFor();
@@ -95,7 +96,9 @@ export async function timedItems(stage: Stage): Promise<string[]> {
         );
       }
       lasts += total;
+      explained += await page.getByText('Without loss, it receives the item after').count();
     }
+    if (explained === 0) wrong.push('no path says what the loss has cost');
     wrong.push(
       ...differs('the mean time of the last nodes', [lasts / ITEMS, 0.05], row.max_ms),
       ...differs('half', timeIn(await outcome(page, 'p50 delivery time')), row.delivery_p50_ms),

@@ -140,6 +140,7 @@ export function followCauses(recorder: Recorder): Instrument {
       message.index = recorder.messages.add(from, to, kind, departure, cause.due, isLost);
       if (isLost) inFlight.delete(number);
       else if (recorder.followsHops(cause.due)) message.waits = listWaits();
+      recordSetback(recorder, cause, kind, isLost);
       run.onMessage?.({ ...traced, message: value });
     }
 
@@ -195,6 +196,14 @@ export function followCauses(recorder: Recorder): Instrument {
       { ...program, protocol: Object.setPrototypeOf(handlers, protocol) },
     ];
   };
+}
+
+/** Records a message among the setbacks if it is lost or held up. */
+function recordSetback(recorder: Recorder, cause: Cause, kind: number, isLost: boolean): void {
+  const { to, waits } = cause.message!;
+  const isHeldUp = waits.some(([wait]) => wait === 'retransmission' || wait === 'order');
+  if ((isLost || isHeldUp) && recorder.followsHops(cause.begin))
+    recorder.setbacks.add(cause.node, to, kind, cause.begin, cause.due, isLost);
 }
 
 /**

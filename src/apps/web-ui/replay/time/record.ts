@@ -6,7 +6,7 @@
 import { create } from '@bufbuild/protobuf';
 import { drawDiagram } from '../../../../analysis/explain/diagram.ts';
 import { explain } from '../../../../analysis/explain/explanation.ts';
-import { inputError } from '../../../../base/errors/index.ts';
+import { GossipError, inputError } from '../../../../base/errors/index.ts';
 import { type Recording, RecordingSchema } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 import { formatDelays } from '../../../../base/statistics/delays.ts';
 import { EXCHANGE_KINDS } from '../../../../simulator/engine/events/exchanges.ts';
@@ -65,7 +65,31 @@ const MAX_DIAGRAM_NODES = 16;
 export async function recordRun(...given: Parameters<typeof recordFields>): Promise<Recording> {
   const recording = create(RecordingSchema, await recordFields(...given));
   recording.diagrams = await drawMisses(recording, ...given);
+  recording.hopsWithoutLoss = await recordHopsWithoutLoss(recording, ...given);
   return recording;
+}
+
+/**
+ * Simulates the run again without loss. A copy that is lost leaves no trace on the path by which a node gets the item,
+ * so only a comparison shows what the loss has cost.
+ */
+async function recordHopsWithoutLoss(
+  { item, hasUnknownSenders }: Recording,
+  host: HostConfiguration,
+  repetition: number,
+  { signal }: RecordOptions = {},
+): Promise<Recording['hops']> {
+  const { faults } = host;
+  if (item === 0 || hasUnknownSenders || !(faults?.loss || faults?.bursts?.length)) return [];
+  const lossless = { ...host, faults: { ...faults, loss: 0, bursts: [] } };
+  try {
+    const { hops } = await recordFields(lossless, repetition, { item, signal });
+    return create(RecordingSchema, { hops }).hops;
+  } catch (error) {
+    // The run that was asked for can still be shown if the other one fails.
+    if (error instanceof GossipError && !signal?.aborted) return [];
+    throw error;
+  }
 }
 
 /** Returns a sequence diagram for each node that never got the recorded item, if the run is small. */
@@ -97,7 +121,10 @@ async function drawMisses(
   );
 }
 
-/** Like `recordRun`, but returns a plain object without diagrams. A worker that calls only this function needs no protobuf runtime. */
+/**
+ * Like `recordRun`, but returns a plain object without diagrams and `hopsWithoutLoss`.
+ * A worker that calls only this function needs no protobuf runtime.
+ */
 export async function recordFields(
   host: HostConfiguration,
   repetition: number,

@@ -48,6 +48,8 @@ interface Explainer {
 export interface Recorder extends Edges {
   readonly meters: Observer['meters'];
   readonly messages: Messages;
+  /** See `Recording.setbacks`. */
+  readonly setbacks: Messages;
   /** Whether the recording follows a single item and `time` is not before that item is published. */
   followsHops(time: number): boolean;
   /** Sets the explainer. Must be called before any node reports that it has received a copy of an item. */
@@ -80,6 +82,7 @@ export function createRecorder(
   const interval = workload.kind === 'broadcast' ? workload.interval : 0;
   const begin = warmUp + Math.max(0, item - 1) * interval;
   const messages = createMessages(begin);
+  const setbacks = createMessages(begin);
   const isFull = hasFullViews(timedProtocol);
   const isPartial = isMembership(timedProtocol) && !isFull;
   const edgesName = timedProtocol?.drawing?.edges?.name ?? (isPartial ? 'views' : '');
@@ -90,6 +93,7 @@ export function createRecorder(
   return {
     ...edges,
     messages,
+    setbacks,
     explainBy: copies.explainBy,
     meters: { ...copies.meters, createViews: beliefs?.createViews ?? createViews },
     followsHops: (now) => item > 0 && now >= begin,
@@ -109,6 +113,7 @@ export function createRecorder(
         begin: (first - warmUp) / 1000,
         length: ms(end),
         messages: messages.until(end, ms),
+        setbacks: setbacks.until(end, ms),
         hops: copies.hops.map((hop) => ({ ...hop, time: ms(hop.time) })),
         duplicates: copies.duplicates.map(ms),
         hasUnknownSenders: copies.hasUnknownSenders(),

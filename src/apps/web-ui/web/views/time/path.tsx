@@ -1,10 +1,10 @@
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { StepKind } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { pathTo, type Scene } from './scene.ts';
-import { roundPath, SPENT, stepText, timeText } from './words.ts';
+import { describeCostOfLoss, roundPath, SPENT, stepText, timeText } from './words.ts';
 
 /**
  * The props shared by the components that explain a recording in the side panel: the scene, and callbacks that select a
@@ -62,7 +62,8 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
   const { names, recording } = scene;
   const { regions, regionOf } = scene.network;
   const path = pathTo(scene, node);
-  if (path.length === 0) return <Miss diagram={recording.diagrams[node]} />;
+  const costOfLoss = useMemo(() => describeCostOfLoss(scene, node), [scene, node]);
+  if (path.length === 0) return <Miss diagram={recording.diagrams[node]} costOfLoss={costOfLoss} />;
   if (path.at(-1)!.isSource) return <p class="finding">This node is a source of the item.</p>;
   const { text, hops, totals } = roundPath(path);
   const total = hops.at(-1)!.time;
@@ -76,6 +77,7 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
           `, ${largestTime === total ? 'all' : text(largestTime!)} of it ${SPENT.get(largest)}`}
         .
       </p>
+      {costOfLoss !== '' && <p>{costOfLoss}</p>}
       {totals.length > 1 && (
         <>
           <div class="spent-bar" aria-hidden="true">
@@ -142,13 +144,14 @@ export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { nod
 }
 
 /** Says that a node never got the item. The diagram is wider than the side panel, so it opens in a dialog. */
-function Miss({ diagram }: { diagram?: string }) {
+function Miss({ diagram, costOfLoss }: { diagram?: string; costOfLoss: string }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const source = diagram && `data:image/svg+xml,${encodeURIComponent(diagram)}`;
   const alt = 'A sequence diagram of the faults and messages that may explain why';
   return (
     <>
       <p class="finding">This node did not receive the item.</p>
+      {costOfLoss !== '' && <p>{costOfLoss}</p>}
       {source && (
         <>
           <button type="button" class="sequence" onClick={() => dialog.current!.showModal()}>

@@ -11,7 +11,7 @@ import { arrange, listArrangements } from './arrangement.ts';
 import { computeReputation, findMilestones } from './beliefs.ts';
 import { createSceneProgress } from './progress.ts';
 import { createScene, pathTo } from './scene.ts';
-import { roundPath } from './words.ts';
+import { describeCostOfLoss, roundPath } from './words.ts';
 
 const sum = (numbers) => numbers.reduce((total, one) => total + one, 0);
 
@@ -160,6 +160,28 @@ needs(test, 'Node 24')('counts suspicions only if the recording has some', async
   };
   assert.not.match(await textOf({ protocol: 'mine', protocols }), 'suspect');
   assert.match(await textOf({ protocol: 'swim' }), '0 suspect it');
+});
+
+test('says that loss held up the copy on a shorter path', async () => {
+  const options = { peers: 4, protocol: 'gossipsub', items: 3, seed: 5 };
+  const { scene } = await simulated({ ...options, faults: { loss: 0.2 } });
+  assert.is(scene.hopOf[11].time, 250);
+  assert.match(
+    describeCostOfLoss(scene, 11),
+    /^Without loss, it receives the item after 100 ms, on the path 14 → 23 → 11\. In this run, a message from 14 to 23 was held up until/,
+  );
+  assert.is(describeCostOfLoss(scene, 2), '');
+  assert.is(describeCostOfLoss((await simulated(options)).scene, 11), '');
+});
+
+test('says that the message on a shorter path was lost', async () => {
+  const { scene } = await simulated({
+    protocol: 'push-pull',
+    latency: '50ms',
+    faults: { loss: 0.3 },
+  });
+  const texts = scene.names.map((_, node) => describeCostOfLoss(scene, node));
+  assert.ok(texts.some((text) => text.endsWith('was lost.')));
 });
 
 test.run();

@@ -112,9 +112,12 @@ function computeEdgeSpans(
  * if the node received no copy.
  */
 export function pathTo({ recording, hopOf }: Scene, node: number): RecordedHop[] {
+  return traceBack(recording.hops, hopOf[node]);
+}
+
+/** Returns the path that ends with `last`, which is one of `hops`. */
+export function traceBack(hops: readonly RecordedHop[], last?: RecordedHop): RecordedHop[] {
   const path: RecordedHop[] = [];
-  for (let hop = hopOf[node]; hop !== undefined; hop = recording.hops[hop.before ?? -1]) {
-    path.push(hop);
-  }
+  for (let hop = last; hop !== undefined; hop = hops[hop.before ?? -1]) path.push(hop);
   return path.reverse();
 }

@@ -1,10 +1,12 @@
 /** Formats times and the steps of delivery paths. */
 import { formatValue } from '../../../../../analysis/answer/format.ts';
 import {
+  MessageFate,
   type RecordedHop,
   type RecordedStep,
   StepKind,
 } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
+import { type Scene, traceBack } from './scene.ts';
 
 /** Formats milliseconds like the CLI's tables: "412 ms", "1.30 s". */
 export function timeText(time: number): string {
@@ -94,4 +96,49 @@ export function roundPath(path: readonly RecordedHop[]): RoundedPath {
       .filter(([, units]) => units > 0)
       .sort(([, duration], [, other]) => other - duration),
   };
+}
+
+/** Times that differ by less than this many milliseconds are the same, as the times of messages are rounded. */
+const SAME_TIME = 0.01;
+
+/**
+ * Says how soon a node gets the item in the same run without loss, and what became of the message on that path. Returns
+ * an empty string unless the node gets it sooner there, or only there.
+ */
+export function describeCostOfLoss(scene: Scene, node: number): string {
+  const { names, hopOf, recording } = scene;
+  const { hopsWithoutLoss } = recording;
+  const isLate = (hop: RecordedHop) => (hopOf[hop.node]?.time ?? Infinity) > hop.time + SAME_TIME;
+  const last = hopsWithoutLoss.findLast((hop) => hop.node === node);
+  if (last === undefined || !isLate(last)) return '';
+  const path = traceBack(hopsWithoutLoss, last);
+  const route =
+    path.length > 1 ? `, on the path ${path.map((hop) => names[hop.node]).join(' → ')}` : '';
+  const sooner = `Without loss, it receives the item after ${timeText(last.time)}${route}.`;
+  return `${sooner} ${describeSetback(scene, path.find(isLate)!)}`.trim();
+}
+
+/** Says what became of the message that makes a hop in the run without loss. Empty if that is unknown. */
+function describeSetback(
+  { recording, messages, names }: Scene,
+  { time, steps }: RecordedHop,
+): string {
+  const link = steps.findLast(({ kind }) => kind === StepKind.LINK);
+  if (link === undefined) return '';
+  const { senders, receivers, kinds, left, arrived, fates } = recording.setbacks!;
+  const begin = steps.reduce((rest, { duration }) => rest - duration, time);
+  const at = senders.findLastIndex(
+    (sender, index) =>
+      sender === link.node &&
+      receivers[index] === link.peer &&
+      messages.kindNames[kinds[index]] === link.name &&
+      left[index] > begin - SAME_TIME &&
+      left[index] < time - link.duration + SAME_TIME,
+  );
+  if (at === -1) return '';
+  const message = `In this run, a message from ${names[link.node]} to ${names[link.peer]}`;
+  if (fates[at] === MessageFate.LOST) return `${message} was lost.`;
+  return arrived[at] > time + SAME_TIME
+    ? `${message} was held up until ${timeText(arrived[at])}.`
+    : '';
 }
