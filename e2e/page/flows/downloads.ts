@@ -40,7 +40,9 @@ export async function runDownloads(stage: Stage): Promise<string[]> {
 
 export async function comparisonDownloads(stage: Stage): Promise<string[]> {
   const folders = await Promise.all(CLUBS.map((name) => folderOf(stage.results, name)));
-  const query = folders.map((folder) => `with=${folder}/karate/1`).join('&');
+  // The first simulation is selected twice: on its graph, and as a whole.
+  const selections = [...folders.map((folder) => `${folder}/karate/1`), folders[0]];
+  const query = selections.map((selection) => `with=${selection}`).join('&');
   return inTab(stage, `${stage.url}#/compare?${query}`, async ({ page }) => {
     const name = 'Download Rounds of each run as';
     await page.getByRole('button', { name: `${name} CSV` }).waitFor();

@@ -76,7 +76,7 @@ function implyingRow(run: Run) {
 
 /**
  * Returns the runs of several simulations as one CSV string. The columns and cells match the output of the `gossip
- * results` command.
+ * results` command. A run that several places select is listed once.
  */
 export async function runsCsv(
   client: Pick<SimulationClient, 'listRuns' | 'getSimulation'>,
@@ -85,6 +85,7 @@ export async function runsCsv(
   const stored = new Set<string>();
   const absent = new Map<string, string>();
   const listed: { run: Run; own: Accessors; shared: ReadonlyMap<string, string> }[] = [];
+  const seen = new Set<string>();
   for (const place of places) {
     const runs = await fetchAllRuns(client, place);
     // Fetch the simulation's details after its runs, so that the details cover every execution that the fetched runs
@@ -99,7 +100,11 @@ export async function runsCsv(
       ]),
     );
     const own = listCells(runs, details.simulation?.isTimed);
-    for (const run of runs) listed.push({ run, own, shared: cells.get(toExecutionKey(run))! });
+    for (const run of runs) {
+      const key = `${place.folder}/${run.run} ${toExecutionKey(run)}`;
+      if (!seen.has(key)) listed.push({ run, own, shared: cells.get(toExecutionKey(run))! });
+      seen.add(key);
+    }
   }
 
   const columns = new Set([...stored, ...absent.keys()]);
