@@ -36,11 +36,13 @@ export async function overviewAnswer(stage: Stage): Promise<string[]> {
           ...(await compareAnswers(tab.page, results)),
           ...(await auditPage(tab, 'graphs-answer')),
           ...(await findClipped(tab)),
+          ...(await followsFilter(tab.page)),
         ];
       })),
-      ...(await inTab(stage, pathToFileURL(exported).href, ({ page }) =>
-        compareAnswers(page, results),
-      )),
+      ...(await inTab(stage, pathToFileURL(exported).href, async ({ page }) => [
+        ...(await compareAnswers(page, results)),
+        ...(await followsFilter(page)),
+      ])),
     ];
   } finally {
     await served.stop();
@@ -76,6 +78,23 @@ async function compareAnswers(page: Page, results: string): Promise<string[]> {
   return isComplete && `${overview}` === `${compared}`
     ? wrong
     : [...wrong, `Overview has ${overview.join('\n')}\nCompare has ${compared.join('\n')}`];
+}
+
+/** With a filter for one graph, the rows must open, select and compare that graph instead of their first. */
+async function followsFilter(page: Page): Promise<string[]> {
+  await page.goto(`${page.url().split('#')[0]}#/simulations?filter=graph%3Dkarate`);
+  const row = page.locator('table.simulations tbody tr:has(a)').first();
+  const link = (await row.getByRole('link').getAttribute('href'))!;
+  await row.getByRole('checkbox').check();
+  const chosen = await page.locator('.chosen li').innerText();
+  await page.getByRole('link', { name: 'Compare the outcomes of these' }).click();
+  const answer = await page.locator('.compare .answer').innerText();
+  return [link, chosen, answer]
+    .filter(
+      (text) =>
+        !text.includes('karate') || /gnutella|3 graphs/.test(text.replace(/simulation=[^&]*/, '')),
+    )
+    .map((text) => `filtered by karate: ${text}`);
 }
 
 /** Returns the name and the first number of each row of a table. */

@@ -94,11 +94,12 @@ export function createCandidateLoader(
     return { simulation, graph, sample: buildSamples(simulation, knows, runs)[0] };
   }
 
-  async function loadAllExecutions(folder: string): Promise<LoadedCandidate[]> {
+  async function loadAllExecutions({ folder, graph }: Contestant): Promise<LoadedCandidate[]> {
     const simulation = await find(folder);
+    if (graph !== '') checkGraphExists(simulation, graph);
     checkTrendSize(0, simulation.finished);
-    const rows = await collectAll(loadRows(simulation, null));
-    if (rows.length === 0) throw missing(`${folder} has no finished run`);
+    const rows = await collectAll(loadRows(simulation, graph || null));
+    if (rows.length === 0) throw missing(`${folder} has no finished run${graph && ` on ${graph}`}`);
     const knows = await findKnowledge(simulation.algorithm, simulation.manifest?.strategy);
     const samples = buildSamples(simulation, knows, rows);
     return samples.map((sample) => ({ simulation, graph: sample.runs[0].graph, sample }));
@@ -120,9 +121,9 @@ export function createCandidateLoader(
       const loaded = new Map<string, LoadedCandidate>();
       let runs = 0;
       for (const candidate of candidates) {
-        const { folder, graph } = candidate;
-        for (const entry of graph === ''
-          ? await loadAllExecutions(folder)
+        const { folder, graph, execution } = candidate;
+        for (const entry of graph === '' || execution === 0
+          ? await loadAllExecutions(candidate)
           : [await load(candidate)]) {
           const key = JSON.stringify([folder, entry.graph, entry.sample.execution]);
           if (!loaded.has(key)) runs += entry.sample.runs.length;

@@ -185,14 +185,19 @@ function comparisonHandlers(exported: Exported): Partial<ServiceImpl<typeof Simu
 
   /**
    * Returns the indices of all candidates that one entry of a request selects. An entry that does not name a
-   * graph selects all candidates of its simulation.
+   * graph selects all candidates of its simulation, and one without an execution selects all on its graph.
    */
   function selectCandidateIndices(requested: Contestant): number[] {
-    if (requested.graph !== '') return [findCandidateIndex(requested)];
-    const { folder } = requested;
+    const { folder, graph, execution } = requested;
+    if (graph !== '' && execution > 0) return [findCandidateIndex(requested)];
     if (!exported.simulations.some((simulation) => simulation.folder === folder))
       throw missing(`this file has no simulation ${folder}`);
-    return candidates.flatMap(({ contestant }, at) => (contestant?.folder === folder ? at : []));
+    const indices = candidates.flatMap(({ contestant }, at) =>
+      contestant?.folder === folder && (graph === '' || contestant.graph === graph) ? at : [],
+    );
+    if (graph !== '' && indices.length === 0)
+      throw missing(`${folder} has no finished run on ${graph}`);
+    return indices;
   }
 
   return {

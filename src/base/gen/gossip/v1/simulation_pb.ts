@@ -1479,7 +1479,7 @@ export type Contestant = Message<"gossip.v1.Contestant"> & {
   graph: string;
 
   /**
-   * From 1; 0 means 1.
+   * From 1. Among the contestants of an answer, a trend or a report, 0 selects all executions. Elsewhere it means 1.
    *
    * @generated from field: uint32 execution = 3;
    */

@@ -187,4 +187,15 @@ test('refuses what the runs cannot answer, and names the field', async () => {
     assert.match(await refused(client.getTrend(request), code), words);
 });
 
+test('a graph without an execution selects all executions on that graph', () =>
+  inResults(async (storage) => {
+    const { plan } = await runInto(storage, 'weighted_factor', { spec: { factor: [2, 3] } });
+    const contestants = [{ folder: plan.folder, graph: 'karate' }];
+    const { executions } = await reader(storage).getAnswer({ contestants, withoutFigures: true });
+    assert.equal(
+      executions.map(({ contestant }) => contestant!.execution),
+      [1, 2],
+    );
+  }));
+
 test.run();

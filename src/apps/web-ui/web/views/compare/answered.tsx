@@ -29,9 +29,6 @@ export function Answered({ request, response, params }: ReportProps & { params: 
   );
   const names = new Set([...listDistinctGraphs(executions), ...executions.map(formatSubject)]);
   const title = `compare-${[...names].slice(0, 4).join('-')}`;
-  const places = request.contestants.map((place) =>
-    place.graph ? place : { ...place, execution: 0 },
-  );
   const isRanked = executions.length <= MAX_RANKED && !executions.some(({ isTimed }) => isTimed);
   const isLong = executions.length > MANY_ROWS;
   const figures = response.figures.map((figure) => (
@@ -57,7 +54,7 @@ export function Answered({ request, response, params }: ReportProps & { params: 
         <CsvButton
           label="Download all runs as CSV"
           title={`${title}-runs`}
-          fetchText={() => runsCsv(client, places)}
+          fetchText={() => runsCsv(client, request.contestants)}
         />
       </p>
       {figures.length > 0 && (

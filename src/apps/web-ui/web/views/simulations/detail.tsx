@@ -30,14 +30,16 @@ const Course = lazy(() => import('./course.tsx').catch(() => ({ default: () => <
 
 interface DetailProps {
   readonly folder: string;
+  /** The graphs that the filter asks for. */
+  readonly wanted: readonly string[];
   readonly params: URLSearchParams;
   readonly chosen: readonly string[];
-  readonly onChoose: (choice: string, isChosen: boolean) => void;
+  readonly onChoose: (choices: readonly string[], isChosen: boolean) => void;
 }
 
 /** The details of a simulation: statistics by graph and execution, and the runs of the selected execution. */
 export default function Detail(props: DetailProps) {
-  const { folder, params } = props;
+  const { folder, wanted, params } = props;
   const { value, error } = useCall('getSimulation', { folder });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
@@ -46,7 +48,7 @@ export default function Detail(props: DetailProps) {
   const { isTimed, isWithoutGraph, hasManifest, fields } = simulation;
   const { graph, execution } = readOpenRuns(params);
   // Show the measures of only one graph at a time, because a simulation can have hundreds of graphs.
-  const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
+  const measured = graph || (wanted.length === 1 ? wanted[0] : '');
   // The table's means do not tell how an epidemic runs its course, or how the error of a mean falls.
   const hasCourse = epidemicOf(simulation) !== '' || (!isTimed && fields.aggregate === 'mean');
   const shown = summaries.find(
@@ -79,7 +81,7 @@ export default function Detail(props: DetailProps) {
       )}
       <p class="row">
         {hasManifest && !isWithoutGraph && graphs.length > 0 && (
-          <a href={placeLink('start', { graph: `stored/${folder}/${graphs[0].name}` })}>
+          <a href={placeLink('start', { graph: `stored/${folder}/${measured || wanted[0]}` })}>
             New simulation on this graph
           </a>
         )}
@@ -172,7 +174,7 @@ function StatisticsRow(props: RowProps) {
           type="checkbox"
           checked={chosen.includes(choice)}
           aria-label={`Compare ${parameters || 'the runs'} on ${graph}`}
-          onChange={({ currentTarget }) => onChoose(choice, currentTarget.checked)}
+          onChange={({ currentTarget }) => onChoose([choice], currentTarget.checked)}
         />
       </td>
       <td>

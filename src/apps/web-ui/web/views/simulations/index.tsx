@@ -14,9 +14,9 @@ import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { LiveRuns } from './live-runs.tsx';
-import { filterRows, findFacets } from './rows.ts';
+import { filterGraphs, filterRows, findFacets } from './rows.ts';
 import { Searches } from './searches.tsx';
-import { MAX_SELECTED } from './selection.ts';
+import { MAX_SELECTED, selectOnGraphs } from './selection.ts';
 import { SimulationTable } from './table.tsx';
 import { Welcome } from './welcome.tsx';
 import './simulations.css';
@@ -38,9 +38,9 @@ const Simulations: PageView = ({ params }) => {
   const groups = useMemo(() => groupSimulations(stored), [stored]);
   const differencesBySimulation = useMemo(() => differences(simulations), [simulations]);
 
-  function choose(choice: string, isChosen: boolean) {
-    const others = chosen.filter((other) => other !== choice);
-    goTo(linkWith('simulations', params, { with: isChosen ? [...others, choice] : others }), {
+  function choose(choices: readonly string[], isChosen: boolean) {
+    const others = chosen.filter((other) => !choices.includes(other));
+    goTo(linkWith('simulations', params, { with: isChosen ? [...others, ...choices] : others }), {
       replace: true,
     });
   }
@@ -49,8 +49,9 @@ const Simulations: PageView = ({ params }) => {
     filter === ''
       ? formatCount(stored.length, 'simulation')
       : `${count(found.length)} of ${formatCount(stored.length, 'simulation')}`;
-  const foldersWithRuns = found
-    .flatMap(({ folder, finished }) => (finished > 0 ? folder : []))
+  const withRuns = found.filter(({ finished }) => finished > 0);
+  const selections = withRuns
+    .flatMap((row) => selectOnGraphs(row, filterGraphs(row, filter)))
     .sort();
   const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
   // Whoever has many simulations comes to find one, so the search goes above the answers, and replaces them.
@@ -81,10 +82,10 @@ const Simulations: PageView = ({ params }) => {
         <section class="stored" aria-labelledby="stored">
           <h2 id="stored">Simulations</h2>
           {!isLong && search}
-          {foldersWithRuns.length > 1 && foldersWithRuns.length <= MAX_SELECTED && (
+          {withRuns.length > 1 && selections.length <= MAX_SELECTED && (
             <p>
-              <a href={placeLink('compare', { with: foldersWithRuns })}>
-                Compare the outcomes of these {foldersWithRuns.length}
+              <a href={placeLink('compare', { with: selections })}>
+                Compare the outcomes of these {withRuns.length}
               </a>
             </p>
           )}

@@ -12,7 +12,8 @@ import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith } from '../../place.ts';
 import { displayName, formatSubject } from '../../simulation-titles.ts';
-import { watchLink } from './selection.ts';
+import { filterGraphs } from './rows.ts';
+import { selectOnGraphs, watchLink } from './selection.ts';
 import { resultTexts } from './words.ts';
 
 /** A simulation in the list, with its results. */
@@ -21,7 +22,7 @@ export function Row({
   difference,
   index,
   isOpen,
-  isChosen,
+  chosen,
   params,
   onChoose,
 }: {
@@ -30,12 +31,15 @@ export function Row({
   difference: string;
   index: number;
   isOpen: boolean;
-  isChosen: boolean;
+  chosen: readonly string[];
   params: URLSearchParams;
-  onChoose: (choice: string, isChosen: boolean) => void;
+  onChoose: (choices: readonly string[], isChosen: boolean) => void;
 }) {
   const { folder, graphs, seed, finished, runs, timestamp } = row;
   const name = displayName(row, timedProtocolOf(row));
+  const wanted = filterGraphs(row, params.get('filter') ?? '');
+  // A simulation that is already selected as a whole stays so under any filter.
+  const choices = chosen.includes(folder) ? [folder] : selectOnGraphs(row, wanted);
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
@@ -49,9 +53,9 @@ export function Row({
       <td>
         <input
           type="checkbox"
-          checked={isChosen}
+          checked={choices.every((choice) => chosen.includes(choice))}
           aria-label={`Compare ${folder}`}
-          onChange={({ currentTarget }) => onChoose(folder, currentTarget.checked)}
+          onChange={({ currentTarget }) => onChoose(choices, currentTarget.checked)}
         />
       </td>
       <td>
@@ -66,7 +70,7 @@ export function Row({
             <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span>
           </button>
           {row.hasManifest && finished > 0 ? (
-            <a href={watchLink({ folder, graph: graphs[0], execution: 1 }, row.isTimed)}>
+            <a href={watchLink({ folder, graph: wanted[0], execution: 1 }, row.isTimed)}>
               <Name text={name} />
             </a>
           ) : (

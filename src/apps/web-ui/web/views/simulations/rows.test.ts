@@ -2,6 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
   type Faceted,
+  filterGraphs,
   filterRows,
   findFacets,
   getFacetSelection,
@@ -93,6 +94,21 @@ test('a second click on a column reverses the order', () => {
   assert.is(sortParam(sortBy('name', usual)), 'name');
   assert.is(sortParam(sortBy('name', parseSort('name'))), '-name');
   assert.is(sortParam(sortBy('runs', usual)), '-runs');
+});
+
+test('a filter selects the graphs that it names, and otherwise all', () => {
+  const graphs = ['karate', 'Kite', 'ring-20'];
+  for (const [filter, expected] of [
+    ['graph=kite', ['Kite']],
+    ['default KITE', ['Kite']],
+    ['ring', ['ring-20']],
+    ['kite karate', ['karate', 'Kite']],
+    ['rate ring', ['ring-20']],
+    ['default', graphs],
+    ['', graphs],
+  ] as const) {
+    assert.equal(filterGraphs(row('karate-kite', { graphs }), filter), expected, filter);
+  }
 });
 
 test.run();

@@ -70,6 +70,20 @@ export function filterRows<T extends Row>(rows: readonly T[], filter: string): r
   });
 }
 
+/** Returns the graphs of a row that the filter asks for, or all of them if it asks for none in particular. */
+export function filterGraphs(row: Row, filter: string): readonly string[] {
+  const words = filter.toLowerCase().split(/\s+/);
+  // A whole name comes first, because a simulation's own name often contains those of all its graphs.
+  const named = row.graphs.filter((graph) =>
+    words.some((word) => word.replace(/^graph=/, '') === graph.toLowerCase()),
+  );
+  if (named.length > 0) return named;
+  const matching = row.graphs.filter(
+    (graph) => filterRows([{ ...row, graphs: [graph] }], filter).length > 0,
+  );
+  return matching.length > 0 ? matching : row.graphs;
+}
+
 /** Returns the rows in the given order. Ties are broken by folder. */
 export function sortRows<T extends Row>(rows: readonly T[], { column, isDescending }: Sort): T[] {
   const direction = isDescending ? -1 : 1;

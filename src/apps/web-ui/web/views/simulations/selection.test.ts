@@ -6,7 +6,7 @@ const selections = (...list: string[]) =>
   parseSelections(new URLSearchParams(list.map((one) => ['with', one])));
 
 test('parses a simulation, or one of its executions on a graph', () => {
-  for (const text of ['a-1', 'a-1/karate/3', 'Ünd/x y/1']) {
+  for (const text of ['a-1', 'a-1/karate/3', 'a-1/karate/all', 'Ünd/x y/1']) {
     assert.is(selectedParam(parseSelected(text)), text);
   }
 });

@@ -4,7 +4,15 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 import { goTo, linkWith } from '../../place.ts';
 import { Scroll, VirtualRows } from '../../table.tsx';
 import { Row } from './row.tsx';
-import { parseSort, type Sort, type SortColumn, sortBy, sortParam, sortRows } from './rows.ts';
+import {
+  filterGraphs,
+  parseSort,
+  type Sort,
+  type SortColumn,
+  sortBy,
+  sortParam,
+  sortRows,
+} from './rows.ts';
 
 const Unavailable = () => <p class="wrong">The details could not be loaded. Reload the page.</p>;
 /** The details need the declarations of all outcomes, so the first view does not load them. */
@@ -41,7 +49,7 @@ export function SimulationTable({
   differences: ReadonlyMap<Simulation, string>;
   params: URLSearchParams;
   chosen: readonly string[];
-  onChoose: (choice: string, isChosen: boolean) => void;
+  onChoose: (choices: readonly string[], isChosen: boolean) => void;
 }) {
   const sort = parseSort(params.get('sort'));
   const open = params.get('simulation');
@@ -77,7 +85,7 @@ export function SimulationTable({
                 difference={differences.get(row) ?? ''}
                 index={index}
                 isOpen={row.folder === open}
-                isChosen={chosen.includes(row.folder)}
+                chosen={chosen}
                 params={params}
                 onChoose={onChoose}
               />
@@ -87,6 +95,7 @@ export function SimulationTable({
                     <Suspense fallback={<p class="quiet">Loading…</p>}>
                       <Detail
                         folder={row.folder}
+                        wanted={filterGraphs(row, params.get('filter') ?? '')}
                         params={params}
                         chosen={chosen}
                         onChoose={onChoose}
