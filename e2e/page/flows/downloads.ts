@@ -49,6 +49,7 @@ export async function comparisonDownloads(stage: Stage): Promise<string[]> {
     const wrong = [
       ...(await isPicture(page, `${name} SVG`, 2 * 30)),
       ...(await isPng(page, `${name} PNG`)),
+      ...(await hasPictures(page, 'the ranking', CLUBS.length)),
     ];
     const [header, ...records] = recordsOf(await downloaded(page, `${name} CSV`));
     if (`${header}` !== 'row,run,rounds,converged') wrong.push(`a header: ${header}`);
@@ -87,9 +88,18 @@ async function downloaded(page: Page, button: string): Promise<Buffer> {
   return readFile(await download.path());
 }
 
+/** Checks the SVG and the PNG file of a chart with at least this number of discs. */
+export async function hasPictures(page: Page, title: string, discs: number): Promise<string[]> {
+  return [
+    ...(await isPicture(page, `Download ${title} as SVG`, discs)),
+    ...(await isPng(page, `Download ${title} as PNG`)),
+  ];
+}
+
 /** Checks that a file is an XML picture with at least this number of discs. */
 async function isPicture(page: Page, button: string, discs: number): Promise<string[]> {
   const text = `${await downloaded(page, button)}`;
+  if (/(var|light-dark)\(/.test(text)) return [`${button}: it has colors that only the page knows`];
   const seen = await page.evaluate((text) => {
     const document = new DOMParser().parseFromString(text, 'image/svg+xml');
     const error = document.querySelector('parsererror')?.textContent ?? '';

@@ -10,6 +10,7 @@ import { answerDiffers, downloadReport, openFold } from '../answer.ts';
 import { auditPage } from '../audit-page.ts';
 import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
+import { hasPictures } from './downloads.ts';
 
 /** 27 simulations on 2 graphs: more than a ranking can have. */
 const STUDY = `
@@ -40,6 +41,7 @@ export async function trend(stage: Stage): Promise<string[]> {
         const wrong = await auditPage(tab, 'sweep');
         wrong.push(...(await opens(page, results)));
         await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
+        wrong.push(...(await hasPictures(page, 'Mean rounds by loss', 0)));
         wrong.push(...(await auditPage(tab, 'trend')), ...(await chooses(page, results)));
         await page.reload();
         await page.getByRole('img', { name: 'Median messages by fan-out' }).waitFor();

@@ -1,10 +1,18 @@
 import { MANY_ROWS } from '../../../../analysis/answer/arrange.ts';
 import './dot-chart.css';
-import { ALL_EQUAL_TEXT, capitalized, isZeroWidth } from '../../../../analysis/answer/format.ts';
+import { ALL_EQUAL_TEXT, isZeroWidth } from '../../../../analysis/answer/format.ts';
 import { decimal } from '../format.ts';
 import { formatNumber } from './axis.ts';
 import { Drawing } from './drawing.tsx';
-import { computeAxisRange, type DotHeads, type DotRow, drawAxis, drawTrack } from './tracks.ts';
+import {
+  axisTitle,
+  computeAxisRange,
+  type DotHeads,
+  type DotRow,
+  drawAxis,
+  drawTrack,
+  nameTitle,
+} from './tracks.ts';
 
 interface DotChartProps {
   rows: readonly DotRow[];
@@ -24,19 +32,14 @@ export function DotChart({ rows, label, heads, format, startsAtZero = false }: D
   const span = computeAxisRange(rows, startsAtZero);
   const hasRemarks = rows.some(({ remark }) => remark !== '');
   const hasDots = rows.some(({ value }) => value !== undefined);
-  const hasBars = rows.some(({ interval }) => interval);
-  const axis =
-    heads && capitalized(heads.axis) + (hasBars ? `, with ${heads.bars ?? '95 % interval'}` : '');
+  const axis = heads && axisTitle(heads, rows);
   return (
     <table class={rows.length > MANY_ROWS ? 'ranking dense' : 'ranking'}>
       <caption class={heads && 'unseen'}>{label}</caption>
       {heads && (
         <thead>
           <tr>
-            <th scope="col">
-              {heads.name}
-              {rows.some(({ isLeader }) => isLeader) && ' (bold: may rank first)'}
-            </th>
+            <th scope="col">{nameTitle(heads, rows)}</th>
             <th scope="col" class="track">
               {axis}
             </th>

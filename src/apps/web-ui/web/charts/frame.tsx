@@ -1,3 +1,4 @@
+import './charts.css';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Heads, Scroll } from '../table.tsx';
@@ -22,18 +23,13 @@ export function ChartFrame(props: ChartFrameProps) {
   const { title } = props;
   const [isOpen, setOpen] = useState(false);
   const name = fileName(props.fileName);
-  const exportArgs = () => {
-    const palette = resolvePalette('light');
-    return [name, props.picture(palette, 'light'), palette.ground] as const;
-  };
   return (
     <figure class="chart">
       <figcaption>
         <b>{title}</b>
         <span class="downloads">
           <FormatButton what={title} format="CSV" save={() => downloadCsv(name, props.csv())} />
-          <FormatButton what={title} format="SVG" save={() => downloadSvg(...exportArgs())} />
-          <FormatButton what={title} format="PNG" save={() => downloadPng(...exportArgs())} />
+          <PictureButtons title={title} fileName={name} picture={props.picture} />
         </span>
       </figcaption>
       {props.children}
@@ -46,6 +42,20 @@ export function ChartFrame(props: ChartFrameProps) {
         )}
       </details>
     </figure>
+  );
+}
+
+/** The buttons that download a chart as SVG and as PNG. */
+export function PictureButtons(props: Pick<ChartFrameProps, 'title' | 'fileName' | 'picture'>) {
+  const exportArgs = () => {
+    const palette = resolvePalette('light');
+    return [fileName(props.fileName), props.picture(palette, 'light'), palette.ground] as const;
+  };
+  return (
+    <>
+      <FormatButton what={props.title} format="SVG" save={() => downloadSvg(...exportArgs())} />
+      <FormatButton what={props.title} format="PNG" save={() => downloadPng(...exportArgs())} />
+    </>
   );
 }
 

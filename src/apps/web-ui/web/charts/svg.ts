@@ -15,6 +15,8 @@ export interface Picture {
   readonly height: number;
   readonly title: string;
   readonly shapes: readonly SvgShape[];
+  /** An SVG element that was drawn elsewhere. A file has it unescaped, after the shapes. */
+  readonly markup?: string;
 }
 
 /** The colors of a chart's parts, as CSS colors. */
@@ -34,13 +36,14 @@ export const PAGE_PALETTE: ChartPalette = {
 };
 
 /** Formats a picture as an SVG file. */
-export function svgFile({ width, height, title, shapes }: Picture, ground: string): string {
+export function svgFile({ width, height, title, shapes, markup }: Picture, ground: string): string {
   const size = `width="${width}" height="${height}"`;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif">`,
     `<title>${xmlText(title)}</title>`,
     `<rect ${size} fill="${xmlText(ground)}"/>`,
     ...shapes.map(element),
+    ...(markup === undefined ? [] : [markup]),
     '</svg>\n',
   ].join('\n');
 }

@@ -1,7 +1,8 @@
 /** Draws the rows of a `DotChart`, and their common axis. */
+import { capitalized } from '../../../../analysis/answer/format.ts';
 import type { Interval } from '../../../../base/statistics/summary.ts';
 import { ticks } from './axis.ts';
-import { label, line, PAGE_PALETTE, round, type SvgShape } from './svg.ts';
+import { type ChartPalette, label, line, PAGE_PALETTE, round, type SvgShape } from './svg.ts';
 
 /** A row of a `DotChart`. */
 export interface DotRow {
@@ -35,6 +36,19 @@ const RADIUS = 5;
 /** The room that a label of the axis needs, in pixels. */
 const LABEL_WIDTH = 56;
 
+/** Returns the heading of the rows' names, which explains why some are bold. */
+export function nameTitle({ name }: DotHeads, rows: readonly DotRow[]): string {
+  return rows.some(({ isLeader }) => isLeader) ? `${name} (bold: may rank first)` : name;
+}
+
+/** Returns the heading of the axis, which says what the bars show. */
+export function axisTitle(
+  { axis, bars = '95 % interval' }: DotHeads,
+  rows: readonly DotRow[],
+): string {
+  return capitalized(axis) + (rows.some(({ interval }) => interval) ? `, with ${bars}` : '');
+}
+
 /** Returns the axis range that covers all values and their intervals, with a margin. */
 export function computeAxisRange(rows: readonly DotRow[], startsAtZero: boolean): Interval {
   const ends = rows.flatMap(({ value, interval }) => [
@@ -53,9 +67,14 @@ function toPixels({ low, high }: Interval, width: number, value: number): number
 }
 
 /** Draws a row's value and interval, on a line that guides the eye from the name to the numbers. */
-export function drawTrack({ value, interval, color }: DotRow, span: Interval, width: number) {
+export function drawTrack(
+  { value, interval, color }: DotRow,
+  span: Interval,
+  width: number,
+  palette: ChartPalette = PAGE_PALETTE,
+) {
   const x = (position: number) => toPixels(span, width, position);
-  const shapes = [line([0, MIDDLE], [width, MIDDLE], PAGE_PALETTE.line)];
+  const shapes = [line([0, MIDDLE], [width, MIDDLE], palette.line)];
   if (interval !== undefined)
     shapes.push(line([x(interval.low), MIDDLE], [x(interval.high), MIDDLE], color, 3));
   if (value !== undefined)
@@ -67,8 +86,12 @@ export function drawTrack({ value, interval, color }: DotRow, span: Interval, wi
 }
 
 /** Draws the axis below the rows. */
-export function drawAxis(span: Interval, width: number, format: (value: number) => string) {
-  const { quiet } = PAGE_PALETTE;
+export function drawAxis(
+  span: Interval,
+  width: number,
+  format: (value: number) => string,
+  { quiet }: ChartPalette = PAGE_PALETTE,
+) {
   const wanted = Math.min(5, Math.max(3, width / LABEL_WIDTH));
   const marks = ticks(Math.max(0, span.low), span.high, wanted).flatMap((mark): SvgShape[] => {
     const x = toPixels(span, width, mark);

@@ -7,10 +7,12 @@ import { chartAnswer } from '../../answer/answer-chart.ts';
 import { useClient } from '../../calls/client.ts';
 import { DotChart } from '../../charts/dot-chart.tsx';
 import { CsvButton } from '../../charts/download-button.tsx';
+import { PictureButtons } from '../../charts/frame.tsx';
 import { formatSubject } from '../../simulation-titles.ts';
 import { runsCsv } from '../simulations/runs-csv.ts';
 import { MAX_RANKED } from '../simulations/selection.ts';
 import { ExecutionList } from './execution-list.tsx';
+import { drawRanking } from './ranking-picture.ts';
 import { Report, ReportFigures, type ReportProps, ServerFigure } from './report.tsx';
 import { hasQuestion } from './request.ts';
 import { RunByRun } from './run-by-run.tsx';
@@ -47,6 +49,7 @@ export function Answered({ request, response, params }: ReportProps & { params: 
           request={request}
           response={response}
           figure={lead}
+          title={title}
         />
       ))}
       <p class="row">
@@ -90,9 +93,11 @@ interface AnswerViewProps extends ReportProps {
   readonly answer: Answer;
   /** Takes the place of the chart of a ranking. */
   readonly figure: ComponentChildren;
+  /** The title that downloaded files are named after. */
+  readonly title: string;
 }
 
-function AnswerView({ answer, request, response, figure }: AnswerViewProps) {
+function AnswerView({ answer, request, response, figure, title }: AnswerViewProps) {
   const [table] = sortTables(answer);
   // After the table of a question, the others repeat its values, with the ranks of another outcome.
   const charted = hasQuestion(request) ? { ...answer, tables: [table] } : answer;
@@ -104,7 +109,18 @@ function AnswerView({ answer, request, response, figure }: AnswerViewProps) {
         <Headline answer={answer} />
       </section>
       {figure}
-      {hasChart && <DotChart {...chart} label="Ranking" />}
+      {hasChart && (
+        <figure class="chart ranked">
+          <DotChart {...chart} label="Ranking" />
+          <div class="downloads">
+            <PictureButtons
+              title="the ranking"
+              fileName={`${title}-ranking`}
+              picture={(palette) => drawRanking(chart, palette)}
+            />
+          </div>
+        </figure>
+      )}
       <Folded title="Show all columns" isFolded={hasChart && table.rows.length > MAX_OPEN_ROWS}>
         <AnswerTable table={table} />
       </Folded>

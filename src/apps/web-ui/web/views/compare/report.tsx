@@ -9,6 +9,8 @@ import { useServer } from '../../calls/server.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download, fileName } from '../../charts/download.ts';
 import { DownloadButton } from '../../charts/download-button.tsx';
+import { PictureButtons } from '../../charts/frame.tsx';
+import type { Picture } from '../../charts/svg.ts';
 import { humanizeText } from '../../simulation-titles.ts';
 import type { AnswerRequest } from './request.ts';
 
@@ -70,10 +72,18 @@ export function ServerFigure({
 }: {
   figure: ReportFigure;
 }) {
+  const heading = humanizeText(title);
   return (
     <figure class="chart drawn">
       <figcaption>
-        <b>{humanizeText(title)}</b>
+        <b>{heading}</b>
+        <span class="downloads">
+          <PictureButtons
+            title={heading}
+            fileName={title}
+            picture={() => toPicture(heading, wide)}
+          />
+        </span>
       </figcaption>
       <Svg kind="wide" label={title} text={wide} />
       <Svg kind="narrow" label={title} text={narrow} />
@@ -87,17 +97,30 @@ export function ServerFigure({
 
 function Svg({ kind, label, text }: { kind: string; label: string; text: string }) {
   const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
-    // Replace only the underscores in names, instead of calling `humanizeText`. That function can make names longer,
-    // and they would no longer fit the space that the server reserved for them.
-    const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
-    while (texts.nextNode()) {
-      const { currentNode: node } = texts;
-      if (node.parentElement?.closest('text') && !/[<>]/.test(node.nodeValue!))
-        node.nodeValue = node.nodeValue!.replaceAll('_', ' ');
-    }
-    box.current!.replaceChildren(parsed.documentElement);
-  }, [text]);
+  useLayoutEffect(() => box.current!.replaceChildren(parseFigure(text)), [text]);
   return <div class={kind} role="img" aria-label={label} ref={box} />;
+}
+
+function parseFigure(text: string): Element {
+  const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
+  // Replace only the underscores in names, instead of calling `humanizeText`. That function can make names longer,
+  // and they would no longer fit the space that the server reserved for them.
+  const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const { currentNode: node } = texts;
+    if (node.parentElement?.closest('text') && !/[<>]/.test(node.nodeValue!))
+      node.nodeValue = node.nodeValue!.replaceAll('_', ' ');
+  }
+  return parsed.documentElement;
+}
+
+/** Converts a figure for a file. It gets its light colors, because few programs understand `light-dark()`. */
+function toPicture(title: string, text: string): Picture {
+  const svg = parseFigure(text);
+  for (const { attributes } of [svg, ...svg.querySelectorAll('*')]) {
+    for (const attribute of attributes)
+      attribute.value = attribute.value.replaceAll(/light-dark\((#\w+), #\w+\)/g, '$1');
+  }
+  const [width, height] = ['width', 'height'].map((name) => Number(svg.getAttribute(name)));
+  return { width, height, title, shapes: [], markup: new XMLSerializer().serializeToString(svg) };
 }
