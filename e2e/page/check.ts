@@ -13,7 +13,14 @@ import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
 import { allowNews, disturbCluster } from './flows/disturb.ts';
 import { comparisonDownloads, runDownloads } from './flows/downloads.ts';
-import { badFile, hostileFile, hostileGraph, readFile } from './flows/dropped.ts';
+import {
+  badFile,
+  hostileFile,
+  hostileGraph,
+  keptGraph,
+  keptReading,
+  readFile,
+} from './flows/dropped.ts';
 import { epidemic } from './flows/epidemic.ts';
 import { faults } from './flows/faults.ts';
 import { firstAnswer } from './flows/first-answer.ts';
@@ -65,6 +72,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'form with all algorithms: it starts those of the command, and compares them': allAlgorithms,
   'form with pairs: a broadcast and a membership protocol are chosen separately': protocolPairs,
   'form links: what a link sets is in sight, and is what starts': formLinks,
+  'form state: an opened file does not replace the graph of the URL': keptGraph,
+  'form state: Back and a reload keep the seed and how to read the file': keptReading,
   'live: it moves, and cancel keeps what is finished': live,
   'scrub: by keyboard, slider and playback, each round says what is stored': scrub,
   'scrub: each exchange leads from what was before it to what is after it': scrubExchanges,

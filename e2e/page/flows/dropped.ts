@@ -30,6 +30,9 @@ spec:
   repetitions: -3
 `;
 
+const GOOD = BAD.replace('-3', '2').replace('name: bad', 'name: dropped');
+const CONTACTS = '1 2 3\n2 3 4\n3 4 2\n1 8 9\n';
+
 /** Checks that an invalid file is rejected with file, line and field, and that the page still works. */
 export function badFile(stage: Stage): Promise<string[]> {
   return inTab(stage, stage.url, async (tab) => {
@@ -45,7 +48,7 @@ export function badFile(stage: Stage): Promise<string[]> {
       .getByText(/worse\.yaml, line 2/)
       .first()
       .waitFor();
-    await drop(page, 'good.yaml', BAD.replace('-3', '2').replace('name: bad', 'name: dropped'));
+    await drop(page, 'good.yaml', GOOD);
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await page.getByRole('link', { name: 'View runs' }).waitFor();
     await folderOf(stage.results, 'dropped');
@@ -58,7 +61,7 @@ export function readFile(stage: Stage): Promise<string[]> {
   return inTab(stage, stage.url, async (tab) => {
     const { page } = tab;
     await page.getByRole('heading', { level: 1 }).waitFor();
-    await drop(page, 'contacts.log', '1 2 3\n2 3 4\n3 4 2\n1 8 9\n');
+    await drop(page, 'contacts.log', CONTACTS);
     await page.getByText('How to read the file').click();
     const columns = page.getByLabel('Columns', { exact: true });
     await columns.fill('2');
@@ -73,6 +76,62 @@ export function readFile(stage: Stage): Promise<string[]> {
       .waitFor({ state: 'attached' });
     return auditPage(tab, 'read-file');
   });
+}
+
+/** A file takes over the form when it is opened, and never again. */
+export function keptGraph(stage: Stage): Promise<string[]> {
+  return inTab(stage, `${stage.url}#/start`, async ({ page }) => {
+    await command(page, /^gossip best /);
+    await drop(page, 'contacts.log', CONTACTS);
+    await command(page, /^gossip best contacts\.log/);
+    await page.getByRole('button', { name: 'Generate' }).click();
+    await leaveAndReturn(page);
+    await command(page, /^gossip best form\.yaml/);
+    await page.goto(`${stage.url}#/start?graph=file/gone`);
+    await page.getByText('The file of gone is no longer open.').waitFor();
+
+    await drop(page, 'mine.yaml', GOOD);
+    await command(page, /^gossip run mine\.yaml/);
+    await page.goto(`${stage.url}#/start?graph=example/karate`);
+    await command(page, /^gossip run examples\/karate\.yaml/);
+    await page.getByRole('link', { name: 'Run these files instead' }).click();
+    await command(page, /^gossip run mine\.yaml/);
+    return [];
+  });
+}
+
+/** The drawn seed and the options for reading a file are part of the form. */
+export function keptReading(stage: Stage): Promise<string[]> {
+  return inTab(stage, `${stage.url}#/start`, async ({ page }) => {
+    await command(page, /^gossip best /);
+    await drop(page, 'contacts.log', CONTACTS);
+    await page.getByText('How to read the file').click();
+    await page.getByLabel('Columns', { exact: true }).fill('2,3');
+    const asked = await command(page, /--seed \d+ .*--columns 2,3/);
+    await leaveAndReturn(page);
+    const afterBack = await command(page, /^gossip best contacts\.log/);
+    await page.reload();
+    await page.getByText('The file of contacts is no longer open.').waitFor();
+    await drop(page, 'contacts.log', CONTACTS);
+    const afterReload = await command(page, /^gossip best contacts\.log/);
+    await drop(page, 'other.log', CONTACTS);
+    await command(page, /^gossip best other\.log(?!.*--columns)/);
+    return [afterBack, afterReload]
+      .filter((shown) => shown !== asked)
+      .map((shown) => `${shown} instead of ${asked}`);
+  });
+}
+
+/** Follows a link at once, without waiting for the URL to be written, and goes back. */
+async function leaveAndReturn(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Overview' }).dispatchEvent('click');
+  await page.getByRole('heading', { name: 'New simulation' }).waitFor({ state: 'detached' });
+  await page.goBack();
+}
+
+/** Waits for a matching command, and returns it. */
+function command(page: Page, hasText: RegExp): Promise<string> {
+  return page.getByRole('region', { name: 'Command line' }).filter({ hasText }).innerText();
 }
 
 /** Checks that the content of a YAML file is only used as text, never as a path. */

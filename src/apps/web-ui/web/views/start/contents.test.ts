@@ -115,6 +115,7 @@ test('deselects the graph of a removed file', () => {
   assert.is(graphOrFirst(file, options), file);
   assert.is(graphOrFirst(example, options), example);
   assert.is(graphOrFirst(null, options), file);
+  assert.is(graphOrFirst({ kind: 'file', name: 'gone' }, options), null);
   assert.is(graphOrFirst(file, { ...options, files: [] }), null);
   assert.is(graphOrFirst(null, { files: [], examples: [], stored: [] }), null);
 });

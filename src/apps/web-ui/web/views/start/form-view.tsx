@@ -1,11 +1,11 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useServer } from '../../calls/server.ts';
 import { findApplicable, listProtocols, type Offer, parseOffer } from './applicable.ts';
 import { type RequestFile, type StartRequest, useSubmission } from './check.ts';
 import { formatCommand, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
-import { FORM_FILE, type Form, type GraphChoice, NO_GRAPH, splitList } from './form.ts';
+import { FORM_FILE, type Form, type GraphChoice, NO_GRAPH, splitList, withGraph } from './form.ts';
 import { GraphField, Sliders } from './graph/graph-field.tsx';
 import { type GraphOptions, graphOrFirst } from './graph/graph-options.ts';
 import { GraphPreview, usePreview } from './graph/preview.tsx';
@@ -26,6 +26,7 @@ let uploaded: readonly RequestFile[] = [];
 /** Shows the form for new simulations, a summary of what it would start, and the equivalent command and YAML file. */
 export function FormView({
   typed,
+  seed,
   onChange,
   strategies,
   given,
@@ -33,6 +34,8 @@ export function FormView({
 }: {
   /** What the user has entered. */
   typed: Form;
+  /** The seed to use if the user enters none. */
+  seed: string;
   onChange: (changes: Partial<Form>) => void;
   strategies: ListStrategiesResponse;
   given: readonly OpenedFile[];
@@ -40,27 +43,22 @@ export function FormView({
 }) {
   const { value: server } = useServer();
   const [tables, setTables] = useState(uploaded);
-  // The seed is drawn here, so that the command gives the same runs.
-  const [seed] = useState(() => `${Math.floor(Math.random() * 1e6)}`);
   const offer = useMemo(() => parseOffer(strategies), [strategies]);
   const question = findQuestion(typed, offer);
   // An edit fixes the question. If it still followed from the settings, the controls would move while the user types.
   const edit = (changes: Partial<Form>) => onChange({ question: question.name, ...changes });
   const graph = chooseGraph(typed, offer, options);
+  // A file that is chosen by default must be in the URL, or a reload would put an example in its place.
+  useLayoutEffect(() => {
+    if (typed.graph === null && graph?.kind === 'file') onChange({ graph });
+  }, [typed.graph, graph]);
   const isSearch = question === BEST;
-  const defaults = {
-    ...(isSearch && listSearchDefaults(typed.fields)),
-    repetitions: '30',
-    seed,
-    nodes: typed.fields.nodeTable ? '' : '100',
-    beta: '0.2',
-    gamma: '0.4',
-  };
+  const defaults = listDefaults(typed, isSearch, seed);
   const entered = Object.entries(typed.fields).filter(([, text]) => text.trim() !== '');
   const form = { ...typed, graph, fields: { ...defaults, ...Object.fromEntries(entered) } };
   const allApplicable = findApplicable(form, offer);
   const applicable = isSearch ? restrictToSearch(allApplicable) : allApplicable;
-  const reading = useReading(graph, given);
+  const reading = useReading(form, given);
   const graphsInFile = given.find(({ name }) => name === reading.files[0]?.name)?.contents.graphs
     .length;
   const made = isSearch
@@ -105,7 +103,7 @@ export function FormView({
             options={options}
             chosen={graph}
             problem={lostFile ?? problemOf('graph')}
-            onChange={(chosen) => onChange({ graph: chosen })}
+            onChange={(chosen) => onChange(withGraph(chosen))}
           />
           {graph?.kind === 'generated' && (
             <Sliders graph={graph} onChange={(changed) => onChange({ graph: changed })} />
@@ -114,6 +112,7 @@ export function FormView({
             reading={reading}
             schema={strategies.readingSchema}
             problems={shown.problems}
+            onChange={(texts) => onChange({ reading: texts })}
           />
         </div>
         <QuestionField
@@ -155,6 +154,18 @@ export function FormView({
       </div>
     </form>
   );
+}
+
+/** Returns the texts that the form uses for empty fields. */
+function listDefaults({ fields }: Form, isSearch: boolean, seed: string): Record<string, string> {
+  return {
+    ...(isSearch && listSearchDefaults(fields)),
+    repetitions: '30',
+    seed,
+    nodes: fields.nodeTable ? '' : '100',
+    beta: '0.2',
+    gamma: '0.4',
+  };
 }
 
 /** Broadcast and membership protocols need no graph, so they get one only if the user selects it. */

@@ -20,6 +20,12 @@ test('a link restores the form', () => {
   }
 });
 
+test('the options for reading a file are in the link, and are no fields of the spec', () => {
+  const parsed = form('graph=file/ring&read.columns=2,3');
+  assert.equal([parsed.reading, parsed.fields], [{ columns: '2,3' }, {}]);
+  assert.match(formLink(parsed), 'read.columns=2%2C3');
+});
+
 test('an empty link selects the default algorithm', () => {
   const { graph, algorithms, fields } = form('');
   assert.is(graph, null);

@@ -28,6 +28,8 @@ export interface Form {
   readonly fields: Readonly<Record<string, string>>;
   /** The text entered for each parameter of a strategy or protocol, by name: one value, or a list to sweep. */
   readonly parameters: Readonly<Record<string, string>>;
+  /** The options for reading the graph's file, by field name. */
+  readonly reading?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -39,36 +41,52 @@ export const CONTROL = 'control';
 export const FORM_FILE = 'form.yaml';
 /** The prefix of a parameter's name in a URL, and among the names of controls. */
 export const PARAMETER = 'parameter.';
+/** The prefix of an option for reading the graph's file in a URL. */
+const READING = 'read.';
 /** Matches the URL parameters that are not fields of the spec. */
-const NON_SPEC_PARAM = /^(graph|question|name|algorithm|parameter\..*)$/s;
+const NON_SPEC_PARAM = /^(graph|question|name|algorithm|(parameter|read)\..*)$/s;
 
 /** Parses the form from the parameters of the URL. */
 export function parseForm(params: URLSearchParams): Form {
   const algorithms = [...new Set(params.getAll('algorithm'))];
-  const parameters = [...params]
-    .filter(([name]) => name.startsWith(PARAMETER))
-    .map(([name, value]) => [name.slice(PARAMETER.length), value]);
+  const withPrefix = (prefix: string) =>
+    Object.fromEntries(
+      [...params]
+        .filter(([name]) => name.startsWith(prefix))
+        .map(([name, value]) => [name.slice(prefix.length), value]),
+    );
   return {
     graph: parseGraph(params.get('graph') ?? ''),
     question: params.get('question') ?? '',
     name: params.get('name') ?? '',
     algorithms: algorithms.length === 0 ? ['default'] : algorithms,
     fields: Object.fromEntries([...params].filter(([field]) => !NON_SPEC_PARAM.test(field))),
-    parameters: Object.fromEntries(parameters),
+    parameters: withPrefix(PARAMETER),
+    reading: withPrefix(READING),
   };
 }
 
 /** Returns the link to a form with these contents, the inverse of parseForm. */
-export function formLink({ graph, question, name, algorithms, fields, parameters }: Form): string {
-  const prefixed = Object.entries(parameters).map(([name, value]) => [PARAMETER + name, value]);
+export function formLink(form: Form): string {
+  const { graph, question, name, algorithms, fields, parameters, reading = {} } = form;
   return placeLink('start', {
     graph: graph === null ? '' : graphParam(graph),
     question,
     name,
     algorithm: algorithms,
     ...fields,
-    ...Object.fromEntries(prefixed),
+    ...addPrefix(PARAMETER, parameters),
+    ...addPrefix(READING, reading),
   });
+}
+
+function addPrefix(prefix: string, texts: Form['fields']): Form['fields'] {
+  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [prefix + name, text]));
+}
+
+/** Returns the changes that choose another graph. The options for reading belong to the previous graph's file. */
+export function withGraph(graph: GraphChoice | null): Partial<Form> {
+  return { graph, reading: {} };
 }
 
 /**

@@ -1,14 +1,14 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { formatCount } from '../../../../../base/text/index.ts';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useRequest } from '../../calls/use-request.ts';
-import { openFiles } from '../../files.ts';
+import { claimNewFiles, openFiles } from '../../files.ts';
 import { Name } from '../../name.tsx';
-import { type PageView, parsePlace, replaceAfterPause } from '../../place.ts';
+import { goTo, type PageView, parsePlace, placeLink, replaceAfterPause } from '../../place.ts';
 import { FileButton } from './field.tsx';
-import { type Form, formLink, parseForm } from './form.ts';
+import { type Form, formLink, parseForm, withGraph } from './form.ts';
 import { FormView } from './form-view.tsx';
 import { graphOptions } from './graph/graph-options.ts';
 import { BEST } from './questions.ts';
@@ -27,7 +27,6 @@ const Start: PageView = ({ params }) => {
   );
   const { simulations } = useSimulations();
   const given = useContents();
-  const [form, change] = useForm(params);
   const options = useMemo(
     () =>
       graphOptions(
@@ -37,33 +36,43 @@ const Start: PageView = ({ params }) => {
       ),
     [server, given, simulations],
   );
-  // Show the form only if the opened files contain nothing but graphs. Files that contain Simulations, or that could
-  // not be previewed, are submitted to the server unchanged.
-  const isForForm =
-    given?.every(
-      ({ contents }) => contents.simulations.length === 0 && contents.graphs.length > 0,
-    ) ?? false;
-  const [fromFile] = options.files;
-  useEffect(() => {
-    if (isForForm && fromFile !== undefined) change({ graph: fromFile });
+  // Files that contain Simulations, or that could not be previewed, are submitted to the server unchanged. They give
+  // way to a URL that describes a form.
+  const hasFiles = given !== null && given.length > 0;
+  const mayRunFiles =
+    hasFiles &&
+    given.some(({ contents }) => contents.simulations.length > 0 || contents.graphs.length === 0);
+  const runsFiles = mayRunFiles && params.size === 0;
+  const showsForm = given !== null && !runsFiles;
+  // The seed is drawn here, so that the command and the link give the same runs.
+  const [seed] = useState(() => `${Math.floor(Math.random() * 1e6)}`);
+  const [form, change] = useForm(params, seed, showsForm);
+  useLayoutEffect(() => {
+    if (!hasFiles || !claimNewFiles()) return;
+    const isReopened =
+      form.graph?.kind === 'file' && options.files.some(({ name }) => name === form.graph?.name);
+    if (mayRunFiles) goTo(placeLink('start'));
+    else if (!isReopened) change(withGraph(options.files[0]));
   }, [given]);
 
   return (
     <>
       <h1>New simulation</h1>
-      {given !== null && given.length > 0 && (
-        <FilesPanel given={given} isChecked={server?.mayStart ?? false} />
-      )}
-      {given !== null && given.length > 0 && !isForForm && (
-        <RunFiles given={given} options={options} />
+      {hasFiles && <FilesPanel given={given} isChecked={server?.mayStart ?? false} />}
+      {runsFiles && <RunFiles given={given} options={options} />}
+      {mayRunFiles && showsForm && (
+        <p>
+          <a href={placeLink('start')}>Run these files instead</a>
+        </p>
       )}
       {error !== undefined && <p class="wrong">{error}</p>}
-      {(isForForm || given?.length === 0) && strategies !== undefined && (
+      {showsForm && strategies !== undefined && (
         <FormView
           typed={form}
+          seed={seed}
           onChange={change}
           strategies={strategies}
-          given={given ?? []}
+          given={given}
           options={options}
         />
       )}
@@ -131,19 +140,24 @@ function openForm(params: URLSearchParams): Form {
   return { ...parseForm(params), ...(params.size === 0 && { question: BEST.name }) };
 }
 
-/** Holds the state of the form, and writes it to the URL when typing pauses. */
-function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => void] {
+/** Holds the state of the form. While it is shown, writes it to the URL when typing pauses, with the drawn seed. */
+function useForm(
+  params: URLSearchParams,
+  drawnSeed: string,
+  isShown: boolean,
+): [Form, (changes: Partial<Form>) => void] {
   const inUrl = formLink(parseForm(params));
   const [form, setForm] = useState(() => openForm(params));
   const written = useRef(inUrl);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // If the URL changed externally, through a link or the back button, reload the form from the URL.
     if (inUrl !== written.current) setForm(openForm(params));
     written.current = inUrl;
   }, [inUrl]);
-  useEffect(() => {
-    const link = formLink(form);
-    if (link === written.current) return;
+  useLayoutEffect(() => {
+    const seed = form.fields.seed?.trim() || drawnSeed;
+    const link = formLink({ ...form, fields: { ...form.fields, seed } });
+    if (!isShown || link === written.current) return;
     return replaceAfterPause('start', () => {
       // Store the link in normalized form, by parsing and formatting it again. Parsing can change a link: for example,
       // it adds the default algorithm if the link has no algorithms. Without normalization, the effect above would
@@ -151,6 +165,6 @@ function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => vo
       written.current = formLink(parseForm(parsePlace(link).params));
       return link;
     });
-  }, [form]);
+  }, [form, isShown]);
   return [form, (changes) => setForm((before) => ({ ...before, ...changes }))];
 }

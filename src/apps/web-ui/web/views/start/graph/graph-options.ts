@@ -38,7 +38,7 @@ export function graphOptions(
 
 /**
  * Returns the selected graph, or the first available one if nothing is selected. If its file is no longer open, as after
- * a reload, only another open file takes its place: an example would answer a question that nobody asked.
+ * a reload, nothing takes its place: another graph would answer a question that nobody asked.
  */
 export function graphOrFirst(
   chosen: GraphChoice | null,
@@ -46,7 +46,7 @@ export function graphOrFirst(
 ): GraphChoice | null {
   if (chosen === null) return [...files, ...examples, ...stored][0] ?? null;
   const isGone = chosen.kind === 'file' && !files.some(({ name }) => name === chosen.name);
-  return isGone ? (files[0] ?? null) : chosen;
+  return isGone ? null : chosen;
 }
 
 /**

@@ -1,9 +1,9 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { spellFlag } from '../../../../../../simulator/model/notation/to-flags.ts';
 import type { RequestFile } from '../check.ts';
 import { takesReading } from '../contents.ts';
 import { CollapsibleSection, SchemaField } from '../field.tsx';
-import type { GraphChoice } from '../form.ts';
+import type { Form } from '../form.ts';
 import type { ServerProblem } from '../problems.ts';
 import { parseSchemaProperties } from '../schema.ts';
 import type { OpenedFile } from '../use-contents.ts';
@@ -20,31 +20,30 @@ export interface FileReading {
   readonly flags: string;
   /** The graph's file with its parsing options. Other opened files are omitted, since they may need other options. */
   readonly files: readonly RequestFile[];
-  readonly onChange: (texts: Texts) => void;
 }
 
 const NONE: Texts = {};
 
-/** Stores parsing options for each opened file, and returns the options for the selected graph's file. */
-export function useReading(graph: GraphChoice | null, opened: readonly OpenedFile[]): FileReading {
+/** Returns the selected graph's file with the form's options for parsing it. */
+export function useReading({ graph, reading }: Form, opened: readonly OpenedFile[]): FileReading {
   const given = opened.find(
     ({ contents }) => graph?.kind === 'file' && contents.graphs.includes(graph.name),
   );
-  const [all, setAll] = useState<ReadonlyMap<string, Texts>>(new Map());
-  const texts = (given && all.get(given.name)) ?? NONE;
+  const file = given && takesReading(given.name, given.contents) ? given.name : undefined;
+  const texts = (file && reading) || NONE;
   return useMemo(() => {
     const filled = Object.entries(texts).filter(([, text]) => text !== '');
-    const reading = Object.fromEntries(filled);
     const typed = filled.map(([field, text]) => [
       field,
       BOOLEAN_FIELDS.includes(field) ? text === 'true' : text,
     ]);
     return {
-      file: given && takesReading(given.name, given.contents) ? given.name : undefined,
+      file,
       texts,
       flags: spellFlag(Object.fromEntries(typed)),
-      files: given ? [{ name: given.name, content: given.content, reading }] : [],
-      onChange: (changed) => setAll((before) => new Map(before).set(given!.name, changed)),
+      files: given
+        ? [{ name: given.name, content: given.content, reading: Object.fromEntries(filled) }]
+        : [],
     };
   }, [given, texts]);
 }
@@ -53,14 +52,16 @@ const BOOLEAN_FIELDS = ['header', 'comments'];
 
 /** The inputs for a graph file's parsing options. The section expands automatically if the server rejects the file. */
 export function ReadingFields({
-  reading: { file, texts, flags, onChange },
+  reading: { file, texts, flags },
   schema,
   problems,
+  onChange,
 }: {
   reading: FileReading;
   /** The JSON schema of the parsing options. */
   schema: string;
   problems: readonly ServerProblem[];
+  onChange: (texts: Texts) => void;
 }) {
   if (file === undefined) return null;
   const fileProblems = problems.filter((problem) => problem.file === file);
