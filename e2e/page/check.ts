@@ -37,7 +37,7 @@ import { highestPicks, hostNodes, nodeServices } from './flows/node-services.ts'
 import { overviewAnswer } from './flows/overview-answer.ts';
 import { edgeWidths, oneClick } from './flows/picks.ts';
 import { protocols } from './flows/protocols.ts';
-import { broadcastQuestion, crashQuestion } from './flows/questions.ts';
+import { broadcastQuestion, crashQuestion, invalidQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
 import { restart } from './flows/restart.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
@@ -123,6 +123,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,
+  'question with an invalid value: it stays, and nothing runs': invalidQuestion,
   'insecure origin: the web UI, the playground and the library work over plain HTTP':
     insecureOrigin,
   'reading only: on other addresses the form says so, and nobody starts': readingOnly,

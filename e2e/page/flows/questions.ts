@@ -24,9 +24,7 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
       const first = await answer(page, CRASH);
       await tabTo(page, page.getByRole('spinbutton', { name: 'Nodes' }));
       await page.keyboard.type('5000');
-      await page
-        .getByText('Enter a whole number from 5 to 2,000. The answer shown is for 500.')
-        .waitFor();
+      await page.getByText('Nodes: enter a whole number from 5 to 2,000.').waitFor();
       if ((await page.locator('.headline').innerText()).includes(first))
         wrong.push('the answer for 100 nodes stays');
       await page.keyboard.press('Backspace');
@@ -70,6 +68,31 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
   } finally {
     await served.stop();
   }
+}
+
+/** An invalid value stays with its message, whether it is typed or linked, and no other value is answered. */
+export function invalidQuestion(stage: Stage): Promise<string[]> {
+  return inTab(stage, `${stage.url}#/ask?question=crash&nodes=30`, async (tab) => {
+    const { page } = tab;
+    const nodes = page.getByRole('spinbutton', { name: 'Nodes' });
+    const wrong: string[] = [];
+    for (const text of ['5000', '']) {
+      await nodes.clear();
+      await nodes.pressSequentially(text);
+      await nodes.press('Tab');
+      await page.waitForURL(text ? /nodes=5000$/ : /nodes=\+$/);
+      await page.reload();
+      await page.getByText('Nodes: enter a whole number from 5 to 2,000.').waitFor();
+      if ((await nodes.inputValue()) !== text) wrong.push(`"${text}" is gone`);
+    }
+    await page.goto(`${stage.url}#/ask?question=crash&nodes=10&loss=80`);
+    await page.getByText('To get an answer, correct "Lost messages".').waitFor();
+    if (await page.getByRole('region', { name: 'Runs' }).isVisible()) wrong.push('it has runs');
+    wrong.push(...(await auditPage(tab, 'question-invalid')));
+    await page.getByRole('spinbutton', { name: 'Lost messages' }).fill('5');
+    await answer(page, CRASH);
+    return wrong;
+  });
 }
 
 /** From New simulation to all protocols, and to two sizes of the mesh. */

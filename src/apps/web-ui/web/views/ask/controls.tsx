@@ -1,5 +1,6 @@
 import { useId, useState } from 'preact/hooks';
 import {
+  findProblem,
   parseValue,
   type QuestionInput,
   type Range,
@@ -97,27 +98,40 @@ interface ControlProps {
 /** A dropdown for a choice, or a slider plus an input field for a number. */
 function Control({ setting, label, value, onChange }: ControlProps) {
   const id = useId();
-  // The field's text while it is being edited. It can be temporarily invalid, such as 5 while the user types 500.
+  // The field's text while it is being edited, because a value forgets its spelling, such as the zero of "0.0".
   const [typed, setTyped] = useState<string | null>(null);
+  const problem = findProblem(setting, value);
+  const message = problem && (
+    <p id={`${id}-problem`} class="wrong" role="alert">
+      {problem}
+    </p>
+  );
+  const described = {
+    id,
+    'aria-invalid': problem !== undefined,
+    'aria-describedby': problem && `${id}-problem`,
+  };
   if ('choices' in setting) {
     return (
       <div class="control">
         <label for={id}>{label}</label>
-        <select id={id} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+        <select
+          {...described}
+          value={value}
+          onChange={(event) => onChange(event.currentTarget.value)}
+        >
+          {problem && <option value={value}>{value}</option>}
           {Object.entries(setting.choices).map(([name, title]) => (
             <option key={name} value={name}>
               {title}
             </option>
           ))}
         </select>
+        {message}
       </div>
     );
   }
   const { stops, unit } = setting;
-  const isWrong = typed !== null && parseValue(setting, typed) === undefined;
-  const [min, max, now] = [stops[0], stops.at(-1)!, value].map((amount) =>
-    valueText(setting, amount),
-  );
   return (
     <div class="control">
       <label for={id}>
@@ -127,7 +141,7 @@ function Control({ setting, label, value, onChange }: ControlProps) {
       <input
         type="range"
         aria-label={`${label}, slider`}
-        aria-valuetext={now}
+        aria-valuetext={problem ?? valueText(setting, value)}
         min={0}
         max={stops.length - 1}
         value={nearestStop(setting, Number(value))}
@@ -137,29 +151,23 @@ function Control({ setting, label, value, onChange }: ControlProps) {
         }}
       />
       <input
-        id={id}
+        {...described}
         type="number"
         min={stops[0]}
         max={stops.at(-1)}
         step={unit === undefined ? 1 : 'any'}
-        value={typed ?? value}
-        aria-invalid={isWrong}
+        value={typed ?? `${value}`.trim()}
         onInput={({ currentTarget: { value: text } }) => {
           setTyped(text);
-          const parsed = parseValue(setting, text);
-          if (parsed !== undefined) onChange(parsed);
+          // A blank stands for an emptied field, because a URL without the parameter means the default.
+          onChange(parseValue(setting, text) ?? (text || ' '));
         }}
         onBlur={() => setTyped(null)}
       />
       <span class="quiet" aria-hidden="true">
         {unit}
       </span>
-      {isWrong && (
-        <p class="wrong" role="alert">
-          Enter {unit === undefined ? 'a whole number' : 'a number'} from {min} to {max}. The answer
-          shown is for {now}.
-        </p>
-      )}
+      {message}
     </div>
   );
 }

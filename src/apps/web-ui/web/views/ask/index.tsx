@@ -8,10 +8,10 @@ import { Commands } from './commands.tsx';
 import { Controls } from './controls.tsx';
 import { FirstRun } from './first-run.tsx';
 import { LineupCharts } from './lineup-charts.tsx';
-import { parseQuestionInput, toUrlParams } from './question-input.ts';
-import { createLineup, QUESTIONS } from './questions.ts';
+import { listInvalid, parseQuestionInput, toUrlParams } from './question-input.ts';
+import { createLineup, type Lineup, QUESTIONS } from './questions.ts';
 import { TITLES } from './titles.ts';
-import { type SideResults, useAnswer } from './use-answer.ts';
+import { type AnswerSoFar, type SideResults, useAnswer } from './use-answer.ts';
 import './ask.css';
 
 type Name = keyof typeof QUESTIONS;
@@ -21,6 +21,9 @@ const LONG_ANSWER_LENGTH = 80;
 
 /** The URL parameters that select the protocols of the two animations. */
 const PROTOCOL_PARAMS = ['first', 'second'];
+
+/** What runs while a setting is invalid. */
+const NOTHING: Lineup = { sides: [], charts: [] };
 
 const startWorker = () =>
   new Worker(new URL('./ask.worker.ts', import.meta.url), { type: 'module' });
@@ -58,22 +61,22 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
     question: name,
     ...toUrlParams(settings, nextInput),
   }));
-  const lineup = createLineup(question, input);
-  const { results, headline, effect, details, warnings, cells, basis, isOver, problem } = useAnswer(
-    startWorker,
-    lineup,
-  );
-  const commands = formatLineupCommands(lineup).join('\n');
+  const invalid = listInvalid(settings, input);
+  const isValid = invalid.length === 0;
+  const lineup = isValid ? createLineup(question, input) : NOTHING;
+  const answer = useAnswer(startWorker, lineup);
+  const { results, effect, details, warnings, cells, isOver } = answer;
+  const commands = isValid ? formatLineupCommands(lineup).join('\n') : '';
   return (
     <>
-      <div class="headline" role="status" aria-busy={!isOver}>
-        {problem !== undefined && <p class="wrong">{problem}</p>}
-        {headline !== undefined && (
-          <p class={headline.length > LONG_ANSWER_LENGTH ? 'answer-text long' : 'answer-text'}>
-            {headline}
+      <div class="headline" role="status" aria-busy={isValid && !isOver}>
+        {isValid ? (
+          <Headline answer={answer} />
+        ) : (
+          <p class="answer-text">
+            To get an answer, correct {invalid.map((label) => `"${label}"`).join(' and ')}.
           </p>
         )}
-        {problem === undefined && <p class="basis quiet">{basis}</p>}
       </div>
       <div class="side">
         <Controls settings={settings} asked={input} onChange={setInput} />
@@ -86,31 +89,47 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
           ))}
         </ul>
       </div>
-      <section class="findings" aria-label="Runs">
-        <p class="details">
-          {effect} {details?.join(' ')} <span class="quiet">{warnings?.join(' ')}</span>
+      {isValid && (
+        <section class="findings" aria-label="Runs">
+          <p class="details">
+            {effect} {details?.join(' ')} <span class="quiet">{warnings?.join(' ')}</span>
+          </p>
+          <div class="charts">
+            <LineupCharts lineup={lineup} cells={cells} />
+          </div>
+          <p class="quiet">
+            Dots show means over the runs, unless they cover all deliveries. If there are enough
+            runs, lines show 95 % confidence intervals. {question.notes(lineup.sides).join(' ')}
+          </p>
+          <p class="row">
+            {listFormLinks(lineup).map((link, at, { length }) => (
+              <a key={link} class="button" href={link}>
+                Refine and store{length > 1 && `: ${lineup.sides[at].label}`}
+              </a>
+            ))}
+          </p>
+          <div class="row">
+            <h2>The same numbers in a terminal</h2>
+            <CopyButton key={commands} text={commands} />
+          </div>
+          <Commands lineup={lineup} />
+        </section>
+      )}
+      {isValid && <Watch results={results} params={params} />}
+    </>
+  );
+}
+
+function Headline({ answer: { headline, basis, problem } }: { answer: AnswerSoFar }) {
+  return (
+    <>
+      {problem !== undefined && <p class="wrong">{problem}</p>}
+      {headline !== undefined && (
+        <p class={headline.length > LONG_ANSWER_LENGTH ? 'answer-text long' : 'answer-text'}>
+          {headline}
         </p>
-        <div class="charts">
-          <LineupCharts lineup={lineup} cells={cells} />
-        </div>
-        <p class="quiet">
-          Dots show means over the runs, unless they cover all deliveries. If there are enough runs,
-          lines show 95 % confidence intervals. {question.notes(lineup.sides).join(' ')}
-        </p>
-        <p class="row">
-          {listFormLinks(lineup).map((link, at, { length }) => (
-            <a key={link} class="button" href={link}>
-              Refine and store{length > 1 && `: ${lineup.sides[at].label}`}
-            </a>
-          ))}
-        </p>
-        <div class="row">
-          <h2>The same numbers in a terminal</h2>
-          <CopyButton key={commands} text={commands} />
-        </div>
-        <Commands lineup={lineup} />
-      </section>
-      <Watch results={results} params={params} />
+      )}
+      {problem === undefined && <p class="basis quiet">{basis}</p>}
     </>
   );
 }

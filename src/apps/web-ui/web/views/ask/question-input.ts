@@ -1,7 +1,7 @@
 /** The settings that a question offers, the values that the user has chosen, and their encoding in the URL. */
 import { count } from '../../format.ts';
 
-/** The value of a setting: a number in the setting's unit, or the name of a choice. */
+/** The value of a setting: a number in the setting's unit, the name of a choice, or invalid text as it was entered. */
 export type Value = number | string;
 
 /** Setting values, keyed by setting name. */
@@ -52,9 +52,31 @@ export function parseValue(setting: Setting, text: string): Value | undefined {
   return isInRange && (unit !== undefined || Number.isInteger(value)) ? value : undefined;
 }
 
+/** Returns how to correct a value, or undefined if it is valid. */
+export function findProblem(setting: Setting, value: Value): string | undefined {
+  if (parseValue(setting, `${value}`) !== undefined) return undefined;
+  if ('choices' in setting) return `${setting.label}: "${value}" is unknown. Select an option.`;
+  const { label, stops, unit } = setting;
+  const [min, max] = [stops[0], stops.at(-1)!].map((limit) => valueText(setting, limit));
+  return `${label}: enter ${unit === undefined ? 'a whole number' : 'a number'} from ${min} to ${max}.`;
+}
+
+/** Returns the labels of the settings that apply and have an invalid value. */
+export function listInvalid(settings: readonly Setting[], input: QuestionInput): string[] {
+  const { given, other } = input;
+  return settings
+    .filter((setting) => {
+      const { name, matters } = setting;
+      if (!(name in given) || matters?.(input) === false) return false;
+      const values = other?.name === name ? [given[name], other.value] : [given[name]];
+      return values.some((value) => findProblem(setting, value) !== undefined);
+    })
+    .map(({ label }) => label);
+}
+
 /**
  * Parses URL parameters such as "nodes=500&mesh=8,4", where the comma separates two values to compare. Invalid values
- * are ignored. If several settings have two values, only the first such setting keeps its second value.
+ * stay as text. If several settings have two values, only the first such setting keeps its second value.
  */
 export function parseQuestionInput(
   settings: readonly Setting[],
@@ -65,8 +87,8 @@ export function parseQuestionInput(
   for (const setting of settings) {
     const { name, phrase } = setting;
     const texts = params.get(name)?.split(',') ?? [];
-    const [first, second] = texts.map((text) => parseValue(setting, text));
-    if (first === undefined) continue;
+    const [first, second] = texts.map((text) => parseValue(setting, text) ?? text);
+    if (first === undefined || first === '') continue;
     given[name] = first;
     if (second !== undefined && phrase !== undefined) other ??= { name, value: second };
   }

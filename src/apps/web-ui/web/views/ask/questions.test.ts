@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { slow } from '../../../../../base/slow.fixture.ts';
 import { formatLineupCommands } from './command-lines.ts';
 import { runLineup } from './lineup.fixture.ts';
-import { parseQuestionInput, toUrlParams } from './question-input.ts';
+import { listInvalid, parseQuestionInput, toUrlParams } from './question-input.ts';
 import { createLineup, QUESTIONS, type Question } from './questions.ts';
 import { runTimedRequest } from './run-timed.ts';
 
@@ -13,10 +13,22 @@ const askedOf = ({ settings }: Question, query: string) =>
 const lineup = (question: Question, query: string) =>
   createLineup(question, askedOf(question, query));
 
-test('what a URL has wrong is left out', () => {
+test('what a URL has wrong stays, and is reported', () => {
   const query =
     'nodes=1e9&latency=&loss=abc&preset=constructor&suspicionMult=2.5&probeTimeout=300,-1';
-  assert.equal(askedOf(crash, query), { given: { probeTimeout: 300 }, other: undefined });
+  const asked = askedOf(crash, query);
+  assert.equal([asked.given.nodes, asked.other], ['1e9', { name: 'probeTimeout', value: '-1' }]);
+  const wrong = crash.settings.filter(({ name }) =>
+    ['nodes', 'loss', 'preset', 'probeTimeout', 'suspicionMult'].includes(name),
+  );
+  assert.equal(
+    listInvalid(crash.settings, asked),
+    wrong.map(({ label }) => label),
+  );
+});
+
+test('a hidden setting does not hold up the answer', () => {
+  assert.equal(listInvalid(crash.settings, askedOf(crash, 'preset=lan&threshold=-1')), []);
 });
 
 test('only one setting has two values', () => {
@@ -28,6 +40,7 @@ test('only one setting has two values', () => {
 test('each example is valid, and the URL holds it', () => {
   for (const question of [crash, broadcast]) {
     for (const query of Object.values(question.examples)) {
+      assert.equal(listInvalid(question.settings, askedOf(question, query)), []);
       const params = Object.entries(toUrlParams(question.settings, askedOf(question, query)));
       const written = Object.fromEntries(params.filter(([, value]) => value !== null));
       assert.equal(written, Object.fromEntries(new URLSearchParams(query)));

@@ -35,7 +35,7 @@ export function useAnswer(start: () => Worker, lineup: Lineup): AnswerSoFar {
   const { sides } = lineup;
   const requests = sides.map(({ options }) => ({ options }));
   const all = useWork(start, requests, completed);
-  const runs = Math.min(...all.map(({ found }) => found?.runs.length ?? 0));
+  const runs = all.length === 0 ? 0 : Math.min(...all.map(({ found }) => found?.runs.length ?? 0));
   const results = sides.map((side, at) => ({
     ...side,
     runs: all[at].found?.runs.slice(0, runs) ?? [],
