@@ -43,7 +43,7 @@ import { restart } from './flows/restart.ts';
 import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { runningCluster } from './flows/running-cluster.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
-import { servedPlayground } from './flows/served-playground.ts';
+import { playgroundChoices, servedPlayground } from './flows/served-playground.ts';
 import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
 import {
@@ -120,6 +120,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'restart: the page says that the server is away, and goes on by itself': restart,
   'first view: under 180 kB, from this server alone, under a strict policy': firstView,
   'served playground: it is linked both ways, and plays under the same policy': servedPlayground,
+  'playground choices: Back and a reload keep them': playgroundChoices,
   'read file: controls say how to read a dropped file, and a line says what was read': readFile,
   'question of a crash: by keyboard and without permission, as its command prints': crashQuestion,
   'question of broadcasts: protocols and two meshes, as its commands print': broadcastQuestion,

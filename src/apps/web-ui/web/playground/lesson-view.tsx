@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { goTo } from '../place.ts';
 import { Commands } from '../views/ask/commands.tsx';
 import { FirstRun } from '../views/ask/first-run.tsx';
 import { LineupCharts } from '../views/ask/lineup-charts.tsx';
@@ -14,20 +14,27 @@ import { startWorker, useExperiment } from './use-experiment.ts';
 export const LESSONS: readonly (Lesson | TimedLesson)[] = [...ROUND_LESSONS, ...TIMED_LESSONS];
 
 /** Shows a lesson: its text, the choices that the reader can make, and a figure of the selected choice. */
-export function LessonView({ lesson }: { lesson: Lesson | TimedLesson }) {
+export function LessonView({
+  lesson,
+  params,
+}: {
+  lesson: Lesson | TimedLesson;
+  params: URLSearchParams;
+}) {
+  const named = lesson.variants.findIndex((_, index) => `${index + 1}` === params.get('choice'));
+  const chosen = Math.max(named, 0);
   return 'paragraphs' in lesson ? (
-    <TimedLessonView lesson={lesson} />
+    <TimedLessonView lesson={lesson} chosen={chosen} />
   ) : (
-    <RoundLessonView lesson={lesson} />
+    <RoundLessonView lesson={lesson} chosen={chosen} />
   );
 }
 
-function RoundLessonView({ lesson }: { lesson: Lesson }) {
-  const [chosen, choose] = useState(0);
+function RoundLessonView({ lesson, chosen }: { lesson: Lesson; chosen: number }) {
   const { game, problem, isRunning } = useExperiment(lesson.variants[chosen].choices);
   return (
     <div class="lesson">
-      <Article lesson={lesson} chosen={chosen} choose={choose} text={lesson.text}>
+      <Article lesson={lesson} chosen={chosen} text={lesson.text}>
         <p class="result" role="status" aria-busy={isRunning}>
           {game === null ? 'Simulating…' : lesson.result(game)}
         </p>
@@ -41,8 +48,7 @@ function RoundLessonView({ lesson }: { lesson: Lesson }) {
   );
 }
 
-function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
-  const [chosen, choose] = useState(0);
+function TimedLessonView({ lesson, chosen }: { lesson: TimedLesson; chosen: number }) {
   const { lineup } = lesson.variants[chosen];
   const {
     results,
@@ -57,7 +63,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const text = lesson.paragraphs.map((paragraph) => <p key={paragraph}>{paragraph}</p>);
   return (
     <div class="lesson">
-      <Article lesson={lesson} chosen={chosen} choose={choose} text={text}>
+      <Article lesson={lesson} chosen={chosen} text={text}>
         <p class="result" role="status" aria-busy={!isOver}>
           {effect ?? headline ?? 'Simulating…'}
         </p>
@@ -81,12 +87,11 @@ interface ArticleProps {
   readonly text: ComponentChildren;
   /** The index of the selected variant. */
   readonly chosen: number;
-  readonly choose: (index: number) => void;
   /** The results of the runs. */
   readonly children: ComponentChildren;
 }
 
-function Article({ lesson, text, chosen, choose, children }: ArticleProps) {
+function Article({ lesson, text, chosen, children }: ArticleProps) {
   const next = LESSONS[LESSONS.indexOf(lesson) + 1];
   return (
     <article>
@@ -100,7 +105,7 @@ function Article({ lesson, text, chosen, choose, children }: ArticleProps) {
               type="radio"
               name="choice"
               checked={index === chosen}
-              onChange={() => choose(index)}
+              onChange={() => goTo(`#/${lesson.name}?choice=${index + 1}`, { replace: true })}
             />
             {label}
           </label>

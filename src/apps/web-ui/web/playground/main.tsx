@@ -4,11 +4,12 @@ import '../views/run/run.css';
 import './playground.css';
 import { createRouterTransport } from '@connectrpc/connect';
 import { render } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { ClientProvider, createSimulationClient } from '../calls/client.ts';
 import LayoutWorker from '../graph/layout/layout.worker.ts?worker&inline';
 import { setLayoutWorker } from '../graph/layout/start-worker.ts';
+import { usePlace } from '../place.ts';
 import { Mark } from '../shell/header.tsx';
 import { showStoredTheme, ThemeSwitch } from '../theme.tsx';
 import { LESSONS, LessonView } from './lesson-view.tsx';
@@ -21,14 +22,9 @@ const isServed = app.hasAttribute('data-served');
 
 /** The playground's root component. The URL fragment selects a lesson or the sandbox. */
 function Playground() {
-  const [place, setPlace] = useState(location.hash);
-  useEffect(() => {
-    const changed = () => setPlace(location.hash);
-    addEventListener('hashchange', changed);
-    return () => removeEventListener('hashchange', changed);
-  }, []);
-  const isSandbox = place === '#/play';
-  const lesson = LESSONS.find(({ name }) => place === `#/${name}`) ?? LESSONS[0];
+  const { path, params } = usePlace();
+  const isSandbox = path === 'play';
+  const lesson = LESSONS.find(({ name }) => name === path) ?? LESSONS[0];
   const title = isSandbox ? 'Sandbox' : lesson.title;
   useEffect(() => {
     document.title = `${title} · gossip`;
@@ -60,7 +56,13 @@ function Playground() {
           <ThemeSwitch />
         </div>
       </header>
-      <main>{isSandbox ? <Sandbox /> : <LessonView key={lesson.name} lesson={lesson} />}</main>
+      <main>
+        {isSandbox ? (
+          <Sandbox params={params} />
+        ) : (
+          <LessonView key={lesson.name} lesson={lesson} params={params} />
+        )}
+      </main>
     </>
   );
 }

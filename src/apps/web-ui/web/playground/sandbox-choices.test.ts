@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { formatCommands } from './sandbox-choices.ts';
+import { findProblems, formatCommands, parseSandbox } from './sandbox-choices.ts';
 
 test('the commands generate the graph and compare the strategies on it', () => {
   const graph = { family: 'ring', parameters: { nodeCount: 20 }, seed: 3 };
@@ -12,6 +12,19 @@ test('the commands generate the graph and compare the strategies on it', () => {
   assert.equal(formatCommands({ graph, sides }).split('\n'), [
     'gossip generate ring --node-count 20 --seed 3 --output graph.yaml',
     'gossip run graph.yaml --algorithm default,default_memory --start source --repetitions 30 --seed 3',
+  ]);
+});
+
+test('each invalid choice of a link is reported', () => {
+  const invalid = (query: string) =>
+    Object.keys(findProblems(parseSandbox(new URLSearchParams(query))));
+  assert.equal(invalid(''), []);
+  assert.equal(invalid('network=grid&nodes=2000&against=nothing&seed=0'), []);
+  assert.equal(invalid('network=constructor&strategy=nothing&nodes=5000&seed=-1'), [
+    'network',
+    'strategy',
+    'nodes',
+    'seed',
   ]);
 });
 

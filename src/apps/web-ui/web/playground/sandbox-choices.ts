@@ -1,8 +1,9 @@
+import { capitalized } from '../../../../analysis/answer/format.ts';
 import { spellFlag } from '../../../../simulator/model/notation/to-flags.ts';
 import { BUILTIN_STRATEGIES } from '../../../../strategies/builtin-strategies.gen.ts';
 import { parseAlgorithmName } from '../../../../strategies/name.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
-import { nameText } from '../simulation-titles.ts';
+import { formatSubject, nameText } from '../simulation-titles.ts';
 import type { ExperimentChoices, GraphChoices } from './experiment.ts';
 
 interface Network {
@@ -77,6 +78,69 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
 function isOffered(name: string): boolean {
   const { attributes, edgeAttributes } = BUILTIN_STRATEGIES[parseAlgorithmName(name).base];
   return attributes === undefined && edgeAttributes === undefined;
+}
+
+/** The choices of the Sandbox as text, by URL parameter. */
+export type SandboxTexts = Readonly<Record<keyof typeof DEFAULTS, string>>;
+
+const DEFAULTS = {
+  network: 'communities',
+  nodes: '150',
+  task: 'rumor',
+  strategy: 'default',
+  against: 'default_complex_memory',
+  seed: '1',
+};
+
+/** The range of the number of nodes. */
+export const NODES = { min: 20, max: 2000 } as const;
+
+/** The options of each dropdown. */
+export const OPTIONS = {
+  network: GRAPHS,
+  task: PROBLEMS,
+  strategy: STRATEGIES,
+  against: { ...STRATEGIES, nothing: { title: 'nothing' } },
+} as const;
+
+/** Returns the choices of a URL, valid or not, with defaults for those that it lacks. */
+export function parseSandbox(params: URLSearchParams): SandboxTexts {
+  const texts = Object.entries(DEFAULTS).map(([name, text]) => [name, params.get(name) || text]);
+  return Object.fromEntries(texts);
+}
+
+/** Returns how to correct each invalid choice. */
+export function findProblems(texts: SandboxTexts): Partial<SandboxTexts> {
+  const problems: Record<string, string> = {};
+  for (const [name, options] of Object.entries(OPTIONS)) {
+    const text = texts[name as keyof typeof OPTIONS];
+    if (!Object.hasOwn(options, text))
+      problems[name] = `${capitalized(name)}: "${text}" is unknown. Select an option.`;
+  }
+  if (!isWholeNumber(texts.nodes, NODES.min, NODES.max))
+    problems.nodes = `Nodes: choose a whole number from ${NODES.min} to ${NODES.max}.`;
+  if (!isWholeNumber(texts.seed, 0, Number.MAX_SAFE_INTEGER))
+    problems.seed = `Seed: enter a whole number from 0 to ${Number.MAX_SAFE_INTEGER}.`;
+  return problems;
+}
+
+function isWholeNumber(text: string, min: number, max: number): boolean {
+  return /^\d+$/.test(text) && Number(text) >= min && Number(text) <= max;
+}
+
+/** Returns the experiment for choices that have no problems. */
+export function toExperiment(texts: SandboxTexts): ExperimentChoices {
+  const { network, nodes, task, strategy, against } = texts;
+  const seed = Number(texts.seed);
+  const { options } = PROBLEMS[task as keyof typeof PROBLEMS];
+  const names = against === 'nothing' || against === strategy ? [strategy] : [strategy, against];
+  return {
+    graph: { ...GRAPHS[network as keyof typeof GRAPHS].graphOf(Number(nodes)), seed },
+    sides: names.map((algorithm) => ({
+      label: formatSubject({ algorithm, fields: {} }),
+      options: { ...options, seed, repetitions: 30, algorithm },
+    })),
+  };
 }
 
 /** Returns the shell commands that reproduce an experiment. Its sides may differ only in their algorithm. */

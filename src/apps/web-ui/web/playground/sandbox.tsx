@@ -1,111 +1,113 @@
-import { useState } from 'preact/hooks';
+import { capitalized } from '../../../../analysis/answer/format.ts';
+import { useInUrl } from '../place.ts';
 import { Select } from '../select.tsx';
-import { formatSubject } from '../simulation-titles.ts';
-import type { ExperimentChoices, GraphChoices } from './experiment.ts';
 import { Figure } from './figure.tsx';
 import { meanRounds, Rounds } from './rounds.tsx';
-import { formatCommands, GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
+import {
+  findProblems,
+  formatCommands,
+  NODES,
+  OPTIONS,
+  parseSandbox,
+  type SandboxTexts,
+  toExperiment,
+} from './sandbox-choices.ts';
 import { useExperiment } from './use-experiment.ts';
 
 /** Lets the user compare any two strategies on a generated graph. */
-export function Sandbox() {
-  const [family, setFamily] = useState<keyof typeof GRAPHS>('communities');
-  const [nodes, setNodes] = useState(150);
-  const [problemName, setProblem] = useState<keyof typeof PROBLEMS>('rumor');
-  const [first, setFirst] = useState('default');
-  const [second, setSecond] = useState('default_complex_memory');
-  const [seed, setSeed] = useState(1);
-  const graph: GraphChoices = { ...GRAPHS[family].graphOf(nodes), seed };
-  const options = { ...PROBLEMS[problemName].options, seed, repetitions: 30 };
-  const names = second === '' || second === first ? [first] : [first, second];
-  const choices: ExperimentChoices = {
-    graph,
-    sides: names.map((algorithm) => ({
-      label: formatSubject({ algorithm, fields: {} }),
-      options: { ...options, algorithm },
-    })),
-  };
+export function Sandbox({ params }: { params: URLSearchParams }) {
+  const [texts, setTexts] = useInUrl('play', parseSandbox(params), (all) => all);
+  const problems = findProblems(texts);
+  const choices = Object.keys(problems).length === 0 ? toExperiment(texts) : null;
   const { game, problem, isRunning } = useExperiment(choices);
   return (
     <div class="lesson">
       <article>
         <h1>Sandbox</h1>
-        <div class="form">
-          <Choice label="Network" all={GRAPHS} value={family} onChange={setFamily} />
-          <label>
-            Nodes
-            <input
-              type="range"
-              min={20}
-              max={2000}
-              step={10}
-              value={nodes}
-              onInput={(event) => setNodes(event.currentTarget.valueAsNumber)}
-            />
-            <output>{nodes}</output>
-          </label>
-          <Choice label="Task" all={PROBLEMS} value={problemName} onChange={setProblem} />
-          <Choice label="Strategy" all={STRATEGIES} value={first} onChange={setFirst} />
-          <Choice
-            label="Against"
-            all={{ ...STRATEGIES, '': { title: 'nothing' } }}
-            value={second}
-            onChange={setSecond}
-          />
-          <label>
-            Seed
-            <input
-              type="number"
-              min={0}
-              value={seed}
-              onInput={({ currentTarget: { valueAsNumber } }) => {
-                if (Number.isSafeInteger(valueAsNumber) && valueAsNumber >= 0)
-                  setSeed(valueAsNumber);
-              }}
-            />
-            <button type="button" onClick={() => setSeed(seed + 1)}>
-              Another
-            </button>
-          </label>
-        </div>
+        <Fields
+          texts={texts}
+          problems={problems}
+          onChange={(changes) => setTexts({ ...texts, ...changes })}
+        />
         <p class="result" role="status" aria-busy={isRunning}>
-          {game === null ? 'Simulating…' : describeResult(game.sides)}
+          {choices === null && 'To get a result, correct the marked fields.'}
+          {choices !== null && (game === null ? 'Simulating…' : describeResult(game.sides))}
         </p>
         {problem !== '' && <p class="wrong">{problem}</p>}
         {game !== null && <Rounds sides={game.sides} />}
-        <details>
-          <summary>The same numbers in a terminal</summary>
-          <pre>{formatCommands(choices)}</pre>
-        </details>
+        {choices !== null && (
+          <details>
+            <summary>The same numbers in a terminal</summary>
+            <pre>{formatCommands(choices)}</pre>
+          </details>
+        )}
       </article>
       {game !== null && (
-        <Figure key={game.key} game={game} communities={family === 'communities'} />
+        <Figure key={game.key} game={game} communities={texts.network === 'communities'} />
       )}
     </div>
   );
 }
 
-function Choice<T extends string>({
-  label,
-  all,
-  value,
-  onChange,
-}: {
-  label: string;
-  all: Readonly<Record<T, { readonly title: string }>>;
-  value: T;
-  onChange: (value: T) => void;
-}) {
-  const options = Object.entries<{ readonly title: string }>(all).map(
-    ([name, { title }]) => [name, title] as const,
+interface FieldsProps {
+  readonly texts: SandboxTexts;
+  readonly problems: Partial<SandboxTexts>;
+  readonly onChange: (changes: Partial<SandboxTexts>) => void;
+}
+
+function Fields({ texts, problems, onChange }: FieldsProps) {
+  const message = (name: keyof SandboxTexts) =>
+    problems[name] && (
+      <p class="wrong" role="alert">
+        {problems[name]}
+      </p>
+    );
+  const choice = (name: keyof typeof OPTIONS) => (
+    <>
+      <Select
+        label={capitalized(name)}
+        value={texts[name]}
+        options={Object.entries(OPTIONS[name]).map(([value, { title }]) => [value, title])}
+        onChange={(value) => onChange({ [name]: value })}
+      />
+      {message(name)}
+    </>
   );
+  const nextSeed = problems.seed ? 1 : Number(texts.seed) + 1;
   return (
-    <Select
-      label={label}
-      value={value}
-      options={options}
-      onChange={(name) => onChange(name as T)}
-    />
+    <div class="form">
+      {choice('network')}
+      <label>
+        Nodes
+        <input
+          type="range"
+          {...NODES}
+          step={10}
+          value={texts.nodes}
+          onInput={({ currentTarget }) => onChange({ nodes: currentTarget.value })}
+        />
+        <output>{texts.nodes}</output>
+      </label>
+      {message('nodes')}
+      {choice('task')}
+      {choice('strategy')}
+      {choice('against')}
+      <label>
+        Seed
+        <input
+          type="number"
+          min={0}
+          value={texts.seed.trim()}
+          aria-invalid={problems.seed !== undefined}
+          // A blank stands for an emptied field, because a URL without the parameter means the default.
+          onInput={({ currentTarget }) => onChange({ seed: currentTarget.value || ' ' })}
+        />
+        <button type="button" onClick={() => onChange({ seed: `${nextSeed}` })}>
+          Another
+        </button>
+      </label>
+      {message('seed')}
+    </div>
   );
 }
 

@@ -14,14 +14,19 @@ const experiments = new Map<string, Experiment>();
 /** Creates the worker of the playground. */
 export const startWorker = (): Worker => new GameWorker();
 
-/** Runs an experiment in a worker. Keeps returning the previous experiment until the new one has finished. */
-export function useExperiment(choices: ExperimentChoices): {
+/**
+ * Runs an experiment in a worker, or nothing for null. Keeps returning the previous experiment until the new one has
+ * finished.
+ */
+export function useExperiment(choices: ExperimentChoices | null): {
   game: Experiment | null;
   problem: string;
   isRunning: boolean;
 } {
-  const [{ found, problem = '', isOver }] = useWork(startWorker, [choices], experiments);
+  const [work] = useWork(startWorker, choices === null ? [] : [choices], experiments);
   const latest = useRef<Experiment | null>(null);
+  if (choices === null) return { game: null, problem: '', isRunning: false };
+  const { found, problem = '', isOver } = work;
   latest.current = found ?? latest.current;
   return { game: latest.current, problem, isRunning: !isOver };
 }
