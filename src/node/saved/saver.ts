@@ -2,7 +2,7 @@
 import type { Log } from '../../server/http/log.ts';
 
 /** How long callers wait for a save, in milliseconds. */
-const SAVE_DEADLINE = 5000;
+export const SAVE_DEADLINE = 5000;
 const FAILURE = 'the node could not save its state';
 
 /** Saves the state of a node, one save at a time. */

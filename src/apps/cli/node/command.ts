@@ -3,6 +3,7 @@ import { inputError, render } from '../../../base/errors/index.ts';
 import { VERSION } from '../../../base/runtime/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import type { ServedNodes, ServeOptions } from '../../../node/index.ts';
+import { SAVE_DEADLINE } from '../../../node/saved/saver.ts';
 import { isLoopback, isOrigin, removeBrackets } from '../../../server/address.ts';
 import { jsonLog } from '../../../server/http/index.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
@@ -36,8 +37,6 @@ const NODE_DEFAULTS = {
 const STOP_DEADLINE_MS = 1500;
 /** The same for a node with a period, which may need several round trips to hand its entries over. */
 const HAND_OVER_DEADLINE_MS = 5000;
-/** The time for the last save of such a node, which follows. */
-const SAVE_DEADLINE_MS = 5000;
 /** The flags that set an option of a node service in place of its variable. */
 const NODE_FLAGS = [
   { flag: '--port', key: 'port', option: 'port', variable: 'GRPC_PORT' },
@@ -154,7 +153,8 @@ async function serve(
   try {
     const node = await start(flags, signal);
     const hasClock = node.nodes?.some(({ controller }) => controller.clock);
-    if (hasClock) extend(HAND_OVER_DEADLINE_MS + SAVE_DEADLINE_MS);
+    // The last save follows the hand-over.
+    if (hasClock) extend(HAND_OVER_DEADLINE_MS + SAVE_DEADLINE);
     if (flags.withParent) {
       // The parent can wait for this line to learn that the process is ready.
       console.log(JSON.stringify({ port: node.port, peerAddress: node.peerAddress }));
