@@ -235,7 +235,8 @@ function hashNames({ name, neighbors, period }: NodeSettings): number[] | undefi
   return [{ name }, ...neighbors].map((node) => hashName(node.name));
 }
 
-function hashName(name: string): number {
+/** Returns the first 48 bits of the SHA-256 of a node's name. */
+export function hashName(name: string): number {
   const hash = createSha256();
   hash.update(name);
   // 48 bits make a safe integer, and two names are unlikely to share it.

@@ -2,9 +2,9 @@
  * The variables of sites: nodes with a period that keep running while their graph changes. Apart from measures, a
  * site's variables depend only on its name and its neighbors, so a change elsewhere does not restart it.
  */
-import { createHash } from 'node:crypto';
 import { inputError } from '../../../base/errors/index.ts';
 import type { Variables } from '../../../node/variables.ts';
+import { hashName } from '../../../node/weights.ts';
 import {
   createNeighborVariables,
   createPortVariables,
@@ -45,7 +45,7 @@ export async function createSiteVariables(
     ...neighbors[node],
     ...createStrategyVariables(plan, strategyDirectory),
     // A node needs an index only so that it draws other numbers from the seed than the rest.
-    ...(!drawn && { SEED: `${plan.seed}`, NODE_INDEX: `${hashName(name)}` }),
+    ...(!drawn && { SEED: `${plan.seed}`, NODE_INDEX: `${deriveIndex(name)}` }),
     ...createPortVariables(addresses[node]),
   }));
 }
@@ -62,6 +62,7 @@ function validateSites({ simulation, plan }: PlannedSimulation): void {
     );
 }
 
-function hashName(name: string): number {
-  return createHash('sha256').update(name).digest().readUInt32BE();
+/** An index has 32 bits. */
+function deriveIndex(name: string): number {
+  return Math.floor(hashName(name) / 2 ** 16);
 }
