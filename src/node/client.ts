@@ -4,6 +4,7 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { createConnectTransport } from '@connectrpc/connect-node';
 import { GossipError, inputError } from '../base/errors/index.ts';
 import { Gossip } from '../base/gen/gossip/gossip_pb.ts';
+import { EntryService } from '../base/gen/gossip/v1/entries_pb.ts';
 import {
   NewsService,
   NodeService,
@@ -26,7 +27,16 @@ import { explainStatus } from '../transport/http.ts';
 import { STEP_METHODS } from './steps/steps.ts';
 import { openStepStream, type StepStream } from './steps/stream.ts';
 
-type Methods = typeof Gossip.method & typeof NodeService.method & typeof NewsService.method;
+const { put, list, inspectEntry } = EntryService.method;
+const METHODS = {
+  ...Gossip.method,
+  ...NodeService.method,
+  ...NewsService.method,
+  put,
+  list,
+  inspectEntry,
+};
+type Methods = typeof METHODS;
 
 /** A client of a node service. Calls throw a GossipError `failed` that names the node. */
 export type NodeClient = {
@@ -192,11 +202,7 @@ function createNodeClient(caller: NodeCaller, settings: NodeCallSettings): NodeC
       steps?.isOpen() ? steps.take(step, method, deadline) : unary(request, deadline);
   }
 
-  const methods = Object.entries({
-    ...Gossip.method,
-    ...NodeService.method,
-    ...NewsService.method,
-  });
+  const methods = Object.entries(METHODS);
   return {
     ...Object.fromEntries(methods.map(([name, method]) => [name, createCall(method)])),
     openStream() {

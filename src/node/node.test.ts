@@ -263,6 +263,18 @@ test('node: memory counts contacts from both sides, and only complex memory forg
   }
 });
 
+test('node: keeps the weights of its last pick, although the exchange lowers one', async () => {
+  const node = await createTestNode({ ...NODE, NEIGHBORS: 'b,c', ALGORITHM: 'default_memory' });
+  assert.is(node.lastPick(), undefined);
+  const partner = node.pick();
+  node.meet(partner, 0, node.value());
+  const { neighbor, weights } = node.lastPick();
+  assert.equal([node.neighbors()[neighbor], [...weights]], [partner, [1, 1]]);
+  assert.is(node.weights()[neighbor], 0.5);
+  node.reset();
+  assert.is(node.lastPick(), undefined);
+});
+
 test('node: names a strategy with invalid weights', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
   try {

@@ -36,7 +36,7 @@ export interface NodeSnapshot extends RunPosition, PickerSnapshot {
 }
 
 /** The state of a node service. It picks partners and keeps the smaller of two values. It does no I/O. */
-export interface GossipNode {
+export interface GossipNode extends Pick<Picker, 'lastPick'> {
   readonly name: string;
   /** The seed that it was started with, or else the one that it drew. */
   readonly seed: number;
@@ -133,8 +133,7 @@ export function createNode(
     current = given;
     const graphWords = given.graphHash ? wordsOfHash(hexToBytes(given.graphHash)) : [];
     simulation = { seed: given.seed ?? seed, graphWords };
-    const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
-    first = given.value ?? settings.value ?? integer(k0, k1, given.index, RANDOM_START_MAXIMUM + 1);
+    first = given.value ?? settings.value ?? drawStartValue(simulation, given.index);
     const position = locateRun(given.skippedRuns ?? 0, given.repetitions, executions.length);
     beginExecution(position.execution - 1, position.repetition);
   }
@@ -227,6 +226,7 @@ export function createNode(
       round++;
       return neighbors.length === 0 ? '' : neighbors[picker.pick(round, history.latest())];
     },
+    lastPick: () => picker.lastPick(),
     nextPartner: () => neighbors[picker.predict(round + 1) ?? -1],
 
     miss: (partner) => picker.miss(slots.get(partner)!),
@@ -244,6 +244,11 @@ export function createNode(
       return after;
     },
   };
+}
+
+function drawStartValue(simulation: Parameters<typeof deriveStreamKey>[0], index: number): number {
+  const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
+  return integer(k0, k1, index, RANDOM_START_MAXIMUM + 1);
 }
 
 function toSlots(names: readonly string[]): Map<string, number> {

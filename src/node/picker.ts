@@ -30,12 +30,20 @@ interface Meeting {
   readonly shared: number;
 }
 
+/** A turn's partner, by its position among the neighbors, and the weights by which it was picked. */
+interface LastPick {
+  readonly neighbor: number;
+  readonly weights: PickWeights;
+}
+
 /** Picks the partners of one node, for one combination of parameters. Neighbors are given by their positions. */
 export interface Picker {
   /** Starts a run, in which the node has this start value. */
   begin(repetition: number, value: number): void;
   /** Takes a turn, counted from 1. `value` is the node's. */
   pick(turn: number, value: number): number;
+  /** Returns the latest `pick` of this run. A snapshot lacks it. */
+  lastPick(): LastPick | undefined;
   /** Returns the neighbor of a later turn, or undefined if an exchange before it could change the weights. */
   predict(turn: number): number | undefined;
   weights(turn: number, value: number): PickWeights;
@@ -82,6 +90,7 @@ export function createPicker(
   const partners = createPartners(choice, weights, 1, learner);
   let runKey: Key;
   let failure = '';
+  let lastPick: LastPick | undefined;
 
   function fail(error: unknown): void {
     if (failure !== '') return;
@@ -106,15 +115,17 @@ export function createPicker(
   return {
     begin(repetition, value) {
       failure = '';
+      lastPick = undefined;
       runKey = deriveStreamKey(draws, Purpose.choice, repetition);
       resetChoice(choice);
       learner?.begin(Float64Array.of(value), deriveStreamKey(draws, Purpose.rank, repetition));
     },
     pick(turn, value) {
-      const slot = choose(turn, value);
-      learner?.call(slot);
-      return slot;
+      lastPick = { weights: partners.weightsOf(0, value, turn), neighbor: choose(turn, value) };
+      learner?.call(lastPick.neighbor);
+      return lastPick.neighbor;
     },
+    lastPick: () => lastPick,
     predict: (turn) => (choice.memory === null && learner === null ? choose(turn, 0) : undefined),
     weights: (turn, value) => partners.weightsOf(0, value, turn),
     meet({ slot, isInitiator, turns, hasChanged, own, shared }) {

@@ -92,7 +92,7 @@ export async function createService(
     value: controller.node.value,
     put: (key, value) => change(() => controller.openEntries('write').put(key, value)),
     delete: (key) => change(() => controller.openEntries('write').delete(key)),
-    get: (key) => read((entries) => entries.get(key)),
+    get: (key) => read((entries) => entries.find(key))?.write.value,
     entries: (prefix = '') =>
       read(({ list }) => new Map(list(prefix).map(({ write }) => [write.key, write.value!]))),
     members: () => [settings.name, ...controller.node.neighbors()].sort(),

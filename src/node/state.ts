@@ -23,6 +23,16 @@ export function describeHistory({ history, participations }: NodeState): string 
   return [...(history.length > participations ? [] : ['…']), ...history].join(', ');
 }
 
+/** Whether all nodes take their own turns. */
+export function haveClocks(nodes: readonly NodeState[]): boolean {
+  return nodes.every(({ clock }) => clock !== undefined);
+}
+
+/** Returns the smallest value of the nodes. */
+export function findMinimum(nodes: readonly NodeState[]): number {
+  return nodes.reduce((minimum, { value }) => Math.min(minimum, value), Infinity);
+}
+
 /** Returns the index of each node by its name. Of nodes with the same name, the last one counts. */
 export function indexNames(nodes: readonly NodeState[]): Map<string, number> {
   return new Map(nodes.map(({ name }, index) => [name, index]));

@@ -14,7 +14,8 @@ export const MAX_STORE_BYTES = 16 * 1024 * 1024;
 export interface Entries {
   put(key: string, value: string): void;
   delete(key: string): void;
-  get(key: string): string | undefined;
+  /** Returns the winning write of a key, which may be a delete. */
+  find(key: string): Slot | undefined;
   /** Yields the entries whose keys begin with a prefix and come after a key, in their order. Write nothing meanwhile. */
   list(prefix: string, after?: string): Generator<Slot>;
   /** Calls a listener for each change, until the returned function is called. It must neither write nor throw. */
@@ -68,9 +69,9 @@ export function createEntries(store: Store, { onEntry, log }: NodeSettings): Ent
       checkKey(key);
       store.write(key);
     },
-    get(key) {
+    find(key) {
       checkKey(key);
-      return store.slots.get(key)?.write.value;
+      return store.slots.get(key);
     },
     *list(prefix, after = '') {
       sortedKeys ??= [...store.slots.keys()].sort();

@@ -33,7 +33,7 @@ export function implementEntryService(
       return {};
     },
     get({ key }) {
-      const value = use('read', (entries) => entries.get(key));
+      const value = use('read', (entries) => entries.find(key))?.write.value;
       if (value !== undefined) return { key, value };
       throw new ConnectError(`this node has no entry ${quoted(key)}`, Code.NotFound);
     },
@@ -41,6 +41,10 @@ export function implementEntryService(
       use('read', (entries) => takePage(entries.list(prefix, pageToken), pageSize)),
     watch: ({ prefix }, { signal }) =>
       use('read', (entries) => watch(entries, prefix, signal, controller.stopping)),
+    inspectEntry({ key }) {
+      const slot = use('read', (entries) => entries.find(key));
+      return { stamp: slot?.write.stamp, arrivedAtMs: slot?.arrivedAt };
+    },
   };
 }
 

@@ -20,6 +20,8 @@ export interface Slot {
   readonly source?: Sender;
   /** What it counts toward limits and pages. */
   readonly bytes: number;
+  /** When this store got it, as a time of `Date.now()`. */
+  readonly arrivedAt: number;
 }
 
 /** Some writes, and the position up to which the log was read for them. */
@@ -91,7 +93,7 @@ export function createStore(origin: number, saved?: SavedEntries): Store {
   function keep(write: Write, source?: Sender): void {
     const { key, value } = write;
     const replaced = slots.get(key);
-    const slot = { write, source, bytes: measureWrite(key, value) };
+    const slot = { write, source, bytes: measureWrite(key, value), arrivedAt: Date.now() };
     const place = { slot, position: ++position };
     tally(write, 1);
     if (replaced !== undefined) {

@@ -112,6 +112,7 @@ function inspectNode({
   const { node, clock, failures } = controller;
   const { name, algorithm, seed } = settings;
   const weights = node.weights();
+  const pick = node.lastPick();
   return {
     name,
     algorithm,
@@ -137,6 +138,7 @@ function inspectNode({
     protocol: PROTOCOL,
     turns: node.turns() % COUNT_MODULUS,
     lastPartner: controller.lastPartner(),
+    lastPick: pick && { ...pick, weights: [...(pick.weights.ofStrategy ?? pick.weights)] },
     numericId: settings.numbers?.[0],
     learningHash,
     ...(clock && {
@@ -149,6 +151,7 @@ function inspectNode({
         entries: clock.entries.counts.values,
         tombstones: clock.entries.counts.tombstones,
         entryBytes: clock.entries.counts.bytes,
+        writes: clock.store.position() % COUNT_MODULUS,
         members: settings.join && node.neighbors().length + 1,
       },
     }),

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/entries.proto.
  */
 export const file_gossip_v1_entries: GenFile = /*@__PURE__*/
-  fileDesc("Chdnb3NzaXAvdjEvZW50cmllcy5wcm90bxIJZ29zc2lwLnYxIjIKBUVudHJ5EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBQggKBl92YWx1ZSI3CgpQdXRSZXF1ZXN0EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBQggKBl92YWx1ZSINCgtQdXRSZXNwb25zZSIZCgpHZXRSZXF1ZXN0EgsKA2tleRgBIAEoCSI4CgtHZXRSZXNwb25zZRILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBAUIICgZfdmFsdWUiHAoNRGVsZXRlUmVxdWVzdBILCgNrZXkYASABKAkiEAoORGVsZXRlUmVzcG9uc2UiRAoLTGlzdFJlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoDRISCgpwYWdlX3Rva2VuGAMgASgJIkoKDExpc3RSZXNwb25zZRIhCgdlbnRyaWVzGAEgAygLMhAuZ29zc2lwLnYxLkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSIqChhFbnRyeVNlcnZpY2VXYXRjaFJlcXVlc3QSDgoGcHJlZml4GAEgASgJIlYKGUVudHJ5U2VydmljZVdhdGNoUmVzcG9uc2USCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESDgoGc3luY2VkGAMgASgIQggKBl92YWx1ZTLIAgoMRW50cnlTZXJ2aWNlEjQKA1B1dBIVLmdvc3NpcC52MS5QdXRSZXF1ZXN0GhYuZ29zc2lwLnYxLlB1dFJlc3BvbnNlEjQKA0dldBIVLmdvc3NpcC52MS5HZXRSZXF1ZXN0GhYuZ29zc2lwLnYxLkdldFJlc3BvbnNlEj0KBkRlbGV0ZRIYLmdvc3NpcC52MS5EZWxldGVSZXF1ZXN0GhkuZ29zc2lwLnYxLkRlbGV0ZVJlc3BvbnNlEjcKBExpc3QSFi5nb3NzaXAudjEuTGlzdFJlcXVlc3QaFy5nb3NzaXAudjEuTGlzdFJlc3BvbnNlElQKBVdhdGNoEiMuZ29zc2lwLnYxLkVudHJ5U2VydmljZVdhdGNoUmVxdWVzdBokLmdvc3NpcC52MS5FbnRyeVNlcnZpY2VXYXRjaFJlc3BvbnNlMAFiBnByb3RvMw");
+  fileDesc("Chdnb3NzaXAvdjEvZW50cmllcy5wcm90bxIJZ29zc2lwLnYxIjIKBUVudHJ5EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBQggKBl92YWx1ZSI3CgpQdXRSZXF1ZXN0EgsKA2tleRgBIAEoCRISCgV2YWx1ZRgCIAEoCUgAiAEBQggKBl92YWx1ZSINCgtQdXRSZXNwb25zZSIZCgpHZXRSZXF1ZXN0EgsKA2tleRgBIAEoCSI4CgtHZXRSZXNwb25zZRILCgNrZXkYASABKAkSEgoFdmFsdWUYAiABKAlIAIgBAUIICgZfdmFsdWUiHAoNRGVsZXRlUmVxdWVzdBILCgNrZXkYASABKAkiEAoORGVsZXRlUmVzcG9uc2UiRAoLTGlzdFJlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoDRISCgpwYWdlX3Rva2VuGAMgASgJIkoKDExpc3RSZXNwb25zZRIhCgdlbnRyaWVzGAEgAygLMhAuZ29zc2lwLnYxLkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSIqChhFbnRyeVNlcnZpY2VXYXRjaFJlcXVlc3QSDgoGcHJlZml4GAEgASgJIlYKGUVudHJ5U2VydmljZVdhdGNoUmVzcG9uc2USCwoDa2V5GAEgASgJEhIKBXZhbHVlGAIgASgJSACIAQESDgoGc3luY2VkGAMgASgIQggKBl92YWx1ZSIiChNJbnNwZWN0RW50cnlSZXF1ZXN0EgsKA2tleRgBIAEoCSI8ChRJbnNwZWN0RW50cnlSZXNwb25zZRINCgVzdGFtcBgBIAEoARIVCg1hcnJpdmVkX2F0X21zGAIgASgBMpkDCgxFbnRyeVNlcnZpY2USNAoDUHV0EhUuZ29zc2lwLnYxLlB1dFJlcXVlc3QaFi5nb3NzaXAudjEuUHV0UmVzcG9uc2USNAoDR2V0EhUuZ29zc2lwLnYxLkdldFJlcXVlc3QaFi5nb3NzaXAudjEuR2V0UmVzcG9uc2USPQoGRGVsZXRlEhguZ29zc2lwLnYxLkRlbGV0ZVJlcXVlc3QaGS5nb3NzaXAudjEuRGVsZXRlUmVzcG9uc2USNwoETGlzdBIWLmdvc3NpcC52MS5MaXN0UmVxdWVzdBoXLmdvc3NpcC52MS5MaXN0UmVzcG9uc2USVAoFV2F0Y2gSIy5nb3NzaXAudjEuRW50cnlTZXJ2aWNlV2F0Y2hSZXF1ZXN0GiQuZ29zc2lwLnYxLkVudHJ5U2VydmljZVdhdGNoUmVzcG9uc2UwARJPCgxJbnNwZWN0RW50cnkSHi5nb3NzaXAudjEuSW5zcGVjdEVudHJ5UmVxdWVzdBofLmdvc3NpcC52MS5JbnNwZWN0RW50cnlSZXNwb25zZWIGcHJvdG8z");
 
 /**
  * @generated from message gossip.v1.Entry
@@ -258,6 +258,51 @@ export const EntryServiceWatchResponseSchema: GenMessage<EntryServiceWatchRespon
   messageDesc(file_gossip_v1_entries, 10);
 
 /**
+ * @generated from message gossip.v1.InspectEntryRequest
+ */
+export type InspectEntryRequest = Message<"gossip.v1.InspectEntryRequest"> & {
+  /**
+   * @generated from field: string key = 1;
+   */
+  key: string;
+};
+
+/**
+ * Describes the message gossip.v1.InspectEntryRequest.
+ * Use `create(InspectEntryRequestSchema)` to create a new message.
+ */
+export const InspectEntryRequestSchema: GenMessage<InspectEntryRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_entries, 11);
+
+/**
+ * Empty if the node has not heard of the key. A delete is a write too.
+ *
+ * @generated from message gossip.v1.InspectEntryResponse
+ */
+export type InspectEntryResponse = Message<"gossip.v1.InspectEntryResponse"> & {
+  /**
+   * Of two writes of a key, the one with the higher stamp wins.
+   *
+   * @generated from field: double stamp = 1;
+   */
+  stamp: number;
+
+  /**
+   * When the node got the write, or loaded it from its saved state, in milliseconds since 1970 on its machine.
+   *
+   * @generated from field: double arrived_at_ms = 2;
+   */
+  arrivedAtMs: number;
+};
+
+/**
+ * Describes the message gossip.v1.InspectEntryResponse.
+ * Use `create(InspectEntryResponseSchema)` to create a new message.
+ */
+export const InspectEntryResponseSchema: GenMessage<InspectEntryResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_entries, 12);
+
+/**
  * Reads and writes the entries of one node. If the node requires a token, calls must send it as the metadata
  * "gossip-token". A node that other machines may reach answers only if it has one.
  *
@@ -314,6 +359,16 @@ export const EntryService: GenService<{
     methodKind: "server_streaming";
     input: typeof EntryServiceWatchRequestSchema;
     output: typeof EntryServiceWatchResponseSchema;
+  },
+  /**
+   * Says which write of a key this node has, and since when.
+   *
+   * @generated from rpc gossip.v1.EntryService.InspectEntry
+   */
+  inspectEntry: {
+    methodKind: "unary";
+    input: typeof InspectEntryRequestSchema;
+    output: typeof InspectEntryResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_gossip_v1_entries, 0);

@@ -12,7 +12,7 @@ import type { Message, UnknownEnum } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/node.proto.
  */
 export const file_gossip_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIl0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQESEwoGc2VhbGVkGAMgASgJSAGIAQFCCAoGX3ZhbHVlQgkKB19zZWFsZWQiXgoQRXhjaGFuZ2VSZXNwb25zZRIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQESEwoGc2VhbGVkGAMgASgJSAGIAQFCCAoGX3ZhbHVlQgkKB19zZWFsZWQiMQoRT2ZmZXJWYWx1ZVJlcXVlc3QSEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiMgoST2ZmZXJWYWx1ZVJlc3BvbnNlEhIKBXZhbHVlGAEgASgFSACIAQFCCAoGX3ZhbHVlIhQKEkluc3BlY3ROb2RlUmVxdWVzdCI5ChNJbnNwZWN0Tm9kZVJlc3BvbnNlEiIKBG5vZGUYASABKAsyFC5nb3NzaXAudjEuTm9kZVN0YXRlIvMECglOb2RlU3RhdGUSDAoEbmFtZRgBIAEoCRIRCglhbGdvcml0aG0YAiABKAkSEgoKZXhlY3V0aW9ucxgDIAMoCRIRCglleGVjdXRpb24YBCABKA0SEgoKcmVwZXRpdGlvbhgFIAEoDRINCgV2YWx1ZRgGIAEoBRIWCg5wYXJ0aWNpcGF0aW9ucxgHIAEoDRIPCgdoaXN0b3J5GAggAygFEioKCW5laWdoYm9ycxgJIAMoCzIXLmdvc3NpcC52MS5Ob2RlTmVpZ2hib3ISDwoHcHJvYmxlbRgKIAEoCRIRCgRzZWVkGAsgASgESACIAQESFgoJcnVubmVyX2lkGAwgASgJSAGIAQESFQoNc2V0dGluZ3NfaGFzaBgNIAEoCRIZCg1hY2NlcHRzX3ZhbHVlGA4gASgIQgIYARISCgV0dXJucxgPIAEoDUgCiAEBEhQKDGxhc3RfcGFydG5lchgQIAEoCRIXCgpudW1lcmljX2lkGBEgASgBSAOIAQESGgoNbGVhcm5pbmdfaGFzaBgSIAEoCUgEiAEBEiMKBWNsb2NrGBMgASgLMhQuZ29zc2lwLnYxLk5vZGVDbG9jaxIaCg1zdGFydGVkX2F0X21zGBQgASgBSAWIAQESHQoQc3RyYXRlZ3lfcHJvYmxlbRgVIAEoCUgGiAEBEhAKCHByb3RvY29sGBYgASgNQgcKBV9zZWVkQgwKCl9ydW5uZXJfaWRCCAoGX3R1cm5zQg0KC19udW1lcmljX2lkQhAKDl9sZWFybmluZ19oYXNoQhAKDl9zdGFydGVkX2F0X21zQhMKEV9zdHJhdGVneV9wcm9ibGVtIoMCCglOb2RlQ2xvY2sSFgoJcGVyaW9kX21zGAEgASgBSACIAQESFAoMbWlzc2VkX3R1cm5zGAIgASgNEhUKDWNoYW5nZWRfYXRfbXMYAyABKAESHQoQc3RyYXRlZ3lfcHJvYmxlbRgEIAEoCUgBiAEBEhMKC2V4dHJhX3R1cm5zGAUgASgNEg8KB2VudHJpZXMYBiABKA0SEgoKdG9tYnN0b25lcxgHIAEoDRITCgtlbnRyeV9ieXRlcxgIIAEoDRIUCgdtZW1iZXJzGAkgASgNSAKIAQFCDAoKX3BlcmlvZF9tc0ITChFfc3RyYXRlZ3lfcHJvYmxlbUIKCghfbWVtYmVycyLcAQoMTm9kZU5laWdoYm9yEgwKBG5hbWUYASABKAkSDgoGd2VpZ2h0GAIgASgBEhwKD3N0cmF0ZWd5X3dlaWdodBgDIAEoAUgAiAEBEhsKDmFuc3dlcmVkX2F0X21zGAQgASgBSAGIAQESFAoHcHJvYmxlbRgFIAEoCUgCiAEBEhkKDGZhaWxlZF9hdF9tcxgGIAEoAUgDiAEBQhIKEF9zdHJhdGVneV93ZWlnaHRCEQoPX2Fuc3dlcmVkX2F0X21zQgoKCF9wcm9ibGVtQg8KDV9mYWlsZWRfYXRfbXMikQIKFENvbmZpZ3VyZU5vZGVSZXF1ZXN0EhgKC3JlcGV0aXRpb25zGAEgASgNSACIAQESEQoEc2VlZBgCIAEoBEgBiAEBEhcKCmdyYXBoX2hhc2gYAyABKAlIAogBARISCgVpbmRleBgEIAEoDUgDiAEBEhEKCXJ1bm5lcl9pZBgFIAEoCRIUCgxza2lwcGVkX3J1bnMYBiABKA0SFwoKaXNfdW5pZm9ybRgHIAEoCEgEiAEBEhIKBXZhbHVlGAggASgFSAWIAQFCDgoMX3JlcGV0aXRpb25zQgcKBV9zZWVkQg0KC19ncmFwaF9oYXNoQggKBl9pbmRleEINCgtfaXNfdW5pZm9ybUIICgZfdmFsdWUiFwoVQ29uZmlndXJlTm9kZVJlc3BvbnNlKmwKBFN0ZXASFAoQU1RFUF9VTlNQRUNJRklFRBAAEg4KClNURVBfUkVTRVQQARIPCgtTVEVQX0dPU1NJUBACEhYKElNURVBfQ1VSUkVOVF9WQUxVRRADEhUKEVNURVBfSU5TUEVDVF9OT0RFEAQyrwEKC05vZGVTZXJ2aWNlEkwKC0luc3BlY3ROb2RlEh0uZ29zc2lwLnYxLkluc3BlY3ROb2RlUmVxdWVzdBoeLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlc3BvbnNlElIKDUNvbmZpZ3VyZU5vZGUSHy5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlcXVlc3QaIC5nb3NzaXAudjEuQ29uZmlndXJlTm9kZVJlc3BvbnNlMlgKC05ld3NTZXJ2aWNlEkkKCk9mZmVyVmFsdWUSHC5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlcXVlc3QaHS5nb3NzaXAudjEuT2ZmZXJWYWx1ZVJlc3BvbnNlMlYKD05laWdoYm9yU2VydmljZRJDCghFeGNoYW5nZRIaLmdvc3NpcC52MS5FeGNoYW5nZVJlcXVlc3QaGy5nb3NzaXAudjEuRXhjaGFuZ2VSZXNwb25zZTJZCgtTdGVwU2VydmljZRJKCglUYWtlU3RlcHMSGy5nb3NzaXAudjEuVGFrZVN0ZXBzUmVxdWVzdBocLmdvc3NpcC52MS5UYWtlU3RlcHNSZXNwb25zZSgBMAFiBnByb3RvMw");
+  fileDesc("ChRnb3NzaXAvdjEvbm9kZS5wcm90bxIJZ29zc2lwLnYxIjEKEFRha2VTdGVwc1JlcXVlc3QSHQoEc3RlcBgBIAEoDjIPLmdvc3NpcC52MS5TdGVwIowBChFUYWtlU3RlcHNSZXNwb25zZRINCgV2YWx1ZRgBIAEoBRIiCgRub2RlGAIgASgLMhQuZ29zc2lwLnYxLk5vZGVTdGF0ZRIuCghleGNoYW5nZRgDIAEoCzIcLmdvc3NpcC52MS5Db21wbGV0ZWRFeGNoYW5nZRIUCgxuZXh0X3BhcnRuZXIYBCABKAkiSgoRQ29tcGxldGVkRXhjaGFuZ2USDwoHcGFydG5lchgBIAEoCRIVCg1wYXJ0bmVyX3ZhbHVlGAIgASgFEg0KBXZhbHVlGAMgASgFIl0KD0V4Y2hhbmdlUmVxdWVzdBIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQESEwoGc2VhbGVkGAMgASgJSAGIAQFCCAoGX3ZhbHVlQgkKB19zZWFsZWQiXgoQRXhjaGFuZ2VSZXNwb25zZRIMCgRuYW1lGAEgASgJEhIKBXZhbHVlGAIgASgFSACIAQESEwoGc2VhbGVkGAMgASgJSAGIAQFCCAoGX3ZhbHVlQgkKB19zZWFsZWQiMQoRT2ZmZXJWYWx1ZVJlcXVlc3QSEgoFdmFsdWUYASABKAVIAIgBAUIICgZfdmFsdWUiMgoST2ZmZXJWYWx1ZVJlc3BvbnNlEhIKBXZhbHVlGAEgASgFSACIAQFCCAoGX3ZhbHVlIhQKEkluc3BlY3ROb2RlUmVxdWVzdCI5ChNJbnNwZWN0Tm9kZVJlc3BvbnNlEiIKBG5vZGUYASABKAsyFC5nb3NzaXAudjEuTm9kZVN0YXRlIpsFCglOb2RlU3RhdGUSDAoEbmFtZRgBIAEoCRIRCglhbGdvcml0aG0YAiABKAkSEgoKZXhlY3V0aW9ucxgDIAMoCRIRCglleGVjdXRpb24YBCABKA0SEgoKcmVwZXRpdGlvbhgFIAEoDRINCgV2YWx1ZRgGIAEoBRIWCg5wYXJ0aWNpcGF0aW9ucxgHIAEoDRIPCgdoaXN0b3J5GAggAygFEioKCW5laWdoYm9ycxgJIAMoCzIXLmdvc3NpcC52MS5Ob2RlTmVpZ2hib3ISDwoHcHJvYmxlbRgKIAEoCRIRCgRzZWVkGAsgASgESACIAQESFgoJcnVubmVyX2lkGAwgASgJSAGIAQESFQoNc2V0dGluZ3NfaGFzaBgNIAEoCRIZCg1hY2NlcHRzX3ZhbHVlGA4gASgIQgIYARISCgV0dXJucxgPIAEoDUgCiAEBEhQKDGxhc3RfcGFydG5lchgQIAEoCRIXCgpudW1lcmljX2lkGBEgASgBSAOIAQESGgoNbGVhcm5pbmdfaGFzaBgSIAEoCUgEiAEBEiMKBWNsb2NrGBMgASgLMhQuZ29zc2lwLnYxLk5vZGVDbG9jaxIaCg1zdGFydGVkX2F0X21zGBQgASgBSAWIAQESHQoQc3RyYXRlZ3lfcHJvYmxlbRgVIAEoCUgGiAEBEhAKCHByb3RvY29sGBYgASgNEiYKCWxhc3RfcGljaxgXIAEoCzITLmdvc3NpcC52MS5Ob2RlUGlja0IHCgVfc2VlZEIMCgpfcnVubmVyX2lkQggKBl90dXJuc0INCgtfbnVtZXJpY19pZEIQCg5fbGVhcm5pbmdfaGFzaEIQCg5fc3RhcnRlZF9hdF9tc0ITChFfc3RyYXRlZ3lfcHJvYmxlbSItCghOb2RlUGljaxIQCghuZWlnaGJvchgBIAEoDRIPCgd3ZWlnaHRzGAIgAygBIpMCCglOb2RlQ2xvY2sSFgoJcGVyaW9kX21zGAEgASgBSACIAQESFAoMbWlzc2VkX3R1cm5zGAIgASgNEhUKDWNoYW5nZWRfYXRfbXMYAyABKAESHQoQc3RyYXRlZ3lfcHJvYmxlbRgEIAEoCUgBiAEBEhMKC2V4dHJhX3R1cm5zGAUgASgNEg8KB2VudHJpZXMYBiABKA0SEgoKdG9tYnN0b25lcxgHIAEoDRITCgtlbnRyeV9ieXRlcxgIIAEoDRIUCgdtZW1iZXJzGAkgASgNSAKIAQESDgoGd3JpdGVzGAogASgNQgwKCl9wZXJpb2RfbXNCEwoRX3N0cmF0ZWd5X3Byb2JsZW1CCgoIX21lbWJlcnMi3AEKDE5vZGVOZWlnaGJvchIMCgRuYW1lGAEgASgJEg4KBndlaWdodBgCIAEoARIcCg9zdHJhdGVneV93ZWlnaHQYAyABKAFIAIgBARIbCg5hbnN3ZXJlZF9hdF9tcxgEIAEoAUgBiAEBEhQKB3Byb2JsZW0YBSABKAlIAogBARIZCgxmYWlsZWRfYXRfbXMYBiABKAFIA4gBAUISChBfc3RyYXRlZ3lfd2VpZ2h0QhEKD19hbnN3ZXJlZF9hdF9tc0IKCghfcHJvYmxlbUIPCg1fZmFpbGVkX2F0X21zIpECChRDb25maWd1cmVOb2RlUmVxdWVzdBIYCgtyZXBldGl0aW9ucxgBIAEoDUgAiAEBEhEKBHNlZWQYAiABKARIAYgBARIXCgpncmFwaF9oYXNoGAMgASgJSAKIAQESEgoFaW5kZXgYBCABKA1IA4gBARIRCglydW5uZXJfaWQYBSABKAkSFAoMc2tpcHBlZF9ydW5zGAYgASgNEhcKCmlzX3VuaWZvcm0YByABKAhIBIgBARISCgV2YWx1ZRgIIAEoBUgFiAEBQg4KDF9yZXBldGl0aW9uc0IHCgVfc2VlZEINCgtfZ3JhcGhfaGFzaEIICgZfaW5kZXhCDQoLX2lzX3VuaWZvcm1CCAoGX3ZhbHVlIhcKFUNvbmZpZ3VyZU5vZGVSZXNwb25zZSpsCgRTdGVwEhQKEFNURVBfVU5TUEVDSUZJRUQQABIOCgpTVEVQX1JFU0VUEAESDwoLU1RFUF9HT1NTSVAQAhIWChJTVEVQX0NVUlJFTlRfVkFMVUUQAxIVChFTVEVQX0lOU1BFQ1RfTk9ERRAEMq8BCgtOb2RlU2VydmljZRJMCgtJbnNwZWN0Tm9kZRIdLmdvc3NpcC52MS5JbnNwZWN0Tm9kZVJlcXVlc3QaHi5nb3NzaXAudjEuSW5zcGVjdE5vZGVSZXNwb25zZRJSCg1Db25maWd1cmVOb2RlEh8uZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXF1ZXN0GiAuZ29zc2lwLnYxLkNvbmZpZ3VyZU5vZGVSZXNwb25zZTJYCgtOZXdzU2VydmljZRJJCgpPZmZlclZhbHVlEhwuZ29zc2lwLnYxLk9mZmVyVmFsdWVSZXF1ZXN0Gh0uZ29zc2lwLnYxLk9mZmVyVmFsdWVSZXNwb25zZTJWCg9OZWlnaGJvclNlcnZpY2USQwoIRXhjaGFuZ2USGi5nb3NzaXAudjEuRXhjaGFuZ2VSZXF1ZXN0GhsuZ29zc2lwLnYxLkV4Y2hhbmdlUmVzcG9uc2UyWQoLU3RlcFNlcnZpY2USSgoJVGFrZVN0ZXBzEhsuZ29zc2lwLnYxLlRha2VTdGVwc1JlcXVlc3QaHC5nb3NzaXAudjEuVGFrZVN0ZXBzUmVzcG9uc2UoATABYgZwcm90bzM");
 
 /**
  * @generated from message gossip.v1.TakeStepsRequest
@@ -397,6 +397,13 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
    * @generated from field: uint32 protocol = 22;
    */
   protocol: number;
+
+  /**
+   * Absent before its first turn in this run, and until the next turn after a restart or a change of its neighbors.
+   *
+   * @generated from field: gossip.v1.NodePick last_pick = 23;
+   */
+  lastPick?: NodePick | undefined;
 };
 
 /**
@@ -405,6 +412,34 @@ export type NodeState = Message<"gossip.v1.NodeState"> & {
  */
 export const NodeStateSchema: GenMessage<NodeState> = /*@__PURE__*/
   messageDesc(file_gossip_v1_node, 9);
+
+/**
+ * How a node picked the partner of its latest turn.
+ *
+ * @generated from message gossip.v1.NodePick
+ */
+export type NodePick = Message<"gossip.v1.NodePick"> & {
+  /**
+   * The partner's position in NodeState.neighbors.
+   *
+   * @generated from field: uint32 neighbor = 1;
+   */
+  neighbor: number;
+
+  /**
+   * The weight of each neighbor in that turn. If the strategy picks the highest weight, these are the strategy's.
+   *
+   * @generated from field: repeated double weights = 2;
+   */
+  weights: number[];
+};
+
+/**
+ * Describes the message gossip.v1.NodePick.
+ * Use `create(NodePickSchema)` to create a new message.
+ */
+export const NodePickSchema: GenMessage<NodePick> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_node, 10);
 
 /**
  * The state of a node that takes its own turns. Times are in milliseconds since 1970, on the node's machine.
@@ -472,6 +507,13 @@ export type NodeClock = Message<"gossip.v1.NodeClock"> & {
    * @generated from field: optional uint32 members = 9;
    */
   members?: number | undefined;
+
+  /**
+   * The writes that it has kept since it started, so this changes whenever an entry does. Modulo 2^32.
+   *
+   * @generated from field: uint32 writes = 10;
+   */
+  writes: number;
 };
 
 /**
@@ -479,7 +521,7 @@ export type NodeClock = Message<"gossip.v1.NodeClock"> & {
  * Use `create(NodeClockSchema)` to create a new message.
  */
 export const NodeClockSchema: GenMessage<NodeClock> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 10);
+  messageDesc(file_gossip_v1_node, 11);
 
 /**
  * @generated from message gossip.v1.NodeNeighbor
@@ -534,7 +576,7 @@ export type NodeNeighbor = Message<"gossip.v1.NodeNeighbor"> & {
  * Use `create(NodeNeighborSchema)` to create a new message.
  */
 export const NodeNeighborSchema: GenMessage<NodeNeighbor> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 11);
+  messageDesc(file_gossip_v1_node, 12);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeRequest
@@ -604,7 +646,7 @@ export type ConfigureNodeRequest = Message<"gossip.v1.ConfigureNodeRequest"> & {
  * Use `create(ConfigureNodeRequestSchema)` to create a new message.
  */
 export const ConfigureNodeRequestSchema: GenMessage<ConfigureNodeRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 12);
+  messageDesc(file_gossip_v1_node, 13);
 
 /**
  * @generated from message gossip.v1.ConfigureNodeResponse
@@ -617,7 +659,7 @@ export type ConfigureNodeResponse = Message<"gossip.v1.ConfigureNodeResponse"> &
  * Use `create(ConfigureNodeResponseSchema)` to create a new message.
  */
 export const ConfigureNodeResponseSchema: GenMessage<ConfigureNodeResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_node, 13);
+  messageDesc(file_gossip_v1_node, 14);
 
 /**
  * Each step does the same as the unary method of its name.
