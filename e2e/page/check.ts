@@ -21,6 +21,7 @@ import {
   keptReading,
   readFile,
 } from './flows/dropped.ts';
+import { members, putEntry } from './flows/entries.ts';
 import { epidemic } from './flows/epidemic.ts';
 import { faults } from './flows/faults.ts';
 import { firstAnswer } from './flows/first-answer.ts';
@@ -35,7 +36,7 @@ import { live } from './flows/live.ts';
 import { motion } from './flows/motion.ts';
 import { highestPicks, hostNodes, nodeServices } from './flows/node-services.ts';
 import { overviewAnswer } from './flows/overview-answer.ts';
-import { edgeWidths, oneClick } from './flows/picks.ts';
+import { edgeWidths, lastPick, oneClick } from './flows/picks.ts';
 import { protocols } from './flows/protocols.ts';
 import { broadcastQuestion, crashQuestion, invalidQuestion } from './flows/questions.ts';
 import { readingOnly, token } from './flows/reading-only.ts';
@@ -94,6 +95,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
     nodeServices,
   'highest picks: nodes and replays show whom a timetable calls, and no probability': highestPicks,
   'one click: from the URL of --keep, the value spreads exchange by exchange': oneClick,
+  'last pick: a node says whom it picked, and with what chance': lastPick,
   'edge widths: they follow the table of the selected node': edgeWidths,
   'nodes on hosts: the Nodes view shows the rounds of a runner': hostNodes,
   'stepping: the URL of --keep steps nine nodes, also without one that is killed': stepKept,
@@ -102,6 +104,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'disturb: gossip cluster spreads news, also past a stopped node, which then catches up':
     disturbCluster,
   'disturb: gossip serve sends news with --allow-news, and not with --allow-step': allowNews,
+  'entries: a write passes a stopped node, outlasts a reload, and the node catches up': putEntry,
+  'entries: members that join appear, and those that leave go': members,
   'task: from a latency table to the cheapest broadcast, also in an export': broadcastTask,
   'task: from a latency table to the cheapest failure detector, also in an export': crashTask,
   'words: titles, rumors, the axis of a ranking and the form are for people': words,

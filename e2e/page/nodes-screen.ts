@@ -16,6 +16,11 @@ export function showsMoment(page: Page, text: string | RegExp): Promise<void> {
   return page.locator('.moment', { hasText: text }).waitFor();
 }
 
+/** Waits until a status message has a text. */
+export function says(page: Page, text: string | RegExp): Promise<void> {
+  return page.getByRole('status').getByText(text).waitFor();
+}
+
 /** Clicks a button that steps the nodes, and waits for the server's response. */
 export async function clickStep(page: Page, name: string): Promise<void> {
   const response = page.waitForResponse(/StepNodes$/);

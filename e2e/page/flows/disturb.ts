@@ -1,18 +1,14 @@
 /** Sends news to nodes that take their own turns, and stops and restarts one, from the view Nodes. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
 import { serveNodes } from '../../../src/node/index.ts';
 import { createMemoryTransport } from '../../../src/transport/memory.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { startCluster } from '../cluster.ts';
-import { actOnNode, selectNode, showsMoment } from '../nodes-screen.ts';
+import { actOnNode, says, selectNode, showsMoment } from '../nodes-screen.ts';
 import { serve } from '../served.ts';
 import { inTab, type Stage } from '../stage.ts';
 import { enterToken } from '../token.ts';
-
-const says = (page: Page, text: string | RegExp) =>
-  page.getByRole('status').getByText(text).waitFor();
 
 /** In the kite, Heather connects Ike and Jane to the rest. Jane gets a label that is no host name. */
 export async function disturbCluster(stage: Stage): Promise<string[]> {
@@ -37,7 +33,7 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
       page,
       new RegExp(`news ${minimum - 1} reached 10 of 10 nodes in [\\d.]+ s \\([\\d.]+ period`),
     );
-    await page.getByRole('img', { name: /news over time: 10 of 10/ }).waitFor();
+    await page.getByRole('img', { name: /news -?\d+ over time: 10 of 10/ }).waitFor();
     await page.locator('.sigma-picks:not(.empty)').waitFor();
     wrong.push(...(await auditPage(tab, 'cluster-news')), ...(await findClipped(tab)));
 
@@ -47,6 +43,10 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
     await actOnNode(page, 'Diane', 'Send news');
     await says(page, /reached 7 of 10 nodes .* 1 was down and 2 were cut off/);
     await says(page, 'The nodes cannot all agree, because node Heather is down.');
+    const sentence = await page.locator('.news-line p').innerText();
+    await page.reload();
+    await says(page, sentence);
+    await page.getByRole('img', { name: /over time: 7 of 9/ }).waitFor();
     if (/127\.0\.0\.1|ECONN/.test(await page.locator('.below').innerText()))
       wrong.push('an address or an error code is outside the details');
     if (await page.locator('.sigma-picks:not(.empty)').isVisible())
@@ -68,7 +68,7 @@ export async function disturbCluster(stage: Stage): Promise<string[]> {
     await heather.getByRole('button', { name: 'Restart' }).click();
     await heather.getByRole('button', { name: 'Restarting…', disabled: true }).waitFor();
     await showsMoment(page, `10 of 10 nodes hold ${minimum - 2}`);
-    await says(page, /Node Heather caught up [\d.]+ s after its restart/);
+    await says(page, /Node Heather caught up [\d.]+ s after it started/);
     await page.locator('.problems p').first().waitFor({ state: 'detached' });
     return [...wrong, ...(await auditPage(tab, 'cluster-restarted'))];
   }).finally(cluster.stop);
@@ -92,12 +92,12 @@ export async function allowNews(stage: Stage): Promise<string[]> {
   ]);
   try {
     const wrong = await inTab(stage, `${stepping.url}#/hosts`, async ({ page }) => {
-      await says(page, 'Read-only: to send news, run gossip serve with --allow-news');
+      await says(page, 'News is off: to send news, run gossip serve with --allow-news');
       const details = await selectNode(page, 'ann');
       const isEnabled = await details.getByRole('button', { name: 'Send news' }).isEnabled();
       return isEnabled ? ['--allow-step offers news'] : [];
     });
-    for (const method of ['SendNews', 'StopNode', 'RestartNode']) {
+    for (const method of ['SendNews', 'StopNode', 'RestartNode', 'ListEntries', 'PutEntry']) {
       const request = {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
@@ -115,6 +115,9 @@ export async function allowNews(stage: Stage): Promise<string[]> {
       await says(page, 'The news 6 reached 2 of 2 nodes');
       if (await page.getByRole('button', { name: 'Stop' }).isVisible())
         wrong.push('gossip serve offers Stop');
+      await page
+        .getByText('Read-only: to put entries, run gossip serve with --allow-put.')
+        .waitFor();
       return wrong;
     });
   } finally {

@@ -28,6 +28,30 @@ export async function oneClick(stage: Stage): Promise<string[]> {
   }).finally(kept.stop);
 }
 
+/** Memory halves the weight of the partner, so the weights of the pick differ from those after it. */
+export async function lastPick(stage: Stage): Promise<string[]> {
+  const flags = ['--algorithm', 'default_memory', '--repetitions', '1'];
+  const kept = await keep(
+    'examples/networks/kite.txt',
+    ...flags,
+    '--results',
+    join(stage.folder, 'last-pick'),
+  );
+  return inTab(stage, kept.url, async (tab) => {
+    const { page } = tab;
+    await clickStep(page, 'Reset nodes');
+    await showsMoment(page, 'run 2, round 0:');
+    const ike = await selectNode(page, 'Ike');
+    await clickStep(page, 'Gossip');
+    await ike.getByText(/^In round 1, this node asked (Heather|Jane)\.$/).waitFor();
+    await ike.getByText('had weight 1, a chance of 50 % in one draw').waitFor();
+    await ike.getByRole('cell', { name: '33.3 %' }).waitFor();
+    await clickStep(page, 'One round');
+    await selectNode(page, 'Jane', 'In round 1, this node asked Ike.', 'a chance of 100 %');
+    return auditPage(tab, 'last-pick');
+  }).finally(kept.stop);
+}
+
 export async function edgeWidths(stage: Stage): Promise<string[]> {
   const wrong: string[] = [];
   for (const algorithm of ['community_probabilities', 'overdue_reach', 'untold_betweenness']) {

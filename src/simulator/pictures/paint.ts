@@ -15,6 +15,8 @@ export interface Paint {
    * used.
    */
   readonly isRumor?: boolean;
+  /** The number of nodes whose values are known. The others come after them. Default: all. */
+  readonly known?: number;
 }
 
 const HOLDS = 1;
@@ -35,14 +37,16 @@ export interface ValueRange {
   readonly levels?: readonly number[];
 }
 
+/** Whether a node that does not hold the final value has a color of the scale. */
+export function hasShade({ isRumor, known = Infinity }: Paint, node: number): boolean {
+  return !isRumor && node < known;
+}
+
 /** Returns the color of a node. */
-export function nodeColor(
-  colors: NodeColors,
-  { held, isRumor, shades }: Paint,
-  node: number,
-): Color {
+export function nodeColor(colors: NodeColors, paint: Paint, node: number): Color {
+  const { held, shades } = paint;
   if (held[node] > 0) return held[node] === JUST_NOW ? colors.news : colors.informed;
-  return isRumor ? colors.uninformed : shadeColor(colors, shades[node]);
+  return hasShade(paint, node) ? shadeColor(colors, shades[node]) : colors.uninformed;
 }
 
 /**

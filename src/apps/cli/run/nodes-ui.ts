@@ -19,7 +19,7 @@ export interface NodesUi {
   watch(provider: LocalNodes): LocalNodes;
   /** Shows the current nodes, which visitors may step. */
   show(provider: LocalNodes): void;
-  /** Shows nodes that take their own turns. Visitors may send them news, and stop and restart them. */
+  /** Shows nodes that take their own turns. Visitors may send them news, put entries, and stop and restart them. */
   showCluster(provider: LocalNodes, supervisor: Supervisor): void;
   stop(): Promise<void>;
 }
@@ -35,10 +35,12 @@ const HOST = '127.0.0.1';
 const WHILE_RUNNING: NodeRights = {
   readOnlyReason: 'the simulation is running: you can step the nodes once its runs are done',
   newsRefusal: 'these nodes do not take their own turns: to send news, run gossip cluster',
+  putRefusal: 'these nodes do not take their own turns: to put entries, run gossip cluster',
 };
 const ON_CLOCKS: NodeRights = {
   readOnlyReason: 'these nodes take their own turns',
   newsRefusal: null,
+  putRefusal: null,
 };
 /** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE_MS = 500;

@@ -100,6 +100,7 @@ test('rejects invalid flags before it serves anything', async () => {
     [['--port', '65536'], 'It must be an integer from 0 to 65535'],
     [['--simulations-at-once', '0'], 'It must be an integer from 1'],
     [['--allow-step'], '--allow-step requires --hosts'],
+    [['--allow-put'], '--allow-put requires GOSSIP_TOKEN'],
     [['--allow-news'], '--allow-news requires --hosts'],
     [['--allow-news', '--host', '0.0.0.0'], '--allow-news requires GOSSIP_TOKEN'],
   ] as const) {

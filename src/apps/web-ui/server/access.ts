@@ -8,6 +8,7 @@ import {
   type NameSettings,
 } from '../../../server/http/index.ts';
 import { TOKEN_HEADER } from '../../../server/token.ts';
+import { MAX_SEALED_BYTES } from '../../../transport/transport.ts';
 
 /** The addresses of a server, the token that it requires, and what it allows. */
 export interface AccessSettings extends NameSettings {
@@ -90,5 +91,6 @@ export function createAccess(
     },
     methods: { [START]: 'large message', [PREVIEW]: 'large message', [SEARCH]: 'large message' },
     largest: MAX_START_REQUEST_BYTES,
+    limits: { '/gossip.v1.ClusterService/PutEntry': MAX_SEALED_BYTES },
   };
 }

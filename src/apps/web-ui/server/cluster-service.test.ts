@@ -11,7 +11,7 @@ import { withServer } from './server.fixture.ts';
 
 const NODE_TOKEN = 'the-token-of-the-nodes';
 const UI_TOKEN = 'the-token-of-the-web-ui';
-const METHODS = ['sendNews', 'stopNode', 'restartNode'];
+const METHODS = ['sendNews', 'stopNode', 'restartNode', 'putEntry'];
 const showing = (token) => ({ headers: { 'gossip-token': token } });
 const errorOf = (call) =>
   call.then(
@@ -20,7 +20,10 @@ const errorOf = (call) =>
   );
 
 /** Serves the nodes a and b, whose clocks are not started, and a web UI that watches them. */
-async function withPair({ newsRefusal = null, b = {}, supervisor = undefined, ...options }, use) {
+async function withPair(
+  { newsRefusal = null, putRefusal = 'no puts', b = {}, supervisor = undefined, ...options },
+  use,
+) {
   const shared = {
     transport: createMemoryTransport(),
     token: NODE_TOKEN,
@@ -36,14 +39,14 @@ async function withPair({ newsRefusal = null, b = {}, supervisor = undefined, ..
   const hosts = { addresses, identity: { token: NODE_TOKEN }, readOnlyReason: null, newsRefusal };
   const values = () => nodes.map(({ controller }) => controller.node.value());
   try {
-    await withServer({ hosts: { ...hosts, supervisor }, ...options }, (baseUrl) => {
+    await withServer({ hosts: { ...hosts, putRefusal, supervisor }, ...options }, (baseUrl) => {
       const transport = createConnectTransport({ baseUrl, httpVersion: '1.1' });
       const client = createClient(ClusterService, transport);
       /** Returns the first report to a new viewer that passes the check. */
       async function view(check) {
         const messages = createClient(SimulationService, transport).watchHosts(
           { includesDownNodes: true },
-          { timeoutMs: 30_000 },
+          { timeoutMs: 30_000, ...showing(UI_TOKEN) },
         );
         for await (const { nodeServices } of messages)
           if (nodeServices !== undefined && check(nodeServices)) return nodeServices;
@@ -72,6 +75,7 @@ test('every viewer sees that a node is stopping, until it is down', () => {
   const stopped = Promise.withResolvers();
   const supervisor = { stop: () => stopped.promise };
   return withPair({ supervisor }, async ({ client, view, nodes }) => {
+    await view(({ nodes }) => nodes.length === 2);
     const response = client.stopNode({ node: 'b' });
     assert.equal((await view(({ stopping }) => stopping.length > 0)).stopping, ['b']);
     stopped.resolve(nodes[1].stop());
@@ -109,7 +113,7 @@ test('the right to step permits none of the methods, even with the token', () =>
 
 test('all methods need the token of the server', () =>
   withPair({ token: UI_TOKEN }, async ({ client, values }) => {
-    for (const method of METHODS) {
+    for (const method of [...METHODS, 'listEntries']) {
       for (const options of [{}, showing(NODE_TOKEN)]) {
         const { code } = await errorOf(client[method]({ node: 'a' }, options));
         assert.is(code, Code.Unauthenticated, method);
@@ -117,6 +121,61 @@ test('all methods need the token of the server', () =>
     }
     assert.equal(values(), [9, 5]);
     assert.is((await client.sendNews({ node: 'a' }, showing(UI_TOKEN))).value, 4);
+  }));
+
+test('follows news that another caller offers while nobody watches', () =>
+  withPair({ token: UI_TOKEN }, async ({ client, view, nodes: [a, b] }) => {
+    await client.sendNews({ node: 'a' }, showing(UI_TOKEN));
+    a.controller.offer(-3);
+    await a.controller.clock.takeTurn();
+    const { spread } = await view(({ spread }) => spread?.subject.value === -3 && spread.isOver);
+    const times = [a, b].map(({ controller }) => controller.node.changedAt());
+    assert.equal([spread.subject.value, spread.delaysMs], [-3, [0, times[1] - times[0]]]);
+    assert.equal((await view(() => true)).spread, spread);
+  }));
+
+test('without a token of its own, the server shows and puts no entries', () =>
+  withPair({ putRefusal: null }, async ({ client }) => {
+    for (const method of ['listEntries', 'putEntry']) {
+      const { code, message } = await errorOf(client[method]({ node: 'a', key: 'k', value: 'v' }));
+      assert.is(code, Code.PermissionDenied);
+      assert.match(message, 'GOSSIP_TOKEN');
+    }
+  }));
+
+test('the right to send news lets a visitor list entries, but not put one', () =>
+  withPair({ token: UI_TOKEN }, async ({ client, nodes }) => {
+    const { entries } = nodes[0].controller.clock;
+    for (let key = 100; key < 151; key++) entries.put(`${key}`, 'v');
+    const list = (prefix) => client.listEntries({ node: 'a', prefix }, showing(UI_TOKEN));
+    const all = await list('');
+    const some = await list('15');
+    assert.equal([all.entries.length, all.hasMore, some.hasMore], [50, true, false]);
+    assert.equal(
+      some.entries.map(({ key }) => key),
+      ['150'],
+    );
+    const put = client.putEntry({ node: 'a', key: 'k', value: 'v' }, showing(UI_TOKEN));
+    assert.is((await errorOf(put)).rawMessage, 'no puts');
+    assert.is(entries.find('k'), undefined);
+  }));
+
+test('follows a put of the largest value, and passes on why a node refuses one', () =>
+  withPair({ token: UI_TOKEN, putRefusal: null }, async ({ client, view, nodes }) => {
+    const put = (key, value) => client.putEntry({ node: 'b', key, value }, showing(UI_TOKEN));
+    await put('色', '"'.repeat(65_536));
+    const { spread } = await view(({ spread }) => spread?.isOver);
+    const slots = nodes.map(({ controller }) => controller.clock.entries.find('色'));
+    assert.equal(spread.subject, { case: 'key', value: '色' });
+    assert.equal(
+      spread.arrivedAtMs,
+      slots.map(({ arrivedAt }) => arrivedAt),
+    );
+    const { code, rawMessage } = await errorOf(put('k', 'x'.repeat(65_537)));
+    assert.equal(
+      [code, rawMessage],
+      [Code.InvalidArgument, 'value has 65,537 bytes: shorten it to 65,536 bytes'],
+    );
   }));
 
 test.run();

@@ -5,12 +5,34 @@ import type { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
 import type { Supervisor } from '../../../runner/supervisor.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import type { Hosts } from './hosts.ts';
-import { sendNews } from './send-news.ts';
+import type { NodeChange } from './known-nodes.ts';
+import { listEntries, putEntry, sendNews } from './node-calls.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
-import type { NodeChange } from './watched-nodes.ts';
+import type { NodePoller } from './watched-nodes.ts';
 
-/** Creates the handlers for the nodes that `hosts` watches. */
-export function clusterHandlers(hosts: Hosts): ServiceImpl<typeof ClusterService> {
+const NO_TOKEN =
+  'visitors need a token to see entries: run gossip serve with a new secret in GOSSIP_TOKEN, such as the output of openssl rand -hex 16';
+
+/**
+ * Creates the handlers for the nodes that `hosts` watches.
+ *
+ * @param needsToken whether the gate asks callers for a token
+ */
+export function clusterHandlers(
+  hosts: Hosts,
+  needsToken: boolean,
+): ServiceImpl<typeof ClusterService> {
+  const listRefusal = needsToken ? null : NO_TOKEN;
+  const findPutRefusal = (): string | null => listRefusal ?? hosts.target().putRefusal;
+
+  function withNodes<T>(
+    refusal: string | null,
+    use: (poller: NodePoller) => Promise<T>,
+  ): Promise<T> {
+    if (refusal !== null) throw new ConnectError(refusal, Code.PermissionDenied);
+    return hosts.watched().withNodes(use).catch(revealFailure);
+  }
+
   function getSupervisor(): Supervisor {
     const { supervisor } = hosts.target();
     if (supervisor !== undefined) return supervisor;
@@ -21,22 +43,27 @@ export function clusterHandlers(hosts: Hosts): ServiceImpl<typeof ClusterService
   }
 
   function makeChange(change: NodeChange, make: () => Promise<void>): Promise<void> {
-    return hosts
-      .watched()
-      .withNodes((poller) => poller.change(change, make))
-      .catch(revealFailure);
+    return withNodes(null, (poller) => poller.change(change, make));
   }
 
   return {
     getCluster() {
       const { newsRefusal, supervisor } = hosts.target();
-      return { newsRefusal: newsRefusal ?? '', mayStop: supervisor !== undefined };
+      return {
+        newsRefusal: newsRefusal ?? '',
+        listRefusal: listRefusal ?? '',
+        putRefusal: findPutRefusal() ?? '',
+        mayStop: supervisor !== undefined,
+      };
     },
     async sendNews({ node }, { signal }) {
       const { newsRefusal } = hosts.target();
-      if (newsRefusal !== null) throw new ConnectError(newsRefusal, Code.PermissionDenied);
-      const sent = hosts.watched().withNodes((poller) => sendNews(poller, node, signal));
-      return { value: await sent.catch(revealFailure) };
+      return { value: await withNodes(newsRefusal, (poller) => sendNews(poller, node, signal)) };
+    },
+    listEntries: (request) => withNodes(listRefusal, (poller) => listEntries(poller, request)),
+    async putEntry(request, { signal }) {
+      await withNodes(findPutRefusal(), (poller) => putEntry(poller, request, signal));
+      return {};
     },
     async stopNode({ node }) {
       const supervisor = getSupervisor();

@@ -14,6 +14,7 @@ import { slowReader } from '../../../server/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
 import type { WholeRound } from './host-rounds.ts';
+import { withoutDownNodes } from './known-nodes.ts';
 import { stepNodes } from './step-nodes.ts';
 import { createGraphWorker } from './stored/graph-analyzer.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
@@ -23,7 +24,6 @@ import {
   type WatchedHosts,
   type WatchedHostsOptions,
 } from './watched-hosts.ts';
-import { withoutDownNodes } from './watched-nodes.ts';
 
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
@@ -38,6 +38,8 @@ export interface NodeRights {
   readonly readOnlyReason: string | null;
   /** Why they may not send them news, for users. Null if they may. */
   readonly newsRefusal: string | null;
+  /** Why they may not put entries on them, for users. Null if they may. */
+  readonly putRefusal: string | null;
   /** Present if they may stop and restart them. */
   readonly supervisor?: Supervisor;
 }
@@ -57,17 +59,20 @@ export interface Hosts {
 }
 
 /**
- * Implements the RPCs WatchHosts and StepNodes. All clients share one connection to each address. The connections are
- * open only while at least one client is watching or stepping.
+ * Implements the RPCs WatchHosts and StepNodes. All clients share one connection to each address.
  *
  * @param needsToken whether the gate asks callers for a token
- * @param ending stops the worker threads when it aborts
+ * @param ending stops the worker threads and closes the connections when it aborts
  */
 export function createHosts(first: HostsTarget, needsToken: boolean, ending: AbortSignal): Hosts {
   const draw = drawHosts(createGraphWorker(ending));
   let target = first;
-  let watched: WatchedHosts | null = createWatchedHosts({ ...target, draw });
   let replaced = new AbortController();
+  let watched: WatchedHosts | null = open(first);
+
+  function open(next: HostsTarget): WatchedHosts {
+    return createWatchedHosts({ ...next, draw }, AbortSignal.any([ending, replaced.signal]));
+  }
 
   async function* watch(includesDownNodes: boolean, signal: AbortSignal): AsyncGenerator<Message> {
     const { addresses, readOnlyReason } = target;
@@ -93,10 +98,10 @@ export function createHosts(first: HostsTarget, needsToken: boolean, ending: Abo
     target: () => target,
     watched: getWatched,
     setTarget(next) {
-      watched = next && createWatchedHosts({ ...next, draw });
-      target = next ?? target;
       replaced.abort();
       replaced = new AbortController();
+      watched = next && open(next);
+      target = next ?? target;
     },
     handlers: {
       async *watchHosts({ includesDownNodes }, { signal }) {

@@ -3,7 +3,8 @@
  *
  * server.ts listens, and access.ts decides who may call which method. simulation-service.ts collects the handlers:
  * stored/ reads results, jobs/ runs simulations and the searches of best-service.ts, and hosts.ts watches hosts and
- * node services, and steps the latter. cluster-service.ts sends them news, and stops and restarts them.
+ * node services, and steps the latter. cluster-service.ts sends them news, lists and puts their entries, and
+ * stops and restarts them.
  */
 export type { NodeRights } from './hosts.ts';
 export { offlineFolder, pageFolder, playgroundFolder } from './page-folder.ts';

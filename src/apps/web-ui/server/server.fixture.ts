@@ -31,6 +31,7 @@ export function withServer(
           identity: { token: '' },
           readOnlyReason: 'read-only',
           newsRefusal: 'no news',
+          putRefusal: 'no puts',
         },
         notice: (text) => lines.push({ message: text, fields: {} }),
         host: '127.0.0.1',

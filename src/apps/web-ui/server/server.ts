@@ -12,6 +12,7 @@ import {
 } from '../../../server/http/index.ts';
 import { metricsText } from '../../../server/telemetry/metrics.ts';
 import type { Credentials } from '../../../server/tls/credentials.ts';
+import { MAX_SEALED_BYTES } from '../../../transport/transport.ts';
 import { type Access, type AccessSettings, createAccess } from './access.ts';
 import { bestService } from './best-service.ts';
 import { createCalls, serverMetrics } from './calls.ts';
@@ -70,7 +71,9 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
     const shared = { interceptors: [calls.interceptor], shutdownSignal: stopping.signal };
     simulationService(router, simulations.handlers, shared);
     bestService(router, simulations.searchHandlers, shared);
-    router.service(ClusterService, clusterHandlers(simulations.hosts), shared);
+    const cluster = clusterHandlers(simulations.hosts, access.needsToken);
+    // The gate lets only PutEntry be that large.
+    router.service(ClusterService, cluster, { ...shared, readMaxBytes: MAX_SEALED_BYTES });
     standardServices(router, stopping.signal);
   }
 

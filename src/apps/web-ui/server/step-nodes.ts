@@ -6,7 +6,7 @@ import type {
   StepNodesResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { quoted } from '../../../base/text/index.ts';
-import type { NodeClient } from '../../../node/client.ts';
+import type { ConnectedNode } from '../../../node/client.ts';
 import { assessAgreement } from '../../../node/state.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { failedPrecondition, invalid } from './stored/rpc-errors.ts';
@@ -29,9 +29,9 @@ export async function stepNodes(
   if (!step.value)
     throw invalid('the step is missing: set gossip to an address, or round or reset to true');
   const problems: string[] = [];
-  const report = await poller.callAlone(async (clients) => {
+  const report = await poller.callAlone(async () => {
     signal.throwIfAborted();
-    for (const client of selectClients(clients, step)) {
+    for (const { client } of selectNodes(await poller.listAnswering(), step)) {
       await (step.case === 'reset' ? client.reset({}) : client.gossip({})).catch((error) => {
         problems.push(render(errorText(error), spellFlag));
       });
@@ -40,14 +40,13 @@ export async function stepNodes(
   return { problems, ...assessAgreement(report.nodes, report.isDown) };
 }
 
-function selectClients(
-  clients: ReadonlyMap<string, NodeClient>,
-  step: StepNodesRequest['step'],
-): NodeClient[] {
-  if (clients.size === 0)
+function selectNodes(nodes: ConnectedNode[], step: StepNodesRequest['step']): ConnectedNode[] {
+  if (nodes.length === 0)
     throw failedPrecondition('no node service answers, so none can be stepped');
-  if (step.case !== 'gossip') return [...clients.values()];
-  const client = clients.get(step.value);
-  if (client !== undefined) return [client];
+  // A node that learns derives the round of an incoming call from the order of the ids.
+  if (step.case !== 'gossip')
+    return nodes.sort((a, b) => (a.state.numericId ?? 0) - (b.state.numericId ?? 0));
+  const node = nodes.find(({ address }) => address === step.value);
+  if (node !== undefined) return [node];
   throw failedPrecondition(`none of the watched node services answers at ${quoted(step.value)}`);
 }

@@ -2,17 +2,13 @@ import { setMaxListeners } from 'node:events';
 import pLimit from 'p-limit';
 import type { GraphPicture, WatchedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { NodeClient } from '../../../node/client.ts';
+import { haveClocks } from '../../../node/state.ts';
 import type { Identity } from '../../../server/caller.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
 import type { HostsGraph } from './host-graph.ts';
+import { createKnownNodes, type KnownNodes, type StartedNodes } from './known-nodes.ts';
 import { createRoundFeed, type RoundEvent } from './round-feed.ts';
-import {
-  createKnownNodes,
-  type KnownNodes,
-  type NodePoller,
-  pollNodes,
-  type StartedNodes,
-} from './watched-nodes.ts';
+import { type NodePoller, pollNodes } from './watched-nodes.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
@@ -23,7 +19,7 @@ export type HostsEvent =
 
 /**
  * A set of hosts that the server follows while there is at least one watcher. All watchers share one connection per
- * host.
+ * host. Nodes that take their own turns are followed without a watcher too, because news can come at any time.
  */
 export interface WatchedHosts {
   /** Sends events to a watcher. Returns a function that removes the watcher. */
@@ -55,33 +51,43 @@ const CONCURRENT_CONNECTIONS = 8;
 /** After this many milliseconds, a first call no longer holds up those to further addresses. */
 const SLOW_CONNECTION_MS = 1000;
 
-/** Creates the shared state of all watchers. */
-export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
+/** Creates the shared state of all watchers. Its connections end when `ending` aborts. */
+export function createWatchedHosts(
+  options: WatchedHostsOptions,
+  ending: AbortSignal,
+): WatchedHosts {
   const watchers = new Set<(event: HostsEvent) => void>();
   let following: ReturnType<typeof followAll> | null = null;
-  function emitToAll(event: HostsEvent): void {
-    for (const watcher of watchers) watcher(event);
-  }
   // This outlives the watchers, so that a node that is down is still known after the page is reloaded.
   const knownNodes = createKnownNodes(options.addresses, options.draw, options.started);
+
+  function endIfUnused(): void {
+    const states = [...knownNodes.states.values()];
+    const followsNews = states.length > 0 && haveClocks(states) && !ending.aborted;
+    if (watchers.size > 0 || followsNews) return;
+    following?.end();
+    following = null;
+  }
+
   function watch(emit: (event: HostsEvent) => void): () => void {
     watchers.add(emit);
-    following ??= followAll(options, knownNodes, emitToAll);
+    following ??= followAll(options, knownNodes, watchers);
     for (const event of following.known()) emit(event);
     return () => {
-      if (!watchers.delete(emit) || watchers.size > 0) return;
-      following?.end();
-      following = null;
+      if (watchers.delete(emit)) endIfUnused();
     };
   }
-  return {
-    watch,
-    retryNow: () => following?.retryNow(),
-    async withNodes(use) {
-      const leave = watch(() => {});
-      return use(following!.poller).finally(leave);
-    },
-  };
+
+  async function withNodes<T>(use: (poller: NodePoller) => Promise<T>): Promise<T> {
+    const leave = watch(() => {});
+    return use(following!.poller).finally(leave);
+  }
+
+  ending.addEventListener('abort', () => following?.end());
+  // Only a call shows whether nodes that others have started take their own turns. It fails only when the server stops.
+  if (options.addresses.length > 0 && haveClocks([...knownNodes.states.values()]))
+    void withNodes((poller) => poller.callAlone(async () => {})).catch(() => {});
+  return { watch, withNodes, retryNow: () => following?.retryNow() };
 }
 
 /** Each address is first called as a host, so a problem speaks of a host even where a node service is known. */
@@ -93,7 +99,7 @@ function nameNode(problem: string, name: string): string {
 function followAll(
   { addresses, identity, clients, started, draw }: WatchedHostsOptions,
   knownNodes: KnownNodes,
-  emit: (event: HostsEvent) => void,
+  watchers: ReadonlySet<(event: HostsEvent) => void>,
 ) {
   const controller = new AbortController();
   // Each address listens to it.
@@ -105,7 +111,12 @@ function followAll(
   let wake = new AbortController();
   let nodeServices: WatchedNodes | null = null;
   const feed = createRoundFeed(draw, emit, emitProblems, controller.signal);
-  const poller = pollNodes(addresses, knownNodes, emitNodes, controller.signal);
+  const isWatched = (): boolean => watchers.size > 0;
+  const poller = pollNodes(addresses, knownNodes, emitNodes, isWatched, controller.signal);
+
+  function emit(event: HostsEvent): void {
+    for (const watcher of watchers) watcher(event);
+  }
 
   function emitNodes(report: WatchedNodes): void {
     nodeServices = report;

@@ -4,7 +4,7 @@ import type { NodeDisplayData, RenderParams } from 'sigma/types';
 import type { Color } from '../../../../simulator/pictures/colors.ts';
 import { hasNode } from '../../replay/affected.ts';
 import type { NodeColors } from './colors.ts';
-import { JUST_NOW, type Paint } from './paint.ts';
+import { hasShade, JUST_NOW, type Paint } from './paint.ts';
 
 /** The appearance of a graph's nodes. Changes to these fields take effect the next time the nodes are drawn. */
 export interface DiscStyle {
@@ -151,7 +151,8 @@ export function createDiscProgram(style: DiscStyle): DiscProgram {
       const { paint, colors } = style;
       const bytes = this.#bytes;
       const held = paint.held[node];
-      if (held > 0 || paint.isRumor) {
+      const isShaded = hasShade(paint, node);
+      if (held > 0 || !isShaded) {
         const color =
           held === JUST_NOW ? colors.news : held > 0 ? colors.informed : colors.uninformed;
         bytes[start + FILL] = color[0];
@@ -168,9 +169,9 @@ export function createDiscProgram(style: DiscStyle): DiscProgram {
           ? STYLE.haloed
           : held > 0
             ? STYLE.solid
-            : paint.isRumor
-              ? STYLE.hollow
-              : STYLE.outlined;
+            : isShaded
+              ? STYLE.outlined
+              : STYLE.hollow;
       if (hasNode(paint.affected?.down, node)) bytes[start + FILL + 3] += SHAPE.cross;
       else if (hasNode(paint.affected?.cutOff, node)) bytes[start + FILL + 3] += SHAPE.square;
     }

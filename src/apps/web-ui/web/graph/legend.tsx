@@ -19,6 +19,8 @@ export interface ValueLegendProps {
   readonly affected?: Affected;
   /** Whether a rumor's colors stand for susceptible, active and stopped nodes. */
   readonly hasStates?: boolean;
+  /** What the colors of a rumor stand for, if not the default. Without a rumor, `not` names the nodes without a shade. */
+  readonly states?: Partial<ReturnType<typeof nameStates>>;
   /** What the width of edges shows, if they have different widths. */
   readonly widths?: string;
 }
@@ -26,7 +28,7 @@ export interface ValueLegendProps {
 /** The legend of a drawn graph: the colors of nodes and areas. */
 export function ValueLegend(props: ValueLegendProps) {
   const { scale, final, isMean = false, isRumor = false, communities = null } = props;
-  const states = nameStates(props.hasStates);
+  const states = { ...nameStates(props.hasStates), ...props.states };
   const marks = [
     final !== null && (
       <span key="informed">
@@ -42,14 +44,15 @@ export function ValueLegend(props: ValueLegendProps) {
   ];
   return (
     <p class="value-legend">
-      {isRumor ? (
-        <span>
-          <span class="dot uninformed" /> {states.not}
-        </span>
-      ) : (
+      {!isRumor && (
         <span>
           {shortNumber(scale.low)} <span class="bar" style={{ background: gradient() }} />{' '}
           {shortNumber(scale.high)}
+        </span>
+      )}
+      {(isRumor || props.states?.not) && (
+        <span>
+          <span class="dot uninformed" /> {states.not}
         </span>
       )}
       {props.hasStates ? marks.toReversed() : marks}

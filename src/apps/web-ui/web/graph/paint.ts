@@ -14,6 +14,7 @@ import { formatNumber } from '../charts/axis.ts';
 export {
   computePaint,
   createPaint,
+  hasShade,
   JUST_NOW,
   markHolding,
   type ValueRange,
@@ -92,9 +93,10 @@ export function holdsText(final: number, isMean: boolean): string {
 
 /**
  * Formats the value of a node. If the run spreads a rumor, the numeric values mean nothing to users, so it returns
- * "knows" or "does not know" instead.
+ * "knows" or "does not know" instead. NaN stands for a value that is not known.
  */
 export function valueText(value: number, rumor: number | null): string {
+  if (Number.isNaN(value)) return '?';
   if (rumor === null) return formatNumber(value);
   return value === rumor ? RUMOR_STATES.knows : RUMOR_STATES.not;
 }

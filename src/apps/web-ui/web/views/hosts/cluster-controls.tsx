@@ -7,8 +7,7 @@ import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_
 import { createServerTransport } from '../../calls/transport.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { CallStatus } from './call-status.tsx';
-import { NewsLine } from './news-line.tsx';
-import type { Services } from './node-states.ts';
+import { SpreadLine } from './spread-line.tsx';
 import type { Calls } from './use-calls.ts';
 
 /** Returns a client of ClusterService, and what the server permits, once that is known. */
@@ -18,29 +17,33 @@ export function useCluster() {
   return { client, rights };
 }
 
+/** See `useCluster`. */
+export type Cluster = ReturnType<typeof useCluster>;
+
 interface ClusterProps {
-  readonly cluster: ReturnType<typeof useCluster>;
+  readonly report: WatchedNodes;
+  readonly cluster: Cluster;
   readonly calls: Calls;
 }
 
 /** Stands below the graph, in the place of the buttons for rounds. */
-export function ClusterBar({ cluster, calls, services }: ClusterProps & { services: Services }) {
+export function ClusterBar({ cluster, calls, report }: ClusterProps) {
   const refusal = cluster.rights?.newsRefusal;
   return (
     <div class="cluster-bar">
-      <NewsLine services={services}>
+      <SpreadLine report={report}>
         <span class="quiet">
           These nodes take their own turns. {refusal === '' && 'Select one to send it news.'}
-          {refusal && `Read-only: ${refusal}.`}
+          {refusal && `News is off: ${refusal}.`}
         </span>
-      </NewsLine>
+      </SpreadLine>
       {refusal === '' && <CallStatus calls={calls} />}
     </div>
   );
 }
 
 /** The buttons in the panel of a node. They are inactive until the effect of the last one shows. */
-export function NodeActions(props: ClusterProps & { report: WatchedNodes; index: number }) {
+export function NodeActions(props: ClusterProps & { index: number }) {
   const { cluster, calls, report, index } = props;
   const { client, rights } = cluster;
   const node = report.nodes[index].name;

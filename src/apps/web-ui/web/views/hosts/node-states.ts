@@ -2,7 +2,7 @@
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { indexNames, pickProbabilities } from '../../../../../node/state.ts';
+import { haveClocks, indexNames, pickProbabilities } from '../../../../../node/state.ts';
 import { formsRumor, markReceived } from '../../../../../simulator/pictures/paint.ts';
 import { type Affected, countBytes, createSet } from '../../../replay/affected.ts';
 import { count } from '../../format.ts';
@@ -13,27 +13,53 @@ import { computePaint } from '../../graph/paint.ts';
 import type { NeighborPick } from '../../graph/picks.ts';
 import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
-import { listCutOff } from './components.ts';
-import { haveClocks, type News } from './news.ts';
+import { listCutOff } from './cut-off.ts';
+import { nameSubject } from './spread.ts';
 
 /** The latest report of node services, which has at least one node, and the one before. */
 export interface Services {
   readonly report: WatchedNodes;
   readonly before: WatchedNodes | null;
-  readonly news: News | null;
 }
 
 /**
- * Returns what the stage draws. The minimum and its share are those of the nodes that answer.
+ * Returns what the stage draws: which nodes have the latest write of a visitor, or else the minimum. Shares are those
+ * of the nodes that answer.
  *
  * @param within follows the round in the text, if the values are those of a moment during it
  */
-export function toTrack({ report, before }: Services, within = ''): StageTrack {
+export function toTrack(services: Services, within = ''): StageTrack {
+  const track = trackMinimum(services, within);
+  return services.report.spread?.subject.case === 'key' ? trackWrite(track, services) : track;
+}
+
+function trackWrite(track: StageTrack, { report, before }: Services): StageTrack {
+  const spread = report.spread!;
+  const { arrivedAtMs } = spread;
+  const held = track.shown.paint.held.map((_, node) => Number(arrivedAtMs[node] > 0));
+  const earlier = new Set(before?.spread?.arrivedAtMs);
+  markReceived(held, (node) => before === null || earlier.has(arrivedAtMs[node]));
+  const holding = arrivedAtMs.filter((time) => time > 0).length;
+  const lacks = track.states ? 'lacks it, or is not watched' : 'lacks the write';
+  const subject = `${nameSubject(spread)}${spread.isReplaced ? ' or a later one' : ''}`;
+  return {
+    ...track,
+    shown: { ...track.shown, holding, paint: { ...track.shown.paint, held, isRumor: true } },
+    noun: 'have the write',
+    states: { not: lacks, knows: 'has it', news: 'just now' },
+    text: describeNodes(
+      report,
+      `${count(holding)} of ${count(track.counted!)} nodes have the ${subject}`,
+    ),
+  };
+}
+
+function trackMinimum({ report, before }: Services, within: string): StageTrack {
   const { nodes, isDown, addresses } = report;
   const earlier = new Map(before?.addresses.map((address, node) => [address, before.nodes[node]]));
   const previous = addresses.map((address) => earlier.get(address));
   const up = nodes.filter((_, node) => !isDown[node]);
-  const values = Float64Array.from(nodes, ({ value }) => value);
+  const values = Float64Array.from(report.graph!.names, (_, node) => nodes[node]?.value ?? NaN);
   const [minimum, maximum] = computeBounds((up.length > 0 ? up : nodes).map(({ value }) => value));
   const seen = [...new Set(nodes.flatMap(({ history }) => history))];
   const [low, high] = computeBounds(seen);
@@ -48,14 +74,14 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
   const holding = up.filter(({ value }) => value === minimum).length;
   const affected = listAffected(report);
   const flashes = listFlashes(report, previous);
-  const isStepped = !haveClocks(report);
+  const isStepped = !haveClocks(nodes);
   const call = isStepped && flashes.length === 1 ? flashes[0] : null;
   const isRumor = isStepped && formsRumor(seen, false) && low === minimum;
   const position = isStepped && up.length > 0 ? `${describePosition(up)}${within}: ` : '';
   return {
     shown: {
       values,
-      paint: { ...paint, affected, isRumor },
+      paint: { ...paint, affected, isRumor, known: nodes.length },
       scale,
       final: minimum,
       isMean: false,
@@ -67,9 +93,9 @@ export function toTrack({ report, before }: Services, within = ''): StageTrack {
     holds: `holds the minimum, ${minimum}`,
     text: describeNodes(
       report,
-      up,
       `${position}${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
     ),
+    states: values.length > nodes.length ? { not: 'not watched' } : undefined,
     flashes,
     exchange: call?.hasFailed ? null : call,
     exchangeText: call ? describeCall(call, report.graph!.names) : '',
@@ -129,15 +155,16 @@ function describeCall({ initiator, partner, hasFailed }: Flash, labels: readonly
 
 /** Describes all nodes: "run 3, round 2: 7 of 8 nodes hold 5, 1 down". */
 function describeNodes(
-  { nodes, addressCount }: WatchedNodes,
-  up: readonly NodeState[],
+  { nodes, isDown, graph, addressCount }: WatchedNodes,
   holdingText: string,
 ): string {
-  const down = nodes.length - up.length;
+  const down = isDown.filter(Boolean).length;
+  const unwatched = graph!.names.length - nodes.length;
   const unknown = addressCount - nodes.length;
   const parts = [
-    up.length === 0 ? 'no node answers' : holdingText,
+    down === nodes.length ? 'no node answers' : holdingText,
     down > 0 && `${count(down)} down`,
+    unwatched > 0 && `${formatCount(unwatched, 'more member')} not watched`,
     unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a known node`,
   ];
   return parts.filter(Boolean).join(', ');
@@ -161,7 +188,7 @@ export function describeAlgorithms(nodes: readonly NodeState[]): string {
 export interface Neighbor {
   /** Its label, if the report has it. */
   readonly name: string;
-  /** Its index in the report; -1 if it is not watched, or has never answered. */
+  /** Its index in the graph; -1 if it is not drawn. */
   readonly node: number;
   readonly weight: number;
   /** The probability that the node picks it next. */
@@ -171,17 +198,29 @@ export interface Neighbor {
   readonly note: '' | 'down' | 'not seen';
 }
 
-/** Lists a node's neighbors, the most likely first. Those that are down without having left keep their probability. */
-export function listNeighbors({ nodes, isDown, graph }: WatchedNodes, of: number): Neighbor[] {
-  const indexes = indexNames(nodes);
-  const { neighbors } = nodes[of];
-  const chances = pickProbabilities(neighbors);
-  const rows = neighbors.map((neighbor, slot): Neighbor => {
-    const node = indexes.get(neighbor.name) ?? -1;
-    const name = graph!.names[node] ?? neighbor.name;
-    const note = node === -1 ? 'not seen' : isDown[node] ? 'down' : '';
-    return { name, node, ...readWeight(neighbor), chance: chances[slot], note };
+/** Identifies the neighbors of a node, in their order. */
+export function nameNeighbors(
+  { nodes, isDown, graph }: WatchedNodes,
+  of: number,
+): Pick<Neighbor, 'name' | 'node' | 'note'>[] {
+  const { names } = graph!;
+  const indexes = new Map(names.map((label, node) => [nodes[node]?.name ?? label, node]));
+  return nodes[of].neighbors.map(({ name }) => {
+    const node = indexes.get(name) ?? -1;
+    const note = nodes[node] === undefined ? 'not seen' : isDown[node] ? 'down' : '';
+    return { name: names[node] ?? name, node, note };
   });
+}
+
+/** Lists a node's neighbors, the most likely first. Those that are down without having left keep their probability. */
+export function listNeighbors(report: WatchedNodes, of: number): Neighbor[] {
+  const { neighbors } = report.nodes[of];
+  const chances = pickProbabilities(neighbors);
+  const rows = nameNeighbors(report, of).map((row, slot) => ({
+    ...row,
+    ...readWeight(neighbors[slot]),
+    chance: chances[slot],
+  }));
   return rows.sort((a, b) => b.chance - a.chance || b.weight - a.weight);
 }
 

@@ -4,23 +4,17 @@ import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
 import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { durationText } from '../../../../../base/schema/units.ts';
 import { formatCount } from '../../../../../base/text/index.ts';
-import { picksHighest } from '../../../../../node/state.ts';
-import { LineChart } from '../../charts/line-chart.tsx';
+import { haveClocks, picksHighest } from '../../../../../node/state.ts';
 import { goTo, linkWith } from '../../place.ts';
-import { Neighbors, NodeSection } from '../run/panel/node-section.tsx';
-import { percent, weightText } from '../run/panel/nodes.ts';
+import { NodeSection } from '../run/panel/node-section.tsx';
 import { usePanel } from '../run/panel/use-panel.ts';
 import { ClusterBar, NodeActions, useCluster } from './cluster-controls.tsx';
-import { findPeriod, haveClocks } from './news.ts';
-import {
-  describeAlgorithms,
-  listNeighbors,
-  type Neighbor,
-  type Services,
-  toPicks,
-} from './node-states.ts';
+import { Entries } from './entries.tsx';
+import { NodeDetails } from './node-details.tsx';
+import { describeAlgorithms, listNeighbors, type Services, toPicks } from './node-states.ts';
 import { describeTrouble, type Trouble } from './problems.ts';
 import { Screen } from './screen.tsx';
+import { findPeriod } from './spread.ts';
 import { StepControls } from './step-controls.tsx';
 import { useTurns } from './turns.ts';
 import { useCalls } from './use-calls.ts';
@@ -39,11 +33,12 @@ interface ServicesScreenProps {
 export function ServicesScreen({ services, trouble, params, children }: ServicesScreenProps) {
   const { report } = services;
   const { nodes, graph, addresses, isDown } = report;
-  // Indexes change when a node first answers, and names need not be unique.
-  const index = addresses.indexOf(params.get('address') ?? '');
+  // Indexes change when a node first answers, and names need not be unique. A member that is not watched has no address.
+  const ids = graph!.names.map((name, node) => addresses[node] ?? name);
+  const index = ids.indexOf(params.get('address') ?? '');
   const selected = index === -1 ? null : index;
   const panel = usePanel(params.has('address'), (node) => {
-    const address = node === null ? null : addresses[node];
+    const address = node === null ? null : ids[node];
     goTo(linkWith('hosts', params, { address }), { replace: true });
   });
   const { track, isPlaying } = useTurns(services);
@@ -51,8 +46,11 @@ export function ServicesScreen({ services, trouble, params, children }: Services
   const shown = isPlaying ? services.before! : report;
   const when = isPlaying ? ', before this round' : '';
   // Picks fade the rest of the graph, which would hide the effect of the buttons in the node's panel.
-  const isDisturbed = haveClocks(report) && (track.shown.holding < track.counted! || isDown[index]);
-  const picking = isDisturbed ? null : selected;
+  const showsWrite = report.spread?.subject.case === 'key';
+  const isDisturbed =
+    haveClocks(nodes) && (showsWrite || track.shown.holding < track.counted! || isDown[index]);
+  const state = nodes[index] as NodeState | undefined;
+  const picking = isDisturbed || state === undefined ? null : selected;
   const picks = useMemo(
     () => (picking === null ? null : toPicks(listNeighbors(shown, picking))),
     [shown, picking],
@@ -68,14 +66,14 @@ export function ServicesScreen({ services, trouble, params, children }: Services
       details={listFacts(report)}
       picks={picks}
       widths={picking === null ? undefined : `${nameWidths(nodes[picking])}${when}`}
-      heldName="Minimum"
+      heldName={showsWrite ? 'Write' : 'Minimum'}
       selected={selected}
       panel={panel}
       problems={troubles.flatMap(({ problems }) => problems)}
       errors={troubles.flatMap(({ details }) => details)}
       controls={
-        haveClocks(report) ? (
-          <ClusterBar services={services} cluster={cluster} calls={calls} />
+        haveClocks(nodes) ? (
+          <ClusterBar report={report} cluster={cluster} calls={calls} />
         ) : (
           <StepControls steps={steps} calls={calls} />
         )
@@ -90,7 +88,8 @@ export function ServicesScreen({ services, trouble, params, children }: Services
           found={panel.found}
           onClose={() => panel.select(null)}
           actions={
-            !nodes[selected].clock && (
+            state &&
+            !state.clock && (
               <button
                 type="button"
                 class="main"
@@ -103,10 +102,18 @@ export function ServicesScreen({ services, trouble, params, children }: Services
             )
           }
         >
-          {nodes[selected].clock && (
+          {state?.clock && (
             <NodeActions report={report} index={selected} cluster={cluster} calls={calls} />
           )}
-          <NodeDetails report={shown} node={selected} when={when} onSelect={panel.select} />
+          {state?.clock && !isDown[selected] && <Entries state={state} cluster={cluster} />}
+          {state ? (
+            <NodeDetails report={shown} node={selected} when={when} onSelect={panel.select} />
+          ) : (
+            <p>
+              Other nodes list this member, but it has not answered the server. To watch it, add the
+              address of its <code>GRPC_PORT</code> to <code>--hosts</code>.
+            </p>
+          )}
         </NodeSection>
       )}
     </Screen>
@@ -121,59 +128,4 @@ function listFacts(report: WatchedNodes): string[] {
 
 function nameWidths({ neighbors }: NodeState): string {
   return picksHighest(neighbors) ? 'weight' : 'chance of being picked';
-}
-
-interface NodeDetailsProps {
-  readonly report: WatchedNodes;
-  readonly node: number;
-  /** Follows the first sentence, if the report is not the latest. */
-  readonly when: string;
-  readonly onSelect: (node: number) => void;
-}
-
-const WEIGHT_COLUMN = { Weight: weightText };
-const DRAW_COLUMNS = {
-  'Next pick': ({ chance }: Neighbor): string => percent(chance),
-  ...WEIGHT_COLUMN,
-};
-
-function NodeDetails({ report, node, when, onSelect }: NodeDetailsProps) {
-  const state = report.nodes[node];
-  const { name, value, participations, history } = state;
-  const label = report.graph!.names[node];
-  const parameters = Object.entries(JSON.parse(state.executions[state.execution - 1]));
-  return (
-    <>
-      {report.isDown[node] && (
-        <p class="wrong">This node is down. Below is its last known state.</p>
-      )}
-      <p>
-        Value: <b>{value}</b>, after {formatCount(participations, 'exchange')}
-        {!state.clock && ` in run ${state.repetition}`}
-        {when}.
-      </p>
-      <LineChart
-        title="Value by exchange"
-        lines={[{ label, values: history, color: 'var(--series-1)' }]}
-        steps={{ name: 'exchange', first: participations + 1 - history.length }}
-        height={110}
-        fileName={`node ${label}`}
-      />
-      {state.neighbors.length === 0 ? (
-        <p>It has no neighbors now.</p>
-      ) : (
-        <Neighbors
-          rows={listNeighbors(report, node)}
-          columns={picksHighest(state.neighbors) ? WEIGHT_COLUMN : DRAW_COLUMNS}
-          onSelect={onSelect}
-        />
-      )}
-      <p class="quiet">
-        {state.algorithm}
-        {parameters.map(([parameter, setting]) => ` ${parameter}=${setting}`)} at{' '}
-        {report.addresses[node]}
-        {name !== label && `, with the host name ${name}`}
-      </p>
-    </>
-  );
 }

@@ -6,7 +6,6 @@ import {
   type WatchHostsResponse,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { emptyHistory, type LoadedHistory } from '../../calls/history.ts';
-import { followNews } from './news.ts';
 import type { Services } from './node-states.ts';
 
 /** The state received so far from a WatchHosts stream. */
@@ -49,6 +48,5 @@ function withReport(services: Services | null, report: WatchedNodes): Services |
   const before = services?.report ?? null;
   // Each report has the graph. A new object would make the view draw it from scratch, and lose the zoom.
   const isSame = before !== null && equals(GraphPictureSchema, before.graph!, report.graph);
-  const news = followNews(services?.news ?? null, before, report);
-  return { report: isSame ? { ...report, graph: before.graph } : report, before, news };
+  return { report: isSame ? { ...report, graph: before.graph } : report, before };
 }

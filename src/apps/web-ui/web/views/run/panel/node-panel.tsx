@@ -11,7 +11,7 @@ import { useSettled } from '../../../use-settled.ts';
 import type { Position } from '../run-params.ts';
 import { valuesOfNode } from '../stage/shown-values.ts';
 import { describeLoss } from '../words.ts';
-import { Neighbors, NodeSection } from './node-section.tsx';
+import { Draw, Neighbors, NodeSection, TurnWeights } from './node-section.tsx';
 import {
   describeValueChange,
   findRumorChanges,
@@ -201,22 +201,13 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
       ) : partner.isNext ? (
         <>
           <p>No partner was drawn: {choice.derivation}.</p>
-          <details>
-            <summary>The weights in that turn</summary>
-            <p class="derivation">
-              {rows.map((row) => `${row.name}: ${weightText(row)}`).join(', ')}
-            </p>
-          </details>
+          <TurnWeights rows={rows} />
         </>
       ) : choice.draws.length === 0 ? (
         <p>This node asks every neighbor in each turn, so no partner was drawn at random.</p>
       ) : (
         <>
-          <p>
-            It drew from {formatCount(rows.length, 'neighbor')} at random, in proportion to their
-            weights. The selected neighbor had weight {formatNumber(partner.weight)}, a chance of{' '}
-            <b>{percent(partner.chance)}</b> in one draw.
-          </p>
+          <Draw neighbors={rows.length} weight={partner.weight} chance={partner.chance} />
           <details>
             <summary>The draw in numbers</summary>
             <p>

@@ -1,10 +1,12 @@
 /** The parts of the panel of a selected node, which replays and real nodes share. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { formatCount } from '../../../../../../base/text/index.ts';
+import { formatNumber } from '../../../charts/axis.ts';
 import { count } from '../../../format.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll } from '../../../table.tsx';
-import { percent } from './nodes.ts';
+import { percent, weightText } from './nodes.ts';
 import type { PanelState } from './use-panel.ts';
 
 interface NodeSectionProps extends Pick<PanelState, 'found'> {
@@ -34,6 +36,27 @@ export function NodeSection({ name, found, onClose, actions, children }: NodeSec
       </div>
       {children}
     </section>
+  );
+}
+
+/** Says how likely the partner was that a node has drawn. `chance` is from 0 to 1. */
+export function Draw(props: { neighbors: number; weight: number; chance: number }) {
+  return (
+    <p>
+      It drew from {formatCount(props.neighbors, 'neighbor')} at random, in proportion to their
+      weights. The selected neighbor had weight {formatNumber(props.weight)}, a chance of{' '}
+      <b>{percent(props.chance)}</b> in one draw.
+    </p>
+  );
+}
+
+/** Lists the weights that the neighbors had when a node picked one. */
+export function TurnWeights({ rows }: { rows: readonly { name: string; weight: number }[] }) {
+  return (
+    <details>
+      <summary>The weights in that turn</summary>
+      <p class="derivation">{rows.map((row) => `${row.name}: ${weightText(row)}`).join(', ')}</p>
+    </details>
   );
 }
 

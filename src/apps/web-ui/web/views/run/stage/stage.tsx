@@ -3,7 +3,7 @@ import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulati
 import { shortNumber } from '../../../../../../simulator/pictures/film.ts';
 import type { CameraLink } from '../../../graph/camera.ts';
 import { GraphView, type GraphViewProps } from '../../../graph/graph-view.tsx';
-import { ValueLegend } from '../../../graph/legend.tsx';
+import { ValueLegend, type ValueLegendProps } from '../../../graph/legend.tsx';
 import { shortName } from '../../../graph/names.ts';
 import { stateOf, valueText } from '../../../graph/paint.ts';
 import type { Track } from './use-track.ts';
@@ -11,6 +11,7 @@ import type { Track } from './use-track.ts';
 /** What a stage draws. */
 export interface StageTrack
   extends Pick<Track, 'shown' | 'text' | 'exchangeText' | 'endingText'>,
+    Pick<ValueLegendProps, 'states'>,
     Pick<GraphViewProps, 'exchange' | 'flight' | 'flashes'> {
   /** The number of nodes of which the share is taken. The default is all. */
   readonly counted?: number;
@@ -81,6 +82,7 @@ export function Stage(props: StageProps) {
         isRumor={paint.isRumor}
         affected={paint.affected}
         widths={widths}
+        states={track.states}
         hasStates={paint.active !== undefined}
         communities={communities && new Set(Array.from(communities)).size}
       />

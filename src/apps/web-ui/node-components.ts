@@ -1,6 +1,5 @@
-import type { WatchedNodes } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { indexNames } from '../../../../../node/state.ts';
-import { computeBounds } from '../../graph/geometry.ts';
+import type { WatchedNodes } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import { indexNames } from '../../node/state.ts';
 
 /** The nodes that are up, by their indexes, and whether a value can still get from one to another. */
 export interface Components {
@@ -12,7 +11,10 @@ export interface Components {
 }
 
 /** Finds the connected components of the nodes that are up. An exchange works both ways, whoever lists the other. */
-export function findComponents({ nodes, isDown }: WatchedNodes): Components {
+export function findComponents({
+  nodes,
+  isDown,
+}: Pick<WatchedNodes, 'nodes' | 'isDown'>): Components {
   const indexes = indexNames(nodes);
   const up = [...nodes.keys()].filter((node) => !isDown[node]);
   const unseen = nodes.length;
@@ -36,18 +38,4 @@ export function findComponents({ nodes, isDown }: WatchedNodes): Components {
     }
   }
   return { up, hasUnseen, componentOf };
-}
-
-/** Lists the nodes that are up, but outside the largest component that has the minimum. */
-export function listCutOff(report: WatchedNodes): number[] {
-  const { up, componentOf } = findComponents(report);
-  const [minimum] = computeBounds(up.map((node) => report.nodes[node].value));
-  const sizes = new Map<number, number>();
-  for (const component of up.map(componentOf))
-    sizes.set(component, (sizes.get(component) ?? 0) + 1);
-  const [main] = up
-    .filter((node) => report.nodes[node].value === minimum)
-    .map(componentOf)
-    .sort((a, b) => sizes.get(b)! - sizes.get(a)!);
-  return up.filter((node) => componentOf(node) !== main);
 }

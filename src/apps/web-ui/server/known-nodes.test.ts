@@ -2,7 +2,8 @@ import { create } from '@bufbuild/protobuf';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GraphPictureSchema } from '../../../base/gen/gossip/v1/simulation_pb.ts';
-import { createKnownNodes, withoutDownNodes } from './watched-nodes.ts';
+import { listEdgeEndpoints } from '../replay/edges.ts';
+import { createKnownNodes, withoutDownNodes } from './known-nodes.ts';
 
 test('a node keeps its place while it is down, until it is forgotten', async () => {
   const { states, down, report } = createKnownNodes(
@@ -36,6 +37,33 @@ test('the picture stays when a node leaves, although its neighbor no longer list
   down.add('a:1');
   states.set('b:1', { name: 'b', neighbors: [] });
   assert.is((await report()).graph, graph);
+});
+
+test('members appear when another lists them, and go when none does', async () => {
+  const { states, down, report } = createKnownNodes(['a:1', 'b:1'], async (built) =>
+    create(GraphPictureSchema, { names: built.names, ...listEdgeEndpoints(built.graph) }),
+  );
+  const set = (name, others) =>
+    states.set(`${name}:1`, {
+      name,
+      clock: { members: others.length + 1 },
+      neighbors: [...others].map((name) => ({ name })),
+    });
+  const shown = async () => (await report()).graph.names.join('');
+  set('a', 'b');
+  set('b', 'a');
+  assert.is(await shown(), 'ab');
+  set('a', 'bc');
+  const joined = await report();
+  assert.equal([joined.graph.names, joined.graph.targets], [[...'abc'], [1, 2]]);
+  assert.equal(withoutDownNodes(joined).graph.names, [...'ab']);
+
+  down.add('b:1');
+  assert.equal((await report()).isDown, [false, true]);
+  set('a', 'c');
+  assert.is(await shown(), 'ac');
+  down.add('a:1');
+  assert.is(await shown(), 'ab', 'without a node that is up, nothing says who has left');
 });
 
 test.run();
