@@ -3,12 +3,12 @@
 /** How the settings are presented: see setting-texts.ts. */
 export const SETTING_TEXTS = [
   {"name":"factor","column":"factor","phrase":"factor {}"},
-  {"name":"priorPartnerFactor","column":"priorPartnerFactor","phrase":"memory factor {}"},
-  {"name":"weightingParamA","column":"weightingParamA","phrase":"community share {}"},
+  {"name":"priorPartnerFactor","column":"priorPartnerFactor","term":"memory factor","phrase":"memory factor {}"},
+  {"name":"weightingParamA","column":"weightingParamA","term":"community share","phrase":"community share {}"},
   {"name":"favor","column":"favor","phrase":"favors {}"},
   {"name":"aggregate","column":"aggregate","placeInTitles":8,"phrase":"{}","valuePhrases":{"mean":"averaging"}},
   {"name":"protocol","column":"protocol","placeInTitles":1},
-  {"name":"fanOut","column":"fan_out","placeInTitles":6,"phrase":"fan-out {}"},
+  {"name":"fanOut","column":"fan_out","term":"fan-out","placeInTitles":6,"phrase":"fan-out {}"},
   {"name":"interest","column":"interest","placeInTitles":7,"absentText":"interest never lost"},
   {"name":"beta","column":"beta","placeInTitles":3},
   {"name":"gamma","column":"gamma","placeInTitles":4},

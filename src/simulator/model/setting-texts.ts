@@ -1,5 +1,6 @@
 /** How settings are presented to people. The web UI's first chunk includes this module, so it must not import zod. */
 
+import { splitCamelCase } from '../../base/text/index.ts';
 import { SETTING_TEXTS } from './setting-texts.gen.ts';
 
 /** The texts of a setting, or of one of its parts, in the form. They are generated apart, to keep the first chunk small. */
@@ -12,7 +13,7 @@ export interface FormTexts {
 
 /** The part of a setting's declaration that says how to present it. */
 export interface SettingTexts extends FormTexts {
-  /** Its name in titles and figures, such as "MTU". Default: the words of its name. */
+  /** Its name in the form, in titles and in comparisons, such as "MTU". Default: the words of its name. */
   readonly term?: string;
   /** The help topic and the section of the form of a timed setting. `gossip fuzz` accepts all of the network. */
   readonly topic?: 'network' | 'workload';
@@ -66,4 +67,15 @@ export function textsOfSetting(name: string): NamedTexts | undefined {
 /** Returns the texts of the setting with this result column, such as `item_bytes`. */
 export function textsOfColumn(column: string): NamedTexts | undefined {
   return ALL.find((texts) => texts.column === column);
+}
+
+const TERMS = new Map(
+  ALL.flatMap(({ name, column, term }) =>
+    [name, splitCamelCase(name, '_'), column].map((key) => [key, term]),
+  ),
+);
+
+/** Returns the declared term of the setting with this name or column: "fan-out" for `fanOut` and `fan_out`. */
+export function termOf(name: string): string | undefined {
+  return TERMS.get(name);
 }

@@ -288,7 +288,7 @@ export const SETTINGS = {
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
-    label: 'Memory factor',
+    term: 'memory factor',
     phrase: 'memory factor {}',
   },
   weightingParamA: {
@@ -297,7 +297,7 @@ export const SETTINGS = {
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
-    label: 'Community share',
+    term: 'community share',
     phrase: 'community share {}',
   },
   favor: {
@@ -307,7 +307,6 @@ export const SETTINGS = {
     role: 'parameter',
     isInId: false,
     flag: 'side',
-    label: 'Favored neighbors',
     phrase: 'favors {}',
   },
   parameters: {
@@ -341,7 +340,7 @@ export const SETTINGS = {
     modes: TURNS,
     isNodeSetting: true,
     flag: 'k',
-    label: 'Fan-out',
+    term: 'fan-out',
     placeInTitles: 6,
     phrase: 'fan-out {}',
   },

@@ -1,6 +1,6 @@
 /** Finds the parameters that no column shows, although a row cannot be told from the untuned algorithm without them. */
 import { PARAMETER_DEFAULTS } from '../../../simulator/model/notation/setting-defaults.gen.ts';
-import { type Levels, namedLevels } from './variables.ts';
+import { type Levels, labelVariable, namedLevels } from './variables.ts';
 
 const DEFAULTS = namedLevels(PARAMETER_DEFAULTS);
 
@@ -21,5 +21,5 @@ export function isHiddenTuning(name: string, row: Levels, all: readonly Levels[]
 export function listTuning(row: Levels, all: readonly Levels[]): string[] {
   return Object.keys(DEFAULTS)
     .filter((name) => isHiddenTuning(name, row, all))
-    .map((name) => `${name.replaceAll('_', ' ')} ${row[name]}`);
+    .map((name) => `${labelVariable(name)} ${row[name]}`);
 }

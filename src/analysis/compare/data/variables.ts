@@ -5,7 +5,7 @@
 
 import { formatCount, splitCamelCase } from '../../../base/text/index.ts';
 import { FAULT_COLUMNS } from '../../../simulator/model/faults/fault-list.ts';
-import { textsOfColumn } from '../../../simulator/model/setting-texts.ts';
+import { termOf, textsOfColumn } from '../../../simulator/model/setting-texts.ts';
 import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
 import { columnName } from './parse-statistic.ts';
@@ -77,10 +77,15 @@ export interface MeasuredGraphs {
   readonly values: ReadonlyMap<string | null, number | null>;
 }
 
-/** Checks whether a name that the user wrote refers to this variable. The unit suffix is optional. */
-export function matchesName({ name, label, unit }: Variable, written: string): boolean {
+/** Returns the display name of the variable with this column name. The form of the web UI shows the same one. */
+export function labelVariable(name: string): string {
+  return termOf(name) ?? name.replaceAll('_', ' ');
+}
+
+/** Checks whether a name that the user wrote is this variable's column name or its label. */
+export function matchesName({ name, label }: Variable, written: string): boolean {
   const wanted = columnName(written).replace(/^faults_/, '');
-  return wanted === name || (unit !== undefined && wanted === label.replaceAll(' ', '_'));
+  return wanted === name || wanted === label.replaceAll(' ', '_');
 }
 
 /** Returns the parameters keyed by their column names. */

@@ -250,19 +250,19 @@ test('a row that is never behind leaves room for what its rival costs', async ()
 
 test('a row is named with the parameters that differ from their defaults', async () => {
   const rows = `--algorithm default,default_complex_memory ${REDRAWN} --repetitions 100`;
-  const tuned = 'default_complex_memory (prior partner factor 0.001)';
+  const tuned = 'default_complex_memory (memory factor 0.001)';
   const ranking = await compareRows(`${rows} --prior-partner-factor 0.001`, KARATE);
   assert.match(readHeadline(ranking.text), `${tuned} is fastest`);
-  assert.not.match(ranking.text, '; prior partner factor');
+  assert.not.match(ranking.text, '; memory factor');
   const choice = await ask(`${rows} --prior-partner-factor 0.001 --minimize rounds`, KARATE);
   assert.match(choice.headline, `${tuned} has the lowest`);
   const untuned = await ask(`${rows} --prior-partner-factor 0.5`, KARATE);
-  assert.not.match(untuned.text, 'memory (prior');
+  assert.not.match(untuned.text, 'memory (memory factor');
   const shared = await ask(
     `--algorithm default_memory,default_complex_memory --prior-partner-factor 0.001 ${REDRAWN}`,
     KARATE,
   );
-  assert.not.match(shared.text, 'memory (prior');
+  assert.not.match(shared.text, 'memory (memory factor');
 });
 
 test.run();

@@ -14,11 +14,7 @@ import {
 } from '../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatCount } from '../../../base/text/index.ts';
-import {
-  KEPT_ORDER,
-  textsOfColumn,
-  textsOfSetting,
-} from '../../../simulator/model/setting-texts.ts';
+import { KEPT_ORDER, termOf, textsOfColumn } from '../../../simulator/model/setting-texts.ts';
 import { nameTables } from '../../../simulator/model/table-names.ts';
 import { count } from './format.ts';
 
@@ -229,11 +225,11 @@ function fillPhrase(phrase: string, value: string): string {
 
 /** Returns the name of a field in words, without its unit: "probe interval", "fan-out". */
 export function fieldName(name: string): string {
-  const { term } = textsOfColumn(name) ?? textsOfSetting(name) ?? {};
+  const term = termOf(name);
   if (term !== undefined) return term;
   return name
     .replace(/^(property|parameter)_|_(ms|mbit|bytes)$/g, '')
-    .replace(/^(fan|warm)_/, '$1-')
+    .replace(/^warm_/, 'warm-')
     .replaceAll(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`)
     .replaceAll('_', ' ');
 }

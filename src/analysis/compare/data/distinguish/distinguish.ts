@@ -16,6 +16,7 @@ import {
   type Design,
   type Level,
   type Levels,
+  labelVariable,
   type MeasuredGraphs,
   matchesName,
   namedLevels,
@@ -114,7 +115,7 @@ export function distinguish(
     const levels = [...new Set(cells.flatMap((sampleLevels) => sampleLevels[name] ?? []))];
     const isNumeric = levels.every((level) => typeof level === 'number');
     levels.sort(compareLevels);
-    const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
+    const label = labelVariable(name);
     const named = [...tables, ...schedules].filter(([level]) => levels.includes(level));
     const unset = describeDefault(name, cells);
     if (unset !== undefined) named.push(['none', unset]);
