@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { spellOption, spellResource, spellYaml } from '../base/errors/index.ts';
 import { flattenPaths, nestPaths } from '../simulator/model/notation/lists.ts';
 import { spellFlag } from '../simulator/model/notation/to-flags.ts';
-import { INTERFACES } from './interfaces.fixture.ts';
+import { INTERFACES, planArguments } from './interfaces.fixture.ts';
 import { spellLabel } from './web-ui/web/labels.ts';
 
 const BASE = { nodes: 9, repetitions: 2, seed: 1 };
@@ -112,6 +112,36 @@ for (const [name, [spell, foreign]] of Object.entries(LANGUAGES)) {
     assert.ok(count >= 20, `${count} mistakes`);
   });
 }
+
+/** A flag, the same setting with the same text, and the advice. */
+const NOTATIONS = [
+  ['--loss 0,05', { faults: { loss: '0,05' } }, 'if you mean 0.05, write it with a point'],
+  // As a list, these two would be valid.
+  ['--fan-out 1,02', { fanOut: '1,02' }, '"1,02" is not valid'],
+  ['--seed 1,000', { seed: '1,000' }, 'if you mean 1000, write it without a comma'],
+  ['--loss 0,25', { faults: { loss: '0,25' } }, 'if you mean 0.25, write it with a point'],
+  ['--crash 10.0@1', { faults: { crash: { share: 10, at: 1 } } }, 'if you mean 10 %, write 0.1'],
+] as const;
+
+test('a number in another notation is rejected, with the way to write it', async () => {
+  for (const [flag, settings, advice] of NOTATIONS) {
+    for (const { problems } of [
+      await planArguments(`--nodes 9 ${flag}`.split(' ')),
+      await INTERFACES.form({ ...BASE, ...settings }),
+      await INTERFACES.study({ ...BASE, ...settings }),
+    ]) {
+      assert.match(problems[0].text, advice);
+      assert.not.match(problems[0].text, /\[\d+, 0\d/);
+    }
+  }
+  const flags = (line) => planArguments(`--nodes 9 ${line}`.split(' '));
+  assert.match((await flags('--loss 7%')).problems[0].text, 'if you mean 7 %, write 0.07');
+  assert.match(
+    (await flags('--algorithm weighted_factor --factor 1,05')).problems[0].text,
+    'if you mean 1.05',
+  );
+  assert.is((await flags('--loss 0,0.05,0.1 --seed 01,02')).ids.length, 6);
+});
 
 test('the values in a fix can be pasted into code and into YAML', () => {
   const texts = ['source', '50ms', '007', 'true', 'a b', 'a: b', 'a, b', "it's", '#x', 'a\nb', ''];

@@ -28,6 +28,7 @@ import {
   countCombinations,
   expandRange,
   MAX_VALUES,
+  splitValues,
 } from '../model/notation/lists.ts';
 import { unwrapSchema } from '../model/settings.ts';
 
@@ -92,7 +93,9 @@ export function listValues(schema: z.ZodType, given: unknown, at: Position): unk
   if (!Array.isArray(given) || (isList(schema) && !given.some(Array.isArray)))
     return expandItem(schema, given, at);
   if (given.length === 0) throw settingError(at, 'the list is empty: give at least one value');
-  return expandEach(given, at, (item, index) => expandItem(schema, item, inside(at, index)));
+  return expandEach(given, at, (item, index) =>
+    expandItem(schema, item, inside(at, index), given[index - 1]),
+  );
 }
 
 /** Like `flatMap`, but throws as soon as there are too many values: a short list of ranges can stand for millions. */
@@ -109,20 +112,57 @@ export function expandEach(
   return values;
 }
 
-function expandItem(schema: z.ZodType, given: unknown, at: Position): unknown[] {
+function expandItem(
+  schema: z.ZodType,
+  given: unknown,
+  at: Position,
+  previous?: unknown,
+): unknown[] {
   if (schema instanceof z.ZodObject)
     return given === 0 && isFault(at) ? [0] : listMaps(schema.shape, given, at);
   const isNumber = (findNumberSchema(schema) ?? schema) instanceof z.ZodNumber;
   const isAmount = AMOUNTS.includes(FAULT_PATH.exec(at.name)?.[1] ?? '');
+  const hint = isNumber ? suggestNumber(schema, given, previous, isAmount) : '';
   return (isNumber ? listRange(given, at) : [given]).map((value) =>
-    isAmount && value === 0 ? 0 : parseValue(schema, value, at, describeList(value)),
+    isAmount && value === 0 ? 0 : parseValue(schema, value, at, hint + describeList(value)),
   );
+}
+
+/**
+ * Says how to write the valid number that a value probably stands for. Returns '' if there is none.
+ *
+ * @param previous the item before the value in a list, since a decimal comma splits a number in two
+ * @param isAmount whether the value says how many nodes a fault affects, where 10 may mean 10 %
+ */
+function suggestNumber(
+  schema: z.ZodType,
+  given: unknown,
+  previous: unknown,
+  isAmount: boolean,
+): string {
+  if (typeof given !== 'string' && typeof given !== 'number') return '';
+  const isValid = (number: number) => schema.safeParse(number, UNCOMPILED).success;
+  const text =
+    typeof given === 'number' && Number.isInteger(previous) ? `${previous},${given}` : `${given}`;
+  const [, whole, rest, percent] = /^(\d{1,16})[,.]?(\d{0,16})( ?%)?$/.exec(text) ?? [];
+  const number = Number(`${whole}.${rest}`);
+  const share = Number(`${whole}.${rest}e-2`);
+  const hasComma = text.includes(',') && percent === undefined;
+  if (hasComma && !Number.isInteger(number) && isValid(number))
+    return `; if you mean ${number}, write it with a point`;
+  if (hasComma && /^0\d\d$/.test(rest) && isValid(Number(whole + rest)))
+    return `; if you mean ${Number(whole + rest)}, write it without a comma`;
+  const mayBePercent = percent !== undefined || (isAmount && !hasComma);
+  return mayBePercent && share < 1 && isValid(share)
+    ? `; if you mean ${number} %, write ${share}`
+    : '';
 }
 
 /** Says how to write a list, if a value looks like the comma-separated one of a flag. Otherwise returns ''. */
 export function describeList(value: unknown): string {
   const isJoined = typeof value === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(value);
-  return isJoined ? `; write a list as [${value.split(/ *, */).join(', ')}]` : '';
+  const items = isJoined ? splitValues(value) : [];
+  return items.length > 1 ? `; write a list as [${items.join(', ')}]` : '';
 }
 
 /** Returns the integers of a range such as 1..3. Any other value is returned as a list of one. */

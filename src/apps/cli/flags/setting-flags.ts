@@ -6,7 +6,7 @@ import { isList } from '../../../base/schema/index.ts';
 import type { Settings } from '../../../base/schema/record.ts';
 import { toRecord } from '../../../base/schema/record.ts';
 import { toBoolean } from '../../../base/text/index.ts';
-import { expandRange } from '../../../simulator/model/notation/lists.ts';
+import { expandRange, splitValues } from '../../../simulator/model/notation/lists.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import {
   formatSettingHelp,
@@ -208,7 +208,7 @@ function plainFlag(name: string, setting: Setting): Flag {
  */
 function listParser(
   parse: (text: string) => unknown,
-  split: (text: string) => string[] = listFlag,
+  split: (text: string) => string[] = splitValues,
 ) {
   return (text: string): unknown => {
     const items = split(text);
@@ -226,7 +226,7 @@ function repeatable(parse: (text: string) => unknown) {
 
 /** Parses the values of a strategy parameter. Repeating the flag appends to the list. */
 function sweepFlag(text: string, before: readonly unknown[] = []): unknown[] {
-  return [...before, ...listFlag(text).map(toNumber)];
+  return [...before, ...splitValues(text).map(toNumber)];
 }
 
 /** Parses name=value[,value…] into a record of lists. Repeating the flag appends to the lists. */
@@ -238,7 +238,7 @@ function parameterFlag(
   if (!name || !values || others.length > 0) {
     throw new InvalidArgumentError('It must be name=value or name=value,value.');
   }
-  const more = listFlag(values).map(parseParameterValue);
+  const more = splitValues(values).map(parseParameterValue);
   return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
 }
 

@@ -11,6 +11,14 @@ export const RANGE = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/;
 /** Maximum number of values of one setting, and of simulations in a request. Planning each of them takes time. */
 export const MAX_VALUES = 10_000;
 
+/** Matches a comma, except in a number such as 0,05 or 1,000, which as a list would silently mean other values. */
+const LIST_COMMA = /(?<!(?:^|[^\d.])(?:0|[1-9]\d{0,15})),|,(?!0\d)/;
+
+/** Splits the text of a flag or a field into the values that it lists. */
+export function splitValues(text: string): string[] {
+  return text.split(LIST_COMMA).map((item) => item.trim());
+}
+
 /**
  * Expands a range such as 1..3 into its integers. Returns an error message if the range is invalid, or null if the
  * value is not a range.

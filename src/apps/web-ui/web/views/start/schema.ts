@@ -1,3 +1,5 @@
+import { splitValues } from '../../../../../simulator/model/notation/lists.ts';
+
 /** The parts of a JSON schema that form fields are generated from. */
 export interface FieldSchema {
   readonly type?: string;
@@ -80,8 +82,10 @@ export function describeSchemaBounds(schema: FieldSchema): string {
 export function parseValues(schema: FieldSchema, text: string): unknown[] {
   const isNumber = schema.type === 'number' || schema.type === 'integer';
   // Other values can contain spaces, as in "50 ms".
-  const separator = isNumber || schema.enum ? /[,;\s]+/ : ',';
-  const items = schema['x-list'] ? text.replaceAll(/\s+%/g, '%').split(separator) : [text];
+  const splitWords = (item: string) => (isNumber || schema.enum ? item.split(/[;\s]+/) : item);
+  const items = schema['x-list']
+    ? splitValues(text.replaceAll(/\s+%/g, '%')).flatMap(splitWords)
+    : [text];
   return items
     .map((item) => item.trim())
     .filter((item) => item !== '')
