@@ -33,6 +33,7 @@ import { insecureOrigin, RESOLVER_FLAG } from './flows/insecure.ts';
 import { leaving } from './flows/leaving.ts';
 import { comparisonLinked, runLinked } from './flows/links.ts';
 import { live } from './flows/live.ts';
+import { mistakes } from './flows/mistakes.ts';
 import { motion } from './flows/motion.ts';
 import { highestPicks, hostNodes, nodeServices } from './flows/node-services.ts';
 import { overviewAnswer } from './flows/overview-answer.ts';
@@ -69,6 +70,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'best canceled: a search is in the overview, and stops there': bestCanceled,
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,
+  'form mistakes: a message beside the field says what to do': mistakes,
   'form questions: each shows what it needs, and the first fits on the screen': formQuestions,
   'form with all algorithms: it starts those of the command, and compares them': allAlgorithms,
   'form with pairs: a broadcast and a membership protocol are chosen separately': protocolPairs,

@@ -67,7 +67,7 @@ async function withoutAlgorithm(page: Page): Promise<string[]> {
 }
 
 /** Checks that a field is marked as invalid, with a message. */
-async function refused(field: Locator, words: string): Promise<string[]> {
+export async function refused(field: Locator, words: string): Promise<string[]> {
   const said = await field.evaluate((element) => {
     const ids = element.getAttribute('aria-describedby')?.split(' ') ?? [];
     return {

@@ -130,6 +130,9 @@ export function useStream(
 
 /** Returns the message of an error, for users. */
 export function errorText(error: unknown): string {
+  // The browser's words differ, and say nothing: "Failed to fetch", "Load failed".
+  if (error instanceof ConnectError && error.cause instanceof TypeError)
+    return 'Cannot reach the server. Check your connection and that the server is running, then try again.';
   if (error instanceof ConnectError) {
     if (error.code === Code.Internal || error.code === Code.Unknown)
       return `server error: ${error.rawMessage || 'no details'}`;

@@ -12,6 +12,7 @@ import { useClock } from '../../playback/clock.ts';
 import { ROUNDS } from '../../playback/scales.ts';
 import { Timeline } from '../../playback/timeline.tsx';
 import { Select } from '../../select.tsx';
+import { RunNumber } from '../run/panel/run-number.tsx';
 import { selectedParam, watchLink } from '../simulations/selection.ts';
 import { CURVES, computeCurve, curveName } from './curves.ts';
 import {
@@ -90,7 +91,7 @@ function Runs({ executions, params, title, outcome }: RunByRunProps) {
             <b>
               Round {round} of {last}
             </b>
-            <RunChoice run={run} last={executions[0].runs.at(-1)!} onChoose={choose('run')} />
+            <RunNumber run={run} last={executions[0].runs.at(-1)!} onChoose={choose('run')} />
           </p>
         </div>
         <p class="unseen" role="status">
@@ -130,32 +131,6 @@ function usePlayback(params: URLSearchParams, last: number) {
     step: (direction) => setWanted(Math.max(0, Math.min(last, round + direction))),
   });
   return { round, clock };
-}
-
-/** Selects the run to show of all executions. Runs with the same number use the same random draws. */
-function RunChoice({
-  run,
-  last,
-  onChoose,
-}: {
-  run: number;
-  last: number;
-  onChoose: (run: number) => void;
-}) {
-  const choose = (next: number) => next >= 1 && next !== run && onChoose(next);
-  return (
-    <label class="row tight">
-      Run
-      <input
-        type="number"
-        min={1}
-        max={last}
-        value={run}
-        onChange={({ currentTarget }) => choose(Math.trunc(Number(currentTarget.value)))}
-      />
-      of {last}
-    </label>
-  );
 }
 
 /**

@@ -8,7 +8,7 @@ import { createCameraLink } from '../../graph/camera.ts';
 import type { NodePositions } from '../../graph/geometry.ts';
 import { stateOf } from '../../graph/paint.ts';
 import { TitleLine } from '../../name.tsx';
-import { goTo, linkWith, parsePlace, useInUrl } from '../../place.ts';
+import { goTo, linkWith, parsePlace, placeLink, useInUrl } from '../../place.ts';
 import { titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
 import { useSettled } from '../../use-settled.ts';
@@ -79,7 +79,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const said = [track?.text, track?.exchangeText, track?.endingText];
   const statusText = useSettled(said.filter(Boolean).join('; '), 600);
 
-  if (track === null) return <RunPlaceholder known={known} nodes={names.length} />;
+  if (track === null) return <RunPlaceholder known={known} nodes={names.length} run={run} />;
   const view = { picture, places, communities, selected, link, sizes: sized.sizes };
   return (
     <div class={isOpen ? 'run-screen with-panel' : 'run-screen'}>
@@ -151,9 +151,24 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
 }
 
 /** The placeholder for a run that is still loading or cannot be loaded. */
-function RunPlaceholder({ known, nodes }: { known: LoadedHistory; nodes: number }) {
+function RunPlaceholder({
+  known,
+  nodes,
+  run,
+}: {
+  known: LoadedHistory;
+  nodes: number;
+  run: RunParams;
+}) {
   const { beginning } = known.decoder;
-  if (known.error !== undefined) return <p class="notice wrong">{known.error}</p>;
+  if (known.error !== undefined) {
+    return (
+      <p class="notice">
+        <span class="wrong">{known.error}</span>{' '}
+        <a href={placeLink('simulations', { simulation: run.folder })}>See which runs there are</a>
+      </p>
+    );
+  }
   if (beginning !== null && beginning.nodes !== nodes) {
     return (
       <p class="notice wrong">

@@ -1,6 +1,6 @@
 import { impliesRumor, listProtocolNames, type Offer } from './applicable.ts';
 import { CONTROL, type Form } from './form.ts';
-import { DOWN, isSearchField } from './search.ts';
+import { DOWN, DOWN_LABEL, isSearchField } from './search.ts';
 
 /** A question that a simulation can answer. It decides what the form fills in, and what it unfolds. */
 export interface Question extends Pick<Form, 'algorithms' | 'fields'> {
@@ -30,7 +30,7 @@ export const BEST: Question = {
     },
     'faults.loss': { help: 'For example, 0.05 or 5 %.' },
     [DOWN]: {
-      label: 'Share of nodes that are down',
+      label: DOWN_LABEL,
       help: 'For example, 0.1. Each run selects other nodes, which are down throughout.',
     },
     seed: { help: 'The same seed gives the same answer.' },

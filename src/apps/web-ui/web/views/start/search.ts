@@ -2,6 +2,7 @@
 import { CONDITIONS } from '../../../../../analysis/best/public.ts';
 import { chooseCluster } from '../../../../../analysis/best/running-cluster.ts';
 import { toYaml } from '../../../../../simulator/requests/to-yaml.ts';
+import { spellLabel } from '../../labels.ts';
 import type { Applicable } from './applicable.ts';
 import { type Form, NO_GRAPH } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
@@ -9,6 +10,8 @@ import { createFormSettings, type FormSettings } from './settings.ts';
 
 /** The field for the share of nodes that are down all along. */
 export const DOWN = 'faults.crash.share';
+/** Its label in a search, where nothing crashes during a run. */
+export const DOWN_LABEL = 'Share of nodes that are down';
 
 /** The conditions whose controls are made for comparisons, or would show another default than the search has. */
 const ONLY_IN_COMMAND = ['protocol', 'nodeTable', 'redraw', 'faults'];
@@ -55,6 +58,8 @@ export function createSearchSettings(form: Form, applicable: Applicable): FormSe
       fields: { ...fields, 'faults.crash.at': fields[DOWN] ? '1' : '' },
     },
     { ...applicable, fields: { ...applicable.fields, 'faults.crash.at': {} } },
+    1,
+    (setting, entry) => (setting === DOWN ? `"${DOWN_LABEL}"` : spellLabel(setting, entry)),
   );
   if (graph?.kind !== 'generated') return made;
   return { ...made, yaml: toYaml([], [generatedResource(graph)]) };

@@ -2,7 +2,7 @@
  * Turns a form into the settings of a request, and into the command with the same effect. What no flag can
  * express goes into a YAML file that both use.
  */
-import { GossipError, spellError } from '../../../../../base/errors/index.ts';
+import { GossipError, type Spelling, spellError } from '../../../../../base/errors/index.ts';
 import { type Settings, toRecord } from '../../../../../base/schema/record.ts';
 import {
   countCombinations,
@@ -42,17 +42,19 @@ const NO_SETTINGS = { settings: {}, flags: [], yaml: '' };
  * Returns what a form starts.
  *
  * @param graphsInFile how many graphs the file of the selected graph has
+ * @param spell how messages name the controls
  */
 export function createFormSettings(
   form: Form,
   applicable: Applicable,
   graphsInFile = 1,
+  spell: Spelling = spellLabel,
 ): FormSettings {
   let given: ReturnType<typeof readFields>;
   try {
     given = readFields(form, applicable);
   } catch (error) {
-    return { ...NO_SETTINGS, problems: toProblems(error) };
+    return { ...NO_SETTINGS, problems: toProblems(error, spell) };
   }
   const toSettings = (entries: typeof given = []) => nestPaths(Object.fromEntries(entries));
   const all = toSettings(given);
@@ -63,7 +65,7 @@ export function createFormSettings(
   };
   const problems = [
     ...(form.graph === null ? [createProblem('spec.graphSelector', 'Choose a graph.')] : []),
-    ...checkRequest({ ...all, ...algorithms, name }),
+    ...checkRequest({ ...all, ...algorithms, name }, spell),
   ];
   if (problems.length > 0) return { ...NO_SETTINGS, problems };
 
@@ -125,7 +127,7 @@ function readParameters(form: Form, { parameters }: Applicable): Settings {
 }
 
 /** Finds the problems that need no server. */
-function checkRequest(settings: Settings): ServerProblem[] {
+function checkRequest(settings: Settings, spell: Spelling): ServerProblem[] {
   try {
     const { lists } = parseRequest(settings);
     const count = countCombinations(lists);
@@ -134,13 +136,13 @@ function checkRequest(settings: Settings): ServerProblem[] {
     const text = `The lists have ${count} combinations. Enter at most ${MAX_COMBINATIONS}, or use the command gossip run.`;
     return [createProblem(`spec.${field}`, text)];
   } catch (error) {
-    return toProblems(error);
+    return toProblems(error, spell);
   }
 }
 
-function toProblems(error: unknown): ServerProblem[] {
+function toProblems(error: unknown, spell: Spelling): ServerProblem[] {
   if (!(error instanceof GossipError)) throw error;
-  const spelled = spellError(error, spellLabel);
+  const spelled = spellError(error, spell);
   return [spelled, ...spelled.others].map(({ field, words }) => createProblem(field ?? '', words));
 }
 

@@ -7,12 +7,13 @@ import {
 } from '../../../../../../hosts/converters/enums.ts';
 import { KEPT_ORDER } from '../../../../../../simulator/model/setting-texts.ts';
 import { useServer } from '../../../calls/server.ts';
-import { count, timestampText } from '../../../format.ts';
+import { timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
 import { Select } from '../../../select.tsx';
 import { epidemicOf, isRunningCluster } from '../../../simulation-titles.ts';
 import type { RunParams } from '../run-params.ts';
 import { formatRerunCommand } from '../words.ts';
+import { RunNumber } from './run-number.tsx';
 
 export interface AboutRunProps {
   readonly about: GetSimulationResponse;
@@ -93,21 +94,7 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
           >
             ◀
           </button>
-          <label>
-            Run{' '}
-            <input
-              type="number"
-              class="run-number"
-              min={1}
-              max={runs}
-              value={run.run}
-              onChange={(event) => {
-                const { valueAsNumber } = event.currentTarget;
-                if (valueAsNumber >= 1) choose({ run: `${Math.trunc(valueAsNumber)}` });
-              }}
-            />
-            {runs !== undefined && ` of ${count(runs)}`}
-          </label>
+          <RunNumber run={run.run} last={runs} onChoose={(next) => choose({ run: `${next}` })} />
           <button
             type="button"
             aria-label="Next run"
