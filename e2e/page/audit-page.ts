@@ -12,7 +12,7 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 /** Axe checks both widths and both color schemes, which are all that can cause problems. */
 const AXE_SEES = ['390-dark', '1440-light'];
 /** Time for the page to adapt to a width or color scheme, in milliseconds. */
-const REST = 400;
+export const REST = 400;
 
 /**
  * Takes screenshots of a state, wide and narrow, light and dark. Returns its problems: serious ones of axe, and a page
@@ -29,17 +29,28 @@ export async function auditPage({ page }: Tab, name: string): Promise<string[]> 
       const file = join(PICTURES, `${name}-${width}-${colorScheme}.png`);
       await page.screenshot({ path: file, fullPage: true, animations: 'disabled' });
       const where = `${name}, ${width} pixels, ${colorScheme}`;
-      const over = await page.evaluate(
-        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-      );
-      if (over > 0) wrong.push(`${where}: ${over} pixels are outside on the right`);
-      if (!AXE_SEES.includes(`${width}-${colorScheme}`)) continue;
-      for (const { id, impact, nodes } of await objections({ page })) {
-        wrong.push(`${where}: axe: ${impact}: ${id}: ${nodes[0].html.slice(0, 200)}`);
-      }
+      const problems = await findProblems({ page }, AXE_SEES.includes(`${width}-${colorScheme}`));
+      wrong.push(...problems.map((problem) => `${where}: ${problem}`));
     }
   }
   return wrong;
+}
+
+/** Returns the problems at the current size and color scheme: a page that is too wide, and optionally those of axe. */
+export async function findProblems(
+  { page }: Pick<Tab, 'page'>,
+  withAxe: boolean,
+): Promise<string[]> {
+  const over = await page.evaluate(
+    () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+  );
+  const violations = withAxe ? await objections({ page }) : [];
+  return [
+    ...(over > 0 ? [`${over} pixels are outside on the right`] : []),
+    ...violations.map(
+      ({ id, impact, nodes }) => `axe: ${impact}: ${id}: ${nodes[0].html.slice(0, 200)}`,
+    ),
+  ];
 }
 
 /** Returns the tables, and their cells, that are cut off at 1280 pixels. The tab is wide again afterwards. */

@@ -46,6 +46,7 @@ import { rolloutAnswer } from './flows/rollout-answer.ts';
 import { runningCluster } from './flows/running-cluster.ts';
 import { node, scrub, scrubExchanges } from './flows/scrub.ts';
 import { playgroundChoices, servedPlayground } from './flows/served-playground.ts';
+import { smallScreens } from './flows/small-screens.ts';
 import { stepFetchHandlers, stepKept, stepThousand } from './flows/stepping.ts';
 import { broadcastTask, crashTask } from './flows/tasks.ts';
 import {
@@ -71,6 +72,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,
   'form mistakes: a message beside the field says what to do': mistakes,
+  'small screens: every graph has 200 px, and no result is covered': smallScreens,
   'form questions: each shows what it needs, and the first fits on the screen': formQuestions,
   'form with all algorithms: it starts those of the command, and compares them': allAlgorithms,
   'form with pairs: a broadcast and a membership protocol are chosen separately': protocolPairs,

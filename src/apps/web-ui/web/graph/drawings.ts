@@ -39,7 +39,7 @@ interface DrawingState {
   readonly textOf: (node: number) => string;
   readonly valueTextOf: (node: number) => string | null;
   /** The height at the bottom that names leave to the legend, in pixels. */
-  readonly footroom: number;
+  readonly footroom: () => number;
 }
 
 /** Creates the 2D canvas layers of a graph. */
@@ -84,7 +84,7 @@ export function createDrawings(
   function writeNames(): void {
     const discs = listNamedDiscs(renderer, picture.names, order, marks, style, valueTextOf);
     const { width, height } = renderer.getDimensions();
-    const size = { width, height: Math.max(0, height - footroom) };
+    const size = { width, height: Math.max(0, height - footroom()) };
     areNamesShown = discs.length > 0;
     const { exchange } = marks;
     const arrow = exchange

@@ -15,6 +15,7 @@ import {
   type NodePositions,
   nodeAt,
   PADDING,
+  readHeadroom,
 } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Marks } from './overlay.ts';
@@ -48,10 +49,8 @@ export interface DrawnGraph {
   end(): void;
 }
 
-/** The callbacks and layout options of a drawn graph. */
+/** The callbacks of a drawn graph. */
 export interface DrawnGraphOptions {
-  /** The height reserved for text above the graph, in pixels. */
-  readonly headroom: number;
   /** Called with the node that was clicked, or with null if the background was clicked. */
   readonly picked: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. */
@@ -72,7 +71,7 @@ export function drawGraph(
   element: HTMLElement,
   picture: GraphPicture,
   paint: Paint,
-  { picked, textOf, valueTextOf, headroom }: DrawnGraphOptions,
+  { picked, textOf, valueTextOf }: DrawnGraphOptions,
 ): DrawnGraph {
   let theme = resolveGraphTheme();
   const style: DiscStyle = { paint, colors: theme.nodes, ground: theme.ground };
@@ -95,8 +94,9 @@ export function drawGraph(
     nodeProgramClasses: { disc: discs.programClass },
     nodeHoverProgramClasses: { disc: NoDiscs },
   });
+  let headroom = readHeadroom(element);
   const fit = () => renderer.setCustomBBox(computeViewBox(places, element.clientHeight, headroom));
-  if (headroom > 0) fit();
+  fit();
   renderer.setGraph(graph);
   const drawings = createDrawings(renderer, picture, {
     style,
@@ -104,7 +104,7 @@ export function drawGraph(
     theme: () => theme,
     textOf,
     valueTextOf,
-    footroom: headroom > 0 ? FOOTROOM : 0,
+    footroom: () => (headroom > 0 ? FOOTROOM : 0),
   });
   // Draw the layers once now, because sigma's first render happened before the `afterRender` listener could be
   // attached.
@@ -168,7 +168,7 @@ export function drawGraph(
     place(next) {
       places = next;
       drawings.place(next);
-      if (headroom > 0) fit();
+      fit();
       graph.updateEachNodeAttributes(
         (_, data) => ({ ...data, x: next.x[data.node], y: -next.y[data.node] }),
         { attributes: ['x', 'y'] },
@@ -185,7 +185,8 @@ export function drawGraph(
     resize() {
       if (element.offsetWidth === fitted.width && element.offsetHeight === fitted.height) return;
       fitted = renderer.resize().getDimensions();
-      if (headroom > 0) fit();
+      headroom = readHeadroom(element);
+      fit();
       resizeNodes();
     },
     camera: renderer.getCamera(),

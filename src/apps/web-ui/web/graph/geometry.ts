@@ -105,6 +105,11 @@ export const PADDING = 28;
  */
 export const FOOTROOM = 44;
 
+/** Returns the height that the styles reserve for text on top of a graph, in pixels. It depends on the layout. */
+export function readHeadroom(element: Element): number {
+  return Number.parseFloat(getComputedStyle(element).getPropertyValue('--headroom')) || 0;
+}
+
 /**
  * Returns the bounding box to fit into a viewport of `height` pixels. It covers all nodes, plus `headroom` pixels of
  * space above them.

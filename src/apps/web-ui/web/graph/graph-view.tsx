@@ -7,7 +7,7 @@ import { resolveGraphTheme } from './colors.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
 import type { Flash } from './flashes.ts';
 import type { Flight } from './flight.ts';
-import { LARGE_GRAPH, type NodePositions } from './geometry.ts';
+import { LARGE_GRAPH, type NodePositions, readHeadroom } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Paint } from './paint.ts';
 import type { NeighborPick } from './picks.ts';
@@ -33,8 +33,6 @@ export interface GraphViewProps {
   readonly flashes?: readonly Flash[] | null;
   /** The exchange to highlight, as an arrow from its initiator to its partner. */
   readonly exchange?: { readonly initiator: number; readonly partner: number } | null;
-  /** The height reserved for text above the graph, in pixels. */
-  readonly headroom?: number;
   /** The messages in flight, or null if there are none. */
   readonly flight?: Flight | null;
   /**
@@ -82,7 +80,6 @@ export function GraphView(props: GraphViewProps) {
         if (isDisposed) return;
         try {
           current = drawGraph(element, picture, latest.current.paint, {
-            headroom: latest.current.headroom ?? 0,
             picked: (node) => latest.current.onSelect?.(node),
             textOf: (node) =>
               latest.current.textOf?.(node) ?? shortName(picture.names[node] ?? `${node}`),
@@ -158,7 +155,7 @@ export function GraphView(props: GraphViewProps) {
         onKeyDown={onKeyDown}
       />
       {drawn === null && problem === null && picture.x.length > LARGE_GRAPH && (
-        <StaticPreview picture={picture} paint={paint} headroom={props.headroom} />
+        <StaticPreview picture={picture} paint={paint} />
       )}
       {problem !== null && (
         <p class="graph-problem" role="status">
@@ -174,20 +171,16 @@ export function GraphView(props: GraphViewProps) {
 }
 
 /** A static image that is shown until WebGL has drawn the graph. */
-function StaticPreview({
-  picture,
-  paint,
-  headroom = 0,
-}: Pick<GraphViewProps, 'picture' | 'paint' | 'headroom'>) {
+function StaticPreview({ picture, paint }: Pick<GraphViewProps, 'picture' | 'paint'>) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
     const element = canvas.current!;
     const image = new ImageData(element.clientWidth || 1, element.clientHeight || 1);
-    drawStill(image, picture, paint, resolveGraphTheme(), headroom);
+    drawStill(image, picture, paint, resolveGraphTheme(), readHeadroom(element));
     Object.assign(element, { width: image.width, height: image.height });
     // `willReadFrequently` keeps the canvas in main memory, so that drawing it does not wait for the GPU.
     element.getContext('2d', { willReadFrequently: true })?.putImageData(image, 0, 0);
-  }, [picture, paint, headroom]);
+  }, [picture, paint]);
   return <canvas class="graph-still" ref={canvas} />;
 }
 

@@ -132,9 +132,9 @@ export const ROUND_LESSONS: readonly Lesson[] = [
     text: (
       <>
         <p>
-          Calling the same neighbor twice is often a waste. On the right, nodes remember whom they
-          called, and prefer other neighbors next time. Everything else is the same, even the random
-          numbers.
+          Calling the same neighbor twice is often a waste. In the second graph, nodes remember whom
+          they called, and prefer other neighbors next time. Everything else is the same, even the
+          random numbers.
         </p>
         <p>
           This memory needs no knowledge of the network, since a node only looks at its own past
@@ -164,12 +164,13 @@ export const ROUND_LESSONS: readonly Lesson[] = [
     text: (
       <>
         <p>
-          What is a round? On the left, nodes take turns, and each exchange takes effect
+          What is a round? In the first graph, nodes take turns, and each exchange takes effect
           immediately. A rumor can travel several steps within one round.
         </p>
         <p>
-          On the right, all nodes call at the same time, and what they hear takes effect in the next
-          round. Results of two studies are comparable only if both use the same order of turns.
+          In the second graph, all nodes call at the same time, and what they hear takes effect in
+          the next round. Results of two studies are comparable only if both use the same order of
+          turns.
         </p>
       </>
     ),

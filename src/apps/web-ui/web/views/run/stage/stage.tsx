@@ -35,9 +35,6 @@ export interface StageProps
   readonly widths?: string;
 }
 
-/** The height of the text above the graph, in pixels. */
-const HEADROOM = 110;
-
 /** Shows the graph at one moment of a run, below a header that reports the run's progress. */
 export function Stage(props: StageProps) {
   const { picture, track, children, communities, widths, ...view } = props;
@@ -54,7 +51,6 @@ export function Stage(props: StageProps) {
         valueTextOf={paint.isRumor ? undefined : valueTextOf}
         {...view}
         picture={picture}
-        headroom={HEADROOM}
         paint={paint}
         label={`The graph ${picture.name}: ${text}`}
         communities={communities}
