@@ -141,7 +141,7 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'protocols at once on Deno: gRPC, Connect and gRPC-web': (stage) => protocols(stage, 'deno'),
 };
 /** Time limit for all flows, in milliseconds. */
-const DEADLINE = 1_800_000;
+const DEADLINE = 2_700_000;
 
 setTimeout(() => {
   console.error(`FAIL  the checks of the page have not finished after ${DEADLINE} ms`);

@@ -49,7 +49,7 @@ async function startOffline({ page, context, complaints }: Tab): Promise<string[
   await page.getByRole('link', { name: 'View runs' }).waitFor();
   // The browser logs each request that fails.
   complaints.splice(0, Infinity, ...complaints.filter((text) => !text.includes('net::ERR_')));
-  return /^Cannot reach the server.* try again/.test(said) ? [] : [`Start, offline: ${said}`];
+  return /^cannot reach the server.* try again/i.test(said) ? [] : [`Start, offline: ${said}`];
 }
 
 async function missingRun({ page }: Tab): Promise<string[]> {

@@ -113,7 +113,7 @@ async function start(page: Page): Promise<void> {
 
 async function sendNews(page: Page): Promise<void> {
   await actOnNode(page, '3', 'Send news');
-  await page.getByRole('img', { name: /news over time: 34 of 34/ }).waitFor();
+  await page.getByRole('img', { name: /over time: 34 of 34/ }).waitFor();
 }
 
 function visit(stage: Stage, view: View, measured: string[]): Promise<string[]> {

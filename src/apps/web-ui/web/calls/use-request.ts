@@ -132,7 +132,7 @@ export function useStream(
 export function errorText(error: unknown): string {
   // The browser's words differ, and say nothing: "Failed to fetch", "Load failed".
   if (error instanceof ConnectError && error.cause instanceof TypeError)
-    return 'Cannot reach the server. Check your connection and that the server is running, then try again.';
+    return 'cannot reach the server: check your connection and that the server is running, then try again';
   if (error instanceof ConnectError) {
     if (error.code === Code.Internal || error.code === Code.Unknown)
       return `server error: ${error.rawMessage || 'no details'}`;
