@@ -34,6 +34,7 @@ export {
 } from './resource/graph-resource.ts';
 export { originSpec } from './resource/origin.ts';
 export type { MemoryBudget } from './resource/requested-graph.ts';
+export { toCompactResource } from './resource/to-compact-resource.ts';
 export {
   type GraphResource,
   toGeneratedResource,

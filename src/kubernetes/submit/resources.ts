@@ -2,14 +2,7 @@ import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { inputError, msg, setting } from '../../base/errors/index.ts';
 import { locateProgramFile } from '../../base/runtime/index.ts';
-import { sourceHash } from '../../graph/content-hash.ts';
-import {
-  fieldError,
-  type GraphResource,
-  parseGraphResource,
-  toGeneratedResource,
-  toGraphResource,
-} from '../../graph/formats/index.ts';
+import { fieldError, type GraphResource, toCompactResource } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { simulationSpec } from '../../simulator/model/settings.ts';
 import type { SimulationPlan } from '../../simulator/plan/index.ts';
@@ -28,8 +21,6 @@ const API_VERSION = 'gossip.io/v1';
 const MAX_GRAPH_BYTES = 1.4 * 2 ** 20;
 /** Maximum length of a Simulation's name that the API server accepts. */
 const MAX_NAME_LENGTH = 63;
-/** Minimum size of a serialized edge, in bytes: a space and a digit. */
-const MIN_EDGE_BYTES = 2;
 
 /**
  * Converts a graph to a Graph resource for the cluster. The resource for a generated graph contains only the
@@ -38,21 +29,9 @@ const MIN_EDGE_BYTES = 2;
  * @throws GossipError `input` if the graph is too large for a cluster
  */
 export function toClusterGraph(source: GraphSource): GraphResource {
-  const generated = toGeneratedResource(source);
-  if (generated !== null && reproducesGraph(source, generated)) return generated;
-  if (source.graph.edgeCount * MIN_EDGE_BYTES > MAX_GRAPH_BYTES) throw tooLargeError(source);
-  const resource = toGraphResource(source);
-  if (Buffer.byteLength(JSON.stringify(resource)) > MAX_GRAPH_BYTES) throw tooLargeError(source);
+  const resource = toCompactResource(source, MAX_GRAPH_BYTES);
+  if (resource === null) throw tooLargeError(source);
   return resource;
-}
-
-/**
- * Whether `resource` generates exactly the graph in `source`. This must be checked because a graph file may record
- * generator parameters that do not match its content.
- */
-function reproducesGraph(source: GraphSource, resource: GraphResource): boolean {
-  const read = parseGraphResource(resource, source.file, () => undefined);
-  return sourceHash(read) === sourceHash(source);
 }
 
 function tooLargeError({ name, file, graph }: GraphSource): Error {
