@@ -31,7 +31,9 @@ const MAX_OVERRUN = 10;
 /** The range of the number of new runs of each finalist. */
 export const NEW_RUNS = { min: 10, max: 200 };
 
-const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+/** Adds up costs. */
+export const sum = (values: readonly number[]): number =>
+  values.reduce((total, value) => total + value, 0);
 
 /** Returns what the exchanges of one round cost. */
 function costOfExchanges({ graphs: [{ source }], behavior, algorithm }: SimulationPlan): number {
@@ -102,12 +104,17 @@ export function planBudget(
   return effort * usual;
 }
 
+/** Returns what one new run of each plan costs, `default` first. Each has its own earlier rounds. */
+export function costOfNewRun(plans: readonly SimulationPlan[], rounds: number): number {
+  return costOfEach(plans, rounds) + sum(plans.map(costOfEarlierRounds));
+}
+
 /** Returns how many runs of each plan, `default` first, a budget buys, within `NEW_RUNS`. */
 export function countNewRuns(
   plans: readonly SimulationPlan[],
   rounds: number,
   budget: number,
 ): number {
-  const cost = costOfEach(plans, rounds) + sum(plans.map(costOfEarlierRounds));
+  const cost = costOfNewRun(plans, rounds);
   return Math.max(NEW_RUNS.min, Math.min(NEW_RUNS.max, Math.floor(budget / cost)));
 }

@@ -11,11 +11,12 @@ import { countFloodingRounds } from '../../simulator/engine/rounds/flooding.ts';
 import { warnOfStrategy } from '../../simulator/plan/notices.ts';
 import { plannedSetup, type SimulationPlan } from '../../simulator/plan/plan.ts';
 import { knowledge } from '../../strategies/describe-strategy.ts';
-import { costOf, countNewRuns, planBudget } from './budget.ts';
+import { costOf, costOfNewRun, countNewRuns, planBudget, sum } from './budget.ts';
 import { isInPool, rateKnowledge, toParameterSettings } from './candidates.ts';
 import { adviseOnUnfinished } from './conditions.ts';
+import { createSearchProgress, guessLaterStages } from './progress.ts';
 import type { Candidate, Race, Search } from './public.ts';
-import { LEVEL, type RaceRules, race } from './race.ts';
+import { LEVEL, type RaceResult, type RaceRules, race } from './race.ts';
 import { countTrialsPerCluster } from './shared-clusters.ts';
 import {
   countUnfinished,
@@ -26,8 +27,11 @@ import {
   type Trials,
 } from './trials.ts';
 
-/** The shares of the budget for the races of two of the rows, and for the new runs. */
-const SHARE = { blind: 0.2, original: 1, confirmation: 0.2 };
+/** The share of the budget for each race, in the order in which they run. */
+const SHARE: Readonly<Record<Race, number>> = { best: 1, bestKnowingNothing: 0.2, bestOriginal: 1 };
+const RACES = Object.keys(SHARE) as Race[];
+/** The share of the budget for the new runs. */
+const CONFIRMATION_SHARE = 0.2;
 const PILOT_RUNS = 8;
 /** Trials end after this many times the rounds of the longest pilot run. */
 const LIMIT_FACTOR = 4;
@@ -38,7 +42,7 @@ export const MAX_EFFORT = 1000;
 export interface SearchOptions extends TrialExecution {
   /** Multiplies the budget. */
   readonly effort: number;
-  /** Called with each further percent of the budget that is spent. The search can end before it reaches 100. */
+  /** Called with each further percent of the estimated time. It stays below 100, because the new runs take the rest. */
   readonly onPercent?: (percent: number) => void;
 }
 
@@ -97,28 +101,40 @@ export async function searchBest(
     options.effort,
   );
 
-  let spent = 0;
-  let percent = 0;
-  function spend(plan: SimulationPlan, { rounds }: Trial): void {
-    spent += costOf(plan, rounds);
-    const share = Math.min(1, spent / budget / (1 + SHARE.blind + SHARE.original));
-    for (; percent + 1 <= 100 * share; percent++) options.onPercent?.(percent + 1);
-  }
+  const progress = createSearchProgress(options.onPercent ?? (() => {}));
+  const spend = (plan: SimulationPlan) => progress.spend(costOf(plan, usualRounds));
   const trials = createTrials(options, spend, countTrialsPerCluster);
   const rules = createRules(trials, baseline, usualRounds);
-  const listPool = (name: Race) =>
-    entrants.filter(({ candidate, plan }) =>
+  // The finalists are not known yet. The last candidates learn, as winners usually do.
+  const likely = [baseline, ...entrants.slice(-RACES.length)].map(({ plan }) => plan);
+  const newRuns =
+    countNewRuns(likely, usualRounds, CONFIRMATION_SHARE * budget) *
+    costOfNewRun(likely, usualRounds);
+  let perRace: number | undefined;
+  const races = {} as Record<Race, RaceResult<Entrant>>;
+  for (const [index, name] of RACES.entries()) {
+    const pool = entrants.filter(({ candidate, plan }) =>
       isInPool(name, candidate, knowledge(plan.algorithm.strategy)),
     );
-  const races = {
-    best: await race(listPool('best'), budget, rules),
-    bestKnowingNothing: await race(listPool('bestKnowingNothing'), SHARE.blind * budget, rules),
-    bestOriginal: await race(listPool('bestOriginal'), SHARE.original * budget, rules),
-  };
+    const laterRaces = sum(RACES.slice(index + 1).map((later) => SHARE[later]));
+    races[name] = await race(pool, SHARE[name] * budget, {
+      ...rules,
+      draw(alive, runs) {
+        const countNew = ({ plan }: Entrant) =>
+          Math.max(0, runs - (trials.known.get(plan)?.length ?? 0));
+        const work = sum(alive.map((entrant) => countNew(entrant) * rules.cost(entrant)));
+        perRace ??= guessLaterStages(budget, work);
+        // A race is nearly over when few entrants are left.
+        const inThisRace = SHARE[name] * (1 - 1 / alive.length);
+        progress.beginStage(work, (inThisRace + laterRaces) * perRace + newRuns);
+        return rules.draw(alive, runs);
+      },
+    });
+  }
   const finalists = [...new Set([baseline, ...Object.values(races).map(({ winner }) => winner)])];
 
   const plans = finalists.map(({ plan }) => ({ ...plan, maxRounds }));
-  const repetitions = countNewRuns(plans, usualRounds, SHARE.confirmation * budget);
+  const repetitions = countNewRuns(plans, usualRounds, CONFIRMATION_SHARE * budget);
   const flooding = countFloodingRounds(
     plannedSetup(basePlan, basePlan.graphs[0]),
     repetitions,
@@ -131,7 +147,7 @@ export async function searchBest(
   return {
     finalists: finalists.map(({ candidate }, index) => ({
       ...candidate,
-      won: (Object.keys(races) as Race[]).filter((name) => races[name].winner === finalists[index]),
+      won: RACES.filter((name) => races[name].winner === finalists[index]),
       shuffledSpeedUp: isOrdered && index > 0 ? means[0] / means[index] : null,
     })),
     repetitions,

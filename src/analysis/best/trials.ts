@@ -52,7 +52,7 @@ export interface Trials {
 /** Creates trials of plans with the same graph and seed. `onTrial` is called after each run. */
 export function createTrials(
   { executors, measurer, hasThreads = false, doWork = (work) => work(), signal }: TrialExecution,
-  onTrial: (plan: SimulationPlan, trial: Trial) => void = () => {},
+  onTrial: (plan: SimulationPlan) => void = () => {},
   countPerCluster: (plan: SimulationPlan) => number = () => 1,
 ): Trials {
   const known = new Map<SimulationPlan, Trial[]>();
@@ -75,7 +75,7 @@ export function createTrials(
       const { rounds, converged, cutOff } = result as RunResult;
       const trial = { rounds, isFinished: converged || cutOff > 0 };
       trials[repetition - FIRST_REPETITION] = trial;
-      onTrial(plan, trial);
+      onTrial(plan);
       signal?.throwIfAborted();
     });
   }
