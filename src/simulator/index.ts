@@ -29,7 +29,7 @@ export { createDrawer, type Drawer } from './record/pictures.ts';
 export { type RecordedExecution, recordedExecution } from './record/recorded-execution.ts';
 export { createRecorder, readRow } from './record/recorder.ts';
 export { formatExportCsv } from './record/rows.ts';
-export { graphText, readCode } from './record/sources.ts';
+export { graphText, MAX_STORED_GRAPH_BYTES, readCode } from './record/sources.ts';
 export { executeRun, type OnRound } from './run/executors/execute-run.ts';
 export { createExecutor, type Executor, type RunSetup } from './run/executors/executor.ts';
 export {

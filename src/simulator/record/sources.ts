@@ -10,7 +10,7 @@ import type { SimulationPlan } from '../plan/index.ts';
 import { codeObjects, csvField, graphKey, nodesKey } from '../results/index.ts';
 
 /** Maximum size of a serialized graph that is stored with its simulation, in bytes. */
-const MAX_STORED_GRAPH_BYTES = 2 ** 20;
+export const MAX_STORED_GRAPH_BYTES = 2 ** 20;
 /** A lower bound on the size of an edge in a serialized graph: each edge takes at least a space and a digit. */
 const MIN_BYTES_PER_EDGE = 2;
 

@@ -17,6 +17,7 @@ import {
   type RunRow,
   simulationFolder,
 } from '../../../simulator/results/index.ts';
+import { isSearchKey, parseSearch } from '../searches.ts';
 import { runOfKey } from '../stored-run.ts';
 import { parseSummary } from '../summary.ts';
 import { readArchive } from './archive.ts';
@@ -63,7 +64,8 @@ export async function simulationInArchive(
     }
   }
   const keys = [...sizes.keys()];
-  const simulation = { ...inferSimulation(file, keys, manifest), keys };
+  const ownKeys = keys.filter((key) => !isSearchKey(key));
+  const simulation = { ...inferSimulation(file, ownKeys, manifest), keys };
   const classify = createObjectClassifier(simulation);
   for (const [key, size] of sizes) {
     const kind = classify(key);
@@ -136,7 +138,7 @@ type Check = (
 ) => unknown;
 
 /**
- * Validators by kind of object: for run records, traces and custom code. The other kinds are not validated, because
+ * Validators by kind of object: for run records, searches, traces and custom code. The other kinds are not validated, because
  * they are only displayed.
  */
 const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
@@ -158,6 +160,10 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
       place,
       simulation,
     );
+  },
+  search(bytes, key, place, { folder }) {
+    if (parseSearch(bytes, key, place).folders.includes(folder)) return;
+    throw inputError(`${place} is a search that does not have ${folder} as a finalist`);
   },
   summary: (bytes, _, place) => void parseSummary(bytes, place),
   trace: (bytes, key, place, { folder }) =>

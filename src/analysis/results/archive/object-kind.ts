@@ -22,12 +22,14 @@ import {
   timingsCsvKey,
   traceKey,
 } from '../../../simulator/results/index.ts';
+import { isSearchKey, MAX_SEARCH_BYTES } from '../searches.ts';
 
 const MIB = 2 ** 20;
 
 /** Maximum size of each kind of object, in bytes. Objects that are parsed have lower limits. */
 export const MAX_BYTES_BY_KIND = {
   manifest: MAX_MANIFEST_BYTES,
+  search: MAX_SEARCH_BYTES,
   // Code may be a WebAssembly module or a compiled executable.
   code: 256 * MIB,
   summary: 16 * MIB,
@@ -84,6 +86,7 @@ export function createObjectClassifier({
   ]);
 
   return (key) => {
+    if (isSearchKey(key)) return 'search';
     const [, graph, execution, run] = RUN_FOLDER_PATTERN.exec(key) ?? [];
     if (graph === undefined) return simulationWideKinds.get(key) ?? null;
     if (manifest !== null && !graphs.has(graph)) return null;

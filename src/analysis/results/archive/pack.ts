@@ -10,6 +10,7 @@ import {
   runsCsvKey,
 } from '../../../simulator/results/index.ts';
 import type { Storage } from '../../../storage/index.ts';
+import { findSearches, isSearchKey, toSearchObject } from '../searches.ts';
 import { writeArchive } from './archive.ts';
 import { type ArchivedSimulation, createObjectClassifier } from './object-kind.ts';
 
@@ -31,7 +32,10 @@ export interface PackOptions {
   readonly notice: (text: Message) => void;
 }
 
-/** Packs a simulation into a stream (.tar.gz), with a few objects in memory at a time. Returns the number of objects. */
+/**
+ * Packs a simulation, and the searches that have it as a finalist, into a stream (.tar.gz), with a few objects in memory
+ * at a time. Returns the number of objects.
+ */
 export async function packInto(
   storage: Storage,
   simulation: ArchivedSimulation,
@@ -54,6 +58,11 @@ export async function packInto(
       if (bytes === null) continue;
       count++;
       yield { key, bytes: toArchived(simulation.folder, key, bytes) };
+    }
+    for await (const search of findSearches(storage, ({ message }) => notice(message))) {
+      if (!search.folders.includes(simulation.folder)) continue;
+      count++;
+      yield toSearchObject(search);
     }
     for await (const object of more) {
       count++;
@@ -81,7 +90,7 @@ export const RANKS = [0, 1, 2, 3, 4] as const;
 
 /** Returns the position of an object in the write order (see `RANKS`). */
 export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
-  if (key === manifestKey(folder)) return 0;
+  if (key === manifestKey(folder) || isSearchKey(key)) return 0;
   if (key === runsCsvKey(folder)) return 4;
   if (key.endsWith('_run.json') || parseBlockKey(key) !== null) return 3;
   return key.endsWith('_summary.json') ? 2 : 1;

@@ -2,6 +2,7 @@ import { GossipError, inputError, type Message, msg, setting } from '../../../ba
 import type { Manifest } from '../../../simulator/manifests/index.ts';
 import { timingsCsvKey } from '../../../simulator/results/index.ts';
 import type { Storage } from '../../../storage/index.ts';
+import { isSearchKey } from '../searches.ts';
 import { type ArchivedObject, readArchive } from './archive.ts';
 import { checkObjects, simulationInArchive } from './check.ts';
 import { RANKS, rankOf, toArchived } from './pack.ts';
@@ -135,8 +136,8 @@ async function isStored(
   { key, pieces }: BufferedObject,
   folder: string,
 ): Promise<boolean> {
-  // Timings are measured, so they differ each time a simulation is run.
-  if (key === timingsCsvKey(folder)) return true;
+  // Timings are measured, and a search has its date, so they differ each time they are run.
+  if (key === timingsCsvKey(folder) || isSearchKey(key)) return true;
   const stored = await storage.get(key);
   if (isEqual(stored, pieces)) return true;
   try {

@@ -1,6 +1,7 @@
 /** The command lines that follow from the answer of a search. The web UI shows them too. */
 import type { BestAnswer, Candidate } from '../../../analysis/best/public.ts';
 import { toConfirmation } from '../../../analysis/best/search.ts';
+import type { Settings } from '../../../base/schema/record.ts';
 import { shellPath } from '../../../base/text/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
@@ -40,24 +41,35 @@ export function formatWinnerCommands(
 export function formatRunCommand(
   finalist: Candidate,
   repetitions: number,
-  { paths, conditions: { seed, ...conditions }, flags }: SearchArguments,
+  given: SearchArguments,
 ): string {
   const { algorithm, ...own } = toConfirmation(finalist, repetitions);
+  const { seed, ...conditions } = given.conditions;
+  return formatCommand(
+    'run',
+    given,
+    { algorithm, ...conditions, ...own },
+    { history: 'none', seed },
+  );
+}
+
+/** Returns the `gossip best` command that repeats a search. */
+export function formatSearchCommand(given: SearchArguments): string {
+  const { seed, ...conditions } = given.conditions;
+  return formatCommand('best', given, conditions, { effort: given.flags.effort, seed });
+}
+
+/** Puts the flags that both commands have between their own settings. */
+function formatCommand(
+  verb: 'run' | 'best',
+  { paths, flags }: SearchArguments,
+  first: Settings,
+  last: Settings,
+): string {
   const { values, name, strategies, protocols, exact, sample, results } = flags;
   const folders = Object.entries({ strategies, protocols, results }).flatMap(([flag, path]) =>
     path === undefined ? [] : `--${flag} ${shellPath(path)}`,
   );
-  const settings = {
-    algorithm,
-    ...conditions,
-    ...own,
-    ...pickReading(flags),
-    values,
-    name,
-    exact,
-    sample,
-    history: 'none',
-    seed,
-  };
-  return ['gossip run', ...paths.map(shellPath), spellFlag(settings), ...folders].join(' ');
+  const settings = { ...first, ...pickReading(flags), values, name, exact, sample, ...last };
+  return ['gossip', verb, ...paths.map(shellPath), spellFlag(settings), ...folders].join(' ');
 }

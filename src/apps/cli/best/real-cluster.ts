@@ -16,7 +16,7 @@ export interface SearchArguments {
   /** The settings, including the seed and the defaults that the search chose. */
   readonly conditions: Settings;
   /** Only the flags that are no settings are read. */
-  readonly flags: Partial<RunFlags>;
+  readonly flags: Partial<RunFlags & { effort: number }>;
 }
 
 const NEWS = 20;

@@ -1,7 +1,9 @@
+import { basename } from 'node:path';
 import type { Command } from 'commander';
 import { withDeadline } from '../../../analysis/compare/data/pooled.ts';
 import { buildCompletedSamples, withoutLate } from '../../../analysis/compare/index.ts';
 import { liveSummary } from '../../../analysis/live/index.ts';
+import { SEARCHES_FOLDER } from '../../../analysis/results/searches.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { microseconds } from '../../../base/schema/units.ts';
 import { shellWord } from '../../../base/text/index.ts';
@@ -107,12 +109,14 @@ export function compareCommand(done: (code: number) => void): Command {
         if ((flags.nodes ?? flags.nodeTable) !== undefined && command.args.length === 0)
           return runAndCompare([], flags, given);
         const places = [];
-        for (const location of where) places.push(await tryOpenResults(location, signal));
+        // The pattern results/* also matches the folder of searches.
+        const locations = where.filter((path) => basename(path) !== SEARCHES_FOLDER);
+        for (const location of locations) places.push(await tryOpenResults(location, signal));
         const results = places.filter((place) => place !== null);
         if (results.length === 0) return runAndCompare(where, flags, given);
         if (results.length < places.length) {
           throw inputError(
-            `${where[places.indexOf(null)]} contains no results, but the other arguments include stored results: pass either results or graphs, not both`,
+            `${locations[places.indexOf(null)]} contains no results, but the other arguments include stored results: pass either results or graphs, not both`,
           );
         }
         const wrong = given.find((flag) => !STORED_RESULTS_FLAGS.includes(flag));

@@ -194,7 +194,7 @@ function parseSources({ source }: RunFlags, graphs: readonly GraphSource[]) {
 }
 
 /** The keywords of --communities. Any other value names a file or an attribute. */
-const COMMUNITY_KEYWORDS = ['louvain', 'planted'];
+export const COMMUNITY_KEYWORDS: readonly string[] = ['louvain', 'planted'];
 
 const CHOICES = {
   communities:
