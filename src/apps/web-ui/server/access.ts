@@ -37,6 +37,7 @@ const PRIVILEGED_METHODS = [
   SEARCH,
   '/gossip.v1.SimulationService/CancelSimulation',
   '/gossip.v1.BestService/CancelSearch',
+  '/gossip.v1.BestService/RestartSearch',
 ];
 /** Maximum size of a request that starts simulations, in bytes. Such a request contains the user's files. */
 export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;

@@ -75,7 +75,7 @@ export function openSimulations(
       previewGraph: async (request) => reader.preview(await jobs.read(request)),
       ...hosts.handlers,
     },
-    searchHandlers: jobs.searchHandlers,
+    searchHandlers: jobs.createSearchHandlers(reader.storage),
     hosts,
     jobStates() {
       const [, ...states] = Object.entries(JobState);

@@ -14,7 +14,7 @@ export interface JobQueue {
   advance(): void;
   /** See `Jobs.list`. */
   simulations(): ServerJob[];
-  /** Returns the searches, in the same order. */
+  /** Returns the searches, in the order in which they were submitted. */
   searches(): SearchJob[];
   /** Returns the unfinished job for the simulation in this folder, if there is one. */
   findUnfinished(folder: string): ServerJob | undefined;
@@ -67,7 +67,7 @@ export function createJobQueue(slots: number, onChange: () => void): JobQueue {
     },
     advance,
     simulations,
-    searches: () => list().filter((job) => job.kind === 'search'),
+    searches: () => jobs.filter((job) => job.kind === 'search'),
     findUnfinished: (folder) => simulations().find((job) => job.folder === folder && !job.isOver()),
     countAhead(job) {
       const running = slots - freeSlots();

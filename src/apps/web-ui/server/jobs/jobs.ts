@@ -8,6 +8,7 @@ import type { GraphSource } from '../../../../graph/index.ts';
 import { timestamp } from '../../../../simulator/manifests/index.ts';
 import type { RunInProgress } from '../../../../simulator/record/live-feed.ts';
 import { toYaml } from '../../../../simulator/requests/to-yaml.ts';
+import type { Storage } from '../../../../storage/index.ts';
 import {
   accepted,
   checkedFiles,
@@ -109,8 +110,8 @@ export interface Jobs {
    * unknown id.
    */
   cancel(id: string): Promise<void>;
-  /** The handlers of BestService. Its searches wait in the same queue, but no other member lists them. */
-  readonly searchHandlers: SearchHandlers;
+  /** Creates the handlers of BestService. Its searches wait in the same queue, but no other member lists them. */
+  createSearchHandlers(storage: Storage): SearchHandlers;
   /** Cancels all jobs, waits for them, and closes their streams. */
   stop(): Promise<void>;
 }
@@ -230,19 +231,21 @@ export function createJobs(options: JobsOptions): Jobs {
       job.cancel();
       await job.over;
     },
-    searchHandlers: createSearchHandlers({
-      queue,
-      notifier,
-      limits,
-      async prepare(request) {
-        const full = await toPrepareRequest(request, options, threads);
-        const prepared = await preparing.prepareSearch(full);
-        throwIfStopped();
-        return prepared;
-      },
-      createJob: (search) =>
-        createSearchJob(search, { ...forThreads, timestamp: timestamp(new Date()) }, listeners),
-    }),
+    createSearchHandlers: (storage) =>
+      createSearchHandlers({
+        storage,
+        queue,
+        notifier,
+        limits,
+        async prepare(request) {
+          const full = await toPrepareRequest(request, options, threads);
+          const prepared = await preparing.prepareSearch(full);
+          throwIfStopped();
+          return prepared;
+        },
+        createJob: (search) =>
+          createSearchJob(search, { ...forThreads, timestamp: timestamp(new Date()) }, listeners),
+      }),
     async stop() {
       preparing.stop();
       await queue.stop();

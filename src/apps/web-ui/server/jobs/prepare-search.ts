@@ -17,7 +17,7 @@ import type { Strategies } from '../../../../simulator/model/strategies.ts';
 import { type PlannedSimulation, summarizeReadGraphs } from '../../../../simulator/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulator/plugins/index.ts';
 import { openInMemory } from '../../../../simulator/requests/index.ts';
-import type { SearchArguments } from '../../../cli/best/real-cluster.ts';
+import { draftSearch, type SearchDraft } from '../../../cli/best/search-record.ts';
 import { spellLabel } from '../../web/labels.ts';
 import {
   MAX_UNPACKED_BYTES,
@@ -30,8 +30,11 @@ import {
 import { toProblems } from './problems.ts';
 import { parseSettings, planWithSettings } from './settings.ts';
 
-/** A validated search, with the arguments that `gossip best` would need for it. */
-export interface PreparedSearch extends SearchArguments {
+/** A validated search. */
+export interface PreparedSearch {
+  readonly draft: SearchDraft;
+  /** The settings, including the seed and the defaults that the search chose. */
+  readonly conditions: Settings;
   /** The graph as it was read. Empty if the setting `nodes` generates it. */
   readonly sources: readonly GraphSource[];
   /** The graph as it is simulated. */
@@ -59,11 +62,12 @@ export async function prepareSearch(request: PrepareRequest): Promise<SearchPrep
     const sample = chooseSample(plan);
     const [{ source, connection, sha256 }] = plan.graphs;
     const spell = (text: Message) => render(text, spellLabel);
+    const flags = { ...request.files[0]?.reading, name: given.name as string | undefined, sample };
+    const asCommand = { paths: listPaths(request), conditions, flags };
     return {
       search: {
-        paths: listPaths(request),
+        draft: draftSearch(asCommand, plan, strategies.names()),
         conditions,
-        flags: { ...request.files[0]?.reading, name: given.name as string | undefined, sample },
         sources,
         graph: { source: toSharedSource(source), connection, sha256 },
       },

@@ -1,6 +1,4 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, type Message, render, spellError } from '../../../../base/errors/index.ts';
-import type { GetSearchAnswerResponseSchema } from '../../../../base/gen/gossip/v1/best_pb.ts';
 import { createMeasurer, runSimulations } from '../../../../simulator/index.ts';
 import type { HistoryKind } from '../../../../simulator/manifests/index.ts';
 import type { SimulatedGraph } from '../../../../simulator/networks/index.ts';
@@ -43,13 +41,9 @@ export type JobEvent =
   /** A batch of finished runs. */
   | { readonly kind: 'rows'; readonly rows: readonly RunRow[] }
   /** The progress of a search, as in the message Search. */
-  | { readonly kind: 'trials'; readonly percent: number; readonly hasFinalists: boolean }
-  | { readonly kind: 'answer'; readonly answer: SearchAnswer }
+  | { readonly kind: 'searched'; readonly percent: number; readonly hasFinalists: boolean }
   /** The thread's final message. */
   | ({ readonly kind: 'over' } & JobResult);
-
-/** The answer of a search. */
-export type SearchAnswer = MessageInitShape<typeof GetSearchAnswerResponseSchema>;
 
 /** The result of a job. */
 export interface JobResult {

@@ -1,12 +1,12 @@
 /** The work of a search's thread: the trials, the new runs and the answer of `gossip best`. */
 import { setImmediate } from 'node:timers/promises';
-import { warnings as toWarningNotes } from '../../../../analysis/answer/answer.ts';
-import { createBestAnswer } from '../../../../analysis/best/answer.ts';
 import { planEntrants, planFinalists } from '../../../../analysis/best/plan-search.ts';
 import { searchBest, warnOfEntrants } from '../../../../analysis/best/search.ts';
+import { writeSearch } from '../../../../analysis/results/searches.ts';
 import { type Message, render } from '../../../../base/errors/index.ts';
 import type { Settings } from '../../../../base/schema/record.ts';
 import {
+  countRuns,
   createExecutor,
   createMeasurer,
   recordRounds,
@@ -14,7 +14,7 @@ import {
 } from '../../../../simulator/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulator/plugins/index.ts';
 import { openStorageToWrite } from '../../../../storage/index.ts';
-import { formatWinnerCommands } from '../../../cli/best/command-lines.ts';
+import { withAnswer, withFinalists } from '../../../cli/best/search-record.ts';
 import { spellLabel } from '../../web/labels.ts';
 import { type PreparedSearch, planConditions } from './prepare-search.ts';
 import type { Post, ThreadOptions } from './run-job.ts';
@@ -24,17 +24,16 @@ export interface SearchRequest extends ThreadOptions {
   readonly search: PreparedSearch;
 }
 
-/** Searches in this thread, stores the new runs of the finalists, and posts the answer. */
+/** Searches in this thread, and stores the new runs of the finalists and the answer. */
 export async function runSearch(
   request: SearchRequest,
   post: Post,
   signal: AbortSignal,
 ): Promise<void> {
   const { results, environment, jobs, timestamp } = request;
-  const { conditions, sources, flags } = request.search;
-  const sample = flags.sample ?? null;
-  const spell = (text: Message) => render(text, spellLabel);
-  const log = (text: Message) => post({ kind: 'notice', text: spell(text) });
+  const { conditions, sources, draft } = request.search;
+  const sample = draft.given.flags.sample ?? null;
+  const log = (text: Message) => post({ kind: 'notice', text: render(text, spellLabel) });
   const warnings: Message[] = [];
   const notice = (text: Message) => void warnings.push(text);
 
@@ -57,12 +56,14 @@ export async function runSearch(
     doWork: (work) => setImmediate().then(work),
     onPercent(reached) {
       percent = reached;
-      post({ kind: 'trials', percent, hasFinalists: false });
+      post({ kind: 'searched', percent, hasFinalists: false });
     },
   });
-  post({ kind: 'trials', percent, hasFinalists: true });
-
   const plans = (await planFinalists(planner, search)).map(({ plan }) => plan);
+  await writeSearch(storage, withFinalists(draft, plans, timestamp));
+  const afterTrials = percent;
+  let finished = 0;
+  post({ kind: 'searched', percent, hasFinalists: true });
   const completed = await runSimulations(plans, {
     storage,
     measurer,
@@ -73,18 +74,14 @@ export async function runSearch(
     timestamp,
     signal,
     notice,
-    onRun() {},
-  });
-
-  const answer = createBestAnswer(search, completed, spellLabel);
-  warnings.push(...warnOfEntrants(entrants), ...plans.flatMap((plan) => plan.warnings));
-  const notes = [...answer.notes, ...toWarningNotes('caveat', ...new Set(warnings.map(spell)))];
-  post({
-    kind: 'answer',
-    answer: {
-      answer: JSON.stringify({ headline: answer.headline, tables: answer.tables, notes }),
-      folders: answer.finalists.map(({ folder }) => folder),
-      ...formatWinnerCommands(answer, completed, request.search),
+    onRun() {
+      const reached = afterTrials + ((100 - afterTrials) * ++finished) / countRuns(plans);
+      if (reached < percent + 1) return;
+      percent = Math.floor(reached);
+      post({ kind: 'searched', percent, hasFinalists: true });
     },
   });
+
+  warnings.push(...warnOfEntrants(entrants));
+  await writeSearch(storage, withAnswer(draft, search, completed, warnings, timestamp));
 }

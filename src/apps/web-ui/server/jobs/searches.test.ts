@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Client, Code, createClient } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
@@ -7,7 +7,9 @@ import * as assert from 'uvu/assert';
 import { BestService, type Search } from '../../../../base/gen/gossip/v1/best_pb.ts';
 import { JobState, SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { slow } from '../../../../base/slow.fixture.ts';
+import { createDirectoryStorage } from '../../../../storage/directory.ts';
 import { gossip, inFolder } from '../../../cli/command.fixture.ts';
+import { groupSimulations } from '../../web/views/simulations/answers/groups.ts';
 import { withServer } from '../server.fixture.ts';
 import type { ServerOptions } from '../server.ts';
 import { endless, file, PARTS, refused, simulationYaml } from './jobs.fixture.ts';
@@ -25,6 +27,11 @@ function withClients(
     const transport = createGrpcTransport({ baseUrl });
     return use(createClient(BestService, transport), createClient(SimulationService, transport));
   });
+}
+
+/** Starts a server on a folder that outlasts it. */
+function serving(results: string, use: Parameters<typeof withClients>[1]): Promise<void> {
+  return withClients({ results, storage: createDirectoryStorage(results) }, use);
 }
 
 function onOffices(settings: object = {}) {
@@ -57,9 +64,10 @@ slow(test)('a search has the answer, the simulations and the commands of gossip 
     const found = await best.getSearchAnswer({ id });
     const { headline, tables } = JSON.parse(found.answer);
 
-    await inFolder({ 'offices.csv': OFFICES }, async (folder) => {
+    const { yaml } = await best.getSearchGraph({ id });
+    await inFolder({ [search.graphFile]: yaml }, async (folder) => {
       const [, ...words] = search.command.split(' ');
-      const args = words.map((word) => (word === 'offices.csv' ? join(folder, word) : word));
+      const args = words.map((word) => (word === search.graphFile ? join(folder, word) : word));
       const { stdout } = await gossip(...args, '--results', folder, '--format', 'json');
       const expected = JSON.parse(stdout);
       assert.is(headline[0], expected.headline[0]);
@@ -72,6 +80,7 @@ slow(test)('a search has the answer, the simulations and the commands of gossip 
       const flagsOf = (command = '') => command.match(/--(?!results)[\w-]+ \S+/g)!.sort();
       assert.equal(flagsOf(found.command), flagsOf(expected.command));
       assert.equal(flagsOf(found.clusterCommand), flagsOf(expected.clusterCommand));
+      assert.equal(readdirSync(join(folder, '_searches')), [`${id}.json`]);
     });
     const stored = (await simulations.listSimulations({})).simulations;
     assert.equal(stored.map(({ folder }) => folder).sort(), found.folders.toSorted());
@@ -96,6 +105,63 @@ test('searches and simulations wait for each other, and a search can be canceled
     assert.is((await refused(best.getSearchAnswer({ id }))).code, Code.FailedPrecondition);
     assert.is((await refused(best.getSearchAnswer({ id: 'other' }))).code, Code.NotFound);
   }));
+
+slow(test)('another server has the answer, the conditions and the finalists of a search', () =>
+  inFolder({}, async (results) => {
+    let before: Search;
+    await serving(results, async (best) => {
+      const { id } = await best.startSearch(onOffices({ 'faults.loss': 0.1 }));
+      before = await watchUntil(best, id);
+    });
+    await serving(results, async (best, simulations) => {
+      const { id, conditions, headline } = before;
+      assert.equal(await watchUntil(best, id), before);
+      assert.equal([conditions[0], conditions.at(-1)], ['10 % loss', 'seed 1']);
+      assert.is(JSON.parse((await best.getSearchAnswer({ id })).answer).headline[0], headline);
+      const stored = (await simulations.listSimulations({})).simulations;
+      assert.equal([...new Set(stored.map(({ search }) => search))], [id]);
+      assert.is(groupSimulations(stored).length, 1);
+    });
+  }),
+);
+
+test('opens a search of format 1, and reports an invalid one beside it', () =>
+  inFolder({}, async (results) => {
+    cpSync('testing/data/results/search-1', results, { recursive: true });
+    writeFileSync(join(results, '_searches', `${'0'.repeat(16)}.json`), '{"format": 2}');
+    await serving(results, async (best, simulations) => {
+      const listed = await simulations.listSimulations({});
+      assert.match(`${listed.problems}`, /^results\/_searches\/0+\.json .*upgrade Gossip/);
+      const { id, state, headline, command } = await watchUntil(best, listed.simulations[0].search);
+      assert.is(state, JobState.FINISHED);
+      assert.match(headline, /^On friends, /);
+      assert.match(command, /^gossip best friends.yaml .*--loss 0.1 --effort 0.0001 --seed 1$/);
+      assert.is((await best.getSearchAnswer({ id })).folders.length, listed.simulations.length);
+      assert.match((await best.getSearchGraph({ id })).yaml, 'kind: Graph');
+      assert.is((await refused(best.getSearchGraph({ id: '../x' }))).code, Code.NotFound);
+    });
+  }));
+
+slow(test)('a search that is canceled in its new runs names no winner, and can run again', () =>
+  withClients({}, async (best, simulations) => {
+    const { id } = await best.startSearch({ examples: ['gnutella'], settings: '{"seed": 1}' });
+    const { percent } = await watchUntil(best, id, ({ hasFinalists }) => hasFinalists);
+    assert.ok(percent > 60 && percent < 95, `the trials take most of the time, not ${percent} %`);
+    // By then, the finalists have some runs.
+    await watchUntil(best, id, (search) => search.percent > percent + (100 - percent) / 2);
+    await best.cancelSearch({ id });
+    const canceled = await watchUntil(best, id);
+    assert.equal([canceled.state, canceled.headline], [JobState.CANCELED, '']);
+    assert.ok(canceled.mayRestart);
+    const partial = (await simulations.listSimulations({})).simulations;
+    assert.ok(partial.filter(({ finished }) => finished > 0).length > 1);
+    assert.equal(groupSimulations(partial), []);
+
+    await best.restartSearch({ id });
+    assert.match((await watchUntil(best, id)).headline, /^On gnutella, /);
+    assert.is(groupSimulations((await simulations.listSimulations({})).simulations).length, 1);
+  }),
+);
 
 test('a search keeps the limits of nodes and runs', () =>
   withClients({ limits: { ...NO_LIMITS, nodes: 40, runs: 100 } }, async (best) => {
@@ -142,6 +208,7 @@ test('starting, watching and canceling a search need the token', () =>
     assert.is((await refused(best.cancelSearch({ id }))).code, Code.Unauthenticated);
     assert.is((await refused(watchUntil(best, id))).code, Code.Unauthenticated);
     await best.cancelSearch({ id }, { headers });
+    assert.is((await refused(best.restartSearch({ id }))).code, Code.Unauthenticated);
   }));
 
 test.run();

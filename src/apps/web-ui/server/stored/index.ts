@@ -61,6 +61,8 @@ interface StoredReader {
     | 'getTimedSimulation'
     | 'getRecording'
   >;
+  /** The storage, read-only and with errors that do not reveal its location. */
+  readonly storage: Storage;
   readonly openRun: OpenRun;
   /** Returns the setup with which the runs of an execution are replayed. */
   prepare(place: Parameters<CandidateLoader['load']>[0]): Promise<Prepared>;
@@ -112,6 +114,7 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
       getTimedSimulation: getTimedSimulation(find, loadRows),
       getRecording: getRecording(storage, find, loadRows, loadGraph, prepareRuns, feeds),
     },
+    storage,
     openRun: createOpenRun(storage, find, loadGraph, prepareRuns),
     async prepare({ folder, graph, execution }) {
       const simulation = await find(folder);

@@ -14,6 +14,7 @@ import { checkGraphExists, type FindSimulation } from './find.ts';
 import { listTimedOutcomes, runMessage, simulationMessage, wellFormed } from './messages.ts';
 import type { LoadRows } from './rows.ts';
 import { invalid } from './rpc-errors.ts';
+import { listSearches } from './searches.ts';
 
 type Page = MessageInitShape<typeof ListSimulationsResponseSchema>;
 
@@ -39,21 +40,27 @@ export function listSimulations(storage: Storage, ended: () => number) {
 }
 
 async function pageAfter(storage: Storage, after: string | null, size: number): Promise<Page> {
-  const simulations: ReturnType<typeof simulationMessage>[] = [];
+  const found: ReturnType<typeof simulationMessage>[] = [];
   const problems: string[] = [];
   const rest = { ...storage, folders: () => foldersAfter(storage, after) };
-  let last = '';
-  const timed: typeof simulations = [];
-  const page = () => ({ simulations, timed, problems, inTime: timed.length });
+  let nextPageToken = '';
   for await (const simulation of findSimulations(rest, ALL, addProblem)) {
-    if (simulations.length + timed.length === size) {
-      return { ...page(), nextPageToken: pageToken([last]) };
+    if (found.length === size) {
+      nextPageToken = pageToken([found.at(-1)!.folder!]);
+      break;
     }
-    const message = simulationMessage(simulation);
-    (message.isTimed ? timed : simulations).push(message);
-    last = simulation.folder;
+    found.push(simulationMessage(simulation));
   }
-  return page();
+  // A search is stored before its finalists, so reading it after them leaves none unmarked.
+  const searches = await listSearches(storage, after === null ? addProblem : undefined);
+  const marked = found.map((message) => {
+    const own = searches.filter(({ folders }) => folders.includes(message.folder!));
+    const search = own.find(({ answer }) => answer !== null) ?? own.at(0);
+    return { ...message, search: search?.id, isSearchUnfinished: search?.answer === null };
+  });
+  const timed = marked.filter(({ isTimed }) => isTimed);
+  const simulations = marked.filter(({ isTimed }) => !isTimed);
+  return { simulations, timed, problems, inTime: timed.length, nextPageToken };
 
   function addProblem({ message }: Error) {
     problems.push(wellFormed(message));

@@ -10,7 +10,7 @@ import { useStream } from './use-request.ts';
 /** The client for searches. */
 export const bestClient = createClient(BestService, createServerTransport());
 
-/** Returns the queued, running and recently ended searches, or undefined until the server has listed them. */
+/** Returns the queued, running, recently ended and stored searches, or undefined until the server has listed them. */
 export function useSearches(): readonly Search[] | undefined {
   const isConnected = useConnection().state === 'connected';
   const [searches, setSearches] = useState<readonly Search[]>();

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file gossip/v1/best.proto.
  */
 export const file_gossip_v1_best: GenFile = /*@__PURE__*/
-  fileDesc("ChRnb3NzaXAvdjEvYmVzdC5wcm90bxIJZ29zc2lwLnYxIp4BChJTdGFydFNlYXJjaFJlcXVlc3QSJAoFZmlsZXMYASADKAsyFS5nb3NzaXAudjEuU291cmNlRmlsZRIQCghleGFtcGxlcxgCIAMoCRIqCgZncmFwaHMYAyADKAsyGi5nb3NzaXAudjEuR2V0R3JhcGhSZXF1ZXN0EhAKCHNldHRpbmdzGAQgASgJEhIKCm9ubHlfY2hlY2sYBSABKAgiQQoTU3RhcnRTZWFyY2hSZXNwb25zZRIKCgJpZBgBIAEoCRIQCgh3YXJuaW5ncxgCIAMoCRIMCgRyZWFkGAMgAygJIhYKFFdhdGNoU2VhcmNoZXNSZXF1ZXN0IjwKFVdhdGNoU2VhcmNoZXNSZXNwb25zZRIjCghzZWFyY2hlcxgBIAMoCzIRLmdvc3NpcC52MS5TZWFyY2gioQEKBlNlYXJjaBIKCgJpZBgBIAEoCRINCgVncmFwaBgCIAEoCRIPCgdjb21tYW5kGAMgASgJEiIKBXN0YXRlGAQgASgOMhMuZ29zc2lwLnYxLkpvYlN0YXRlEg4KBmJlZm9yZRgFIAEoDRIPCgdwZXJjZW50GAYgASgNEhUKDWhhc19maW5hbGlzdHMYByABKAgSDwoHcHJvYmxlbRgIIAEoCSIkChZHZXRTZWFyY2hBbnN3ZXJSZXF1ZXN0EgoKAmlkGAEgASgJIpwBChdHZXRTZWFyY2hBbnN3ZXJSZXNwb25zZRIOCgZhbnN3ZXIYASABKAkSDwoHZm9sZGVycxgCIAMoCRIPCgdjb21tYW5kGAMgASgJEh0KFXJ1bnNfb25fbm9kZV9zZXJ2aWNlcxgEIAEoCBIcCg9jbHVzdGVyX2NvbW1hbmQYBSABKAlIAIgBAUISChBfY2x1c3Rlcl9jb21tYW5kIiEKE0NhbmNlbFNlYXJjaFJlcXVlc3QSCgoCaWQYASABKAkiFgoUQ2FuY2VsU2VhcmNoUmVzcG9uc2Uy3AIKC0Jlc3RTZXJ2aWNlEkwKC1N0YXJ0U2VhcmNoEh0uZ29zc2lwLnYxLlN0YXJ0U2VhcmNoUmVxdWVzdBoeLmdvc3NpcC52MS5TdGFydFNlYXJjaFJlc3BvbnNlElQKDVdhdGNoU2VhcmNoZXMSHy5nb3NzaXAudjEuV2F0Y2hTZWFyY2hlc1JlcXVlc3QaIC5nb3NzaXAudjEuV2F0Y2hTZWFyY2hlc1Jlc3BvbnNlMAESWAoPR2V0U2VhcmNoQW5zd2VyEiEuZ29zc2lwLnYxLkdldFNlYXJjaEFuc3dlclJlcXVlc3QaIi5nb3NzaXAudjEuR2V0U2VhcmNoQW5zd2VyUmVzcG9uc2USTwoMQ2FuY2VsU2VhcmNoEh4uZ29zc2lwLnYxLkNhbmNlbFNlYXJjaFJlcXVlc3QaHy5nb3NzaXAudjEuQ2FuY2VsU2VhcmNoUmVzcG9uc2ViBnByb3RvMw", [file_gossip_v1_simulation]);
+  fileDesc("ChRnb3NzaXAvdjEvYmVzdC5wcm90bxIJZ29zc2lwLnYxIp4BChJTdGFydFNlYXJjaFJlcXVlc3QSJAoFZmlsZXMYASADKAsyFS5nb3NzaXAudjEuU291cmNlRmlsZRIQCghleGFtcGxlcxgCIAMoCRIqCgZncmFwaHMYAyADKAsyGi5nb3NzaXAudjEuR2V0R3JhcGhSZXF1ZXN0EhAKCHNldHRpbmdzGAQgASgJEhIKCm9ubHlfY2hlY2sYBSABKAgiQQoTU3RhcnRTZWFyY2hSZXNwb25zZRIKCgJpZBgBIAEoCRIQCgh3YXJuaW5ncxgCIAMoCRIMCgRyZWFkGAMgAygJIhYKFFdhdGNoU2VhcmNoZXNSZXF1ZXN0IjwKFVdhdGNoU2VhcmNoZXNSZXNwb25zZRIjCghzZWFyY2hlcxgBIAMoCzIRLmdvc3NpcC52MS5TZWFyY2gihwIKBlNlYXJjaBIKCgJpZBgBIAEoCRINCgVncmFwaBgCIAEoCRIPCgdjb21tYW5kGAMgASgJEiIKBXN0YXRlGAQgASgOMhMuZ29zc2lwLnYxLkpvYlN0YXRlEg4KBmJlZm9yZRgFIAEoDRIPCgdwZXJjZW50GAYgASgNEhUKDWhhc19maW5hbGlzdHMYByABKAgSDwoHcHJvYmxlbRgIIAEoCRISCgpjb25kaXRpb25zGAkgAygJEhAKCGhlYWRsaW5lGAogASgJEhIKCmdyYXBoX2ZpbGUYCyABKAkSFQoNaGFzX293bl9maWxlcxgMIAEoCBITCgttYXlfcmVzdGFydBgNIAEoCCIkChZHZXRTZWFyY2hBbnN3ZXJSZXF1ZXN0EgoKAmlkGAEgASgJIpwBChdHZXRTZWFyY2hBbnN3ZXJSZXNwb25zZRIOCgZhbnN3ZXIYASABKAkSDwoHZm9sZGVycxgCIAMoCRIPCgdjb21tYW5kGAMgASgJEh0KFXJ1bnNfb25fbm9kZV9zZXJ2aWNlcxgEIAEoCBIcCg9jbHVzdGVyX2NvbW1hbmQYBSABKAlIAIgBAUISChBfY2x1c3Rlcl9jb21tYW5kIiMKFUdldFNlYXJjaEdyYXBoUmVxdWVzdBIKCgJpZBgBIAEoCSImChZHZXRTZWFyY2hHcmFwaFJlc3BvbnNlEgwKBHlhbWwYASABKAkiIgoUUmVzdGFydFNlYXJjaFJlcXVlc3QSCgoCaWQYASABKAkiFwoVUmVzdGFydFNlYXJjaFJlc3BvbnNlIiEKE0NhbmNlbFNlYXJjaFJlcXVlc3QSCgoCaWQYASABKAkiFgoUQ2FuY2VsU2VhcmNoUmVzcG9uc2UyhwQKC0Jlc3RTZXJ2aWNlEkwKC1N0YXJ0U2VhcmNoEh0uZ29zc2lwLnYxLlN0YXJ0U2VhcmNoUmVxdWVzdBoeLmdvc3NpcC52MS5TdGFydFNlYXJjaFJlc3BvbnNlElQKDVdhdGNoU2VhcmNoZXMSHy5nb3NzaXAudjEuV2F0Y2hTZWFyY2hlc1JlcXVlc3QaIC5nb3NzaXAudjEuV2F0Y2hTZWFyY2hlc1Jlc3BvbnNlMAESWAoPR2V0U2VhcmNoQW5zd2VyEiEuZ29zc2lwLnYxLkdldFNlYXJjaEFuc3dlclJlcXVlc3QaIi5nb3NzaXAudjEuR2V0U2VhcmNoQW5zd2VyUmVzcG9uc2USVQoOR2V0U2VhcmNoR3JhcGgSIC5nb3NzaXAudjEuR2V0U2VhcmNoR3JhcGhSZXF1ZXN0GiEuZ29zc2lwLnYxLkdldFNlYXJjaEdyYXBoUmVzcG9uc2USUgoNUmVzdGFydFNlYXJjaBIfLmdvc3NpcC52MS5SZXN0YXJ0U2VhcmNoUmVxdWVzdBogLmdvc3NpcC52MS5SZXN0YXJ0U2VhcmNoUmVzcG9uc2USTwoMQ2FuY2VsU2VhcmNoEh4uZ29zc2lwLnYxLkNhbmNlbFNlYXJjaFJlcXVlc3QaHy5nb3NzaXAudjEuQ2FuY2VsU2VhcmNoUmVzcG9uc2ViBnByb3RvMw", [file_gossip_v1_simulation]);
 
 /**
  * The first three fields are as in StartSimulationsRequest. Together they must have one graph and no Simulation, unless
@@ -109,7 +109,8 @@ export const WatchSearchesRequestSchema: GenMessage<WatchSearchesRequest> = /*@_
  */
 export type WatchSearchesResponse = Message<"gossip.v1.WatchSearchesResponse"> & {
   /**
-   * In the order in which they were started, with the ended ones last.
+   * Those of this server without an answer in the order in which they were started, and then the stored ones, the newest
+   * first.
    *
    * @generated from field: repeated gossip.v1.Search searches = 1;
    */
@@ -128,6 +129,8 @@ export const WatchSearchesResponseSchema: GenMessage<WatchSearchesResponse> = /*
  */
 export type Search = Message<"gossip.v1.Search"> & {
   /**
+   * The same graph, conditions and seed give the same id.
+   *
    * @generated from field: string id = 1;
    */
   id: string;
@@ -140,13 +143,15 @@ export type Search = Message<"gossip.v1.Search"> & {
   graph: string;
 
   /**
-   * The command line of `gossip best` that gives the same answer. It names a stored graph as NAME.yaml.
+   * The command line of `gossip best` that gives the same answer.
    *
    * @generated from field: string command = 3;
    */
   command: string;
 
   /**
+   * A stored search without an answer counts as canceled, even if another process still works on it.
+   *
    * @generated from field: gossip.v1.JobState state = 4;
    */
   state: JobState;
@@ -159,7 +164,7 @@ export type Search = Message<"gossip.v1.Search"> & {
   before: number;
 
   /**
-   * How much of their budget the trials have used, from 0 to 100. They can end before it is used up.
+   * How much of its estimated time has passed, from 0 to 100.
    *
    * @generated from field: uint32 percent = 6;
    */
@@ -178,6 +183,41 @@ export type Search = Message<"gossip.v1.Search"> & {
    * @generated from field: string problem = 8;
    */
   problem: string;
+
+  /**
+   * Its settings and seed for users, one text each: "10 % loss", "seed 1".
+   *
+   * @generated from field: repeated string conditions = 9;
+   */
+  conditions: string[];
+
+  /**
+   * The first sentence of its answer; empty if it has none.
+   *
+   * @generated from field: string headline = 10;
+   */
+  headline: string;
+
+  /**
+   * The name under which its commands expect the file of GetSearchGraph; empty if there is none.
+   *
+   * @generated from field: string graph_file = 11;
+   */
+  graphFile: string;
+
+  /**
+   * Whether its commands name other files, which are not stored: a large graph, tables or custom code.
+   *
+   * @generated from field: bool has_own_files = 12;
+   */
+  hasOwnFiles: boolean;
+
+  /**
+   * Whether it has ended without an answer, and the server still has its request.
+   *
+   * @generated from field: bool may_restart = 13;
+   */
+  mayRestart: boolean;
 };
 
 /**
@@ -224,7 +264,7 @@ export type GetSearchAnswerResponse = Message<"gossip.v1.GetSearchAnswerResponse
   folders: string[];
 
   /**
-   * The next three fields are those of `gossip best --format json`.
+   * The next three fields are those of `gossip best --format json`, but name files as Search.command does.
    *
    * @generated from field: string command = 3;
    */
@@ -249,6 +289,72 @@ export const GetSearchAnswerResponseSchema: GenMessage<GetSearchAnswerResponse> 
   messageDesc(file_gossip_v1_best, 6);
 
 /**
+ * @generated from message gossip.v1.GetSearchGraphRequest
+ */
+export type GetSearchGraphRequest = Message<"gossip.v1.GetSearchGraphRequest"> & {
+  /**
+   * @generated from field: string id = 1;
+   */
+  id: string;
+};
+
+/**
+ * Describes the message gossip.v1.GetSearchGraphRequest.
+ * Use `create(GetSearchGraphRequestSchema)` to create a new message.
+ */
+export const GetSearchGraphRequestSchema: GenMessage<GetSearchGraphRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_best, 7);
+
+/**
+ * @generated from message gossip.v1.GetSearchGraphResponse
+ */
+export type GetSearchGraphResponse = Message<"gossip.v1.GetSearchGraphResponse"> & {
+  /**
+   * A Graph resource.
+   *
+   * @generated from field: string yaml = 1;
+   */
+  yaml: string;
+};
+
+/**
+ * Describes the message gossip.v1.GetSearchGraphResponse.
+ * Use `create(GetSearchGraphResponseSchema)` to create a new message.
+ */
+export const GetSearchGraphResponseSchema: GenMessage<GetSearchGraphResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_best, 8);
+
+/**
+ * @generated from message gossip.v1.RestartSearchRequest
+ */
+export type RestartSearchRequest = Message<"gossip.v1.RestartSearchRequest"> & {
+  /**
+   * @generated from field: string id = 1;
+   */
+  id: string;
+};
+
+/**
+ * Describes the message gossip.v1.RestartSearchRequest.
+ * Use `create(RestartSearchRequestSchema)` to create a new message.
+ */
+export const RestartSearchRequestSchema: GenMessage<RestartSearchRequest> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_best, 9);
+
+/**
+ * @generated from message gossip.v1.RestartSearchResponse
+ */
+export type RestartSearchResponse = Message<"gossip.v1.RestartSearchResponse"> & {
+};
+
+/**
+ * Describes the message gossip.v1.RestartSearchResponse.
+ * Use `create(RestartSearchResponseSchema)` to create a new message.
+ */
+export const RestartSearchResponseSchema: GenMessage<RestartSearchResponse> = /*@__PURE__*/
+  messageDesc(file_gossip_v1_best, 10);
+
+/**
  * @generated from message gossip.v1.CancelSearchRequest
  */
 export type CancelSearchRequest = Message<"gossip.v1.CancelSearchRequest"> & {
@@ -263,7 +369,7 @@ export type CancelSearchRequest = Message<"gossip.v1.CancelSearchRequest"> & {
  * Use `create(CancelSearchRequestSchema)` to create a new message.
  */
 export const CancelSearchRequestSchema: GenMessage<CancelSearchRequest> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_best, 7);
+  messageDesc(file_gossip_v1_best, 11);
 
 /**
  * @generated from message gossip.v1.CancelSearchResponse
@@ -276,7 +382,7 @@ export type CancelSearchResponse = Message<"gossip.v1.CancelSearchResponse"> & {
  * Use `create(CancelSearchResponseSchema)` to create a new message.
  */
 export const CancelSearchResponseSchema: GenMessage<CancelSearchResponse> = /*@__PURE__*/
-  messageDesc(file_gossip_v1_best, 8);
+  messageDesc(file_gossip_v1_best, 12);
 
 /**
  * Runs the search of `gossip best`. Searches share the queue and the limits of the simulations of SimulationService.
@@ -285,7 +391,8 @@ export const CancelSearchResponseSchema: GenMessage<CancelSearchResponse> = /*@_
  */
 export const BestService: GenService<{
   /**
-   * Queues a search. Needs the same right as StartSimulations, and its errors have the same details.
+   * Queues a search, unless the same one waits or runs. Needs the same right as StartSimulations, and its errors
+   * have the same details.
    *
    * @generated from rpc gossip.v1.BestService.StartSearch
    */
@@ -295,8 +402,8 @@ export const BestService: GenService<{
     output: typeof StartSearchResponseSchema;
   },
   /**
-   * Sends the waiting, running and recently ended searches, first immediately and then after each change. Ends when the
-   * server stops.
+   * Sends the waiting, running, recently ended and stored searches, first immediately and then after each change on this
+   * server. Ends when the server stops.
    *
    * @generated from rpc gossip.v1.BestService.WatchSearches
    */
@@ -306,7 +413,7 @@ export const BestService: GenService<{
     output: typeof WatchSearchesResponseSchema;
   },
   /**
-   * Returns the answer of a finished search that WatchSearches still lists.
+   * Returns the answer of a finished search.
    *
    * @generated from rpc gossip.v1.BestService.GetSearchAnswer
    */
@@ -314,6 +421,26 @@ export const BestService: GenService<{
     methodKind: "unary";
     input: typeof GetSearchAnswerRequestSchema;
     output: typeof GetSearchAnswerResponseSchema;
+  },
+  /**
+   * Returns the file that the commands of a search name.
+   *
+   * @generated from rpc gossip.v1.BestService.GetSearchGraph
+   */
+  getSearchGraph: {
+    methodKind: "unary";
+    input: typeof GetSearchGraphRequestSchema;
+    output: typeof GetSearchGraphResponseSchema;
+  },
+  /**
+   * Queues a search with `may_restart` again. Needs the same right as StartSimulations.
+   *
+   * @generated from rpc gossip.v1.BestService.RestartSearch
+   */
+  restartSearch: {
+    methodKind: "unary";
+    input: typeof RestartSearchRequestSchema;
+    output: typeof RestartSearchResponseSchema;
   },
   /**
    * Cancels a waiting or running search. Needs the same right as StartSimulations.

@@ -5,12 +5,10 @@ import { type PageView, placeLink } from '../../place.ts';
 import { useTitle } from '../../title.ts';
 import { isOver } from '../simulations/job-state.ts';
 import { Equivalent } from '../start/equivalent.tsx';
-import { FORM_FILE } from '../start/form.ts';
+import { GraphFile } from './graph-file.tsx';
 import { SearchAnswer } from './search-answer.tsx';
 import { SearchState } from './search-state.tsx';
 import './best.css';
-
-const ABOUT_FILES = `Give the commands the path of your graph file. For a generated graph, the form offers ${FORM_FILE}.`;
 
 /** Shows the progress of the search that the URL parameter `search` names, and then its answer. */
 const Best: PageView = ({ params }) => {
@@ -30,15 +28,16 @@ const Best: PageView = ({ params }) => {
         )}
         ?
       </h1>
+      {search && <p class="quiet conditions">{search.conditions.join(' · ')}</p>}
       <p class="unseen" role="status">
         {search && isOver(search) && 'The search has ended.'}
       </p>
       {searches === undefined && <p class="quiet">Loading…</p>}
       {searches !== undefined && search === undefined && (
         <p class="notice">
-          This server no longer has that search. If it finished, its simulations are in the{' '}
-          <a href={placeLink('simulations')}>overview</a>. A{' '}
-          <a href={placeLink('start')}>new search</a> with the same seed gives the same answer.
+          These results do not have that search. One that ends before its finalists are known is not
+          stored. A <a href={placeLink('start')}>new search</a> with the same seed gives the same
+          answer.
         </p>
       )}
       {search && !isFinished && (
@@ -47,9 +46,8 @@ const Best: PageView = ({ params }) => {
         </p>
       )}
       {isFinished && <SearchAnswer id={search.id} />}
-      {search && (
-        <Equivalent title="The same search as a command" text={search.command} note={ABOUT_FILES} />
-      )}
+      {search && <Equivalent title="The same search as a command" text={search.command} />}
+      {search && <GraphFile search={search} />}
     </div>
   );
 };

@@ -2,31 +2,57 @@ import type { Search } from '../../../../../base/gen/gossip/v1/best_pb.ts';
 import { JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { bestClient } from '../../calls/searches.ts';
 import { useServer } from '../../calls/server.ts';
+import { humanizeText } from '../../simulation-titles.ts';
 import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
 
-/** Shows how far a search is, and a button that cancels it. */
+/** Shows how far a search is or how it ended, and a button that cancels it or runs it again. */
 export function SearchState({ search }: { search: Search }) {
   const { value: server } = useServer();
-  const { isEnding, problem, cancel } = useCancel(search.id, bestClient.cancelSearch);
+  const { id, percent, problem, mayRestart } = search;
   const isRunning = !isOver(search);
   return (
     <>
-      {isRunning && <progress value={search.percent} max={100} aria-label="Budget used" />}
-      <span class={problem || search.problem ? 'wrong' : ''}>{problem || describe(search)}</span>
+      {isRunning && <progress value={percent} max={100} aria-label="Progress of the search" />}
+      <span class={problem ? 'wrong' : ''}>{describeState(search)}</span>
       {isRunning && server?.mayStart && (
-        <button type="button" disabled={isEnding} onClick={cancel}>
-          {isEnding ? 'Canceling…' : 'Cancel'}
-        </button>
+        <ActionButton id={id} send={bestClient.cancelSearch} label="Cancel" busy="Canceling…" />
+      )}
+      {mayRestart && server?.mayStart && (
+        <ActionButton id={id} send={bestClient.restartSearch} label="Run again" busy="Starting…" />
       )}
     </>
   );
 }
 
-function describe(search: Search): string {
-  const { state, percent, hasFinalists } = search;
-  if (state === JobState.FINISHED) return 'finished';
-  if (state === JobState.CANCELED) return 'canceled';
+/** It stays inactive until the new state of the search removes it. */
+function ActionButton({
+  id,
+  send,
+  label,
+  busy,
+}: {
+  id: string;
+  send: (request: { id: string }) => Promise<unknown>;
+  label: string;
+  busy: string;
+}) {
+  const { isEnding: isSent, problem, cancel: act } = useCancel(id, send);
+  return (
+    <>
+      <button type="button" disabled={isSent} onClick={act}>
+        {isSent ? busy : label}
+      </button>
+      {problem && <span class="wrong">{problem}</span>}
+    </>
+  );
+}
+
+/** Says how far a search is, or how it ended. Only a finished one names a winner. */
+export function describeState(search: Search): string {
+  const { state, percent, hasFinalists, headline, mayRestart } = search;
+  if (state === JobState.FINISHED) return humanizeText(headline) || 'finished';
+  if (state === JobState.CANCELED) return mayRestart ? 'canceled' : 'not finished';
   if (state !== JobState.PLAYING) return jobText({ ...search, finished: 0, runs: 0 });
-  if (hasFinalists) return 'simulating new runs of the finalists';
-  return `racing candidates, ${percent} % of the budget used`;
+  const step = hasFinalists ? 'simulating new runs of the finalists' : 'racing candidates';
+  return `${step}, about ${percent} % done`;
 }

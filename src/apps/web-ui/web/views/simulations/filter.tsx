@@ -36,7 +36,7 @@ export function Filter({
           ref={input}
           type="search"
           class="grow"
-          placeholder="Name, protocol, strategy, graph or seed"
+          placeholder="Name, strategy, graph, setting or seed"
           value={text}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />

@@ -9,12 +9,11 @@ import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
 import { groupSimulations } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
-import { differences } from './differences.ts';
 import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { LiveRuns } from './live-runs.tsx';
-import { filterGraphs, filterRows, findFacets } from './rows.ts';
+import { filterGraphs, filterRows, findFacets, withRemarks } from './rows.ts';
 import { Searches } from './searches.tsx';
 import { MAX_SELECTED, selectOnGraphs } from './selection.ts';
 import { SimulationTable } from './table.tsx';
@@ -30,13 +29,13 @@ const Simulations: PageView = ({ params }) => {
   const chosen = params.getAll('with');
   // Leave running simulations out of the stored list, because the job list already shows them.
   const runningFolders = jobs.filter((job) => !isOver(job)).map(({ folder }) => folder);
+  const listed = useMemo(() => withRemarks(simulations), [simulations]);
   const stored = useMemo(
-    () => simulations.filter(({ folder }) => !runningFolders.includes(folder)),
-    [simulations, runningFolders.join(' ')],
+    () => listed.filter(({ folder }) => !runningFolders.includes(folder)),
+    [listed, runningFolders.join(' ')],
   );
   const found = useMemo(() => filterRows(stored, filter), [stored, filter]);
   const groups = useMemo(() => groupSimulations(stored), [stored]);
-  const differencesBySimulation = useMemo(() => differences(simulations), [simulations]);
 
   function choose(choices: readonly string[], isChosen: boolean) {
     const others = chosen.filter((other) => !choices.includes(other));
@@ -54,8 +53,8 @@ const Simulations: PageView = ({ params }) => {
     .flatMap((row) => selectOnGraphs(row, filterGraphs(row, filter)))
     .sort();
   const isEmpty = isComplete && simulations.length === 0 && jobs.length === 0;
-  // Whoever has many simulations comes to find one, so the search goes above the answers, and replaces them.
-  const isLong = simulations.length > MANY_ROWS;
+  // Whoever has many results comes to find one, so the filter goes above the answers, and replaces them.
+  const isLong = simulations.length > MANY_ROWS || searches.length > 1;
   const search = (
     <Filter
       params={params}
@@ -67,7 +66,6 @@ const Simulations: PageView = ({ params }) => {
     <div class="overview">
       <h1 class="unseen">Overview</h1>
       <Jobs />
-      <Searches searches={searches} />
       <LiveRuns />
       {error !== undefined && (
         <p role="alert" class="notice wrong">
@@ -75,8 +73,9 @@ const Simulations: PageView = ({ params }) => {
         </p>
       )}
       <Problems problems={problems} />
-      {isEmpty && <Welcome />}
       {isLong && search}
+      <Searches searches={searches} filter={filter} />
+      {isEmpty && <Welcome />}
       {isComplete && !(isLong && filter !== '') && <Answers groups={groups} />}
       {simulations.length > 0 && (
         <section class="stored" aria-labelledby="stored">
@@ -89,13 +88,7 @@ const Simulations: PageView = ({ params }) => {
               </a>
             </p>
           )}
-          <SimulationTable
-            simulations={found}
-            differences={differencesBySimulation}
-            params={params}
-            chosen={chosen}
-            onChoose={choose}
-          />
+          <SimulationTable simulations={found} params={params} chosen={chosen} onChoose={choose} />
           {found.length === 0 && <p class="quiet">No simulations match this filter.</p>}
         </section>
       )}

@@ -5,30 +5,26 @@ import type {
   GetSimulationResponse,
   Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { connectionNote } from '../../../../../simulator/networks/connection.ts';
 import { useClient } from '../../calls/client.ts';
 import { useRequest } from '../../calls/use-request.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import { goTo, linkWith } from '../../place.ts';
+import { goTo, linkWith, placeLink } from '../../place.ts';
 import { displayName, formatSubject } from '../../simulation-titles.ts';
-import { filterGraphs } from './rows.ts';
+import { describeSearch, filterGraphs, type ListedSimulation } from './rows.ts';
 import { selectOnGraphs, watchLink } from './selection.ts';
 import { resultTexts } from './words.ts';
 
 /** A simulation in the list, with its results. */
 export function Row({
   row,
-  difference,
   index,
   isOpen,
   chosen,
   params,
   onChoose,
 }: {
-  row: Simulation;
-  /** How the simulation differs from the others on the same graphs. */
-  difference: string;
+  row: ListedSimulation;
   index: number;
   isOpen: boolean;
   chosen: readonly string[];
@@ -41,7 +37,6 @@ export function Row({
   // A simulation that is already selected as a whole stays so under any filter.
   const choices = chosen.includes(folder) ? [folder] : selectOnGraphs(row, wanted);
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
-  const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
   // Scroll to the row when it is expanded, so that a link to a simulation brings its row into view.
   useEffect(() => {
@@ -78,10 +73,16 @@ export function Row({
           )}
           <span class="quiet id">{row.id}</span>
         </span>
-        {note !== '' && <div class="difference quiet">{note}</div>}
-        {difference !== '' && (
-          <div class="difference quiet">
-            <Name text={difference} />
+        {row.remarks.map((remark) => (
+          <div key={remark} class="difference quiet">
+            <Name text={remark} />
+          </div>
+        ))}
+        {row.search !== '' && (
+          <div class="difference">
+            <a class="quiet" href={placeLink('best', { search: row.search })}>
+              {describeSearch(row)}
+            </a>
           </div>
         )}
       </td>

@@ -11,6 +11,7 @@ import {
   sortParam,
   sortRows,
   withFacetSelection,
+  withRemarks,
 } from './rows.ts';
 
 function row(name: string, fields: Partial<ReturnType<typeof plain>> = {}) {
@@ -109,6 +110,23 @@ test('a filter selects the graphs that it names, and otherwise all', () => {
   ] as const) {
     assert.equal(filterGraphs(row('karate-kite', { graphs }), filter), expected, filter);
   }
+});
+
+test('a filter finds the words below the name of a row', () => {
+  const remembering = (name: string, factor: string) => ({
+    ...row(name, { algorithm: 'default_memory', fields: { prior_partner_factor: factor } }),
+    search: name === 'weak' ? '0123456789abcdef' : '',
+  });
+  const rows = withRemarks([
+    row('cold'),
+    row('warm', { fields: { running_for: '40' } }),
+    remembering('weak', '0.5'),
+    remembering('strong', '0.001'),
+  ] as never);
+  assert.equal(names(filterRows(rows, 'Running')), ['warm']);
+  assert.match(rows[3].remarks[0], 'factor');
+  assert.equal(names(filterRows(rows, rows[3].remarks[0])), ['strong']);
+  assert.equal(names(filterRows(rows, 'best')), ['weak']);
 });
 
 test.run();

@@ -5,6 +5,7 @@ import {
 } from '../../../../../analysis/compare/data/distinguish/fields.ts';
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { nameTables } from '../../../../../simulator/model/table-names.ts';
+import { connectionNote } from '../../../../../simulator/networks/connection.ts';
 import {
   displayName,
   fieldName,
@@ -12,7 +13,7 @@ import {
   formatSubject,
   nameText,
 } from '../../simulation-titles.ts';
-import { getFieldValue, STRATEGY_FIELDS } from './differences.ts';
+import { differences, getFieldValue, STRATEGY_FIELDS } from './differences.ts';
 
 /** The columns that the list can be sorted by. */
 const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
@@ -50,24 +51,51 @@ export function sortBy(column: SortColumn, before: Sort): Sort {
 }
 
 /**
- * Returns the rows that match every word of the filter, ignoring case. A plain word must occur in the name, algorithm,
- * graphs or seed. A word of the form `field=value`, such as "schedule=random", matches rows whose field has that value.
+ * Returns the rows that match every word of the filter, ignoring case. A plain word must occur in what the row shows,
+ * apart from its results. A word of the form `field=value`, such as "schedule=random", matches rows whose field has that
+ * value.
  */
 export function filterRows<T extends Row>(rows: readonly T[], filter: string): readonly T[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return rows;
   return rows.filter((row) => {
-    const { folder, algorithm, graphs, seed } = row;
+    const { folder, algorithm, graphs, seed, remarks = [] } = row;
     const names = [row.name, displayName(row, timedProtocolOf(row)), folder];
     const texts = [...names, algorithm, formatSubject(row), ...graphs, `${seed ?? ''}`];
-    const lower = texts.map((text) => text.toLowerCase());
     return words.every((word) => {
       const [field, ...value] = word.split('=');
-      return value.length === 0
-        ? lower.some((text) => text.includes(word))
+      return field === '' || value.length === 0
+        ? hasWords([...texts, ...remarks, describeSearch(row)], word)
         : getFieldValues(row, field).some((text) => text.toLowerCase() === value.join('='));
     });
   });
+}
+
+/** Whether each word of a filter occurs in one of the texts, ignoring case. */
+export function hasWords(texts: readonly string[], filter: string): boolean {
+  const shown = texts.join(' ').toLowerCase();
+  return filter
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => shown.includes(word));
+}
+
+/** A simulation with the lines that its row shows below its name. */
+export type ListedSimulation = Simulation & { readonly remarks: readonly string[] };
+
+/** Adds to each simulation how its graph was connected, and how it differs from the others on the same graphs. */
+export function withRemarks(simulations: readonly Simulation[]): ListedSimulation[] {
+  const differing = differences(simulations);
+  return simulations.map((row) => {
+    const remarks = [connectionNote((column) => row.fields[column]), differing.get(row)!];
+    return { ...row, remarks: remarks.filter(Boolean) };
+  });
+}
+
+/** Says that a simulation belongs to a search. Returns an empty string for others. */
+export function describeSearch({ search, isSearchUnfinished }: Row): string {
+  if (!search) return '';
+  return `finalist of ${isSearchUnfinished ? 'an unfinished' : 'a'} search for the best strategy`;
 }
 
 /** Returns the graphs of a row that the filter asks for, or all of them if it asks for none in particular. */
@@ -121,7 +149,9 @@ export type Faceted = Pick<
 >;
 
 /** The fields that the list filters, sorts and groups by. */
-export type Row = Faceted & Pick<Simulation, 'folder' | 'name' | 'seed' | 'finished' | 'timestamp'>;
+export type Row = Faceted &
+  Pick<Simulation, 'folder' | 'name' | 'seed' | 'finished' | 'timestamp'> &
+  Partial<Pick<ListedSimulation, 'remarks' | 'search' | 'isSearchUnfinished'>>;
 
 /**
  * A field that the list can be filtered by, with the distinct values that it has across the simulations. In the filter

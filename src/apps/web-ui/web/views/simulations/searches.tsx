@@ -1,21 +1,39 @@
+import { useState } from 'preact/hooks';
 import type { Search } from '../../../../../base/gen/gossip/v1/best_pb.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
-import { SearchState } from '../best/search-state.tsx';
+import { describeState, SearchState } from '../best/search-state.tsx';
+import { isOver } from './job-state.ts';
+import { hasWords } from './rows.ts';
 
-/** Lists the searches for the fastest strategy that the server still has. */
-export function Searches({ searches }: { searches: readonly Search[] }) {
-  if (searches.length === 0) return null;
+/** Of the searches that have ended, this many are shown at first. */
+const MAX_ENDED = 5;
+
+/** Lists the searches for the fastest strategy that match the overview's filter. */
+export function Searches({ searches, filter }: { searches: readonly Search[]; filter: string }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const found = searches.filter((search) => {
+    const { graph, conditions, command } = search;
+    const title = `Fastest strategy on ${graph}`;
+    return hasWords([title, ...conditions, describeState(search), command], filter);
+  });
+  const ended = found.filter(isOver);
+  const shown = [
+    ...found.filter((search) => !isOver(search)),
+    ...(showsAll ? ended : ended.slice(0, MAX_ENDED)),
+  ];
+  if (found.length === 0) return null;
   return (
     <section class="searches" aria-labelledby="searches">
       <h2 id="searches">Searches</h2>
       <ul class="jobs">
-        {searches.map((search) => (
+        {shown.map((search) => (
           <li key={search.id} class="job">
-            <div class="what">
+            <div>
               <a href={placeLink('best', { search: search.id })} title={search.command}>
                 Fastest strategy on <Name text={search.graph} />
               </a>
+              <div class="quiet">{search.conditions.join(' · ')}</div>
             </div>
             <div class="how">
               <SearchState search={search} />
@@ -23,6 +41,13 @@ export function Searches({ searches }: { searches: readonly Search[] }) {
           </li>
         ))}
       </ul>
+      {shown.length < found.length && (
+        <p>
+          <button type="button" onClick={() => setShowsAll(true)}>
+            Show all {found.length} searches
+          </button>
+        </p>
+      )}
     </section>
   );
 }

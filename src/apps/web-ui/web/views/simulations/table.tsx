@@ -1,11 +1,11 @@
 import { Fragment } from 'preact';
 import { lazy, Suspense } from 'preact/compat';
-import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { goTo, linkWith } from '../../place.ts';
 import { Scroll, VirtualRows } from '../../table.tsx';
 import { Row } from './row.tsx';
 import {
   filterGraphs,
+  type ListedSimulation,
   parseSort,
   type Sort,
   type SortColumn,
@@ -39,14 +39,11 @@ const COLUMNS = BEFORE.length + AFTER.length + RESULTS.length + 1;
 /** The table of simulations. The URL determines the sort order and which simulation is expanded. */
 export function SimulationTable({
   simulations,
-  differences,
   params,
   chosen,
   onChoose,
 }: {
-  simulations: readonly Simulation[];
-  /** How each simulation differs from the others on the same graphs. */
-  differences: ReadonlyMap<Simulation, string>;
+  simulations: readonly ListedSimulation[];
   params: URLSearchParams;
   chosen: readonly string[];
   onChoose: (choices: readonly string[], isChosen: boolean) => void;
@@ -82,7 +79,6 @@ export function SimulationTable({
             <Fragment key={row.folder}>
               <Row
                 row={row}
-                difference={differences.get(row) ?? ''}
                 index={index}
                 isOpen={row.folder === open}
                 chosen={chosen}

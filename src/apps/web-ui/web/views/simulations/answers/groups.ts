@@ -47,7 +47,11 @@ const SWEPT = ['faults', 'protocol', 'fan_out', 'interest', 'beta', 'gamma'];
 export function groupSimulations<T extends Grouped>(
   simulations: readonly T[],
 ): SimulationGroup<T>[] {
-  const usable = simulations.filter(({ finished, hasManifest }) => hasManifest && finished > 0);
+  // Without all finalists and all their runs, a ranking would name a winner that the search has not found.
+  const usable = simulations.filter(
+    ({ finished, hasManifest, isSearchUnfinished }) =>
+      hasManifest && finished > 0 && !isSearchUnfinished,
+  );
   const inRounds = usable.filter(({ isTimed }) => !isTimed);
   const timed = usable.filter(({ isTimed }) => isTimed);
   const groupBy = (key: (simulation: T) => string, all = inRounds) => [
