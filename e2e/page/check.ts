@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { launchChromium } from '../../testing/chromium.ts';
 import { check, exitCode } from '../../testing/report.ts';
-import { bestAnswer, bestCanceled } from './flows/best.ts';
+import { bestAnswer, bestCanceled, bestCommands, bestStored } from './flows/best.ts';
 import { busy } from './flows/busy.ts';
 import { compare } from './flows/compare.ts';
 import { allowNews, disturbCluster } from './flows/disturb.ts';
@@ -69,6 +69,8 @@ const FLOWS: Readonly<Record<string, (stage: Stage) => Promise<readonly string[]
   'first answer: an edge list that is dropped leads to a ranking in three actions': firstAnswer,
   'best answer: the form finds the winner and the numbers of gossip best': bestAnswer,
   'best canceled: a search is in the overview, and stops there': bestCanceled,
+  'best stored: the overview finds the searches of gossip best, with their winners': bestStored,
+  'best commands: those of a search run with the file that its page offers': bestCommands,
   'form: wrong values are refused beside their fields; what it starts is what gossip run plays':
     form,
   'form mistakes: a message beside the field says what to do': mistakes,
