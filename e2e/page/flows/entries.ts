@@ -47,7 +47,10 @@ export async function putEntry(stage: Stage): Promise<string[]> {
     await put(await selectNode(page, 'Ed'), KEY, VALUE.replace('two', 'six'));
     await table.getByText('six').waitFor();
     await says(page, /reached 10 of 10 nodes in [\d.]+ s \(.*\)\.$/);
-    return [...wrong, ...(await auditPage(tab, 'entries-caught-up'))];
+    wrong.push(...(await auditPage(tab, 'entries-caught-up')));
+    await put(await selectNode(page, 'Ed'), 'long', 'v'.repeat(65_536));
+    await table.getByText('and 65,336 more characters').waitFor();
+    return wrong;
   }).finally(cluster.stop);
 }
 
@@ -74,6 +77,8 @@ export async function members(stage: Stage): Promise<string[]> {
     const wrong = await auditPage(tab, 'members-joined');
     await put(await selectNode(page, 'ann'), 'color', 'blue');
     await says(page, 'The write of “color” reached 2 of 2 watched nodes');
+    // Its index is the last, and so gone from the next picture.
+    await selectNode(page, 'cy');
     for (const name of ['cy', 'bob']) {
       await nodes.pop()!.stop();
       await row(name).waitFor({ state: 'detached' });

@@ -63,7 +63,7 @@ test('members appear when another lists them, and go when none does', async () =
   set('a', 'c');
   assert.is(await shown(), 'ac');
   down.add('a:1');
-  assert.is(await shown(), 'ab', 'without a node that is up, nothing says who has left');
+  assert.is(await shown(), 'a', 'nothing says whether the last one has left');
 });
 
 test.run();

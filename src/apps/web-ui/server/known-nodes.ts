@@ -19,7 +19,7 @@ export interface NodeChange {
 
 /** What is known of node services. It outlasts the connections, so that a node that is down keeps its last state. */
 export interface KnownNodes {
-  /** The last state at each address that has had a node service. */
+  /** The last state at each address that has had a node service, except of a member that has left or was dropped. */
   readonly states: Map<string, NodeState>;
   /** The addresses at which the latest call has failed. */
   readonly down: Set<string>;
@@ -68,9 +68,9 @@ export function createKnownNodes(
     tracker,
     async report() {
       const members = listMembers();
-      const hasLeft = (state: NodeState): boolean =>
-        isMember(state) && members.size > 0 && !members.has(state.name);
-      const known = addresses.filter((at) => states.has(at) && !hasLeft(states.get(at)!));
+      for (const [address, state] of states)
+        if (isMember(state) && members.size > 0 && !members.has(state.name)) states.delete(address);
+      const known = addresses.filter((address) => states.has(address));
       if (known.length === 0) return create(WatchedNodesSchema);
       const nodes = known.map((address) => states.get(address)!);
       const listed = { nodes, addresses: known, isDown: known.map((address) => down.has(address)) };

@@ -79,7 +79,8 @@ function followWrite() {
   return async (report, ...writes) => {
     for (const [node, [stamp, arrivedAtMs]] of writes.entries()) {
       const client = { inspectEntry: async () => ({ stamp, arrivedAtMs }) };
-      await tracker.poll(report.addresses[node], report.nodes[node], client);
+      const state = { ...report.nodes[node], clock: { writes: stamp } };
+      await tracker.poll(report.addresses[node], state, client);
     }
     return describeSpread(tracker.update(report), report);
   };
@@ -100,8 +101,14 @@ test('an earlier write of the key does not count, and a restart may lose the wri
 test('a write that is replaced on its way has no time', async () => {
   assert.is(
     await followWrite()(AT_REST, [10, 1000], [10, 1010], [11, 1400]),
-    'A later write has replaced the write of “color”.',
+    'A later write or delete has replaced the write of “color”.',
   );
+});
+
+test('a write that is replaced afterward keeps its time, but no node is said to have it', async () => {
+  const poll = followWrite();
+  const reached = await poll(AT_REST, [10, 1000], [10, 1100], [10, 1250]);
+  assert.is(await poll(AT_REST, [11, 2000]), `${reached} A later write or delete has replaced it.`);
 });
 
 test.run();

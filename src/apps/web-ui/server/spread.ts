@@ -16,7 +16,7 @@ type Nodes = Pick<WatchedNodes, 'nodes' | 'addresses' | 'isDown'>;
 export interface SpreadTracker {
   /** Follows the write of a key that has this stamp. */
   followWrite(key: string, stamp: number): void;
-  /** Asks a node about the followed write, unless it is known to have it. Resolves to whether it has just got it. */
+  /** Asks a node about the followed write, unless its entries are unchanged. Resolves to whether that told anything. */
   poll(address: string, state: NodeState, client: NodeClient): Promise<boolean>;
   /** Takes the current states, and returns how far it has come. */
   update(nodes: Nodes): Spread | undefined;
@@ -25,8 +25,8 @@ export interface SpreadTracker {
 interface FollowedWrite {
   readonly key: string;
   readonly stamp: number;
-  /** By address. A restart may lose the write, so an arrival only holds for one start of its node. */
-  readonly arrivals: Map<string, { readonly startedAtMs?: number; readonly arrivedAtMs: number }>;
+  /** By address: when a node got the write, or 0, and the state in which it said so. */
+  readonly answers: Map<string, { readonly state: NodeState; readonly arrivedAtMs: number }>;
 }
 
 /** Creates a tracker. News is a value below those of the states before, which at first are `first`. */
@@ -41,26 +41,32 @@ export function createSpreadTracker(first: readonly NodeState[]): SpreadTracker 
 
   function findArrival(address: string, { value, clock, startedAtMs }: NodeState): number {
     if (write === undefined) return value === spread!.subject.value ? clock!.changedAtMs : 0;
-    const arrival = write.arrivals.get(address);
-    return arrival !== undefined && arrival.startedAtMs === startedAtMs ? arrival.arrivedAtMs : 0;
+    const answer = write.answers.get(address);
+    // A restart may lose the write.
+    return answer && answer.state.startedAtMs === startedAtMs ? answer.arrivedAtMs : 0;
   }
 
   return {
     followWrite(key, stamp) {
-      write = { key, stamp, arrivals: new Map() };
+      write = { key, stamp, answers: new Map() };
       begin({ case: 'key', value: key });
     },
     async poll(address, state, client) {
       const asked = write;
-      if (asked === undefined || findArrival(address, state) > 0) return false;
+      if (asked === undefined || spread!.isReplaced) return false;
+      const last = asked.answers.get(address)?.state;
+      if (
+        last &&
+        last.startedAtMs === state.startedAtMs &&
+        last.clock?.writes === state.clock?.writes
+      )
+        return false;
       // A node that refuses this call is not down.
       const held = await client.inspectEntry({ key: asked.key }, SHORT_DEADLINE).catch(() => null);
-      if (held === null || held.stamp < asked.stamp || asked !== write) return false;
-      asked.arrivals.set(address, {
-        startedAtMs: state.startedAtMs,
-        arrivedAtMs: held.arrivedAtMs,
-      });
-      if (held.stamp > asked.stamp && !spread!.isOver) spread = { ...spread!, isReplaced: true };
+      if (held === null || asked !== write) return false;
+      const arrivedAtMs = held.stamp === asked.stamp ? held.arrivedAtMs : 0;
+      asked.answers.set(address, { state, arrivedAtMs });
+      if (held.stamp > asked.stamp) spread = { ...spread!, isReplaced: true };
       return true;
     },
     update(listed) {
@@ -89,6 +95,7 @@ function hasNews(before: readonly NodeState[], nodes: readonly NodeState[]): boo
 }
 
 function measure(last: Spread, arrivals: readonly number[], listed: Nodes): Spread {
+  if (last.isReplaced) return { ...last, arrivedAtMs: [] };
   const arrivedAtMs = arrivals.map((time, node) => (listed.isDown[node] ? 0 : time));
   if (last.isOver) return { ...last, arrivedAtMs };
   const { up, componentOf } = findComponents(listed);

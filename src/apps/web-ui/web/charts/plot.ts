@@ -116,7 +116,11 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
   });
   observer.observe(box);
   return {
-    draw: (changed) => plot.setData(alignedData(changed, logarithmic)),
+    draw(changed) {
+      plot.setData(alignedData(changed, logarithmic));
+      // The first step can move while the scales stay, and uPlot would then keep the labels.
+      plot.redraw(false, true);
+    },
     mark(round) {
       marked = round;
       place(plot);

@@ -1,5 +1,5 @@
 import './graph.css';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
 import { type CameraLink, moveCamera } from './camera.ts';
@@ -121,8 +121,10 @@ export function GraphView(props: GraphViewProps) {
     if (places !== null) drawn?.place(places);
   }, [drawn, places]);
   const { centerOn = null } = props;
+  // In a later picture, the index may mean another node, or none.
+  const searched = useMemo(() => picture, [centerOn]);
   useEffect(() => {
-    if (centerOn !== null) drawn?.centerOn(centerOn.node);
+    if (centerOn !== null && searched === picture) drawn?.centerOn(centerOn.node);
   }, [drawn, centerOn]);
   useEffect(() => drawn?.retheme(), [drawn, theme]);
   useEffect(() => {

@@ -3460,7 +3460,7 @@ export type Spread = Message<"gossip.v1.Spread"> & {
   } | { case: undefined; value?: undefined };
 
   /**
-   * For each node of WatchedNodes, when it got it; 0 if it is down or lacks it now. A later write of the key counts too.
+   * For each node of WatchedNodes, when it got it; 0 if it is down or lacks it now.
    *
    * @generated from field: repeated double arrived_at_ms = 3;
    */
@@ -3500,7 +3500,7 @@ export type Spread = Message<"gossip.v1.Spread"> & {
   down: number;
 
   /**
-   * Whether a later write of the key was seen before it was over, so that the delays may be too long.
+   * Whether a later write of the key has been seen. The server then no longer follows it, and arrived_at_ms is empty.
    *
    * @generated from field: bool is_replaced = 9;
    */

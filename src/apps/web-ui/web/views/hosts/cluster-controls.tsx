@@ -63,7 +63,9 @@ export function NodeActions(props: ClusterProps & { index: number }) {
       <button
         type="button"
         class="main"
-        title="Offer this node a value below the minimum. This cannot be undone."
+        title={
+          rights?.newsRefusal || 'Offer this node a value below the minimum. This cannot be undone.'
+        }
         disabled={rights?.newsRefusal !== '' || isDown}
         {...toButton(() => client.sendNews({ node }))}
       >

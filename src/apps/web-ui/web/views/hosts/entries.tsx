@@ -2,6 +2,7 @@
 import './entries.css';
 import { useState } from 'preact/hooks';
 import type { NodeState } from '../../../../../base/gen/gossip/v1/node_pb.ts';
+import { formatCount } from '../../../../../base/text/index.ts';
 import { errorText, useRetainedRequest } from '../../calls/use-request.ts';
 import { count } from '../../format.ts';
 import { Heads, Scroll } from '../../table.tsx';
@@ -63,7 +64,7 @@ function EntryList({ state: { name, startedAtMs, clock }, cluster: { client } }:
                     <bdi>{key}</bdi>
                   </th>
                   <td>
-                    <bdi>{value}</bdi>
+                    <Value text={value!} />
                   </td>
                 </tr>
               ))}
@@ -71,7 +72,22 @@ function EntryList({ state: { name, startedAtMs, clock }, cluster: { client } }:
           </table>
         </Scroll>
       )}
+      {prefix && page?.entries.length === 0 && <p class="quiet">No key begins with that.</p>}
       {page?.hasMore && <p class="quiet">These are the first {count(entries.length)}.</p>}
+    </>
+  );
+}
+
+/** Breaking a long word into lines takes a browser quadratic time. */
+const MAX_SHOWN_CHARACTERS = 200;
+
+function Value({ text }: { text: string }) {
+  const characters = [...text];
+  const hidden = characters.length - MAX_SHOWN_CHARACTERS;
+  return (
+    <>
+      <bdi>{characters.slice(0, MAX_SHOWN_CHARACTERS).join('')}</bdi>
+      {hidden > 0 && <span class="quiet">… and {formatCount(hidden, 'more character')}</span>}
     </>
   );
 }
@@ -105,7 +121,7 @@ function PutForm({ node, cluster: { client } }: { node: string; cluster: Cluster
       </label>
       <label>
         Value
-        <textarea rows={1} autocomplete="off" autocapitalize="off" spellcheck={false} />
+        <textarea rows={1} wrap="off" autocomplete="off" autocapitalize="off" spellcheck={false} />
       </label>
       <button
         type="submit"

@@ -88,7 +88,12 @@ function LastPick({ report, node, onSelect }: Omit<NodeDetailsProps, 'when'>) {
         {neighbors[neighbor].problem !== undefined && ', which does not answer'}.
       </p>
       {picksHighest(neighbors) ? (
-        <p>No partner was drawn: none had a higher weight.</p>
+        <p>
+          It drew nothing: among {formatCount(rows.length, 'neighbor')}, this one had the highest
+          weight, {weightText(partner)}.
+          {weights.filter((weight) => weight === partner.weight).length > 1 &&
+            ' Of equal weights, the first in a random order of the nodes wins.'}
+        </p>
       ) : (
         <Draw
           neighbors={rows.length}

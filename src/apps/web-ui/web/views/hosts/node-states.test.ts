@@ -62,7 +62,7 @@ test('a node that is down counts neither for the minimum nor for the share', () 
     [0, 1].map((node) => hasNode(shown.paint.affected.down, node)),
     [true, false],
   );
-  assert.is(text, 'run 4, round 0: 1 of 2 nodes hold 8, 1 down, 1 address without a known node');
+  assert.is(text, 'run 4, round 0: 1 of 2 nodes hold 8, 1 down, 1 address without a node');
   const none = report([[3], { down: true }]);
   assert.is(toTrack({ report: none, before: null }).text, 'no node answers, 1 down');
 });

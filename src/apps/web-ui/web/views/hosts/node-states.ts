@@ -14,7 +14,7 @@ import type { NeighborPick } from '../../graph/picks.ts';
 import { percent, readWeight } from '../run/panel/nodes.ts';
 import type { StageTrack } from '../run/stage/stage.tsx';
 import { listCutOff } from './cut-off.ts';
-import { nameSubject } from './spread.ts';
+import { findShownWrite, nameSubject } from './spread.ts';
 
 /** The latest report of node services, which has at least one node, and the one before. */
 export interface Services {
@@ -30,7 +30,7 @@ export interface Services {
  */
 export function toTrack(services: Services, within = ''): StageTrack {
   const track = trackMinimum(services, within);
-  return services.report.spread?.subject.case === 'key' ? trackWrite(track, services) : track;
+  return findShownWrite(services.report) ? trackWrite(track, services) : track;
 }
 
 function trackWrite(track: StageTrack, { report, before }: Services): StageTrack {
@@ -41,7 +41,6 @@ function trackWrite(track: StageTrack, { report, before }: Services): StageTrack
   markReceived(held, (node) => before === null || earlier.has(arrivedAtMs[node]));
   const holding = arrivedAtMs.filter((time) => time > 0).length;
   const lacks = track.states ? 'lacks it, or is not watched' : 'lacks the write';
-  const subject = `${nameSubject(spread)}${spread.isReplaced ? ' or a later one' : ''}`;
   return {
     ...track,
     shown: { ...track.shown, holding, paint: { ...track.shown.paint, held, isRumor: true } },
@@ -49,7 +48,7 @@ function trackWrite(track: StageTrack, { report, before }: Services): StageTrack
     states: { not: lacks, knows: 'has it', news: 'just now' },
     text: describeNodes(
       report,
-      `${count(holding)} of ${count(track.counted!)} nodes have the ${subject}`,
+      `${count(holding)} of ${count(track.counted!)} nodes have the ${nameSubject(spread)}`,
     ),
   };
 }
@@ -165,7 +164,7 @@ function describeNodes(
     down === nodes.length ? 'no node answers' : holdingText,
     down > 0 && `${count(down)} down`,
     unwatched > 0 && `${formatCount(unwatched, 'more member')} not watched`,
-    unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a known node`,
+    unknown > 0 && `${formatCount(unknown, 'address', 'addresses')} without a node`,
   ];
   return parts.filter(Boolean).join(', ');
 }

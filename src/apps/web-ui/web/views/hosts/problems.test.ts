@@ -74,4 +74,11 @@ test('shows errors of strategies, but no other problem of a node', () => {
   ]);
 });
 
+test('while a write is shown, the nodes that it cannot reach are cut off', () => {
+  const spread = { subject: { case: 'key' }, arrivedAtMs: [5, 0, 0, 0] };
+  assert.equal(problemsOf({ ...path([3], [3, DOWN], [3], [3]), spread }), [
+    'Node b is down. Nodes c and d are cut off.',
+  ]);
+});
+
 test.run();

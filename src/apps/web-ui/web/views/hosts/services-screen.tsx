@@ -14,7 +14,7 @@ import { NodeDetails } from './node-details.tsx';
 import { describeAlgorithms, listNeighbors, type Services, toPicks } from './node-states.ts';
 import { describeTrouble, type Trouble } from './problems.ts';
 import { Screen } from './screen.tsx';
-import { findPeriod } from './spread.ts';
+import { findPeriod, findShownWrite } from './spread.ts';
 import { StepControls } from './step-controls.tsx';
 import { useTurns } from './turns.ts';
 import { useCalls } from './use-calls.ts';
@@ -46,7 +46,7 @@ export function ServicesScreen({ services, trouble, params, children }: Services
   const shown = isPlaying ? services.before! : report;
   const when = isPlaying ? ', before this round' : '';
   // Picks fade the rest of the graph, which would hide the effect of the buttons in the node's panel.
-  const showsWrite = report.spread?.subject.case === 'key';
+  const showsWrite = findShownWrite(report) !== undefined;
   const isDisturbed =
     haveClocks(nodes) && (showsWrite || track.shown.holding < track.counted! || isDown[index]);
   const state = nodes[index] as NodeState | undefined;

@@ -9,7 +9,7 @@ export function SpreadLine(props: { report: WatchedNodes; children: ComponentChi
   const { spread } = report;
   return (
     <div class="news-line">
-      {spread && spread.delaysMs.length > 0 && !spread.isReplaced && <Curve spread={spread} />}
+      {spread && spread.delaysMs.length > 0 && <Curve spread={spread} />}
       <p role="status">{spread ? describeSpread(spread, report) : props.children}</p>
     </div>
   );

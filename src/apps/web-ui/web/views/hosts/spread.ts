@@ -10,6 +10,11 @@ export function findPeriod({ nodes }: WatchedNodes): number | undefined {
   return periods.size === 1 ? nodes[0].clock?.periodMs : undefined;
 }
 
+/** Returns the write that the graph shows in place of the minimum, if there is one. */
+export function findShownWrite({ spread }: WatchedNodes): Spread | undefined {
+  return spread?.subject.case === 'key' && !spread.isReplaced ? spread : undefined;
+}
+
 /** Returns "news 6", or `write of “color”`. */
 export function nameSubject({ subject }: Spread): string {
   return subject.case === 'key'
@@ -19,12 +24,12 @@ export function nameSubject({ subject }: Spread): string {
 
 /** Says how far it has come, or how long it took. */
 export function describeSpread(spread: Spread, report: WatchedNodes): string {
-  const { arrivedAtMs, delaysMs, up, down } = spread;
+  const { arrivedAtMs, delaysMs, up, down, isOver, isReplaced } = spread;
   const subject = nameSubject(spread);
   const holders = arrivedAtMs.filter((time) => time > 0).length;
-  if (spread.isReplaced) return `A later write has replaced the ${subject}.`;
-  if (holders === 0) return `No node that is up has the ${subject}.`;
-  if (!spread.isOver) return `The ${subject} is spreading.`;
+  if (isReplaced && !isOver) return `A later write or delete has replaced the ${subject}.`;
+  if (holders === 0 && !isReplaced) return `No node that is up has the ${subject}.`;
+  if (!isOver) return `The ${subject} is spreading.`;
   const noun = report.graph!.names.length > report.nodes.length ? 'watched node' : 'node';
   const reached = `The ${subject} reached ${count(delaysMs.length)} of ${formatCount(up + down, noun)}`;
   const missed = Object.entries({ down, 'cut off': up - delaysMs.length })
@@ -32,6 +37,7 @@ export function describeSpread(spread: Spread, report: WatchedNodes): string {
     .map(([state, number]) => `${count(number)} ${number === 1 ? 'was' : 'were'} ${state}`);
   const time = describeTime(delaysMs.at(-1)!, findPeriod(report));
   const others = missed.length === 0 ? '' : `; ${missed.join(' and ')}`;
+  if (isReplaced) return `${reached} in ${time}${others}. A later write or delete has replaced it.`;
   const since = holders > delaysMs.length ? ` Now ${count(holders)} have it.` : '';
   return `${reached} in ${time}${others}.${describeCatchUp(spread, report)}${since}`;
 }
