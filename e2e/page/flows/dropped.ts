@@ -84,6 +84,8 @@ export function keptGraph(stage: Stage): Promise<string[]> {
     await command(page, /^gossip best /);
     await drop(page, 'contacts.log', CONTACTS);
     await command(page, /^gossip best contacts\.log/);
+    await page.goto(`${stage.url}#/start?question=best&seed=7`);
+    await command(page, /^gossip best examples\/karate\.yaml .*--seed 7/);
     await page.getByRole('button', { name: 'Generate' }).click();
     await leaveAndReturn(page);
     await command(page, /^gossip best form\.yaml/);

@@ -131,7 +131,7 @@ function listMessages(queue: JobQueue, stored: readonly ListedSearch[]) {
     .map((search) => ({
       ...describe(search),
       state: search.answer ? JobState.FINISHED : JobState.CANCELED,
-      headline: search.answer?.headline[0],
+      headline: search.answer?.headline.join(' '),
     }));
   return [...fromJobs, ...fromStorage];
 }

@@ -192,7 +192,7 @@ export type Search = Message<"gossip.v1.Search"> & {
   conditions: string[];
 
   /**
-   * The first sentence of its answer; empty if it has none.
+   * The headline of its answer; empty if it has none.
    *
    * @generated from field: string headline = 10;
    */

@@ -76,7 +76,7 @@ export function listInvalid(settings: readonly Setting[], input: QuestionInput):
 
 /**
  * Parses URL parameters such as "nodes=500&mesh=8,4", where the comma separates two values to compare. Invalid values
- * stay as text. If several settings have two values, only the first such setting keeps its second value.
+ * stay as text. So do further values, since only one setting can have a second one.
  */
 export function parseQuestionInput(
   settings: readonly Setting[],
@@ -89,8 +89,9 @@ export function parseQuestionInput(
     const texts = params.get(name)?.split(',') ?? [];
     const [first, second] = texts.map((text) => parseValue(setting, text) ?? text);
     if (first === undefined || first === '') continue;
-    given[name] = first;
-    if (second !== undefined && phrase !== undefined) other ??= { name, value: second };
+    const isPair = texts.length === 2 && phrase !== undefined && other === undefined;
+    given[name] = texts.length === 1 || isPair ? first : texts.join();
+    if (isPair) other = { name, value: second };
   }
   return { given, other };
 }

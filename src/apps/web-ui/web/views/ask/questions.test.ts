@@ -31,9 +31,9 @@ test('a hidden setting does not hold up the answer', () => {
   assert.equal(listInvalid(crash.settings, askedOf(crash, 'preset=lan&threshold=-1')), []);
 });
 
-test('only one setting has two values', () => {
+test('only one setting has two values, and other lists stay as invalid text', () => {
   const { given, other } = askedOf(broadcast, 'loss=0,5&mesh=8,4&protocol=flood,plumtree');
-  assert.equal(given, { protocol: 'flood', loss: 0, mesh: 8 });
+  assert.equal(given, { protocol: 'flood,plumtree', loss: 0, mesh: '8,4' });
   assert.equal(other, { name: 'loss', value: 5 });
 });
 

@@ -42,6 +42,8 @@ test('a filter matches rows that contain all its words in any field, ignoring ca
   for (const [filter, expected] of [
     ['schedule=random', ['old']],
     ['schedule=rand', []],
+    ['seed 1234', ['net']],
+    ['seed 23', []],
     ['strategy=Weighted_Factor graph=karate', ['club']],
     ['constructor=a', []],
     ['', ['club', 'net', 'old']],

@@ -50,34 +50,39 @@ export function sortBy(column: SortColumn, before: Sort): Sort {
   return { column, isDescending: column === 'began' || column === 'runs' };
 }
 
-/**
- * Returns the rows that match every word of the filter, ignoring case. A plain word must occur in what the row shows,
- * apart from its results. A word of the form `field=value`, such as "schedule=random", matches rows whose field has that
- * value.
- */
+/** Returns the rows that match a filter. A plain word must occur in what a row shows, apart from its results. */
 export function filterRows<T extends Row>(rows: readonly T[], filter: string): readonly T[] {
-  const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
-  if (words.length === 0) return rows;
+  if (filter.trim() === '') return rows;
   return rows.filter((row) => {
-    const { folder, algorithm, graphs, seed, remarks = [] } = row;
+    const { folder, algorithm, graphs, remarks = [] } = row;
+    const seed = `${row.seed ?? ''}`;
     const names = [row.name, displayName(row, timedProtocolOf(row)), folder];
-    const texts = [...names, algorithm, formatSubject(row), ...graphs, `${seed ?? ''}`];
-    return words.every((word) => {
-      const [field, ...value] = word.split('=');
-      return field === '' || value.length === 0
-        ? hasWords([...texts, ...remarks, describeSearch(row)], word)
-        : getFieldValues(row, field).some((text) => text.toLowerCase() === value.join('='));
-    });
+    const texts = [...names, algorithm, formatSubject(row), ...graphs, seed, ...remarks];
+    return matchesFilter(filter, [...texts, describeSearch(row)], (field) =>
+      field === 'seed' ? [seed] : getFieldValues(row, field),
+    );
   });
 }
 
-/** Whether each word of a filter occurs in one of the texts, ignoring case. */
-export function hasWords(texts: readonly string[], filter: string): boolean {
+/**
+ * Whether each word of a filter occurs in one of the texts, ignoring case. A word of the form `field=value`, such as
+ * "schedule=random", needs that value among those of the field. "seed 8" counts as such a word.
+ */
+export function matchesFilter(
+  filter: string,
+  texts: readonly string[],
+  listValues: (field: string) => readonly string[],
+): boolean {
   const shown = texts.join(' ').toLowerCase();
-  return filter
+  const words = filter
     .toLowerCase()
-    .split(/\s+/)
-    .every((word) => shown.includes(word));
+    .replace(/\bseed\s+(?=\d)/, 'seed=')
+    .split(/\s+/);
+  return words.every((word) => {
+    const [field, ...value] = word.split('=');
+    if (field === '' || value.length === 0) return shown.includes(word);
+    return listValues(field).some((text) => text.toLowerCase() === value.join('='));
+  });
 }
 
 /** A simulation with the lines that its row shows below its name. */

@@ -4,7 +4,7 @@ import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { describeState, SearchState } from '../best/search-state.tsx';
 import { isOver } from './job-state.ts';
-import { hasWords } from './rows.ts';
+import { matchesFilter } from './rows.ts';
 
 /** Of the searches that have ended, this many are shown at first. */
 const MAX_ENDED = 5;
@@ -15,7 +15,10 @@ export function Searches({ searches, filter }: { searches: readonly Search[]; fi
   const found = searches.filter((search) => {
     const { graph, conditions, command } = search;
     const title = `Fastest strategy on ${graph}`;
-    return hasWords([title, ...conditions, describeState(search), command], filter);
+    const seeds = conditions.flatMap((condition) => /^seed (\d+)$/.exec(condition)?.[1] ?? []);
+    return matchesFilter(filter, [title, ...conditions, describeState(search), command], (field) =>
+      field === 'graph' ? [graph] : field === 'seed' ? seeds : [],
+    );
   });
   const ended = found.filter(isOver);
   const shown = [

@@ -114,7 +114,7 @@ test('deselects the graph of a removed file', () => {
   const options = { files: [file], examples: [example], stored: [] };
   assert.is(graphOrFirst(file, options), file);
   assert.is(graphOrFirst(example, options), example);
-  assert.is(graphOrFirst(null, options), file);
+  assert.is(graphOrFirst(null, options), options.examples[0]);
   assert.is(graphOrFirst({ kind: 'file', name: 'gone' }, options), null);
   assert.is(graphOrFirst(file, { ...options, files: [] }), null);
   assert.is(graphOrFirst(null, { files: [], examples: [], stored: [] }), null);

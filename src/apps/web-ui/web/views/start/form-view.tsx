@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { ListStrategiesResponse } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useServer } from '../../calls/server.ts';
 import { findApplicable, listProtocols, type Offer, parseOffer } from './applicable.ts';
@@ -48,10 +48,6 @@ export function FormView({
   // An edit fixes the question. If it still followed from the settings, the controls would move while the user types.
   const edit = (changes: Partial<Form>) => onChange({ question: question.name, ...changes });
   const graph = chooseGraph(typed, offer, options);
-  // A file that is chosen by default must be in the URL, or a reload would put an example in its place.
-  useLayoutEffect(() => {
-    if (typed.graph === null && graph?.kind === 'file') onChange({ graph });
-  }, [typed.graph, graph]);
   const isSearch = question === BEST;
   const defaults = listDefaults(typed, isSearch, seed);
   const entered = Object.entries(typed.fields).filter(([, text]) => text.trim() !== '');

@@ -38,4 +38,13 @@ for (const [query, expected, nodes] of SEARCHES) {
   });
 }
 
+test('a list of shares is refused beside its field', () => {
+  for (const field of ['faults.loss', 'faults.crash.share']) {
+    const form = parseForm(new URLSearchParams(`graph=example/karate&${field}=0,1`));
+    const { problems } = createSearchSettings(form, restrictToSearch(findApplicable(form, offer)));
+    assert.is(problems[0].field, `spec.${field}`);
+    assert.match(problems[0].text, 'one share, with a point');
+  }
+});
+
 test.run();

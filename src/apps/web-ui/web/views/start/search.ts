@@ -1,11 +1,13 @@
 /** Adapts the form to the question that runs the search of `gossip best`. */
 import { CONDITIONS } from '../../../../../analysis/best/public.ts';
 import { chooseCluster } from '../../../../../analysis/best/running-cluster.ts';
+import { splitValues } from '../../../../../simulator/model/notation/lists.ts';
 import { toYaml } from '../../../../../simulator/requests/to-yaml.ts';
 import { spellLabel } from '../../labels.ts';
 import type { Applicable } from './applicable.ts';
 import { type Form, NO_GRAPH } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
+import type { ServerProblem } from './problems.ts';
 import { createFormSettings, type FormSettings } from './settings.ts';
 
 /** The field for the share of nodes that are down all along. */
@@ -61,6 +63,15 @@ export function createSearchSettings(form: Form, applicable: Applicable): FormSe
     1,
     (setting, entry) => (setting === DOWN ? `"${DOWN_LABEL}"` : spellLabel(setting, entry)),
   );
-  if (graph?.kind !== 'generated') return made;
-  return { ...made, yaml: toYaml([], [generatedResource(graph)]) };
+  const problems = [...listSweeps(fields), ...made.problems];
+  if (graph?.kind !== 'generated') return { ...made, problems };
+  return { ...made, problems, yaml: toYaml([], [generatedResource(graph)]) };
+}
+
+/** The server would report these as lists of all faults, in words for a comparison. */
+function listSweeps(fields: Form['fields']): ServerProblem[] {
+  const text = 'a search takes one share, with a point: write 0.05 for 5 %';
+  return [DOWN, 'faults.loss']
+    .filter((field) => splitValues(fields[field] ?? '').length > 1)
+    .map((field) => ({ file: '', line: 0, field: `spec.${field}`, text }));
 }

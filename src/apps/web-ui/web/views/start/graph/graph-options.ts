@@ -37,14 +37,14 @@ export function graphOptions(
 }
 
 /**
- * Returns the selected graph, or the first available one if nothing is selected. If its file is no longer open, as after
- * a reload, nothing takes its place: another graph would answer a question that nobody asked.
+ * Returns the selected graph, or the first of the server's if nothing is selected. Open files never change what a URL
+ * means: if the selected one is gone, as after a reload, nothing takes its place.
  */
 export function graphOrFirst(
   chosen: GraphChoice | null,
   { files, examples, stored }: GraphOptions,
 ): GraphChoice | null {
-  if (chosen === null) return [...files, ...examples, ...stored][0] ?? null;
+  if (chosen === null) return [...examples, ...stored][0] ?? null;
   const isGone = chosen.kind === 'file' && !files.some(({ name }) => name === chosen.name);
   return isGone ? null : chosen;
 }
