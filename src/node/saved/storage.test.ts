@@ -45,7 +45,7 @@ const inspect = async (node) => (await call(node, 'v1.NodeService/InspectNode'))
 
 /** Omits what only the web UI uses, which is not saved. */
 async function inspectSaved(node) {
-  const { lastPartner, startedAtMs, neighbors, ...saved } = await inspect(node);
+  const { lastPartner, lastPick, startedAtMs, neighbors, ...saved } = await inspect(node);
   return { ...saved, neighbors: neighbors.map(({ problem, failedAtMs, ...kept }) => kept) };
 }
 

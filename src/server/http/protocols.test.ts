@@ -57,6 +57,7 @@ const SERVERS = {
 const MESSAGES = {
   'gossip.v1.EntryService/Put': { key: 'k', value: 'v' },
   'gossip.v1.EntryService/Get': { key: 'k' },
+  'gossip.v1.EntryService/InspectEntry': { key: 'k' },
   'gossip.v1.EntryService/Delete': { key: 'k' },
   'gossip.v1.NeighborService/Exchange': { name: 'sim-g0-n2', value: 1 },
   'gossip.v1.NewsService/OfferValue': { value: 1 },

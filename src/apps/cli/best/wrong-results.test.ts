@@ -54,7 +54,7 @@ for (const [rival, line, sentence] of [
   [
     'an objection',
     'cave.txt --seed 1 --protocol push-sum --aggregate mean --loss 0.1',
-    /^The share .* right mean/,
+    /the share .* right mean/i,
   ],
   ['long names', 'ba.txt --seed 3 --protocol pull --crash 0.1@2', /share of nodes reached/],
 ]) {

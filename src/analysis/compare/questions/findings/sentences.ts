@@ -137,7 +137,9 @@ function abridgeFinding(finding: Finding, whole: string): string[] {
   const counted = nameCases(standings, { ...cases, preposition: 'in', noun: 'cases' }, 0);
   return [
     within(nameCases(standings, cases), bare),
-    within(counted, describeLead(finding, { hasTie: false, hasSpeedUp: false, maxNames: 2 })),
+    ...[2, 1].map((maxNames) =>
+      within(counted, describeLead(finding, { hasTie: false, hasSpeedUp: false, maxNames })),
+    ),
   ];
 }
 
