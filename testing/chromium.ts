@@ -1,5 +1,6 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Browser, chromium } from 'playwright-core';
 
 /** Names of the program on different systems. */
@@ -8,6 +9,8 @@ const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'chrome'];
 const START_DEADLINE = 300_000;
 /** Time limit of each step on a page, in milliseconds. A busy machine reaches the 30 s of Playwright. */
 const STEP_DEADLINE = 180_000;
+/** Now and then, Playwright closes a context but never says so. After this many milliseconds, it counts as closed. */
+const CLOSE_DEADLINE = 10_000;
 
 /**
  * Starts the Chromium of this machine, headless. It stops when it is closed, or with this process.
@@ -35,6 +38,8 @@ export async function launchChromium(flags: readonly string[] = []): Promise<Bro
   browser.newContext = async (options) => {
     const context = await newContext(options);
     context.setDefaultTimeout(STEP_DEADLINE);
+    const close = context.close.bind(context);
+    context.close = () => Promise.race([close(), sleep(CLOSE_DEADLINE, undefined, { ref: false })]);
     return context;
   };
   return browser;
