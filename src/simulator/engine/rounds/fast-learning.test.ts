@@ -12,6 +12,7 @@ import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
 import { createHost } from '../host.ts';
 import { traceRuns } from './fast.fixture.ts';
 import { createFast, type Reused } from './fast.ts';
+import { hasSlopes } from './fast-learning.ts';
 import { createLearning } from './learning.ts';
 import { chooseLoop } from './loops.ts';
 
@@ -91,6 +92,27 @@ test('it does so in many blocks, with slots that it reads ahead', async () => {
     const large = { ...BASE, graph, schedule: 'shuffled', runningFor: 2, faults: LOSS };
     await compare(await withStrategy(large, name), 3);
   }
+});
+
+test('it does so on dense graphs, where it skips neighbors by estimates of their weights', async () => {
+  const dense = fc.record({
+    name: fc.constantFrom('untold', 'untold_betweenness'),
+    graph: fc.constantFrom(complete(66), randomRegular(80, 67, sequence(deriveKey([2])))),
+    seed: fc.nat(),
+    aggregate: fc.constantFrom('minimum', 'maximum', 'mean'),
+    runningFor: fc.integer({ min: 1, max: 150 }),
+    runsPerCluster: fc.constantFrom(1, 8),
+    loss: fc.constantFrom(0, 0.3, 0.97),
+  });
+  await fc.assert(
+    fc.asyncProperty(dense, async ({ name, loss, ...drawn }) => {
+      const faults = loss === 0 || drawn.aggregate === 'mean' ? undefined : { ...LOSS, loss };
+      const running = await withStrategy({ ...BASE, ...drawn, schedule: 'shuffled', faults }, name);
+      assert.ok(hasSlopes(running));
+      await compare(running, 13);
+    }),
+    { numRuns: CONFIGURATIONS / 2 },
+  );
 });
 
 test('a host calls the code of a strategy only if it is custom, or without WebAssembly', async () => {

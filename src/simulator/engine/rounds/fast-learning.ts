@@ -2,6 +2,7 @@
 import { deriveStreamKey, Purpose } from '../../../base/random/index.ts';
 import { rateSlots } from '../../../strategies/importance.ts';
 import { drawRanks, listNeighborIds } from '../../../strategies/learner.ts';
+import { largestDegree } from '../../../strategies/partners/sampling.ts';
 import { breakTie } from '../../../strategies/untold-rule.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { PLAIN } from '../../model/node/settings.ts';
@@ -9,8 +10,23 @@ import type { LoopLearning } from './nodes.ts';
 
 type Learned = ReturnType<typeof listLearned>;
 
+/** From this mean degree, estimates of the weights save more than they cost. */
+const MIN_DEGREE_FOR_SLOPES = 64;
+/** The kernel reads four slots at once, also past the last one. */
+const PADDING = 4;
+
+/**
+ * Whether the kernel weighs only the neighbors whose estimates are near the highest. That needs values that rarely
+ * change, as in a running cluster, and the few ties of `untold`.
+ */
+export function hasSlopes({ graph, behavior, runningFor = 0 }: HostConfiguration): boolean {
+  const isDense = graph.neighbors.length >= MIN_DEGREE_FOR_SLOPES * graph.nodeCount;
+  return behavior?.rule?.name === 'untold' && runningFor > 0 && isDense;
+}
+
 /** Returns the arrays that the configuration's `rule` needs, by slot. The others are empty. */
-export function listLearned({ graph, faults, behavior = PLAIN }: HostConfiguration) {
+export function listLearned(configuration: HostConfiguration) {
+  const { graph, faults, behavior = PLAIN } = configuration;
   const { nodeCount, offsets, neighbors } = graph;
   const { rule, origin } = behavior;
   const { measures = {}, numbers: ids } = origin.learning ?? {};
@@ -25,7 +41,12 @@ export function listLearned({ graph, faults, behavior = PLAIN }: HostConfigurati
   return {
     importance: rule ? rateSlots(offsets, measures, rule.rate) : new Float64Array(0),
     ranks: new Int32Array(slots),
-    lastMet: new Float64Array(slots),
+    lastMet: new Uint32Array(slots + PADDING),
+    /** With `hasSlopes`: a weight per round of silence, and by node, the value for which it holds. */
+    slopes: new Float32Array(hasSlopes(configuration) ? slots + PADDING : 0),
+    slopeValues: new Float64Array(hasSlopes(configuration) ? nodeCount : 0),
+    /** The estimates of the node whose turn it is. */
+    estimates: new Float32Array(hasSlopes(configuration) ? largestDegree(offsets) + PADDING : 0),
     unanswered: new Uint32Array(faults ? slots : 0),
     /** For `overdue` and `timetable`: patience ^ unanswered. */
     penalties: new Float64Array(faults && !isUntold ? slots : 0),
@@ -42,7 +63,7 @@ export function listLearned({ graph, faults, behavior = PLAIN }: HostConfigurati
 /** Returns what stands for `Learner.begin` and `Learner.state`, given the kernel's copies of these arrays. */
 export function createLoopLearning(
   configuration: HostConfiguration,
-  { ranks, lastMet, unanswered, penalties, told }: Learned,
+  { ranks, lastMet, slopes, slopeValues, unanswered, penalties, told }: Learned,
 ): LoopLearning {
   const { graph, behavior } = configuration;
   const { nodeCount, offsets } = graph;
@@ -51,6 +72,8 @@ export function createLoopLearning(
   function begin(repetition: number, values: Float64Array): void {
     drawRanks(ids, deriveStreamKey(configuration, Purpose.rank, repetition), ranks);
     lastMet.fill(0);
+    // No value equals NaN, so the kernel computes all slopes again.
+    slopeValues.fill(Number.NaN);
     unanswered.fill(0);
     penalties.fill(1);
     if (told.length === 0) return;
@@ -59,5 +82,5 @@ export function createLoopLearning(
     }
   }
 
-  return { begin, state: [lastMet, unanswered, penalties, told] };
+  return { begin, state: [lastMet, slopes, slopeValues, unanswered, penalties, told] };
 }

@@ -17,7 +17,7 @@ import { SCHEDULES } from '../../model/schedule/schedule.ts';
 import type { Order } from '../../model/schedule/turns.ts';
 import { createCustom, type RoundTally, WORDS_PER_EXCHANGE } from './custom.ts';
 import { createEngine, type Engine } from './engine.ts';
-import { createLoopLearning, listLearned } from './fast-learning.ts';
+import { createLoopLearning, hasSlopes, listLearned } from './fast-learning.ts';
 import { isBuiltIn } from './loops.ts';
 import { createNodes, type Nodes, type Round } from './nodes.ts';
 
@@ -168,6 +168,7 @@ function listSettings(configuration: HostConfiguration): number[] {
     faults?.partitions[0]?.isOneWay === true,
     hasBalance(configuration),
     [undefined, 'overdue', 'timetable', 'untold'].indexOf(rule?.name),
+    hasSlopes(configuration),
   ].map(Number);
 }
 

@@ -56,5 +56,5 @@ export interface LoopLearning {
   /** Clears it, given the nodes' first values. */
   begin(repetition: number, values: Float64Array): void;
   /** The arrays that exchanges change. */
-  readonly state: readonly (Float64Array | Uint32Array)[];
+  readonly state: readonly (Float64Array | Float32Array | Uint32Array)[];
 }
