@@ -271,6 +271,24 @@ test('readGraph takes a reading, checks it, and names its options', async () => 
   );
 });
 
+test('runs that share lanes keep their order, their rounds and the reason of a signal', async () => {
+  const ring = Array.from({ length: 60 }, (_, node) => `${node} ${(node + 1) % 60}\n`).join('');
+  const options = { seed: 3, rounds: true, signal: new AbortController().signal };
+  const many = await simulate(ring, { ...options, repetitions: 40 });
+  // Too few for lanes.
+  const few = await simulate(ring, { ...options, repetitions: 5 });
+  assert.equal(many.rounds.slice(0, 5), few.rounds);
+  assert.equal(
+    many.rows.map((row) => [row.run, row.num_rounds]),
+    many.rounds.map(({ length }, index) => [index + 1, length - 1]),
+  );
+  const signal = AbortSignal.timeout(100);
+  assert.is(
+    await simulate(ring, { repetitions: 1e6, signal }).catch((error) => error),
+    signal.reason,
+  );
+});
+
 test('a signal stops it, and warnings are those of the graph and the plan', async () => {
   const reason = new Error('enough');
   const options = { repetitions: 1_000_000, signal: AbortSignal.abort(reason) };
