@@ -3,7 +3,7 @@
 // unconverted, networks, described, programs, means, sweeps, bypass, overlay-study, phases, resets, path-names,
 // schedules, late-resets, timely-resets, exact-reads, sparse-reads, forgotten, former-sweeps, returns, survivors,
 // final-reads, early-topology, common-topology, exact-rollouts, stagger, addresses, scuttlebutt, pictures-1,
-// pictures-2, pictures-3, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
+// pictures-2, pictures-3, pictures-4, rules-9, rules-10, sweeps-9, rollout-study, end-states, unmeasured, measured, epidemics,
 // whole-datagrams, default-mtu, learning, running, underflow, rescaled, file-names, run-graphs, unused-table or unlimited.
 // README.md says what the results prove, and when to add some.
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -1,5 +1,5 @@
 /** Turns screenshots into a GIF. */
-/// <reference path="../../src/simulator/pictures/gifenc.d.ts" />
+/// <reference path="../../src/simulator/pictures/raster/gifenc.d.ts" />
 import gifenc from 'gifenc';
 import type { Page } from 'playwright-core';
 

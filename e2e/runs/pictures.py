@@ -18,10 +18,6 @@ def adjacency(summary):
     return networkx.parse_adjlist(summary["adj_list"].split(","))
 
 
-def frames_of(rounds):
-    return 5 * rounds + 1 if rounds < 10 else min(rounds + 1, 100)
-
-
 def check_gexf(run, history, summary):
     files = list((run / "rounds").glob("*.gexf"))
     assert len(files) == len(history) == summary["num_rounds"] + 1, run
@@ -44,16 +40,15 @@ def check_gif(file, history):
     frames = []
     with Image.open(file) as gif:
         assert gif.size == (800, 600), file
-        assert gif.n_frames == frames_of(rounds), (file, gif.n_frames, rounds)
+        assert gif.n_frames == min(rounds + 1, 100), (file, gif.n_frames, rounds)
         for frame in range(gif.n_frames):
             gif.seek(frame)
             frames.append(gif.convert("RGB").crop((0, 72, 800, 546)))
     if rounds < 100:
-        step = 5 if rounds < 10 else 1
         minimum = min(history[0]["nodes"].values())
         for number in range(rounds):
             before, after = (history[at]["nodes"] for at in (number, number + 1))
-            earlier, graph = frames[number * step], frames[(number + 1) * step]
+            earlier, graph = frames[number], frames[number + 1]
             assert before == after or earlier.tobytes() != graph.tobytes(), (file, number)
             got_minimum = any(before[node] != after[node] == minimum for node in after)
             has_amber = any(color == AMBER for _, color in graph.getcolors())

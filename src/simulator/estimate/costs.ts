@@ -65,7 +65,9 @@ export const HISTORY = { rounds: 1e-7, changes: 4e-8, summaries: 0, none: 0 } as
  */
 export const PUT = { folder: 1.5e-4, minio: 1e-3 } as const;
 /** Seconds to draw one frame of a GIF: a fixed cost (`each`), plus a cost per node (`node`). */
-export const FRAME = { each: 0.045, node: 1.3e-4 } as const;
+export const FRAME = { each: 0.008, node: 3e-6 } as const;
+/** Seconds to draw the PNG of a run. */
+export const SHEET = 0.06;
 
 /** Seconds that each host process adds until the first run has ended. Measured with 3 to 34 hosts on 2 cores. */
 export const START_HOST = 0.3;

@@ -33,7 +33,7 @@ const MAX_ADJACENCY_BYTES = 2 ** 20;
 /** Bytes per node and per edge of a GEXF file. */
 const GEXF = { node: 165, edge: 40 } as const;
 const FILM = 150_000;
-const PNG = 600_000;
+const PNG = 300_000;
 
 /**
  * Estimates the stored objects of a simulation.

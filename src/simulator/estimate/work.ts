@@ -1,4 +1,5 @@
 import { countTimetableSources } from '../../graph/measures/timetable.ts';
+import { MAX_FRAMES } from '../pictures/film.ts';
 import {
   BETWEENNESS_NODE_SLOT,
   CACHED_SLOTS,
@@ -18,6 +19,7 @@ import {
   READ_SLOT,
   ROUND_NODE,
   RUN,
+  SHEET,
   TIMETABLE_RUMOR_SLOT,
   WEIGH_SLOT,
 } from './costs.ts';
@@ -30,10 +32,6 @@ import type { GraphSizes, SimulationSizes } from './sizes.ts';
 const OVERSHOOT_FACTOR = 1.15;
 /** The number of calls that the runner makes to each host during one run. */
 const CALLS_PER_RUN = 2;
-/** Maximum number of frames of a GIF. Runs with fewer than 10 rounds have 5 frames per round. */
-const MAX_FRAMES = 100;
-const SHORT_RUN = 10;
-const FRAMES_PER_ROUND = 5;
 
 /** Returns the time to read a graph, in seconds. */
 export function readSeconds({ nodes, edges }: GraphSizes): number {
@@ -177,8 +175,8 @@ export function storeSeconds(
   if (sizes.runsPerBlock !== null) return PUT[where] / sizes.runsPerBlock;
   const objects = sizes.history === 'summaries' ? 2 : 3;
   if (rounds > graph.picturedRounds) return objects * PUT[where];
-  const frames = rounds < SHORT_RUN ? rounds * FRAMES_PER_ROUND : Math.min(rounds, MAX_FRAMES);
-  const film = graph.isDrawn ? frames * (FRAME.each + graph.nodes * FRAME.node) : 0;
+  const frames = Math.min(rounds + 1, MAX_FRAMES);
+  const film = graph.isDrawn ? SHEET + frames * (FRAME.each + graph.nodes * FRAME.node) : 0;
   return (objects + rounds) * PUT[where] + film;
 }
 

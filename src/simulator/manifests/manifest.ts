@@ -31,7 +31,7 @@ const MAX_SPEC_VALUES = 200_000;
  * How this version draws GIF and PNG pictures. Raise it whenever their bytes change, because stored pictures are only
  * compared with those in the same style.
  */
-export const PICTURE_STYLE = 3;
+export const PICTURE_STYLE = 4;
 
 /** A name that is also used for folders and files. */
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Aggregate } from '../model/index.ts';
 import { colorRun } from './coloring.ts';
-import { LIGHT_NODE_COLORS, mix, shadeColor } from './colors.ts';
+import { LIGHT_NODE_COLORS, shadeColor } from './colors.ts';
 import { drawLegend } from './legend.ts';
 
 const { informed, news, uninformed } = LIGHT_NODE_COLORS;
@@ -11,7 +11,7 @@ const shade = (index: number) => shadeColor(LIGHT_NODE_COLORS, index);
 function color(aggregate: Aggregate, ...rounds: number[][]) {
   const values = rounds.map((round) => Float64Array.from(round));
   const coloring = colorRun(values, { aggregate, tolerance: 0.01 });
-  const texts = drawLegend(0, 0, coloring, null).matchAll(/>([^<]+)<\/text>/g);
+  const texts = drawLegend(coloring, null).elements.matchAll(/>([^<]+)<\/text>/g);
   return { ...coloring, legend: Array.from(texts, ([, text]) => text) };
 }
 
@@ -19,7 +19,6 @@ test('small values differ as much as large ones, and the minimum is amber before
   const run = color('minimum', [1, 5, 8, 15, 9000], [1, 1, 5, 8, 15]);
   assert.equal(run.colorsAt(0), [news, shade(0), shade(85), shade(170), shade(255)]);
   assert.equal(run.colorsAt(1), [informed, news, shade(0), shade(85), shade(170)]);
-  assert.equal(run.colorsAt(0.5)[0], mix(news, informed, 0.5));
   assert.equal(run.legend, ['5', '8', '15', '9000', 'holds the minimum, 1', 'just got it']);
 });
 

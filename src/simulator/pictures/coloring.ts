@@ -1,6 +1,6 @@
 import { type Aggregate, finalValue, spread } from '../model/node/aggregate.ts';
 import { computeProgress } from '../model/node/progress.ts';
-import { type Color, LIGHT_NODE_COLORS, mix } from './colors.ts';
+import { type Color, LIGHT_NODE_COLORS } from './colors.ts';
 import { computePaint, formsRumor, markHolding, markReceived, nodeColor } from './paint.ts';
 
 /** What the nodes of a run compute. */
@@ -22,8 +22,8 @@ export interface Coloring {
   readonly levels: readonly number[];
   /** Returns the number of nodes that hold the final value after a round. */
   holding(round: number): number;
-  /** Returns the color of each node after a round. Between two rounds, as at 2.4, the colors fade. */
-  colorsAt(at: number): Color[];
+  /** Returns the color of each node after a round. */
+  colorsAt(round: number): Color[];
 }
 
 /**
@@ -47,16 +47,11 @@ export function colorRun(
   const holding = (round: number) =>
     computeProgress(aggregate, values[round], { values: start, final, allowed }).holding;
 
-  function colorsAfter(round: number): Color[] {
+  function colorsAt(round: number): Color[] {
     const paint = { ...computePaint(values[round], scale, null), isRumor };
     markHolding(values[round], final, isMean ? holding(round) : null, paint.held);
     if (!isMean) markReceived(paint.held, (node) => round > 0 && values[round - 1][node] === final);
     return Array.from(start, (_, node) => nodeColor(LIGHT_NODE_COLORS, paint, node));
-  }
-
-  function colorsAt(at: number): Color[] {
-    const after = colorsAfter(Math.ceil(at));
-    return colorsAfter(Math.floor(at)).map((color, node) => mix(color, after[node], at % 1));
   }
 
   return { aggregate, final, allowed, isRumor, levels, holding, colorsAt };

@@ -41,6 +41,14 @@ export const LIGHT_NODE_COLORS: NodeColors = {
   shades: LIGHT,
 };
 
+/** The color of titles, names and values. */
+export const TEXT = unpackColor(0x22282c);
+
+/** Returns the outline of a node in a picture, which keeps pale shades visible on white. */
+export function outlineColor(fill: Color): Color {
+  return mix(fill, LIGHT_NODE_COLORS.edge, 0.6);
+}
+
 /** Returns one of the shades, 0 to 255, of a color scale. */
 export function shadeColor({ shades }: NodeColors, shade: number): Color {
   return [shades[3 * shade], shades[3 * shade + 1], shades[3 * shade + 2]];

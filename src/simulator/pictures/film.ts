@@ -1,34 +1,21 @@
 /** A frame of an animation. */
-export interface GifFrame {
-  /** The round of the frame; 2.4 is between rounds 2 and 3. */
-  readonly at: number;
+interface GifFrame {
+  readonly round: number;
   readonly milliseconds: number;
 }
 
-/** Runs with fewer rounds than this get interpolated frames between rounds. */
+/** Runs with fewer rounds than this show each for longer. */
 const FEW_ROUNDS = 10;
-/** The number of those frames between two rounds. */
-export const FRAMES_BETWEEN = 4;
 /** The maximum number of frames in an animation. Longer runs show only some of their rounds. */
-const MAX_FRAMES = 100;
+export const MAX_FRAMES = 100;
 
-/**
- * Returns the frames of an animation: one for the start and one for each round. With fewer than 10 rounds, 4
- * interpolated frames are added between consecutive rounds, for a total of 5 * rounds + 1. With more than 99 rounds,
- * 100 evenly spaced rounds are shown, including the first and the last.
- */
+/** Returns the frames of an animation: the start and each round, or else 100 evenly spaced ones. */
 export function listFrames(rounds: number): GifFrame[] {
-  const frames: GifFrame[] = [];
-  if (rounds < FEW_ROUNDS) {
-    const steps = FRAMES_BETWEEN + 1;
-    for (let step = 0; step <= rounds * steps; step++) {
-      frames.push({ at: step / steps, milliseconds: step % steps === 0 ? 700 : 90 });
-    }
-  } else {
-    for (const at of chosenRounds(rounds, MAX_FRAMES)) frames.push({ at, milliseconds: 400 });
-  }
-  frames.push({ ...frames.pop()!, milliseconds: 2000 });
-  return frames;
+  const usual = rounds < FEW_ROUNDS ? 1000 : 400;
+  return chosenRounds(rounds, MAX_FRAMES).map((round) => ({
+    round,
+    milliseconds: round === rounds ? 2000 : usual,
+  }));
 }
 
 /** Returns at most `count` (2 or more) evenly spaced rounds from 0 to `rounds`, including both ends. */
@@ -38,9 +25,8 @@ export function chosenRounds(rounds: number, count: number): number[] {
 }
 
 /** Returns the title of a frame. */
-export function formatFrameTitle(at: number, rounds: number): string {
-  if (Number.isInteger(at)) return `round ${at} of ${rounds}`;
-  return `round ${Math.floor(at)} to ${Math.ceil(at)} of ${rounds}`;
+export function formatFrameTitle(round: number, rounds: number): string {
+  return `round ${round} of ${rounds}`;
 }
 
 /** Formats a number with four significant digits, which is enough for a picture. */

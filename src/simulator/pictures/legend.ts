@@ -3,6 +3,7 @@ import type { Coloring } from './coloring.ts';
 import { type Color, hex, LIGHT_NODE_COLORS, shadeColor } from './colors.ts';
 import { chosenRounds, formatValue } from './film.ts';
 import { RUMOR_STATES } from './paint.ts';
+import type { Shape } from './raster/marks.ts';
 import { CHARACTER_WIDTH, SECONDARY_TEXT_COLOR, text } from './svg.ts';
 
 const FONT_SIZE = 14;
@@ -13,33 +14,36 @@ const MAX_TICKS = 9;
 /** Where the second and the third column begin. */
 const STATES_LEFT = 340;
 const COMMUNITIES_LEFT = 560;
+const SIZE = { width: 752, height: 44 };
+/** The baseline of the first line. */
+const BASELINE = 16;
 
 /**
- * Draws a legend of two lines; `y` is the baseline of the first.
+ * Draws a legend of two lines.
  *
  * @param communities the number of outlined communities; null if they are not shown
  */
-export function drawLegend(
-  x: number,
-  y: number,
-  coloring: Coloring,
-  communities: number | null,
-): string {
+export function drawLegend(coloring: Coloring, communities: number | null): Shape {
   const { isRumor, levels } = coloring;
   const others = isRumor
-    ? drawKey(x, y, LIGHT_NODE_COLORS.uninformed, `${RUMOR_STATES.not} (${formatValue(levels[0])})`)
-    : drawScale(x, y, levels);
+    ? drawKey(
+        0,
+        BASELINE,
+        LIGHT_NODE_COLORS.uninformed,
+        `${RUMOR_STATES.not} (${formatValue(levels[0])})`,
+      )
+    : drawScale(BASELINE, levels);
   const states = listStates(coloring).map(([color, meaning], line) =>
-    drawKey(x + STATES_LEFT, y + line * LINE_HEIGHT, color, meaning),
+    drawKey(STATES_LEFT, BASELINE + line * LINE_HEIGHT, color, meaning),
   );
   const parts = [others, ...states];
   if (communities !== null) {
     const outlined = `outlined: ${formatCount(communities, 'community', 'communities')}`;
     parts.push(
-      text(x + COMMUNITIES_LEFT, y + LINE_HEIGHT, FONT_SIZE, SECONDARY_TEXT_COLOR, outlined),
+      text(COMMUNITIES_LEFT, BASELINE + LINE_HEIGHT, FONT_SIZE, SECONDARY_TEXT_COLOR, outlined),
     );
   }
-  return parts.join('\n');
+  return { elements: parts.join('\n'), ...SIZE };
 }
 
 /** Says how many of the nodes hold the final value. */
@@ -71,13 +75,13 @@ function drawKey(x: number, y: number, color: Color, meaning: string): string {
 }
 
 /** Draws the color scale. It is not linear, so as many levels as fit are marked with their values. */
-function drawScale(x: number, y: number, levels: readonly number[]): string {
+function drawScale(y: number, levels: readonly number[]): string {
   // If all nodes start with the same value, none has a color of the scale.
   if (levels.length < 2) return '';
   const labels = levels.map(formatValue);
   const longest = labels.reduce((most, { length }) => Math.max(most, length), 0);
   const labelWidth = (longest + 1) * CHARACTER_WIDTH * TICK_FONT_SIZE;
-  const left = x + labelWidth / 2;
+  const left = labelWidth / 2;
   const width = SCALE_WIDTH - labelWidth;
   const step = width / (levels.length - 1);
   const maxTicks = Math.floor((levels.length - 1) / Math.ceil(labelWidth / step)) + 1;

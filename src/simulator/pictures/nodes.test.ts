@@ -8,8 +8,8 @@ import { graphFromEdges } from '../../graph/index.ts';
 import { FRAME, GRAPH_BOX } from './frame.ts';
 import { shortenName } from './names.ts';
 import { placeNodes } from './nodes.ts';
+import { toElements } from './raster/marks.ts';
 import { openRenderer } from './render.ts';
-import { createScene } from './scene.ts';
 import { svg } from './svg.ts';
 
 const renderer = await openRenderer();
@@ -39,7 +39,10 @@ for (const [kind, labels] of Object.entries(STARS)) {
     const placed = placeNodes(renderer, createStar(labels), null, GRAPH_BOX);
     const names = placed.names.match(/<svg.*?<\/svg>/g)!;
     assert.is(names.length, labels.length);
-    const nodes = labels.map((_, node) => placed.draw(node, -1.23e-300, [0, 0, 0]));
+    const shape = placed.draw(-1.23e-300, [0, 0, 0]);
+    const nodes = placed.points.map(({ x, y }) =>
+      toElements({ shape, left: x - shape.width / 2, top: y - shape.height / 2 }),
+    );
     const covered = [...names, ...nodes].flatMap(listCovered);
     assert.is(new Set(covered).size, covered.length);
     const { left, top, width, height } = GRAPH_BOX;
@@ -64,9 +67,9 @@ slow(test)('names in other scripts have their own glyphs', () => {
 test('a graph without labels shows its numbers, and a large graph only dots', () => {
   const small = placeNodes(renderer, ring(3), null, GRAPH_BOX);
   assert.match(small.names, />0<.*>1<.*>2</);
-  assert.match(small.draw(0, 15, [0, 0, 0]), '>15<');
+  assert.match(small.draw(15, [0, 0, 0]).elements, '>15<');
   const large = placeNodes(renderer, ring(51), null, GRAPH_BOX);
-  assert.not.match(large.names + large.draw(0, 15, [0, 0, 0]), '<text');
+  assert.not.match(large.names + large.draw(15, [0, 0, 0]).elements, '<text');
 });
 
 /** Graphs of 30 to 300 nodes in 2 to 8 communities, which are anything from sparse to complete. */
@@ -104,7 +107,7 @@ test('on graphs with communities, no node covers another or leaves the box, and 
       drawn.hasAreas ? communities : null,
       GRAPH_BOX,
     );
-    const radius = Number(/ rx?="([\d.]+)"/.exec(draw(0, 0, [0, 0, 0]))[1]);
+    const radius = Number(/ rx?="([\d.]+)"/.exec(draw(0, [0, 0, 0]).elements)[1]);
     // This was the radius of style 2.
     assert.ok(radius + 0.05 >= Math.min(9, 0.16 * Math.sqrt((width * height) / graph.nodeCount)));
     for (const [node, { x, y }] of points.entries()) {
@@ -114,15 +117,6 @@ test('on graphs with communities, no node covers another or leaves the box, and 
     }
   });
   fc.assert(property, { seed: 1, numRuns: process.env.GOSSIP_RUNS === 'full' ? 300 : 15 });
-});
-
-test('the holders of the final value are drawn last', () => {
-  const graph = ring(51);
-  const placed = placeNodes(renderer, graph, null, GRAPH_BOX);
-  const values = Array.from({ length: 51 }, (_, node) => (node === 7 ? 0 : 1));
-  const colors = values.map((value) => [value, 0, 0]);
-  const elements = createScene(graph, null, placed).nodes(values, colors, 0);
-  assert.ok(elements.endsWith(placed.draw(7, 0, colors[7])));
 });
 
 test('a long name keeps both ends, and whole characters', () => {

@@ -1,22 +1,24 @@
 /** The two ways to draw nodes: with names and values on small graphs, and as dots on the others. */
 import { type Graph, numberOf } from '../../graph/index.ts';
-import { type Color, hex, isLight, LIGHT_NODE_COLORS, mix } from './colors.ts';
+import { type Color, hex, isLight, outlineColor } from './colors.ts';
 import { formatValue } from './film.ts';
 import { bounds, type GraphLayout, layOut } from './layout.ts';
 import { measureNames, shortenName } from './names.ts';
+import type { Shape } from './raster/marks.ts';
 import type { Renderer } from './render.ts';
 import { type Footprint, pushDiscs, pushRectangles, separate } from './separate.ts';
 import { type Box, CHARACTER_WIDTH, fitFontSize, round, TEXT_COLOR, text } from './svg.ts';
 
 /** The nodes of a graph at their places in a picture. */
 export interface PlacedNodes {
+  /** The centers, in whole pixels, so that nodes which look the same have the same pixels. */
   readonly points: readonly Point[];
   /** How far the area of a community reaches around a node. */
   readonly areaRadius: number;
   /** The names as SVG elements; empty for dots. */
   readonly names: string;
-  /** Returns a node as SVG elements. */
-  draw(node: number, value: number, color: Color): string;
+  /** Returns a node, in the center of a shape whose width and height are even. */
+  draw(value: number, color: Color): Shape;
 }
 
 interface Point {
@@ -79,22 +81,25 @@ function placeLabeled(
     if (covered > MAX_COVERED_SHARE * box.width * box.height) continue;
     if (!separate(footprints, inner, pushRectangles)) continue;
     const points = footprints.map(({ x, y }, node) => ({
-      x: round(x),
-      y: round(y - names[node].height / 2),
+      x: Math.round(x),
+      y: Math.round(y - names[node].height / 2),
     }));
     return {
       points,
       areaRadius,
       names: points.map(({ x, y }, node) => names[node].draw(x, y + radius + 1)).join(''),
-      draw(node, value, color) {
-        const { x, y } = points[node];
+      draw(value, color) {
         const label = formatValue(value);
         const padding = size / 2;
         const fitted = fitFontSize(label, size, maxWidth - padding);
         const width = Math.max(2 * radius, label.length * CHARACTER_WIDTH * fitted + padding);
         const ink = isLight(color) ? TEXT_COLOR : '#fff';
-        const shape = `<rect x="${round(x - width / 2)}" y="${round(y - radius)}" width="${round(width)}" height="${round(2 * radius)}" rx="${round(radius)}" ${fill(color, 1.2)}/>`;
-        return `${shape}${text(x, y + 0.36 * fitted, fitted, ink, label, 'middle')}`;
+        const shape = `<rect x="${round(-width / 2)}" y="${round(-radius)}" width="${round(width)}" height="${round(2 * radius)}" rx="${round(radius)}" ${fill(color, 1.2)}/>`;
+        return center(
+          `${shape}${text(0, 0.36 * fitted, fitted, ink, label, 'middle')}`,
+          width / 2,
+          radius,
+        );
       },
     };
   }
@@ -113,20 +118,29 @@ function placeDots(layout: GraphLayout, box: Box, hasAreas: boolean): PlacedNode
     height: size,
   }));
   separate(dots, inset(box, margin - size / 2, margin - size / 2), pushDiscs);
-  const points = dots.map(({ x, y }) => ({ x: round(x), y: round(y) }));
+  const points = dots.map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y) }));
   return {
     points,
     areaRadius,
     names: '',
-    draw: (node, _value, color) =>
-      `<circle cx="${points[node].x}" cy="${points[node].y}" r="${radius}" ${fill(color, 0.15 * radius)}/>`,
+    draw: (_value, color) =>
+      center(`<circle r="${radius}" ${fill(color, 0.15 * radius)}/>`, radius, radius),
   };
 }
 
-/** Returns the attributes that fill a node. Its outline keeps pale shades visible on white. */
+/** Returns the shape of a node around the origin that reaches this far, without its outline. */
+function center(elements: string, reachX: number, reachY: number): Shape {
+  const [x, y] = [reachX, reachY].map((reach) => Math.ceil(reach) + 1);
+  return {
+    elements: `<g transform="translate(${x} ${y})">${elements}</g>`,
+    width: 2 * x,
+    height: 2 * y,
+  };
+}
+
+/** Returns the attributes that fill a node. */
 function fill(color: Color, outlineWidth: number): string {
-  const outline = mix(color, LIGHT_NODE_COLORS.edge, 0.6);
-  return `fill="${hex(color)}" stroke="${hex(outline)}" stroke-width="${round(outlineWidth)}"`;
+  return `fill="${hex(color)}" stroke="${hex(outlineColor(color))}" stroke-width="${round(outlineWidth)}"`;
 }
 
 function inset({ left, top, width, height }: Box, x: number, y: number): Box {

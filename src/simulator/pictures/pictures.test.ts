@@ -1,9 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../base/slow.fixture.ts';
-import { ring } from '../../graph/generators/index.ts';
+import { complete, ring } from '../../graph/generators/index.ts';
 import { adjacencyText, type Graph } from '../../graph/index.ts';
 import { createPictures, type PicturedRun, type PictureObject } from './pictures.ts';
+import { createStageThreads } from './stage-threads.ts';
 
 const place = {
   simulation: 'sim',
@@ -26,14 +27,22 @@ const RUN: PicturedRun = {
   goal: { aggregate: 'minimum', tolerance: 0 },
 };
 
-async function drawn(graph: Graph, run = RUN, signal = new AbortController().signal) {
-  const pictures = createPictures({
-    graph,
-    adjacencyText: adjacencyText(graph),
-    communities: null,
-    date: '2026-01-02',
-    creator: 'test',
-  });
+async function drawn(
+  graph: Graph,
+  run = RUN,
+  signal = new AbortController().signal,
+  openStage = undefined,
+) {
+  const pictures = createPictures(
+    {
+      graph,
+      adjacencyText: adjacencyText(graph),
+      communities: null,
+      date: '2026-01-02',
+      creator: 'test',
+    },
+    openStage,
+  );
   const objects: PictureObject[] = [];
   for await (const object of pictures.of(run, signal)) objects.push(object);
   return objects;
@@ -83,11 +92,23 @@ slow(test)('draws one GEXF file per round, a GIF and a PNG, with reproducible by
   const [, , , gif, png] = objects.map(bytesOf);
   const { size, delays } = readGif(gif);
   assert.equal(size, [800, 600]);
-  assert.equal(delays, [70, 9, 9, 9, 9, 70, 9, 9, 9, 9, 200]);
+  assert.equal(delays, [100, 100, 200]);
   assert.is(png.toString('latin1', 1, 4), 'PNG');
   assert.ok(png.readUInt32BE(16) > 2000, 'wide enough for a page');
   const again = (await drawn(ring(6))).map(bytesOf);
   assert.ok(objects.every((object, index) => bytesOf(object).equals(again[index])));
+});
+
+slow(test)('threads draw the same bytes, whichever graph they drew before', async () => {
+  const ending = new AbortController();
+  const openStage = createStageThreads(2, ending.signal);
+  const graphs = [ring(6), complete(6), ring(6), complete(6)];
+  const shared = await Promise.all(graphs.map((graph) => drawn(graph, RUN, undefined, openStage)));
+  ending.abort();
+  for (const [index, objects] of shared.entries()) {
+    const alone = await drawn(graphs[index]);
+    assert.ok(objects.every((object, at) => bytesOf(object).equals(bytesOf(alone[at]))));
+  }
 });
 
 test('if any value is not an integer, all rounds have the type double', async () => {

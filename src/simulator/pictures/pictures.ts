@@ -1,23 +1,12 @@
 import type { Content } from '../../storage/index.ts';
 import { gexfKey, gifKey, pngKey, type RunPlace } from '../results/index.ts';
-import { colorRun, type Goal } from './coloring.ts';
-import { backgroundSvg, type Drawing, GRAPH_BOX } from './frame.ts';
 import { createGexf, type GexfSettings } from './gexf.ts';
-import { drawGif } from './gif.ts';
 import { isDrawn } from './limits.ts';
-import { placeNodes } from './nodes.ts';
-import { openRenderer, type Renderer } from './render.ts';
-import { createScene, type Scene } from './scene.ts';
-import { drawSheet } from './sheet.ts';
+import type { DrawnRun, OpenStage, Stage } from './stage.ts';
 
-/** A run to draw. */
-export interface PicturedRun {
+/** A run to draw, and where its pictures go. */
+export interface PicturedRun extends DrawnRun {
   readonly place: RunPlace;
-  /** The caption of each picture, which names the graph, the algorithm and the run. */
-  readonly caption: string;
-  /** The values of all nodes for each round, starting at round 0. */
-  readonly values: readonly Float64Array[];
-  readonly goal: Goal;
 }
 
 /** A picture to store. */
@@ -36,21 +25,15 @@ export interface Pictures {
   of(run: PicturedRun, signal: AbortSignal): AsyncGenerator<PictureObject>;
 }
 
-/** Creates the object that draws runs on a graph. The layout is computed for the first run, and then reused. */
-export function createPictures(settings: GexfSettings): Pictures {
+/** A process that draws only in other threads need not load the renderer. */
+const openStageHere: OpenStage = async (settings) =>
+  (await import('./stage.ts')).openStage(settings);
+
+/** Creates the object that draws runs on a graph. Its stage is opened for the first run, and then reused. */
+export function createPictures(settings: GexfSettings, openStage = openStageHere): Pictures {
   const { graph, communities } = settings;
   const gexf = createGexf(settings);
   let stage: Promise<Stage> | null = null;
-
-  async function open(): Promise<Stage> {
-    const renderer = await openRenderer();
-    const scene = createScene(
-      graph,
-      communities,
-      placeNodes(renderer, graph, communities, GRAPH_BOX),
-    );
-    return { renderer, scene, ground: renderer.pixels(backgroundSvg(scene)) };
-  }
 
   return {
     async *of({ place, caption, values, goal }, signal) {
@@ -64,31 +47,10 @@ export function createPictures(settings: GexfSettings): Pictures {
         };
       }
       if (!isDrawn(graph)) return;
-      stage ??= open();
-      const { renderer, scene, ground } = await stage;
-      const drawing: Drawing = {
-        scene,
-        values,
-        coloring: colorRun(values, goal),
-        caption: scene.isLabeled ? `${caption} · values in the nodes, names below` : caption,
-      };
-      yield {
-        key: gifKey(place),
-        content: await drawGif(renderer, ground, drawing, signal),
-        contentType: 'image/gif',
-      };
-      yield {
-        key: pngKey(place),
-        content: drawSheet(renderer, drawing),
-        contentType: 'image/png',
-      };
+      stage ??= openStage({ graph, communities });
+      const { gif, png } = await (await stage)({ caption, values, goal }, signal);
+      yield { key: gifKey(place), content: gif, contentType: 'image/gif' };
+      yield { key: pngKey(place), content: png, contentType: 'image/png' };
     },
   };
-}
-
-interface Stage {
-  readonly renderer: Renderer;
-  readonly scene: Scene;
-  /** The rendered background, on which the nodes are drawn. */
-  readonly ground: Uint8Array;
 }

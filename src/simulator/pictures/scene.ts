@@ -1,5 +1,5 @@
 import type { Graph } from '../../graph/index.ts';
-import { type Color, communityColors, hex } from './colors.ts';
+import { communityColors, hex } from './colors.ts';
 import type { PlacedNodes } from './nodes.ts';
 import { round } from './svg.ts';
 
@@ -7,15 +7,13 @@ import { round } from './svg.ts';
  * A graph with its node positions, ready to draw. It holds the SVG elements that are the same in every frame of every
  * run on that graph.
  */
-export interface Scene {
+export interface Scene extends Pick<PlacedNodes, 'points' | 'draw'> {
   /** Communities, edges and names as SVG elements. They are drawn below the nodes. */
   readonly ground: string;
   /** The number of communities that are drawn with an outline, or null if communities are not shown. */
   readonly communities: number | null;
   /** Whether the nodes show their names and values. */
   readonly isLabeled: boolean;
-  /** Returns the nodes as SVG elements. Those with the final value are on top. */
-  nodes(values: ArrayLike<number>, colors: readonly Color[], final: number): string;
 }
 
 /** Draws a graph. `communities` holds each node's community, or is null to hide communities. */
@@ -30,11 +28,8 @@ export function createScene(
     communities: communities === null ? null : new Set(Array.from(communities)).size,
     ground: `${areas}${drawEdges(graph, points)}${placed.names}`,
     isLabeled: placed.names !== '',
-    nodes: (values, colors, final) =>
-      [...colors.keys()]
-        .sort((a, b) => Number(values[a] === final) - Number(values[b] === final))
-        .map((node) => placed.draw(node, values[node], colors[node]))
-        .join(''),
+    points: placed.points,
+    draw: placed.draw,
   };
 }
 

@@ -1,70 +1,76 @@
+/** A few rounds of a run side by side, with about 300 pixels per inch across a printed page. */
+
 import { chosenRounds, formatFrameTitle } from './film.ts';
-import { backgroundSvg, type Drawing, FRAME, GRAPH_BOX } from './frame.ts';
+import { type Drawing, drawCaption, drawTitle, GRAPH_BOX } from './frame.ts';
 import { describeHolding, drawLegend } from './legend.ts';
-import type { Renderer } from './render.ts';
-import type { Scene } from './scene.ts';
-import { fitFontSize, SECONDARY_TEXT_COLOR, svg, TEXT_COLOR, text } from './svg.ts';
+import { type Canvas, copyBox, createCanvas, outline } from './raster/canvas.ts';
+import { type DrawMarks, enlarge, type Mark } from './raster/marks.ts';
+import type { Palette } from './raster/palette.ts';
+import { encodePng } from './raster/png.ts';
 
 const COLUMNS = 3;
 const MAX_PANELS = 6;
-/** The scale of the graph in a panel, relative to its size in a frame. */
-const PANEL_SCALE = 0.6;
-/** The zoom that gives about 300 pixels per inch when the sheet spans the width of a printed page. */
-const ZOOM = 1.5;
-const MARGIN = 24;
-const GAP = 28;
-/** The space between a graph and the frame that sets it off from the next, in pixels. */
-const PADDING = 5;
-const HEADER = 52;
-const TITLE = 34;
-const FOOTER = 66;
+/** The size of the legend, relative to that of a frame. */
+const LEGEND_ZOOM = 1.6;
+const MARGIN = 36;
+const GAP = 42;
+/** The space between a graph and the line that sets it off from the next, in pixels. */
+const PADDING = 8;
+const HEADER = 78;
+const TITLE = 52;
+const FOOTER = 112;
 
-/** Draws at most six evenly spaced rounds of a run side by side, including the first and the last. Returns a PNG file. */
-export function drawSheet(
-  renderer: Renderer,
-  { scene, values, coloring, caption }: Drawing,
-): Uint8Array {
+/** The layout of a sheet. */
+export interface Sheet {
+  readonly width: number;
+  readonly height: number;
+  /** At most six evenly spaced rounds, including the first and the last, with the corner of each graph. */
+  readonly panels: readonly { round: number; left: number; top: number }[];
+  /** Its texts and its legend. */
+  readonly marks: readonly Mark[];
+}
+
+/** Lays out the sheet of a run. */
+export function planSheet({ scene, values, coloring, caption }: Drawing): Sheet {
   const rounds = values.length - 1;
-  const chosen = chosenRounds(rounds, MAX_PANELS);
-  const panel = {
-    width: GRAPH_BOX.width * PANEL_SCALE,
-    height: GRAPH_BOX.height * PANEL_SCALE + TITLE,
-  };
-  const columns = Math.min(COLUMNS, chosen.length);
-  const rows = Math.ceil(chosen.length / columns);
-  const width = 2 * MARGIN + columns * panel.width + (columns - 1) * GAP;
-  const height = HEADER + rows * panel.height + (rows - 1) * GAP + FOOTER;
-  const content = [
-    `<rect width="${width}" height="${height}" fill="#fff"/>`,
-    definitions(renderer, scene),
-    text(MARGIN, 34, fitFontSize(caption, 17, width - 2 * MARGIN), SECONDARY_TEXT_COLOR, caption),
-    drawLegend(MARGIN, height - 36, coloring, scene.communities),
-  ];
-  for (const [index, round] of chosen.entries()) {
-    const left = MARGIN + (index % columns) * (panel.width + GAP);
-    const top = HEADER + Math.floor(index / columns) * (panel.height + GAP);
+  const panels = chosenRounds(rounds, MAX_PANELS).map((round, index) => ({
+    round,
+    left: MARGIN + (index % COLUMNS) * (GRAPH_BOX.width + GAP),
+    top: HEADER + TITLE + Math.floor(index / COLUMNS) * (TITLE + GRAPH_BOX.height + GAP),
+  }));
+  const width = panels[Math.min(COLUMNS, panels.length) - 1].left + GRAPH_BOX.width + MARGIN;
+  const height = panels.at(-1)!.top + GRAPH_BOX.height + FOOTER;
+  const titles = panels.map(({ round, left, top }) => {
     const holding = describeHolding(coloring, coloring.holding(round), values[round].length);
-    content.push(
-      text(left, top + 20, 15, TEXT_COLOR, `${formatFrameTitle(round, rounds)} · ${holding}`),
-      `<rect x="${left - PADDING}" y="${top + TITLE - PADDING}" width="${panel.width + 2 * PADDING}" height="${panel.height - TITLE + 2 * PADDING}" rx="6" fill="none" stroke="#ddd"/>`,
-      `<g transform="translate(${left} ${top + TITLE}) scale(${PANEL_SCALE}) translate(${-GRAPH_BOX.left} ${-GRAPH_BOX.top})">`,
-      `<g clip-path="url(#panel)"><use href="#ground"/></g>${scene.nodes(values[round], coloring.colorsAt(round), coloring.final)}</g>`,
-    );
+    const title = `${formatFrameTitle(round, rounds)} · ${holding}`;
+    return { shape: drawTitle(title, 22), left, top: top - TITLE + 6 };
+  });
+  const legend = enlarge(drawLegend(coloring, scene.communities), LEGEND_ZOOM);
+  const marks = [
+    {
+      shape: drawCaption(caption, 27, width - 2 * MARGIN),
+      left: MARGIN,
+      top: 24,
+    },
+    { shape: legend, left: MARGIN, top: height - FOOTER + 24 },
+  ];
+  return { width, height, panels, marks: [...titles, ...marks] };
+}
+
+/** Returns the PNG file of a sheet, whose graphs are those of the frames. */
+export function drawSheet(
+  { width, height, panels, marks }: Sheet,
+  drawFrame: (round: number) => Canvas,
+  drawMarks: DrawMarks,
+  palette: Palette,
+): Uint8Array {
+  const canvas = createCanvas(width, height);
+  const line = palette.findNearest(221, 221, 221);
+  for (const { round, left, top } of panels) {
+    copyBox(drawFrame(round), GRAPH_BOX, canvas, left, top);
+    const size = { width: GRAPH_BOX.width + 2 * PADDING, height: GRAPH_BOX.height + 2 * PADDING };
+    outline(canvas, { left: left - PADDING, top: top - PADDING, ...size }, line);
   }
-  return renderer.png(svg(width, height, content.join('\n')), ZOOM);
-}
-
-/** Returns an SVG `<defs>` element with the background that all panels share, and a clip path for the area of the graph. */
-function definitions(renderer: Renderer, scene: Scene): string {
-  const { left, top, width, height } = GRAPH_BOX;
-  // An image saves drawing many edges for each panel, but would blur names.
-  const ground = scene.isLabeled ? scene.ground : renderBackground(renderer, scene);
-  return `<defs><g id="ground">${ground}</g>
-<clipPath id="panel"><rect x="${left}" y="${top}" width="${width}" height="${height}"/></clipPath></defs>`;
-}
-
-function renderBackground(renderer: Renderer, scene: Scene): string {
-  const png = renderer.png(backgroundSvg(scene), PANEL_SCALE * ZOOM);
-  const data = Buffer.from(png).toString('base64');
-  return `<image href="data:image/png;base64,${data}" width="${FRAME.width}" height="${FRAME.height}"/>`;
+  drawMarks(canvas, marks);
+  return encodePng(canvas, palette);
 }

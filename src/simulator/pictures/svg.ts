@@ -1,3 +1,4 @@
+import { hex, TEXT } from './colors.ts';
 import { FONT } from './render.ts';
 import { xmlText } from './xml.ts';
 
@@ -9,8 +10,8 @@ export interface Box {
   readonly height: number;
 }
 
-/** The color of titles, names and values. */
-export const TEXT_COLOR = '#22282c';
+/** `TEXT` for SVG. */
+export const TEXT_COLOR = hex(TEXT);
 /** The color of captions and legends. */
 export const SECONDARY_TEXT_COLOR = '#59636a';
 /** The width of the widest digit, relative to the font size. Words are narrower on average. */

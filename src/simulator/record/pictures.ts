@@ -1,9 +1,12 @@
+import pLimit from 'p-limit';
 import type { Message } from '../../base/errors/index.ts';
 import { adjacencyText, type GraphSource } from '../../graph/index.ts';
 import type { Storage } from '../../storage/index.ts';
+import { termOf } from '../model/setting-texts.ts';
 import type { Goal } from '../pictures/coloring.ts';
 import { maxPicturedRounds, tooManyRounds } from '../pictures/limits.ts';
 import type { Pictures } from '../pictures/pictures.ts';
+import type { OpenStage } from '../pictures/stage.ts';
 import type { RecordedRounds } from './history.ts';
 import type { RecordedExecution } from './recorded-execution.ts';
 
@@ -23,6 +26,8 @@ export interface DrawerSettings {
   readonly version: string;
   /** The simulation's timestamp, YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
+  /** Present if other threads draw the GIF and PNG files. */
+  readonly openStage?: OpenStage;
   readonly signal: AbortSignal;
   readonly notice: (text: Message) => void;
 }
@@ -37,13 +42,16 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
   if (maxPicturedRounds(graph) === 0) return null;
   // Loaded on demand, since simulations without pictures do not need it.
   const { createPictures } = await import('../pictures/pictures.ts');
-  const pictures: Pictures = createPictures({
-    graph,
-    adjacencyText: source.adjacencyText ?? adjacencyText(graph),
-    communities,
-    date: timestamp.slice(0, 'YYYY-MM-DD'.length),
-    creator: `gossip ${version}`,
-  });
+  const pictures: Pictures = createPictures(
+    {
+      graph,
+      adjacencyText: source.adjacencyText ?? adjacencyText(graph),
+      communities,
+      date: timestamp.slice(0, 'YYYY-MM-DD'.length),
+      creator: `gossip ${version}`,
+    },
+    settings.openStage,
+  );
 
   async function drawOne(
     recorded: RecordedExecution,
@@ -62,15 +70,9 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
     }
   }
 
-  // Runs are drawn one after the other: drawing uses a single thread, and unfinished pictures take memory.
-  let before: Promise<unknown> = Promise.resolve();
-  return {
-    draw(...run) {
-      const drawn = before.then(() => drawOne(...run));
-      before = drawn.catch(() => {});
-      return drawn;
-    },
-  };
+  // In this thread, runs are drawn one after the other, so that each is finished and stored early.
+  const limit = pLimit(settings.openStage ? Infinity : 1);
+  return { draw: (...run) => limit(drawOne, ...run) };
 }
 
 /** Returns a caption such as "karate · weighted_factor · factor 1.5 · run 3". */
@@ -78,7 +80,7 @@ function formatCaption({ place, configured }: RecordedExecution, run: number): s
   const parts = [place.graph, configured.algorithm];
   const { factor, priorPartnerFactor, weightingParamA } = configured;
   for (const [name, value] of Object.entries({ factor, priorPartnerFactor, weightingParamA })) {
-    if (value != null) parts.push(`${name} ${value}`);
+    if (value != null) parts.push(`${termOf(name) ?? name} ${value}`);
   }
   if (place.repetitions > 1) parts.push(`run ${run}`);
   return parts.join(' · ');

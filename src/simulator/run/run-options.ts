@@ -1,6 +1,7 @@
 import type { Message } from '../../base/errors/index.ts';
 import type { Storage } from '../../storage/index.ts';
 import type { HistoryKind, Manifest } from '../manifests/index.ts';
+import type { OpenStage } from '../pictures/stage.ts';
 import type { Part, SimulationPlan } from '../plan/index.ts';
 import type { RunPlace, RunRow } from '../results/index.ts';
 import type { OnRound } from './executors/execute-run.ts';
@@ -48,6 +49,8 @@ export interface RunOptions {
   /** Manifests of simulations to reproduce byte for byte. Other simulations get new manifests. */
   readonly manifests?: readonly Manifest[];
   readonly signal: AbortSignal;
+  /** Draws pictures in other threads. `runSimulations` sets it. */
+  readonly openStage?: OpenStage;
   readonly notice: (text: Message) => void;
   /** Called for each finished run. `wasExecuted` is false if the run was already in the storage. */
   readonly onRun: (row: RunRow, wasExecuted: boolean) => void;

@@ -21,6 +21,8 @@ import {
   type MeasuredGraph,
   resolveHistory,
 } from '../manifests/index.ts';
+import type { OpenStage } from '../pictures/stage.ts';
+import { createStageThreads } from '../pictures/stage-threads.ts';
 import {
   intersectParts,
   MIN_WORK_FOR_THREADS,
@@ -107,7 +109,9 @@ export async function runSimulations(
     finished.push({ plan, manifest: await measured(plan, partOf(plan), options), rows: [] });
   }
   options.onMeasured?.();
-  const tasks = generateTasks(finished, options, executorCount);
+  const drawing = new AbortController();
+  const openStage = shareDrawing(plans, options, AbortSignal.any([drawing.signal, options.signal]));
+  const tasks = generateTasks(finished, { ...options, openStage }, executorCount);
   const timings = createTimings(options.storage);
   const writing = createBackground();
   const feed = createLiveFeed(options.storage);
@@ -202,10 +206,26 @@ export async function runSimulations(
     // Finish writing the completed runs, even after a failure. Ignore errors here, because the first failure is already
     // being thrown.
     await writing.end().catch(() => {});
+    drawing.abort();
     await feed.clear();
     await timings.flush();
   }
   return finished;
+}
+
+/** A thread has to load the renderer and lay out each graph, which takes as long as drawing about this many runs. */
+const MIN_DRAWN_RUNS_PER_THREAD = 20;
+
+/** Returns stages in worker threads, if enough runs are drawn. */
+function shareDrawing(
+  plans: readonly SimulationPlan[],
+  { jobs, partOf = partOfAllRuns }: RunOptions,
+  signal: AbortSignal,
+): OpenStage | undefined {
+  const drawn = plans.filter(({ spec }) => spec.visualize);
+  const runs = drawn.reduce((sum, plan) => sum + sizeOfPart(partOf(plan)), 0);
+  const threads = Math.min(jobs, Math.floor(runs / MIN_DRAWN_RUNS_PER_THREAD));
+  return threads > 1 && mayUseThreads() ? createStageThreads(threads, signal) : undefined;
 }
 
 /** Returns a function that reports the warnings of a run, unless an earlier run had them too. */

@@ -231,7 +231,12 @@ export async function openDrawer(
   plan: SimulationPlan,
   manifest: Manifest,
   graphIndex: number,
-  { storage, signal, notice }: { storage: Storage } & Pick<RunOptions, 'signal' | 'notice'>,
+  {
+    storage,
+    signal,
+    notice,
+    openStage,
+  }: Pick<RunOptions, 'storage' | 'signal' | 'notice' | 'openStage'>,
 ): Promise<Drawer | null> {
   if (!plan.spec.visualize) return null;
   const { source } = plan.graphs[graphIndex];
@@ -244,6 +249,7 @@ export async function openDrawer(
     goal: { aggregate: plan.aggregate, tolerance: plan.spec.tolerance },
     version: versions.gossip,
     timestamp,
+    openStage,
     signal,
     notice,
   });
