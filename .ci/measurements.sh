@@ -15,6 +15,7 @@ suite_bench-memory() {
   measure 'strategies that learn' npm run --silent bench -- --learning
   measure 'ten million nodes' npm run --silent bench -- --large
   measure 'whole commands, with and without the kernel' node bench/commands.ts
+  measure 'pictures, a dense running cluster and the library' node bench/slow-paths.ts
   measure 'measures of graphs beside graphology-metrics' node bench/graphology-metrics.ts
 }
 

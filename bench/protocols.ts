@@ -44,7 +44,7 @@ const once = (flags: string): string[] => [
 ];
 
 /** Makes a process print its CPU time and peak memory as its last line. */
-const REPORT_USAGE =
+export const REPORT_USAGE =
   'data:text/javascript,process.on("exit",()=>console.error("\\n"+JSON.stringify(process.resourceUsage())))';
 
 interface Usage {
