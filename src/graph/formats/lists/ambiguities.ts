@@ -156,10 +156,11 @@ function doubtLabels(
   if (reading.missing !== undefined) return;
   const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
   const areAmongNumbers = words.length < 3 && nodeCount >= words.length + 3;
+  const repeatsHeader = hasHeader && first.every((name) => words.includes(name));
   const suspects = words.filter(
     (word) =>
       MISSING.includes(word) ||
-      (hasHeader && first.every((name) => words.includes(name)) && first.includes(word)) ||
+      (repeatsHeader && first.includes(word)) ||
       (areAmongNumbers && (PLACEHOLDER.test(word) || SUMMARY.test(word))),
   );
   // Quotes say that a value is a node.
