@@ -11,7 +11,7 @@ import { csvRecords } from '../src/simulator/results/index.ts';
 import { REPORT_USAGE } from './protocols.ts';
 
 const PAIRS = 3;
-const LIBRARY_RUNS = 1000;
+const LIBRARY_RUNS = 5000;
 const HEAVY_TAILED = 'holme-kim --new-edges 3 --triangle-probability 0.3 --node-count';
 /** Simulates the file in its first argument, and writes the rows to its second. It caches code as the command does. */
 const SIMULATE = `
@@ -20,7 +20,7 @@ import { enableCompileCache } from 'node:module';
 enableCompileCache();
 const { simulate } = await import('./src/apps/library/index.ts');
 const [graph, output] = process.argv.slice(1);
-const { rows } = await simulate(readFileSync(graph, 'utf8'), { seed: 1, repetitions: ${LIBRARY_RUNS} });
+const { rows } = await simulate(readFileSync(graph, 'utf8'), { seed: 1, start: 'source', repetitions: ${LIBRARY_RUNS} });
 writeFileSync(output, JSON.stringify(rows));`;
 /** These depend on the name of the file, which the library does not get. */
 const NAMES = ['simulation', 'graph', 'graph_hash', 'id'];
@@ -42,7 +42,7 @@ try {
   console.log(`Seconds of CPU in all threads, as medians of ${PAIRS} pairs.`);
   for (const [name, measure] of Object.entries(cases))
     compare(name, measure, other || 'itself', () => measure(other || '.'));
-  const flags = `--repetitions ${LIBRARY_RUNS} --history none --jobs 1`;
+  const flags = `--start source --repetitions ${LIBRARY_RUNS} --history none --jobs 1`;
   compare('simulate', library(large), 'gossip run', () => command(large, flags)('.'));
 } finally {
   rmSync(folder, { recursive: true });
