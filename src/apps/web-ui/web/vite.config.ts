@@ -34,6 +34,8 @@ export default defineConfig({
     // The playground as one file contains its workers. Here, the Content-Security-Policy needs them as files.
     alias: [{ find: /\?worker&inline$/, replacement: '?worker' }],
   },
+  // This drops code that browsers never run, such as the WebAssembly of the fast loop.
+  define: { 'globalThis.process': 'undefined' },
   root: import.meta.dirname,
   // Relative paths work behind a proxy with any path prefix.
   base: './',
