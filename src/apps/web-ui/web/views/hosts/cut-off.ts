@@ -10,11 +10,10 @@ export function listCutOff(report: WatchedNodes): number[] {
   const sizes = new Map<number, number>();
   for (const component of up.map(componentOf))
     sizes.set(component, (sizes.get(component) ?? 0) + 1);
-  const arrivals = findShownWrite(report)?.arrivedAtMs;
+  const arrivals = findShownWrite(report)?.arrivedAtMs ?? [];
+  const hasWrite = arrivals.some(Boolean);
   const [main] = up
-    .filter((node) =>
-      arrivals?.some(Boolean) ? arrivals[node] > 0 : report.nodes[node].value === minimum,
-    )
+    .filter((node) => (hasWrite ? arrivals[node] > 0 : report.nodes[node].value === minimum))
     .map(componentOf)
     .sort((a, b) => sizes.get(b)! - sizes.get(a)!);
   return up.filter((node) => componentOf(node) !== main);
