@@ -60,6 +60,24 @@ test('gives the same results as gossip run under each of the conditions', () =>
     );
   }));
 
+test("--seed replaces the file's seed, but not that of a manifest", () =>
+  inFolder({}, async (folder) => {
+    const written = await study(folder, `${STUDY}seed: 7\n`);
+    rmSync(written.results, { recursive: true });
+    const { code, stderr, files, results } = await study(
+      folder,
+      `${STUDY}seed: 2\n`,
+      '--seed',
+      '7',
+    );
+    assert.is(code, 0, stderr);
+    assert.equal(files, written.files);
+    const manifest = Object.keys(files).find((path) => path.endsWith('.study.json'));
+    const repeated = await gossip('study', join(results, manifest), '--seed', '8');
+    assert.is(repeated.code, 2);
+    assert.match(repeated.stderr, '--seed requires the YAML file');
+  }));
+
 slow(test)('writes a report, figures and tables if the file or flags ask for them', () =>
   inFolder({}, async (folder) => {
     const figures = join(folder, 'other');

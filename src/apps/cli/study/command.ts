@@ -6,7 +6,7 @@ import { isStudyManifest } from '../../../simulator/studies/manifest.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from '../compare/output-files.ts';
 import { COMPARISON_FORMATS } from '../compare/print.ts';
 import { QUESTION_FLAGS, questionOptions } from '../compare/question.ts';
-import { createChoiceOption, RESULTS_FLAG } from '../flags/flags.ts';
+import { createChoiceOption, integerFlag, RESULTS_FLAG } from '../flags/flags.ts';
 import { checkKubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 import { EXPLAIN_FLAG, preparingOptions } from '../flags/run-flags.ts';
 import { terminalStreams } from '../generate/parameters.ts';
@@ -38,6 +38,12 @@ export function studyCommand(done: (code: number) => void): Command {
       'study file (YAML); to repeat a study, pass the .study.json file from its results',
     );
   addOutputFileOptions(questionOptions(preparingOptions(command)))
+    .optionsGroup(TOPICS.runs)
+    .option(
+      '--seed <n>',
+      'seed of the runs; the entries of "graphs" keep their own seeds (default: the field "seed" of the study, or 1)',
+      integerFlag(0, Number.MAX_SAFE_INTEGER),
+    )
     .optionsGroup(TOPICS.output)
     .option(...RESULTS_FLAG)
     .option(...FORCE_FLAG)
@@ -55,6 +61,7 @@ export function studyCommand(done: (code: number) => void): Command {
     .shortHelp({
       flags: {
         ...COMPARISON_FLAGS,
+        '--seed': "replaces the file's seed",
         '--dry-run': 'estimate runs, time and storage',
         '--results': 'results folder, or s3://bucket',
         '--on': 'memory, processes or kubernetes',
@@ -89,6 +96,10 @@ export function studyCommand(done: (code: number) => void): Command {
         if (flags.sample !== undefined)
           throw inputError(
             '--sample requires the YAML file of a study: when a study is repeated from its manifest, the recorded sample size is used',
+          );
+        if (flags.seed !== undefined)
+          throw inputError(
+            '--seed requires the YAML file of a study: when a study is repeated from its manifest, the recorded seed is used',
           );
         if (flags.on === 'kubernetes')
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');

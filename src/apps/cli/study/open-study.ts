@@ -21,9 +21,12 @@ import { spellStudy } from './spelling.ts';
  */
 export async function openStudy(
   file: string,
-  flags: CodeFlags & { readonly explain?: boolean },
+  flags: CodeFlags & { readonly seed?: number; readonly explain?: boolean },
 ): Promise<PlannedStudy> {
-  const { read, strategies } = openStudyCode(await readStudy(file), flags);
+  const study = await readStudy(file);
+  const { seed } = flags;
+  const fields = seed === undefined ? study.fields : { ...study.fields, seed };
+  const { read, strategies } = openStudyCode({ ...study, fields }, flags);
   printSkippedCode(flags);
   return planStudy(read, {
     strategies,
