@@ -36,7 +36,9 @@ export async function writeFolder(
     ...(results ? [`--results ${shellPath(results)}`] : []),
     `--hosts ${shellWord(nodes.map(({ address }) => address).join())}`,
   ];
-  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')}. Start each node, and then the runner:
+  console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')}.
+${describePorts(nodes)}
+Start each node, and then the runner:
   gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
   gossip runner ${shellPath(simulation)} ${flags.join(' ')}`);
 }
@@ -58,6 +60,7 @@ export async function writeFolderWithPeriod(
   // The web UI sends GOSSIP_HOSTS_TOKEN to the nodes, and would ask its visitors for GOSSIP_TOKEN.
   const serve = tokens ? 'GOSSIP_TOKEN= gossip serve' : 'gossip serve';
   console.log(`Wrote the variables of ${formatCount(nodes.length, 'node')} with a period of ${period}. Each file's first line names its node.
+${describePorts(nodes)}
 ${setTokens}Start each node${tokens ? ', with a file in which it keeps its entries' : ''}:
   ${tokens ? `STATE_FILE=node-${nodes[0].id}.state ` : ''}gossip node --variables ${shellPath(locateVariables(folder, nodes[0]))}
 Give one of them news, which is a value below their minimum:
@@ -65,6 +68,15 @@ Give one of them news, which is a value below their minimum:
 Look at another one, or at all of them under Nodes in the web UI:
   gossip inspect ${shellWord(addresses.at(-1)!)}${insecure}
   ${serve} --hosts ${shellWord(addresses.join())}${insecure}`);
+}
+
+/** Names the ports that must be free, and that a firewall must let through. */
+function describePorts(nodes: readonly DescribedNode[]): string {
+  const [clients, peers] = ['GRPC_PORT', 'PEER_PORT'].map((name) => {
+    const [first, last] = [nodes[0], nodes.at(-1)!].map(({ variables }) => variables[name]);
+    return first === last ? `port ${first}` : `ports ${first} to ${last}`;
+  });
+  return `They listen for clients on ${clients}, and for each other on the peer ${peers}.`;
 }
 
 function locateVariables(folder: string, { id }: DescribedNode): string {
