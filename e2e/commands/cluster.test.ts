@@ -212,6 +212,14 @@ test('times each algorithm in the same starts, among the survivors that news can
   );
   assert.match(stderr, 'timetable has no plan');
   assert.not.match(stderr, /file's order|takes at least/);
+  const progress = stderr.match(/(start \d+ of \d+: timing|predicting) \w+/g);
+  assert.is(progress.length, 12);
+  assert.equal(progress.slice(8), [
+    'start 9 of 10: timing alike',
+    'start 10 of 10: timing timetable',
+    'predicting alike',
+    'predicting timetable',
+  ]);
   const { algorithms, starts, baseline, processes } = JSON.parse(stdout);
   assert.equal([baseline, processes], ['alike', 2]);
   assert.ok(starts.every(({ down }) => down.length === 1));

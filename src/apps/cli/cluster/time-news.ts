@@ -27,11 +27,11 @@ import type { Timings } from './answer.ts';
 import { type ClusterFlags, PERIODS } from './flags.ts';
 import { renderForCluster } from './messages.ts';
 
-/** A longer wait is announced, because without a terminal nothing else shows that the command is working. In seconds. */
+/** A longer wait is announced, so that users can choose a shorter period at once. In seconds. */
 const MAX_SILENT_SECONDS = 10;
 
 /**
- * Times news with each plan on real nodes, and then predicts the same, with a progress bar.
+ * Times news with each plan on real nodes, and then predicts the same, and shows the progress.
  *
  * @throws GossipError `input` if the nodes cannot run here, `failed` if one fails, or an error if the signal aborts
  */
@@ -82,12 +82,19 @@ export async function timeNews(
         `timing news takes at least ${seconds} s, for ${formatCount(startCount, 'start')} with ${formatCount(runningFor, 'period')} of ${period} before the first piece: to finish sooner, lower --period`,
       );
     const timing = { periodMs, runningFor, signal, onPiece: () => progress.step() };
-    const onStart = () => progress.pause(null);
+    let started = 0;
+    const onStart = ({ algorithm }: SimulationPlan): void => {
+      progress.pause(null);
+      progress.sayWithoutBar(
+        `gossip: start ${++started} of ${startCount}: timing ${algorithm.name}`,
+      );
+    };
     const measured = await measureAll(provider, prepared, scenarios, timing, onStart);
     // Predictions would take the processor from the nodes.
     await provider.close();
     const algorithms = [];
     for (const [index, { plan, predict }] of prepared.entries()) {
+      progress.sayWithoutBar(`gossip: predicting ${plan.algorithm.name}`);
       const runs = countRuns(source.graph, measured[index]);
       const starts = [];
       for (const [at, start] of measured[index].entries()) {
@@ -121,7 +128,7 @@ async function measureAll(
   origins: readonly MeasuredPlanGraph[],
   scenarios: readonly Scenario[],
   timing: Timing,
-  onStart: () => void,
+  onStart: (plan: SimulationPlan) => void,
 ): Promise<MeasuredStart[][]> {
   const death = new AbortController();
   const signal = AbortSignal.any([timing.signal, death.signal]);
@@ -136,7 +143,7 @@ async function measureAll(
         // All starts use the same processes.
         if (!isWatching) provider.supervise((text) => death.abort(text));
         isWatching = true;
-        onStart();
+        onStart(plan);
         const all = [...Array(origin.graph.source.graph.nodeCount).keys()];
         const up = all.filter((node) => !down.includes(node));
         const clients = new Map(up.map((node, at) => [node, nodes[at].client]));

@@ -8,27 +8,25 @@ import type { ProgressUpdates } from './progress-state.ts';
 export interface TerminalProgress extends ProgressUpdates {
   /** Prints a line of text without garbling the progress bar. */
   say(line: string): void;
+  /** Prints a line in place of the bar, if there is none. */
+  sayWithoutBar(line: string): void;
   stop(): void;
 }
 
 /**
  * Creates a progress bar that shows the remaining time. If standard error is not a terminal, there is no bar, and only
- * the lines passed to `say` are printed.
+ * lines are printed.
  *
  * @param unit what `total` counts. Default: runs
  */
 export async function createProgress(total: number, unit?: string): Promise<TerminalProgress> {
-  if (!process.stderr.isTTY)
-    return {
-      step() {},
-      pause() {},
-      move() {},
-      say: (line) => console.error(indented(line)),
-      stop() {},
-    };
+  if (!process.stderr.isTTY) {
+    const say = (line: string): void => console.error(indented(line));
+    return { step() {}, pause() {}, move() {}, say, sayWithoutBar: say, stop() {} };
+  }
   // Imported lazily, so that commands in scripts start faster.
   const { createProgressBar } = await import('./progress-bar.ts');
-  return createProgressBar(total, unit);
+  return { ...createProgressBar(total, unit), sayWithoutBar() {} };
 }
 
 /** Reports the progress of runs to the terminal. */
