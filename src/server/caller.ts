@@ -9,6 +9,7 @@ import {
   type MessageShape,
   toBinary,
 } from '@bufbuild/protobuf';
+import { ConnectError } from '@connectrpc/connect';
 import {
   type ChannelCredentials,
   Client,
@@ -197,8 +198,15 @@ export function createCallError(
   return new GossipError('failed', `${whom} did not answer ${call}: ${details}`, { cause: error });
 }
 
+/** Returns the status code of a failed call over gRPC or Connect, which share their codes, and the server's own words. */
+export function readStatus({ cause }: GossipError): { code?: number; text: string } {
+  if (cause instanceof ConnectError) return { code: cause.code, text: cause.rawMessage };
+  const { code, details = '' } = (cause ?? {}) as Partial<ServiceError>;
+  return { code, text: decodeErrorMessage(details) };
+}
+
 /** Percent-decodes a server's error message. Some servers escape more characters than the gRPC client decodes. */
-export function decodeErrorMessage(message: string): string {
+function decodeErrorMessage(message: string): string {
   try {
     return decodeURIComponent(message);
   } catch {

@@ -5,10 +5,10 @@
  */
 import { randomInt } from 'node:crypto';
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { type ServiceError, status } from '@grpc/grpc-js';
+import { status } from '@grpc/grpc-js';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
-import { decodeErrorMessage } from '../../server/caller.ts';
+import { readStatus } from '../../server/caller.ts';
 import type { NodeRange } from '../../simulator/engine/index.ts';
 import { createJudge, type LiveMeasurements } from '../../simulator/engine/live/judge.ts';
 import type { Lateness, TraceSoFar } from '../../simulator/engine/live/trace.ts';
@@ -227,14 +227,10 @@ function openStreams(hosts: readonly Host[], epoch: bigint): Streams {
       onAnswer: ({ answer }) =>
         answer.case === 'facts' ? onFacts?.(host, answer.value) : waiting[host]?.(answer),
       onEnd(error) {
-        const { code, details } = (error.cause ?? {}) as Partial<ServiceError>;
-        if (code === status.INVALID_ARGUMENT)
-          fail(inputError(decodeErrorMessage(details!), { cause: error }));
+        const { code, text } = readStatus(error);
+        if (code === status.INVALID_ARGUMENT) fail(inputError(text, { cause: error }));
         else if (code !== status.ABORTED) fail(error);
-        else
-          fail(
-            new GossipError('failed', `${name}: ${decodeErrorMessage(details!)}`, { cause: error }),
-          );
+        else fail(new GossipError('failed', `${name}: ${text}`, { cause: error }));
       },
     }),
   );

@@ -9,7 +9,7 @@ import type {
 import { quoted } from '../../../base/text/index.ts';
 import type { NodeClient } from '../../../node/client.ts';
 import { findMinimum } from '../../../node/state.ts';
-import { decodeErrorMessage } from '../../../server/caller.ts';
+import { readStatus } from '../../../server/caller.ts';
 import { MIN_VALUE } from '../../../transport/transport.ts';
 import { failedPrecondition } from './stored/rpc-errors.ts';
 import type { NodePoller } from './watched-nodes.ts';
@@ -94,11 +94,7 @@ const REFUSALS = [Code.InvalidArgument, Code.ResourceExhausted, Code.PermissionD
 
 /** Passes on the node's own words, because its client would say that it did not answer. */
 function passRefusal(error: GossipError): never {
-  const { code, details, rawMessage } = error.cause as {
-    code: Code;
-    details: string;
-    rawMessage?: string;
-  };
-  if (!REFUSALS.includes(code)) throw error;
-  throw new ConnectError(rawMessage ?? decodeErrorMessage(details), code);
+  const { code, text } = readStatus(error);
+  if (!REFUSALS.includes(code!)) throw error;
+  throw new ConnectError(text, code);
 }
