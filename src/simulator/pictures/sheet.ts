@@ -57,17 +57,17 @@ export function planSheet({ scene, values, coloring, caption }: Drawing): Sheet 
   return { width, height, panels, marks: [...titles, ...marks] };
 }
 
-/** Returns the PNG file of a sheet, whose graphs are those of the frames. */
+/** Returns the PNG file of a sheet, whose graphs are those of the frames of its rounds. */
 export function drawSheet(
   { width, height, panels, marks }: Sheet,
-  drawFrame: (round: number) => Canvas,
+  frames: ReadonlyMap<number, Canvas>,
   drawMarks: DrawMarks,
   palette: Palette,
 ): Uint8Array {
   const canvas = createCanvas(width, height);
   const line = palette.findNearest(221, 221, 221);
   for (const { round, left, top } of panels) {
-    copyBox(drawFrame(round), GRAPH_BOX, canvas, left, top);
+    copyBox(frames.get(round)!, GRAPH_BOX, canvas, left, top);
     const size = { width: GRAPH_BOX.width + 2 * PADDING, height: GRAPH_BOX.height + 2 * PADDING };
     outline(canvas, { left: left - PADDING, top: top - PADDING, ...size }, line);
   }

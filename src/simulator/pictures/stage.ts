@@ -72,13 +72,14 @@ export async function openStage({ graph, communities }: StageSettings): Promise<
       return frame;
     }
 
+    const panels = new Map(sheet.panels.map(({ round }) => [round, drawFrame(round)]));
     const gif = createGif(palette);
     for (const { round, milliseconds } of frames) {
-      gif.add(drawFrame(round), milliseconds);
+      gif.add(panels.get(round) ?? drawFrame(round), milliseconds);
       await setImmediate();
       signal?.throwIfAborted();
     }
-    return { gif: gif.finish(), png: drawSheet(sheet, drawFrame, drawMarks, palette) };
+    return { gif: gif.finish(), png: drawSheet(sheet, panels, drawMarks, palette) };
   };
 }
 
