@@ -29,31 +29,7 @@ export interface Services {
  * @param within follows the round in the text, if the values are those of a moment during it
  */
 export function toTrack(services: Services, within = ''): StageTrack {
-  const track = trackMinimum(services, within);
-  return findShownWrite(services.report) ? trackWrite(track, services) : track;
-}
-
-function trackWrite(track: StageTrack, { report, before }: Services): StageTrack {
-  const spread = report.spread!;
-  const { arrivedAtMs } = spread;
-  const held = track.shown.paint.held.map((_, node) => Number(arrivedAtMs[node] > 0));
-  const earlier = new Set(before?.spread?.arrivedAtMs);
-  markReceived(held, (node) => before === null || earlier.has(arrivedAtMs[node]));
-  const holding = arrivedAtMs.filter((time) => time > 0).length;
-  const lacks = track.states ? 'lacks it, or is not watched' : 'lacks the write';
-  return {
-    ...track,
-    shown: { ...track.shown, holding, paint: { ...track.shown.paint, held, isRumor: true } },
-    noun: 'have the write',
-    states: { not: lacks, knows: 'has it', news: 'just now' },
-    text: describeNodes(
-      report,
-      `${count(holding)} of ${count(track.counted!)} nodes have the ${nameSubject(spread)}`,
-    ),
-  };
-}
-
-function trackMinimum({ report, before }: Services, within: string): StageTrack {
+  const { report, before } = services;
   const { nodes, isDown, addresses } = report;
   const earlier = new Map(before?.addresses.map((address, node) => [address, before.nodes[node]]));
   const previous = addresses.map((address) => earlier.get(address));
@@ -63,24 +39,24 @@ function trackMinimum({ report, before }: Services, within: string): StageTrack 
   const seen = [...new Set(nodes.flatMap(({ history }) => history))];
   const [low, high] = computeBounds(seen);
   const scale = { low, high };
-  const paint = computePaint(values, scale, minimum);
-  for (const node of nodes.keys()) if (isDown[node]) paint.held[node] = 0;
-  // Without an earlier state of the same run, it is unknown when a node got the minimum.
-  markReceived(paint.held, (node) => {
-    const last = previous[node];
-    return last === undefined || !isSameRun(last, nodes[node]) || last.value <= minimum;
-  });
-  const holding = up.filter(({ value }) => value === minimum).length;
-  const affected = listAffected(report);
-  const flashes = listFlashes(report, previous);
   const isStepped = !haveClocks(nodes);
+  const isWrite = findShownWrite(report) !== undefined;
+  const { has, isOld, noun, verb, states } = isWrite
+    ? followWrite(services)
+    : followMinimum(report, previous, minimum);
+  const paint = computePaint(values, scale, minimum);
+  for (const node of values.keys()) paint.held[node] = Number(has(node));
+  const holding = paint.held.filter(Boolean).length;
+  markReceived(paint.held, isOld);
+  const flashes = listFlashes(report, previous);
   const call = isStepped && flashes.length === 1 ? flashes[0] : null;
-  const isRumor = isStepped && formsRumor(seen, false) && low === minimum;
-  const position = isStepped && up.length > 0 ? `${describePosition(up)}${within}: ` : '';
+  const isRumor = isWrite || (isStepped && formsRumor(seen, false) && low === minimum);
+  const position =
+    isStepped && !isWrite && up.length > 0 ? `${describePosition(up)}${within}: ` : '';
   return {
     shown: {
       values,
-      paint: { ...paint, affected, isRumor, known: nodes.length },
+      paint: { ...paint, affected: listAffected(report), isRumor, known: nodes.length },
       scale,
       final: minimum,
       isMean: false,
@@ -88,17 +64,63 @@ function trackMinimum({ report, before }: Services, within: string): StageTrack 
       spread: maximum - minimum,
     },
     counted: up.length,
-    noun: 'hold the minimum',
+    noun,
     holds: `holds the minimum, ${minimum}`,
     text: describeNodes(
       report,
-      `${position}${count(holding)} of ${count(up.length)} nodes hold ${minimum}`,
+      `${position}${count(holding)} of ${count(up.length)} nodes ${verb}`,
     ),
-    states: values.length > nodes.length ? { not: 'not watched' } : undefined,
+    states,
     flashes,
     exchange: call?.hasFailed ? null : call,
     exchangeText: call ? describeCall(call, report.graph!.names) : '',
   };
+}
+
+/** What spreads among the nodes. */
+interface Subject extends Pick<StageTrack, 'noun' | 'states'> {
+  readonly has: (node: number) => boolean;
+  /** Whether a node may have had it in the previous report. */
+  readonly isOld: (node: number) => boolean;
+  /** Follows "7 of 8 nodes". */
+  readonly verb: string;
+}
+
+function followWrite({ report, before }: Services): Subject {
+  const spread = report.spread!;
+  const { arrivedAtMs } = spread;
+  const earlier = new Set(before?.spread?.arrivedAtMs);
+  const lacks = hasUnwatched(report) ? 'lacks it, or is not watched' : 'lacks the write';
+  return {
+    has: (node) => arrivedAtMs[node] > 0,
+    isOld: (node) => before === null || earlier.has(arrivedAtMs[node]),
+    noun: 'have the write',
+    verb: `have the ${nameSubject(spread)}`,
+    states: { not: lacks, knows: 'has it', news: 'just now' },
+  };
+}
+
+function followMinimum(
+  report: WatchedNodes,
+  previous: readonly (NodeState | undefined)[],
+  minimum: number,
+): Subject {
+  const { nodes, isDown } = report;
+  return {
+    has: (node) => !isDown[node] && nodes[node]?.value === minimum,
+    // Without an earlier state of the same run, it is unknown when a node got the minimum.
+    isOld(node) {
+      const last = previous[node];
+      return last === undefined || !isSameRun(last, nodes[node]) || last.value <= minimum;
+    },
+    noun: 'hold the minimum',
+    verb: `hold ${minimum}`,
+    states: hasUnwatched(report) ? { not: 'not watched' } : undefined,
+  };
+}
+
+function hasUnwatched({ graph, nodes }: WatchedNodes): boolean {
+  return graph!.names.length > nodes.length;
 }
 
 function listAffected(report: WatchedNodes): Affected | undefined {
