@@ -3,7 +3,7 @@ import { JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { bestClient } from '../../calls/searches.ts';
 import { useServer } from '../../calls/server.ts';
 import { humanizeText } from '../../simulation-titles.ts';
-import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
+import { isOver, jobText, useJobAction } from '../simulations/job-state.ts';
 
 /** Shows how far a search is or how it ended, and a button that cancels it or runs it again. */
 export function SearchState({ search }: { search: Search }) {
@@ -15,10 +15,10 @@ export function SearchState({ search }: { search: Search }) {
       {isRunning && <progress value={percent} max={100} aria-label="Progress of the search" />}
       <span class={problem ? 'wrong' : ''}>{describeState(search)}</span>
       {isRunning && server?.mayStart && (
-        <ActionButton id={id} send={bestClient.cancelSearch} label="Cancel" busy="Canceling…" />
+        <ActionButton id={id} rpc={bestClient.cancelSearch} label="Cancel" busy="Canceling…" />
       )}
       {mayRestart && server?.mayStart && (
-        <ActionButton id={id} send={bestClient.restartSearch} label="Run again" busy="Starting…" />
+        <ActionButton id={id} rpc={bestClient.restartSearch} label="Run again" busy="Starting…" />
       )}
     </>
   );
@@ -27,19 +27,19 @@ export function SearchState({ search }: { search: Search }) {
 /** It stays inactive until the new state of the search removes it. */
 function ActionButton({
   id,
-  send,
+  rpc,
   label,
   busy,
 }: {
   id: string;
-  send: (request: { id: string }) => Promise<unknown>;
+  rpc: (request: { id: string }) => Promise<unknown>;
   label: string;
   busy: string;
 }) {
-  const { isEnding: isSent, problem, cancel: act } = useCancel(id, send);
+  const { isSent, problem, send } = useJobAction(id, rpc);
   return (
     <>
-      <button type="button" disabled={isSent} onClick={act}>
+      <button type="button" disabled={isSent} onClick={send}>
         {isSent ? busy : label}
       </button>
       {problem && <span class="wrong">{problem}</span>}

@@ -16,7 +16,7 @@ import { createTitles, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { useTitle } from '../../title.ts';
 import { useSettled } from '../../use-settled.ts';
-import { isOver, jobText, useCancel } from '../simulations/job-state.ts';
+import { isOver, jobText, useJobAction } from '../simulations/job-state.ts';
 import { Stage } from './stage/stage.tsx';
 import { useLatestRound } from './stage/use-latest-round.ts';
 
@@ -81,7 +81,7 @@ export function RunningSimulation({ id }: { id: string }) {
 
 function Progress({ job, runs }: { job: Job; runs: readonly Run[] }) {
   const { value: server } = useServer();
-  const { isEnding, problem, cancel } = useCancel(job.id);
+  const { isSent, problem, send } = useJobAction(job.id, useClient().cancelSimulation);
   const [first] = runs;
   const over = isOver(job);
   return (
@@ -95,8 +95,8 @@ function Progress({ job, runs }: { job: Job; runs: readonly Run[] }) {
       )}
       <span class={job.problem ? 'wrong' : ''}>{jobText(job)}</span>
       {!over && server?.mayStart && (
-        <button type="button" disabled={isEnding} onClick={cancel}>
-          {isEnding ? 'Canceling…' : 'Cancel'}
+        <button type="button" disabled={isSent} onClick={send}>
+          {isSent ? 'Canceling…' : 'Cancel'}
         </button>
       )}
       {over && first !== undefined && (

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Job, JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { useClient } from '../../calls/client.ts';
 import { errorText } from '../../calls/use-request.ts';
 import { count } from '../../format.ts';
 
@@ -50,37 +49,32 @@ export function announcement(jobs: readonly Pick<Job, 'name' | 'state'>[]): stri
     .join(', ');
 }
 
-/**
- * Returns a function that cancels a queued or running job, and the state of the cancellation.
- *
- * @param send the RPC, if the job is no simulation
- */
-export function useCancel(
+/** Returns a function that sends an RPC about a job, such as the one that cancels it, and the state of that request. */
+export function useJobAction(
   id: string,
-  send?: (request: { id: string }) => Promise<unknown>,
+  rpc: (request: { id: string }) => Promise<unknown>,
 ): {
-  /** Whether cancellation was requested and has not been rejected. */
-  readonly isEnding: boolean;
-  /** The reason why cancellation was rejected, or an empty string. */
+  /** Whether the request was sent and has not been rejected. */
+  readonly isSent: boolean;
+  /** The reason why it was rejected, or an empty string. */
   readonly problem: string;
-  readonly cancel: () => Promise<void>;
+  readonly send: () => Promise<void>;
 } {
-  const client = useClient();
-  const [isEnding, setEnding] = useState(false);
+  const [isSent, setSent] = useState(false);
   const [problem, setProblem] = useState('');
   useEffect(() => {
-    setEnding(false);
+    setSent(false);
     setProblem('');
   }, [id]);
-  async function cancel() {
-    setEnding(true);
+  async function send() {
+    setSent(true);
     setProblem('');
     try {
-      await (send ?? client.cancelSimulation)({ id });
+      await rpc({ id });
     } catch (error) {
       setProblem(errorText(error));
-      setEnding(false);
+      setSent(false);
     }
   }
-  return { isEnding, problem, cancel };
+  return { isSent, problem, send };
 }

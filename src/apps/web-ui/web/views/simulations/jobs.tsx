@@ -1,10 +1,11 @@
 import { type Job, JobState } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { useClient } from '../../calls/client.ts';
 import { useJobs } from '../../calls/connection.ts';
 import { useServer } from '../../calls/server.ts';
 import { Name } from '../../name.tsx';
 import { placeLink } from '../../place.ts';
 import { displayName, nameText } from '../../simulation-titles.ts';
-import { announcement, isOver, jobText, useCancel } from './job-state.ts';
+import { announcement, isOver, jobText, useJobAction } from './job-state.ts';
 import { watchLink } from './selection.ts';
 
 /** Lists the simulations that are queued, running, failed or canceled. */
@@ -31,7 +32,7 @@ export function Jobs() {
 }
 
 function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
-  const { isEnding, problem, cancel } = useCancel(job.id);
+  const { isSent, problem, send } = useJobAction(job.id, useClient().cancelSimulation);
   const { id, folder, algorithm, protocol, graphs, finished, runs } = job;
   const name = displayName(job, protocol);
   const over = isOver(job);
@@ -66,11 +67,11 @@ function JobRow({ job, mayCancel }: { job: Job; mayCancel: boolean }) {
         {!over && mayCancel && (
           <button
             type="button"
-            disabled={isEnding}
-            onClick={cancel}
+            disabled={isSent}
+            onClick={send}
             aria-label={`Cancel ${name.slice(0, 80)}`}
           >
-            {isEnding ? 'Canceling…' : 'Cancel'}
+            {isSent ? 'Canceling…' : 'Cancel'}
           </button>
         )}
       </div>
