@@ -7,6 +7,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
 import { needs } from '../../../base/needs.fixture.ts';
+import { VERSION } from '../../../base/runtime/index.ts';
 import { until } from '../../../hosts/server/live.fixture.ts';
 import { readNodeOptions } from '../../../node/environment.ts';
 import { serveTestNode } from '../../../node/served-node.fixture.ts';
@@ -71,11 +72,17 @@ const readRuns = (results) =>
   Object.entries(filesBelow(results)).find(([path]) => path.endsWith('/runs.csv')) ??
   assert.unreachable();
 
+/** New runs differ from the stored ones only in the version that they name. */
+function readStoredRuns() {
+  const [path, text] = readRuns(join(STORED, 'results'));
+  return [path, text.replaceAll(',0.1.0,', `,${VERSION.gossip},`)];
+}
+
 timedTest('stored files still give their stored results, which verify', () =>
   inFolder({}, async (results) => {
     const { code, stderr } = await runFolder(join(STORED, 'env'), ['--results', results]);
     assert.is(code, 0, stderr);
-    assert.equal(readRuns(results), readRuns(join(STORED, 'results')));
+    assert.equal(readRuns(results), readStoredRuns());
     await succeed('verify', join(STORED, 'results'));
   }),
 );
@@ -83,7 +90,7 @@ timedTest('stored files still give their stored results, which verify', () =>
 test('stored resources for Kubernetes still give the stored results', () =>
   inFolder({}, async (results) => {
     await succeed('run', join(STORED, 'kubernetes.yaml'), '--on', 'memory', '--results', results);
-    assert.equal(readRuns(results), readRuns(join(STORED, 'results')));
+    assert.equal(readRuns(results), readStoredRuns());
   }));
 
 for (const [what, flagsIn] of [
@@ -277,6 +284,19 @@ test('--results reaches the runner and the web UI, and no secret is written', ()
     }
     const advice = await succeed(...flags, '--format', 'env', '--output', folder);
     assert.match(advice, /gossip runner .* --results s3:\/\/runs\/first /);
+  }));
+
+test('names the ports and the peer ports of the nodes', () =>
+  inFolder({ 'path.txt': 'a b\nb c\n' }, async (folder) => {
+    for (const [flags, clients, peers] of [
+      [[], 'ports 8101 to 8103', 'ports 9101 to 9103'],
+      [['--period', '1s', '--first-port', '7000'], 'ports 7000 to 7002', 'ports 8000 to 8002'],
+      [['--period', '1s', '--host-names', '{name}.example.org'], 'port 50051', 'port 50052'],
+    ]) {
+      const output = ['--format', 'env', '--output', join(folder, 'out'), '--force'];
+      const advice = await succeed('configure', join(folder, 'path.txt'), ...output, ...flags);
+      assert.match(advice, `for clients on ${clients}, and for each other on the peer ${peers}.`);
+    }
   }));
 
 test("warns if a Compose file has the project of the checkout's compose.yaml", () =>
