@@ -78,7 +78,7 @@ const formTexts = settingsWhere(() => true).flatMap(([name, setting]) =>
 );
 const network = namesWhere(({ topic }) => topic === 'network').map((name) => `  '${name}',\n`);
 const parameterDefaults = new Map([['priorPartnerFactor', priorPartnerFactor.default]]);
-for (const { parameters } of Object.values(BUILTIN_STRATEGIES)) {
+for (const { parameters = {} } of Object.values(BUILTIN_STRATEGIES)) {
   for (const [name, { default: value }] of Object.entries(parameters)) {
     if ((parameterDefaults.get(name) ?? value) !== value)
       throw new Error(`the built-in strategies have different defaults for ${name}: rename one`);

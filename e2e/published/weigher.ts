@@ -18,7 +18,7 @@ export function createWeigher(
 ): (plan: SimulationPlan) => readonly SharedWeights[] {
   const known = new Map<string, SharedWeights[]>();
   return ({ algorithm: { strategy, file }, executions: [parameters] }) => {
-    const key = `${[file, ...Object.keys(strategy.parameters).map((name) => parameters[name])]}`;
+    const key = `${[file, ...Object.keys(strategy.parameters ?? {}).map((name) => parameters[name])]}`;
     if (known.has(key)) return known.get(key)!;
     const all: SharedWeights[] = [];
     for (const [index, communities] of partitions.entries()) {

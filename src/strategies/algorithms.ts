@@ -99,8 +99,10 @@ export function createAlgorithms(registry = createRegistry(STRATEGY)): Algorithm
       const isBuiltin = wanted === null && belongsTo(name, Object.keys(BUILTIN_STRATEGIES));
       const { base, memory } = isBuiltin ? parseAlgorithmName(name) : parseKnown(name);
       const { code: strategy, ...origin } = await registry.load(base, wanted);
-      const parameters =
-        memory === 'none' ? strategy.parameters : { ...strategy.parameters, priorPartnerFactor };
+      const parameters = {
+        ...strategy.parameters,
+        ...(memory !== 'none' && { priorPartnerFactor }),
+      };
       return { name, base, memory, strategy, ...origin, parameters };
     },
   };

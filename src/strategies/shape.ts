@@ -94,12 +94,11 @@ export const strategyShape = z.object(
     summary: z
       .string('it must be a single-line string')
       .regex(/^[^\r\n]+$/, 'it must be a single-line string'),
-    parameters: z.record(parameterName, parameter, {
-      error: (issue) =>
-        issue.code === 'invalid_type'
-          ? 'it must be an object; use {} if there are no parameters'
-          : undefined,
-    }),
+    parameters: z
+      .record(parameterName, parameter, {
+        error: (issue) => (issue.code === 'invalid_type' ? 'it must be an object' : undefined),
+      })
+      .optional(),
     measures: z.array(
       z.enum(MEASURES, `it must be one of ${MEASURES.join(', ')}`),
       'it must be a list of measures; use [] if the strategy reads no measures',
@@ -112,7 +111,7 @@ export const strategyShape = z.object(
     edgeAttributes: attributeNames('an edge', 'edge'),
     learning: learning.optional(),
   },
-  'it must be a strategy: an object with the fields "summary", "parameters", "measures" and "weigh"',
+  'it must be a strategy: an object with the fields "summary", "measures" and "weigh"',
 );
 
 /**

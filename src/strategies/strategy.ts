@@ -155,10 +155,10 @@ export interface Strategy {
   /** A one-line description. */
   readonly summary: string;
   /**
-   * The strategy's parameters by name, or {} for none. Do not use the name `priorPartnerFactor`, which is added
+   * The strategy's parameters by name, if it has any. Do not use the name `priorPartnerFactor`, which is added
    * automatically to the versions of the strategy that have memory.
    */
-  readonly parameters: Readonly<Record<string, ParameterSchema>>;
+  readonly parameters?: Readonly<Record<string, ParameterSchema>>;
   /** The measures that `weigh` reads, or [] for none. */
   readonly measures: readonly Measure[];
   /**

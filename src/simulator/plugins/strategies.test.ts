@@ -188,6 +188,14 @@ test('loads ES modules and CommonJS files below a package.json of the type commo
     assert.is((await strategies.load(name)).strategy.summary, 'all alike', name);
 });
 
+test('a strategy need not declare parameters', async ({ directory }) => {
+  writeFileSync(join(directory, 'bare.js'), GOOD.replace('parameters: {}, ', ''));
+  const strategies = openStrategies([directory]);
+  assert.equal((await strategies.load('bare')).parameters, {});
+  const withMemory = await strategies.load('bare_memory');
+  assert.equal(Object.keys(withMemory.parameters), ['priorPartnerFactor']);
+});
+
 const BROKEN: [source: string, message: RegExp][] = [
   ['export default {\n a: = 1 }', /cannot be loaded: .*Error/],
   ["import './nope.js'; export default 1", /cannot be loaded: .*nope\.js/s],

@@ -21,10 +21,9 @@ const EXCHANGES = [0, 6];
  * extreme value of each parameter. Only one parameter at a time is set to an extreme value.
  */
 export function createStrategyCases(strategy: Strategy): StrategyCase[] {
-  const defaults = Object.fromEntries(
-    Object.entries(strategy.parameters).map(([name, schema]) => [name, schema.default]),
-  );
-  const changes = Object.entries(strategy.parameters).flatMap(([name, schema]) =>
+  const schemas = Object.entries(strategy.parameters ?? {});
+  const defaults = Object.fromEntries(schemas.map(([name, schema]) => [name, schema.default]));
+  const changes = schemas.flatMap(([name, schema]) =>
     extremes(schema).map((value) => ({ [name]: value })),
   );
   return exampleNodes().flatMap((node) =>
