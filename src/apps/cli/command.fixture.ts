@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { VERSION } from '../../base/runtime/index.ts';
 import type { Graph } from '../../graph/index.ts';
 import { main } from './main.ts';
 
@@ -182,6 +183,11 @@ export function timeless(files: Readonly<Record<string, string>>): Record<string
       text.replace(/"timestamp": "[-0-9]+"/, '"timestamp": ""'),
     ]),
   );
+}
+
+/** For tests: returns a runs.csv of 0.1.0 as this version writes the same runs. */
+export function withCurrentVersion(table: string): string {
+  return table.replaceAll(',0.1.0,', `,${VERSION.gossip},`);
 }
 
 /** For tests: formats a graph as an edge list. */

@@ -7,13 +7,18 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
 import { needs } from '../../../base/needs.fixture.ts';
-import { VERSION } from '../../../base/runtime/index.ts';
 import { until } from '../../../hosts/server/live.fixture.ts';
 import { readNodeOptions } from '../../../node/environment.ts';
 import { serveTestNode } from '../../../node/served-node.fixture.ts';
 import { timedTest, within } from '../../../server/within.fixture.ts';
 import { createMemoryTransport } from '../../../transport/memory.ts';
-import { filesBelow, gossip, gossipWith, inFolder } from '../command.fixture.ts';
+import {
+  filesBelow,
+  gossip,
+  gossipWith,
+  inFolder,
+  withCurrentVersion,
+} from '../command.fixture.ts';
 import { readVariables } from '../node/variables.ts';
 
 const STORED = fileURLToPath(new URL('../../../../testing/data/deployments', import.meta.url));
@@ -75,7 +80,7 @@ const readRuns = (results) =>
 /** New runs differ from the stored ones only in the version that they name. */
 function readStoredRuns() {
   const [path, text] = readRuns(join(STORED, 'results'));
-  return [path, text.replaceAll(',0.1.0,', `,${VERSION.gossip},`)];
+  return [path, withCurrentVersion(text)];
 }
 
 timedTest('stored files still give their stored results, which verify', () =>
