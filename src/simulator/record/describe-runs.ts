@@ -212,7 +212,8 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const lastOutcomes = listLastOutcomes(manifest);
   const toColumn = ({ name, type }: RunOutcome): Column => ({ name, type });
   const last = lastOutcomes.map(toColumn);
-  if (runGraphsOf(manifest)) last.push({ name: 'redraw', type: FIXED.redraw });
+  // The column is released, so further outcomes must follow it.
+  if (runGraphsOf(manifest)) last.unshift({ name: 'redraw', type: FIXED.redraw });
   const counted = outcomes
     .filter((outcome) => !RUN_COLUMNS.includes(outcome.name) && !lastOutcomes.includes(outcome))
     .map(toColumn);

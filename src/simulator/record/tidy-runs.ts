@@ -94,7 +94,7 @@ function settingCells(spec: Partial<SimulationSpec>): Cells {
   }
   // Broadcast items always start at sources, so `start` does not apply.
   if (mode === 'broadcasts') delete cells.start;
-  // `describeRuns` puts this column last, so that the others keep their positions.
+  // `describeRuns` puts this column after the settings, so that the others keep their positions.
   if (mode === 'broadcasts') delete cells.redraw;
   return cells;
 }
