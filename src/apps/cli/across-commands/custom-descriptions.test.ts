@@ -39,7 +39,10 @@ slow(test)('a renamed copy of swim has its answer, its report and its plan', () 
       const texts = [
         await ask(folder, `run ${flags} ${common} --explain`),
         await ask(folder, `compare ${swept} ${common} --details --report FOLDER/${name}.html`),
-        await ask(folder, `compare ${swept} ${common} --resume --require all_dead_ms<=20s`),
+        await ask(
+          folder,
+          `compare ${swept} ${common} --resume --require all_dead_ms<=20s --no-exit-code`,
+        ),
       ];
       // The last section has the commands, the files and the ids that repeat the runs.
       const [report] = readFileSync(join(folder, `${name}.html`), 'utf8').split('Reproduce');

@@ -107,6 +107,7 @@ const SPECIAL = {
   regions: { base: { latency: 'regions' }, values: [{ names: ['a'], ms: [[5]] }], name: 'latency' },
   roundTrip: { base: FOR_EDGES },
   latencyUnit: { base: FOR_EDGES },
+  warmUp: { base: { protocol: 'gossipsub' } },
   readInterval: { base: { protocol: 'program' } },
   uplink: { base: { upload: '1Mbit' } },
 };
@@ -114,7 +115,11 @@ const SPECIAL = {
 const SETTING_CHANGES = settingsWhere(() => true)
   .filter(([field]) => !FREE.includes(field))
   .map(([field, setting]) => {
-    const { base = {}, values, name = splitCamelCase(field, '[ -]') } = SPECIAL[field] ?? {};
+    const {
+      base = {},
+      values,
+      name = setting.term ?? splitCamelCase(field, '[ -]'),
+    } = SPECIAL[field] ?? {};
     const valid = (
       values ??
       unwrapSchema(setting).options?.filter((option) => typeof option === 'string') ??

@@ -41,6 +41,7 @@ protocol: [push, pull, push-pull]
 fanOut: 1..3
 faults: {loss: [0, 0.1, 0.3]}
 start: source
+redraw: graph
 schedule: synchronous
 repetitions: 20
 figures: figures

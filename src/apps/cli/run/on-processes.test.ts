@@ -90,7 +90,17 @@ slow(test)('timings.csv has the bytes of each run, also if runs share processes'
   inFolder({}, async (folder) => {
     for (const atOnce of ['1', '5']) {
       const results = join(folder, atOnce);
-      const flags = ['--seed', '7', '--repetitions', '8', '--results', results];
+      // With one start, all runs send the same values, which then take the same bytes.
+      const flags = [
+        '--seed',
+        '7',
+        '--redraw',
+        'graph',
+        '--repetitions',
+        '8',
+        '--results',
+        results,
+      ];
       const on = ['--on', 'processes', '--processes', '2', '--runs-at-once', atOnce];
       const { code, stderr } = await gossip('run', KARATE, ...flags, ...on);
       assert.is(code, 0, stderr);

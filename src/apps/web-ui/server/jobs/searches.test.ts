@@ -117,7 +117,10 @@ slow(test)('another server has the answer, the conditions and the finalists of a
       const { id, conditions, headline } = before;
       assert.equal(await watchUntil(best, id), before);
       assert.equal([conditions[0], conditions.at(-1)], ['10 % loss', 'seed 1']);
-      assert.is(JSON.parse((await best.getSearchAnswer({ id })).answer).headline[0], headline);
+      assert.is(
+        JSON.parse((await best.getSearchAnswer({ id })).answer).headline.join(' '),
+        headline,
+      );
       const stored = (await simulations.listSimulations({})).simulations;
       assert.equal([...new Set(stored.map(({ search }) => search))], [id]);
       assert.is(groupSimulations(stored).length, 1);

@@ -33,7 +33,7 @@ slow(test)(
     );
     assert.match(
       tree.headline,
-      /flooding is fastest.*\n.* 5 times as many bytes with flooding as with Plumtree/,
+      /flooding is fastest.*\n.* 4\.9 times as many bytes with flooding as with Plumtree/,
     );
     assert.ok(mesh.samples[0].runs.every(({ duplicates }) => duplicates! > 1));
   },

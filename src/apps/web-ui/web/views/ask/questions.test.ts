@@ -110,7 +110,8 @@ slow(test)(
           'stops' in setting
             ? [setting.stops[0], setting.stops.at(-1)]
             : Object.keys(setting.choices);
-        const values = setting.name === 'nodes' ? [ends[0], `${ends[0]},6`] : [...ends, `${ends}`];
+        const pair = `${ends[0]},${ends.at(-1)}`;
+        const values = setting.name === 'nodes' ? [ends[0], `${ends[0]},6`] : [...ends, pair];
         const preset = setting.name === 'threshold' ? '&preset=quickwit' : '';
         for (const value of values) {
           const query = `${setting.name}=${value}&nodes=8${preset}`;
