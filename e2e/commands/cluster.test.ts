@@ -159,9 +159,11 @@ needs(test, 'POSIX')('the web UI has the nodes that went down before its first v
     await until('it prints curl', () => /curl /.test(said.stderr));
     process.kill(listChildren(child)[0], 'SIGKILL');
     await until('it reports the nodes', () => /1 other node are down/.test(said.stderr));
-    const { graph, isDown } = await viewNodes(said);
+    const { graph } = await viewNodes(said);
     assert.equal([graph.names, graph.sources.length], [[...'abcd'], 4]);
-    assert.is(isDown.filter(Boolean).length, 2);
+    // The first report can be from the last poll before the kill.
+    const countDown = async () => (await viewNodes(said)).isDown.filter(Boolean).length;
+    await until('two nodes are down', async () => (await countDown()) === 2);
   }),
 );
 
