@@ -6,7 +6,7 @@ import { MAX_UNPACKED_NODES } from '../../../simulator/estimate/packing.ts';
 import { toFlag } from '../../../simulator/model/notation/to-flags.ts';
 import { SETTINGS } from '../../../simulator/model/settings.ts';
 import { STRATEGIES_FLAG } from '../flags/code-folders.ts';
-import { createChoiceOption, integerFlag } from '../flags/flags.ts';
+import { createChoiceOption, integerFlag, seedFlag } from '../flags/flags.ts';
 import { parsePeriodFlag } from '../flags/period-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
@@ -60,7 +60,7 @@ export function clusterOptions(command: Command): Command {
     .option(
       '--seed <n>',
       "seed of the nodes' picks, of the nodes that are down, and of those that get news; the phases of the clocks always differ (default: random)",
-      integerFlag(0, Number.MAX_SAFE_INTEGER),
+      seedFlag,
     )
     .optionsGroup('Timing news:')
     .option(

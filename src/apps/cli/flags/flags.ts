@@ -11,6 +11,9 @@ export function integerFlag(minimum: number, maximum: number): (text: string) =>
   };
 }
 
+/** Parses the value of a flag `--seed`. */
+export const seedFlag: (text: string) => number = integerFlag(0, Number.MAX_SAFE_INTEGER);
+
 /**
  * Returns a parser for a flag whose value is one of `words`. The parser has the choices in its `words` property, so
  * that they can be included in the generated listing of Gossip's public interface.

@@ -25,7 +25,13 @@ import { connectionText, prepareSimulatedGraph } from '../../../simulator/networ
 import { summarizeReadGraphs } from '../../../simulator/plan/index.ts';
 import { plainSimulation, readResources } from '../../../simulator/requests/index.ts';
 import { guardedField, pythonFloat } from '../../../simulator/results/index.ts';
-import { createChoiceOption, integerFlag, listFlag, MEASURES_FLAG } from '../flags/flags.ts';
+import {
+  createChoiceOption,
+  integerFlag,
+  listFlag,
+  MEASURES_FLAG,
+  seedFlag,
+} from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
 import { MARKS } from '../output/kinds.ts';
@@ -92,12 +98,7 @@ export function measureCommand(): Command {
     )
     .option(...OUTPUT_FLAG)
     .option(...FORCE_FLAG)
-    .option(
-      '--seed <n>',
-      'random seed for community detection and for sampling nodes',
-      integerFlag(0, Number.MAX_SAFE_INTEGER),
-      0,
-    )
+    .option('--seed <n>', 'random seed for community detection and for sampling nodes', seedFlag, 0)
     .option('--exact', 'compute exact values instead of estimates, even for large graphs')
     .option(
       '--sample <k>',

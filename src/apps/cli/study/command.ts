@@ -6,7 +6,7 @@ import { isStudyManifest } from '../../../simulator/studies/manifest.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from '../compare/output-files.ts';
 import { COMPARISON_FORMATS } from '../compare/print.ts';
 import { QUESTION_FLAGS, questionOptions } from '../compare/question.ts';
-import { createChoiceOption, integerFlag, RESULTS_FLAG } from '../flags/flags.ts';
+import { createChoiceOption, RESULTS_FLAG, seedFlag } from '../flags/flags.ts';
 import { checkKubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 import { EXPLAIN_FLAG, preparingOptions } from '../flags/run-flags.ts';
 import { terminalStreams } from '../generate/parameters.ts';
@@ -42,7 +42,7 @@ export function studyCommand(done: (code: number) => void): Command {
     .option(
       '--seed <n>',
       'seed of the runs; the entries of "graphs" keep their own seeds (default: the field "seed" of the study, or 1)',
-      integerFlag(0, Number.MAX_SAFE_INTEGER),
+      seedFlag,
     )
     .optionsGroup(TOPICS.output)
     .option(...RESULTS_FLAG)

@@ -22,7 +22,7 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from '../flags/code-folders.ts';
-import { integerFlag } from '../flags/flags.ts';
+import { integerFlag, seedFlag } from '../flags/flags.ts';
 import { createJobsOption } from '../flags/jobs-flag.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { readingOptions } from '../flags/reading-flags.ts';
@@ -60,7 +60,7 @@ export function verifyCommand(done: (code: number) => void): Command {
     .option(
       '--seed <n>',
       'random seed for choosing which runs to check (default: random)',
-      integerFlag(0, Number.MAX_SAFE_INTEGER),
+      seedFlag,
     )
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
