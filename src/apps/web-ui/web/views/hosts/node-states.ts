@@ -39,24 +39,20 @@ export function toTrack(services: Services, within = ''): StageTrack {
   const seen = [...new Set(nodes.flatMap(({ history }) => history))];
   const [low, high] = computeBounds(seen);
   const scale = { low, high };
-  const isStepped = !haveClocks(nodes);
-  const isWrite = findShownWrite(report) !== undefined;
-  const { has, isOld, noun, verb, states } = isWrite
+  const { has, isOld, isRumor, position, noun, verb, states } = findShownWrite(report)
     ? followWrite(services)
-    : followMinimum(report, previous, minimum);
-  const paint = computePaint(values, scale, minimum);
-  for (const node of values.keys()) paint.held[node] = Number(has(node));
-  const holding = paint.held.filter(Boolean).length;
-  markReceived(paint.held, isOld);
+    : followMinimum(report, previous, minimum, seen);
+  const { shades } = computePaint(values, scale, null);
+  const held = Uint8Array.from(values.keys(), (node) => Number(has(node)));
+  const holding = held.filter(Boolean).length;
+  markReceived(held, isOld);
   const flashes = listFlashes(report, previous);
-  const call = isStepped && flashes.length === 1 ? flashes[0] : null;
-  const isRumor = isWrite || (isStepped && formsRumor(seen, false) && low === minimum);
-  const position =
-    isStepped && !isWrite && up.length > 0 ? `${describePosition(up)}${within}: ` : '';
+  const call = !haveClocks(nodes) && flashes.length === 1 ? flashes[0] : null;
+  const prefix = position === null ? '' : `${position}${within}: `;
   return {
     shown: {
       values,
-      paint: { ...paint, affected: listAffected(report), isRumor, known: nodes.length },
+      paint: { shades, held, affected: listAffected(report), isRumor, known: nodes.length },
       scale,
       final: minimum,
       isMean: false,
@@ -66,10 +62,7 @@ export function toTrack(services: Services, within = ''): StageTrack {
     counted: up.length,
     noun,
     holds: `holds the minimum, ${minimum}`,
-    text: describeNodes(
-      report,
-      `${position}${count(holding)} of ${count(up.length)} nodes ${verb}`,
-    ),
+    text: describeNodes(report, `${prefix}${count(holding)} of ${count(up.length)} nodes ${verb}`),
     states,
     flashes,
     exchange: call?.hasFailed ? null : call,
@@ -82,6 +75,10 @@ interface Subject extends Pick<StageTrack, 'noun' | 'states'> {
   readonly has: (node: number) => boolean;
   /** Whether a node may have had it in the previous report. */
   readonly isOld: (node: number) => boolean;
+  /** Whether a node only has it or lacks it, so that no color scale is needed. */
+  readonly isRumor: boolean;
+  /** See `describePosition`. Null if it does not spread in rounds. */
+  readonly position: string | null;
   /** Follows "7 of 8 nodes". */
   readonly verb: string;
 }
@@ -94,18 +91,24 @@ function followWrite({ report, before }: Services): Subject {
   return {
     has: (node) => arrivedAtMs[node] > 0,
     isOld: (node) => before === null || earlier.has(arrivedAtMs[node]),
+    isRumor: true,
+    position: null,
     noun: 'have the write',
     verb: `have the ${nameSubject(spread)}`,
     states: { not: lacks, knows: 'has it', news: 'just now' },
   };
 }
 
+/** @param seen the distinct values that the nodes have had */
 function followMinimum(
   report: WatchedNodes,
   previous: readonly (NodeState | undefined)[],
   minimum: number,
+  seen: readonly number[],
 ): Subject {
   const { nodes, isDown } = report;
+  const up = nodes.filter((_, node) => !isDown[node]);
+  const isStepped = !haveClocks(nodes);
   return {
     has: (node) => !isDown[node] && nodes[node]?.value === minimum,
     // Without an earlier state of the same run, it is unknown when a node got the minimum.
@@ -113,6 +116,8 @@ function followMinimum(
       const last = previous[node];
       return last === undefined || !isSameRun(last, nodes[node]) || last.value <= minimum;
     },
+    isRumor: isStepped && formsRumor(seen, false) && Math.min(...seen) === minimum,
+    position: isStepped && up.length > 0 ? describePosition(up) : null,
     noun: 'hold the minimum',
     verb: `hold ${minimum}`,
     states: hasUnwatched(report) ? { not: 'not watched' } : undefined,
