@@ -221,11 +221,11 @@ slow(test)('a search is undecided if a run outlasts it, although others had evid
       if (node.id === 0 && ++runs > 20) node.setTimer(0, -1);
     },
     timeout(node, item) {
-      if (item === -1) node.setTimer(0.001, -1);
+      if (item === -1) node.setTimer(0.00001, -1);
       else repeating(500).timeout(node, item);
     },
   });
-  const options = { faults: ['pause'], nodes: 2, items: 1, quiet: '1h', budget: '10s' };
+  const options = { faults: ['pause'], nodes: 2, items: 1, quiet: '1min', budget: '10s' };
   const { verdict, evidence, objection } = await search(stalling, options);
   assert.equal([verdict, objection.reason, evidence.runs > 0], ['undecided', 'unfinished', true]);
 });
