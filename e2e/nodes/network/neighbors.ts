@@ -44,6 +44,9 @@ export const NEIGHBOR_CASES = {
       await node.untilValue(5);
       await untilAllAnswer(node);
       assert.is(await node.metric('gossip_silent_neighbors'), 0);
+      // A neighbor that called before its name was known counts twice, until its next answer.
+      await until(async () => (await node.metric('gossip_members')) === 2);
+      await untilAllAnswer(node);
       assert.is(await node.metric('gossip_members'), 2);
     }
   },
