@@ -24,6 +24,8 @@ export interface ServedOptions {
 const PROGRAM = 'bin/gossip.js';
 /** Time limit for the start in milliseconds, which includes building the page. */
 const STARTED = 120_000;
+/** Time limit for the stop in milliseconds. */
+const STOPPED = 60_000;
 
 /** Starts `gossip serve` with these flags, and resolves when it prints its address. */
 export async function serve(
@@ -49,9 +51,12 @@ export async function serve(
     pid: child.pid!,
     async stop() {
       if (child.exitCode !== null) return child.exitCode;
-      const ended = once(child, 'exit');
+      const ended = once(child, 'exit', { signal: AbortSignal.timeout(STOPPED) });
       child.kill('SIGINT');
-      const [code] = await ended;
+      const [code] = await ended.catch(() => {
+        kill();
+        throw new Error('gossip serve does not stop after Ctrl-C');
+      });
       return code;
     },
   };
