@@ -161,7 +161,7 @@ test('an item that nodes keep across their restarts stays owed', () =>
 for (const jobs of [1, 2]) {
   slow(test)(`a handler that does not return is a finding with ${jobs} jobs`, () =>
     assertAnswer(
-      `fuzz --protocol spin --faults pause,slow --budget 15s --jobs ${jobs}`,
+      `fuzz --protocol spin --faults pause,slow --jobs ${jobs}`,
       1,
       /receive of node \d failed .* did not return.*--nodes 2/s,
       gossipWithThreads,
