@@ -216,9 +216,11 @@ await check(
       const runner = gossipWith({ GOSSIP_TOKEN: kept.token }, ...args).finally(
         () => (isOver = true),
       );
-      for (const request of [{ gossip: kept.addresses[1] }, { round: true }, { reset: true }]) {
+      const clicks = [{ gossip: kept.addresses[1] }, { round: true }, { reset: true }];
+      // A click between two runs disturbs neither, so a few clicks can all miss.
+      for (let click = 0; click < 15; click++) {
         for (const goal = countFiles() + 10; !isOver && countFiles() < goal; ) await sleep(5);
-        assert((await step(kept.url, request)).ok);
+        assert((await step(kept.url, clicks[click % clicks.length])).ok);
       }
       const { code, stderr } = await runner;
       assert.equal(code, 0, stderr);
