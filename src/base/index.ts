@@ -10,6 +10,7 @@
  * - statistics/: summary statistics, confidence intervals and hypothesis tests.
  * - runtime/: threads, caches, the paths of the program's files, and the WebAssembly loader.
  * - plugins/: the registry of strategies, protocols and measures. It finds, loads and checks custom code.
+ * - log.ts: the logger of servers.
  * - gen/: generated from proto/ and kernel/ by `npm run proto`.
  *
  * Import each folder through its index.ts, so that a command loads only what it uses.

@@ -1,6 +1,6 @@
+import { jsonLog } from '../base/log.ts';
 import { toRecord } from '../base/schema/record.ts';
 import { quoted } from '../base/text/index.ts';
-import { jsonLog } from '../server/http/log.ts';
 import { parseNamedAddress } from '../transport/names.ts';
 import { describeNearMisses, rejectNearMisses } from './near-misses.ts';
 import type { NodeServiceOptions } from './options.ts';

@@ -1,4 +1,4 @@
-import type { Log } from '../server/http/log.ts';
+import type { Log } from '../base/log.ts';
 
 /** A message may come this often at once, and then once in `INTERVAL_MS`. */
 const BURST = 3;

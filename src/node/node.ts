@@ -1,7 +1,7 @@
 import { hexToBytes } from '@noble/hashes/utils.js';
+import { runCallback } from '../base/log.ts';
 import { deriveStreamKey, integer, Purpose } from '../base/random/index.ts';
 import { drawSeed, wordsOfHash } from '../base/random/seeds.ts';
-import { runCallback } from '../server/http/log.ts';
 import type { PickWeights } from '../strategies/partners/partners.ts';
 import { RANDOM_START_MAXIMUM } from './defaults.ts';
 import { type Change, createValueHistory, type ValueHistory } from './history.ts';

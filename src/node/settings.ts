@@ -1,12 +1,12 @@
 /** Validates the options of a node service, and adds their defaults. */
 import { type GossipError, inputError } from '../base/errors/index.ts';
+import { jsonLog } from '../base/log.ts';
 import { suggestion } from '../base/plugins/registry.ts';
 import { isName } from '../base/schema/index.ts';
 import { isRecord, toRecord } from '../base/schema/record.ts';
 import { readSecret } from '../base/schema/secret.ts';
 import { formatCount, quoted, redactUrl } from '../base/text/index.ts';
 import { isOrigin, isServiceLink } from '../server/address.ts';
-import { jsonLog } from '../server/http/log.ts';
 import type { Measure } from '../strategies/index.ts';
 import {
   type Contacts,

@@ -1,5 +1,5 @@
+import type { Log } from '../base/log.ts';
 import type { Endpoint } from '../server/endpoint.ts';
-import type { Log } from '../server/http/log.ts';
 import type { Contacts } from './names.ts';
 
 /** What a node without a period says in an exchange. */

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { type Spelling, setting } from '../../base/errors/index.ts';
+import type { Log } from '../../base/log.ts';
 import {
   createGate,
-  type Log,
   type OnePort,
   serveOnePort,
   withEarlyHealthCheck,

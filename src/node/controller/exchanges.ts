@@ -1,5 +1,5 @@
+import { throttleLog } from '../../base/log.ts';
 import { quoted } from '../../base/text/index.ts';
-import { throttleLog } from '../../server/http/log.ts';
 import {
   isPlainMessage,
   type PeerReply,

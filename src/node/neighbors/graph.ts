@@ -4,7 +4,7 @@
  *
  * A neighbor that has left calls when it is back, if its settings list this node. Otherwise, this node must look for it.
  */
-import { throttleLog } from '../../server/http/log.ts';
+import { throttleLog } from '../../base/log.ts';
 import { type NamedAddress, parseNamedAddress } from '../../transport/names.ts';
 import { isEntry } from '../entries/entries.ts';
 import { createLink, type Link } from '../sealed/link.ts';

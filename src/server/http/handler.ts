@@ -1,5 +1,5 @@
 import type { connectNodeAdapter } from '@connectrpc/connect-node';
-import { jsonLog } from './log.ts';
+import { jsonLog } from '../../base/log.ts';
 import { type Page, textPage } from './pages.ts';
 
 /** Answers an HTTP/1.1 or HTTP/2 request. */

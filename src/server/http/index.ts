@@ -3,7 +3,6 @@ export { type AdmittedHandler, createGate, type GateRules, hasToken } from './ga
 export { createNameCheck, HEALTH_PATHS, isLocal, type NameSettings } from './gate/names.ts';
 export { isProxied } from './gate/proxies.ts';
 export type { HttpHandler } from './handler.ts';
-export { createLogTail, jsonLog, type Log, throttleLog } from './log.ts';
 export { type OnePort, serveOnePort } from './one-port.ts';
 export type { Site } from './pages.ts';
 export { metricsPage, textPage } from './pages.ts';

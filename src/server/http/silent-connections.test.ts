@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { throttleLog } from '../../base/log.ts';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
 import { testInTime } from '../../node/served-node.fixture.ts';
 import { listenOn } from '../listening.ts';
-import { throttleLog } from './log.ts';
 import { silentConnections } from './silent-connections.ts';
 
 /** Opens connections one after the other. Each sends its text, or nothing. */

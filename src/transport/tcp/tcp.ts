@@ -1,6 +1,6 @@
 import { type AddressInfo, isIPv4 } from 'node:net';
+import { throttleLog } from '../../base/log.ts';
 import { formatAddress } from '../../server/address.ts';
-import { throttleLog } from '../../server/http/index.ts';
 import { isWildcard, listenOn } from '../../server/listening.ts';
 import { recall } from '../../server/lookup.ts';
 import { isLocalNode, listAddresses, type Seed, UNPRIVILEGED_PORT } from '../names.ts';

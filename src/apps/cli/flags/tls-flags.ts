@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { inputError, type Message, render } from '../../../base/errors/index.ts';
+import { jsonLog } from '../../../base/log.ts';
 import { isLoopback } from '../../../server/address.ts';
 import { type Endpoint, usesTls } from '../../../server/endpoint.ts';
-import { jsonLog } from '../../../server/http/log.ts';
 import type { ClientCredentials, Credentials, Renewable } from '../../../server/tls/credentials.ts';
 import { spellFlag } from '../../../simulator/model/notation/to-flags.ts';
 

@@ -1,12 +1,12 @@
 /** The web UI that `--keep` and `gossip cluster` serve for their local node services. */
 import { randomBytes } from 'node:crypto';
 import { errorText, type Message, msg } from '../../../base/errors/index.ts';
+import { jsonLog } from '../../../base/log.ts';
 import { labelOf } from '../../../graph/index.ts';
 import type { NodeClient } from '../../../node/client.ts';
 import type { LocalNodes } from '../../../runner/local-nodes.ts';
 import { nameNodes } from '../../../runner/node-variables.ts';
 import type { Supervisor } from '../../../runner/supervisor.ts';
-import { jsonLog } from '../../../server/http/index.ts';
 import type { CodeFolders } from '../../../simulator/plugins/index.ts';
 import type { Storage } from '../../../storage/index.ts';
 import { type NodeRights, pageFolder, serveSimulations } from '../../web-ui/server/index.ts';

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { GossipError, spellError } from '../../../base/errors/index.ts';
+import { createLogTail, type Log } from '../../../base/log.ts';
 import type { TerminationMessage } from '../../../kubernetes/operator/runner-messages.ts';
 import type { AssignmentResult } from '../../../kubernetes/runner/execute-assignment.ts';
 import type { ProgressTracker } from '../../../kubernetes/runner/progress.ts';
-import { createLogTail, type Log } from '../../../server/http/index.ts';
 import { logsFolder } from '../../../simulator/results/index.ts';
 import { openStorage } from '../../../storage/index.ts';
 import { spellInPod } from '../flags/pod-spelling.ts';

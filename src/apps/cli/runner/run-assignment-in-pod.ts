@@ -8,6 +8,7 @@ import {
   render,
   withoutRepeats,
 } from '../../../base/errors/index.ts';
+import type { Log } from '../../../base/log.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import {
   HOST_PORT,
@@ -27,13 +28,7 @@ import {
 } from '../../../kubernetes/runner/progress.ts';
 import { type PodVariables, variablesPage } from '../../../kubernetes/runner/variables-page.ts';
 import type { Identity } from '../../../server/caller.ts';
-import {
-  type Log,
-  metricsPage,
-  type ServedPages,
-  servePages,
-  textPage,
-} from '../../../server/http/index.ts';
+import { metricsPage, type ServedPages, servePages, textPage } from '../../../server/http/index.ts';
 import { metricsText } from '../../../server/telemetry/metrics.ts';
 import { openTracing } from '../../../server/telemetry/tracing.ts';
 import type { Credentials } from '../../../server/tls/credentials.ts';

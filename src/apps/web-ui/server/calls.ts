@@ -1,6 +1,6 @@
 import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { GossipError, spellError } from '../../../base/errors/index.ts';
-import { type Log, throttleLog } from '../../../server/http/index.ts';
+import { type Log, throttleLog } from '../../../base/log.ts';
 import type { Metric } from '../../../server/telemetry/metrics.ts';
 import { spellLabel } from '../web/labels.ts';
 

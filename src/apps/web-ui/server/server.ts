@@ -1,11 +1,11 @@
 import { Code, ConnectError, type ConnectRouter } from '@connectrpc/connect';
 import { setting } from '../../../base/errors/index.ts';
 import { ClusterService } from '../../../base/gen/gossip/v1/cluster_pb.ts';
+import type { Log } from '../../../base/log.ts';
 import { nodeHandler, standardServices } from '../../../server/http/connect/index.ts';
 import {
   createGate,
   type HttpHandler,
-  type Log,
   type OnePort,
   type Site,
   serveOnePort,
