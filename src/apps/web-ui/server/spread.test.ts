@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { describeSpread } from '../web/views/hosts/spread.ts';
+import { describeSpread } from '../web/views/nodes/spread.ts';
 import { createSpreadTracker } from './spread.ts';
 
 /** A report of the path a, b, c. Each node is given as its value, the time of that value, and further fields. */

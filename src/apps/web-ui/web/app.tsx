@@ -27,7 +27,7 @@ const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
   compare: lazyView(() => import('./views/compare/index.tsx')),
   start: lazyView(() => import('./views/start/index.tsx')),
   best: lazyView(() => import('./views/best/index.tsx')),
-  hosts: lazyView(() => import('./views/hosts/index.tsx')),
+  hosts: lazyView(() => import('./views/nodes/index.tsx')),
 };
 
 const TITLES: Readonly<Record<ViewName, string>> = {

@@ -1,5 +1,5 @@
 import '../run/run.css';
-import './hosts.css';
+import './nodes.css';
 import { useRef, useState } from 'preact/hooks';
 import { useClient } from '../../calls/client.ts';
 import { useConnection } from '../../calls/connection.ts';
