@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { wordsOfHash } from '../src/base/random/seeds.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { graphFromEdges } from '../src/graph/csr.ts';
-import { startProcesses } from '../src/hosts/runner/processes.ts';
-import { createRemoteHosts } from '../src/hosts/runner/remote-host.ts';
+import { startProcesses } from '../src/hosts/executor/processes.ts';
+import { createRemoteHosts } from '../src/hosts/executor/remote-host.ts';
 import type { HostConfiguration } from '../src/simulator/model/index.ts';
 import { readCpuTime } from '../testing/process-figures.ts';
 

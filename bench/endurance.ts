@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { planCluster } from '../src/apps/cli/cluster/plan.ts';
 import { packLocalNodes } from '../src/apps/cli/run/on-node-services.ts';
 import { notice } from '../src/apps/cli/terminal/print.ts';
-import { childrenOf } from '../src/hosts/runner/processes.fixture.ts';
+import { childrenOf } from '../src/hosts/executor/processes.fixture.ts';
 import { createLocalNodes } from '../src/runner/local-nodes.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 

@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { childrenOf } from '../src/hosts/runner/processes.fixture.ts';
+import { childrenOf } from '../src/hosts/executor/processes.fixture.ts';
 import { readChildrenCpuTime, readCpuTime, readPss } from '../testing/process-figures.ts';
 import { measureEcho } from './echo.ts';
 import type { Sample } from './node-sample.ts';

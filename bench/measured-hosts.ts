@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { type StartedProcesses, startProcesses } from '../src/hosts/runner/processes.ts';
+import { type StartedProcesses, startProcesses } from '../src/hosts/executor/processes.ts';
 
 /** Processes with a way to measure their heap. */
 export interface MeasuredHosts extends StartedProcesses {

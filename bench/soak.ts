@@ -1,7 +1,7 @@
 /** Executes for a long time: `npm run bench -- --soak [minutes] [--share cores]`. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { createProcessExecutor } from '../src/hosts/runner/process-executor.ts';
+import { createProcessExecutor } from '../src/hosts/executor/process-executor.ts';
 import { processorTime } from '../src/runner/processes/activity.ts';
 import { type Figures, figuresOf } from '../testing/process-figures.ts';
 import { collectGarbage } from './collect-garbage.ts';

@@ -32,7 +32,7 @@ test('finds tests for a folder without any, and for workers', () => {
 
 test('prefers the tests that name a command to the others that could run it', () => {
   const tests = selectTests(['src/apps/cli/inspect/command.ts'], readImporters(), 5);
-  assert.ok(tests.includes('src/apps/cli/runner/on-nodes.test.ts'), tests.join());
+  assert.ok(tests.includes('src/apps/cli/runner-command/on-nodes.test.ts'), tests.join());
 });
 
 test.run();

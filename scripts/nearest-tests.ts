@@ -16,7 +16,7 @@ export type Importers = ReadonlyMap<string, readonly string[]>;
  */
 export function readImporters(): Importers {
   const importers = new Map<string, string[]>();
-  const commands = globSync('src/apps/cli/*/command.ts').map((path) => basename(dirname(path)));
+  const folders = globSync('src/apps/cli/*/command.ts').map((path) => basename(dirname(path)));
   const add = (imported: string, file: string) =>
     importers.set(imported, [...(importers.get(imported) ?? []), file]);
   for (const path of globSync('{src,testing,e2e}/**/*.{ts,tsx}')) {
@@ -29,8 +29,10 @@ export function readImporters(): Importers {
       add(worker ? `${worker}.ts` : posix.join(posix.dirname(file), relative), file);
     }
     if (!code.includes('command.fixture.ts')) continue;
-    const named = commands.filter((name) => RegExp(`['\`]${name}[' ]`).test(code));
-    for (const name of named) add(`src/apps/cli/${name}/command.ts`, file);
+    for (const folder of folders) {
+      const command = folder.replace(/-command$/, '');
+      if (RegExp(`['\`]${command}[' ]`).test(code)) add(`src/apps/cli/${folder}/command.ts`, file);
+    }
   }
   return importers;
 }

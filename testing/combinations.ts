@@ -1,5 +1,5 @@
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { validatePlansForProcesses } from '../src/hosts/runner/on-processes.ts';
+import { validatePlansForProcesses } from '../src/hosts/executor/on-processes.ts';
 import { simulationSpec } from '../src/simulator/model/settings.ts';
 import type { SimulationPlan } from '../src/simulator/plan/index.ts';
 import { planOne } from '../src/simulator/plan/plan.fixture.ts';

@@ -4,7 +4,7 @@ import { wordsOfHash } from '../src/base/random/seeds.ts';
 import { contentHash } from '../src/graph/content-hash.ts';
 import { randomRegular } from '../src/graph/generators/index.ts';
 import { configureRequest } from '../src/hosts/converters/setup-message.ts';
-import type { RemoteProcess } from '../src/hosts/runner/remote-process.ts';
+import type { RemoteProcess } from '../src/hosts/executor/remote-process.ts';
 import { createHost } from '../src/simulator/engine/index.ts';
 import type { HostConfiguration } from '../src/simulator/model/index.ts';
 

@@ -1,7 +1,7 @@
 /** The work of load.ts as a live run: one host process, with this process as its runner. */
 import { fileURLToPath } from 'node:url';
-import { createProcessExecutor } from '../../src/hosts/runner/process-executor.ts';
-import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { createProcessExecutor } from '../../src/hosts/executor/process-executor.ts';
+import { startProcesses } from '../../src/hosts/executor/processes.ts';
 import { processorTime } from '../../src/runner/processes/activity.ts';
 import { simulationSpec } from '../../src/simulator/model/settings.ts';
 import { createCodeFromPlan, loadSetup } from '../../src/simulator/model/setup.ts';

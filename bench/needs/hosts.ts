@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { wordsOfHash } from '../../src/base/random/seeds.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
 import { configureRequest } from '../../src/hosts/converters/setup-message.ts';
-import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { startProcesses } from '../../src/hosts/executor/processes.ts';
 import { hostBytes } from '../../src/simulator/estimate/pods.ts';
 import type { HostConfiguration } from '../../src/simulator/model/index.ts';
 import { concurrentRunsFor } from '../../src/simulator/plan/sharing.ts';

@@ -1,7 +1,7 @@
 import { wordsOfHash } from '../../src/base/random/seeds.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
-import { startProcesses } from '../../src/hosts/runner/processes.ts';
-import { createRemoteHosts } from '../../src/hosts/runner/remote-host.ts';
+import { startProcesses } from '../../src/hosts/executor/processes.ts';
+import { createRemoteHosts } from '../../src/hosts/executor/remote-host.ts';
 import type { SimulationSizes } from '../../src/simulator/estimate/index.ts';
 import { configureSeconds, runOnHosts, type Work } from '../../src/simulator/estimate/work.ts';
 import type { HostConfiguration } from '../../src/simulator/model/index.ts';

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { parse } from 'yaml';
 import { kubeConfig } from '../../src/kubernetes/api/api-server.fixture.ts';
 import { createObjectNames, LABELS } from '../../src/kubernetes/operator/names.ts';
-import { GRAPHS } from '../../src/kubernetes/runner/assignment.fixture.ts';
+import { GRAPHS } from '../../src/kubernetes/runner-pod/assignment.fixture.ts';
 import { spansOf } from '../../src/server/telemetry/collector.fixture.ts';
 
 /** An API server of a cluster with Graphs and one finished Simulation. It also collects traces. */

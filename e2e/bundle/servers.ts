@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { accepted } from '../../src/kubernetes/runner/assignment.fixture.ts';
+import { accepted } from '../../src/kubernetes/runner-pod/assignment.fixture.ts';
 import { NODE } from '../../src/node/served-node.fixture.ts';
 import { PROTOCOLS, startReceiver } from '../../src/server/telemetry/receiver.fixture.ts';
 import { SERVED, startApiServer } from './api-server.ts';

@@ -9,7 +9,7 @@ import {
   KARATE,
   type Said,
 } from '../../src/apps/cli/command.fixture.ts';
-import { withPublishedNodes } from '../../src/apps/cli/runner/published-nodes.fixture.ts';
+import { withPublishedNodes } from '../../src/apps/cli/runner-command/published-nodes.fixture.ts';
 import { VERSION } from '../../src/base/runtime/version.ts';
 import { parseGraphResource } from '../../src/graph/formats/index.ts';
 import { graphFromEdges } from '../../src/graph/index.ts';

@@ -13,7 +13,7 @@ import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
 import { commandLine, filesBelow, inFolder, KARATE } from '../../src/apps/cli/command.fixture.ts';
 import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
-import { accepted, GRAPHS } from '../../src/kubernetes/runner/assignment.fixture.ts';
+import { accepted, GRAPHS } from '../../src/kubernetes/runner-pod/assignment.fixture.ts';
 import { freePort } from '../../src/server/free-port.fixture.ts';
 import { within } from '../../src/server/within.fixture.ts';
 import { startS3Server } from '../../src/storage/s3-server.fixture.ts';

@@ -16,7 +16,7 @@ import { NeighborService } from '../../src/base/gen/gossip/v1/node_pb.ts';
 import { SimulationService } from '../../src/base/gen/gossip/v1/simulation_pb.ts';
 import { Health } from '../../src/base/gen/grpc/health/v1/health_pb.ts';
 import { ServerReflection } from '../../src/base/gen/grpc/reflection/v1/reflection_pb.ts';
-import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { startProcesses } from '../../src/hosts/executor/processes.ts';
 import { SECRET } from '../../src/hosts/server/live.fixture.ts';
 import { createSeal, type NoteInit, type Opened } from '../../src/node/sealed/seal.ts';
 import { NODE, startNode } from '../../src/node/served-node.fixture.ts';

@@ -8,7 +8,7 @@ import { mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hostNames } from '../../src/kubernetes/runner/dns.ts';
+import { hostNames } from '../../src/kubernetes/runner-pod/dns.ts';
 import { runnerResources } from '../../src/simulator/estimate/pods.ts';
 import type { Assignment } from '../../src/simulator/manifests/assignment.ts';
 import { simulationSpec } from '../../src/simulator/model/settings.ts';

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, inFolder, startGossip } from '../../src/apps/cli/command.fixture.ts';
-import { childrenOf, closed, gone, portsOf } from '../../src/hosts/runner/processes.fixture.ts';
+import { childrenOf, closed, gone, portsOf } from '../../src/hosts/executor/processes.fixture.ts';
 
 /**
  * Two hosts share a ring. A rumor needs more than a hundred rounds around it. The first runs finish soon, and there are

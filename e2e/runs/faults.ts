@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { commandLine } from '../../src/apps/cli/command.fixture.ts';
-import { childrenOf, gone } from '../../src/hosts/runner/processes.fixture.ts';
+import { childrenOf, gone } from '../../src/hosts/executor/processes.fixture.ts';
 
 const { values: flags } = parseArgs({ options: { moments: { type: 'string', default: '24' } } });
 /** A hanging host is detected within 10 s. Then its runs are repeated, possibly on a busy machine. */

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder, type Said, startGossip } from '../../src/apps/cli/command.fixture.ts';
-import { childrenOf, gone, isAlive } from '../../src/hosts/runner/processes.fixture.ts';
+import { childrenOf, gone, isAlive } from '../../src/hosts/executor/processes.fixture.ts';
 import { timedTest } from '../../src/server/within.fixture.ts';
 import { rowsOf } from '../real-libraries/simulate.ts';
 

@@ -13,7 +13,7 @@ import {
   startGossip,
   timeless,
 } from '../../src/apps/cli/command.fixture.ts';
-import { childrenOf, gone } from '../../src/hosts/runner/processes.fixture.ts';
+import { childrenOf, gone } from '../../src/hosts/executor/processes.fixture.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { keep } from '../page/kept.ts';

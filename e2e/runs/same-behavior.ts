@@ -5,8 +5,8 @@
 // these, on both graphs. Needs deno.
 import { isDeepStrictEqual } from 'node:util';
 import { generate } from '../../src/graph/generators/index.ts';
-import { createProcessExecutor } from '../../src/hosts/runner/process-executor.ts';
-import { startProcesses } from '../../src/hosts/runner/processes.ts';
+import { createProcessExecutor } from '../../src/hosts/executor/process-executor.ts';
+import { startProcesses } from '../../src/hosts/executor/processes.ts';
 import {
   createExecutor,
   createInterruptibleSetup,

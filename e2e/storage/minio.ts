@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withPublishedNodes } from '../../src/apps/cli/runner/published-nodes.fixture.ts';
+import { withPublishedNodes } from '../../src/apps/cli/runner-command/published-nodes.fixture.ts';
 import { readResources } from '../../src/simulator/requests/index.ts';
 import { openStorage } from '../../src/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';

@@ -5,7 +5,7 @@ import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NodeService } from '../base/gen/gossip/v1/node_pb.ts';
-import { openHosts } from '../hosts/runner/addresses.ts';
+import { openHosts } from '../hosts/executor/addresses.ts';
 import { PROTOCOL } from '../server/protocol.ts';
 import { closeAll, SHORT_DEADLINE } from './client.ts';
 import { findNodeServices } from './find.ts';

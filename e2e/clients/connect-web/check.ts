@@ -12,7 +12,7 @@ import { wordsOfHash } from '../../../src/base/random/seeds.ts';
 import { contentHash } from '../../../src/graph/content-hash.ts';
 import { createHostClient, type HostClient } from '../../../src/hosts/client/host-client.ts';
 import { configureRequest } from '../../../src/hosts/converters/setup-message.ts';
-import { type Processes, startProcesses } from '../../../src/hosts/runner/processes.ts';
+import { type Processes, startProcesses } from '../../../src/hosts/executor/processes.ts';
 import { FLOODED, liveDriverOf, liveFlood } from '../../../src/hosts/server/live.fixture.ts';
 import { createHost, type Host } from '../../../src/simulator/engine/index.ts';
 import type { HostConfiguration } from '../../../src/simulator/model/index.ts';

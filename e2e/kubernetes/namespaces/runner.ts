@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RunnerProgress } from '../../../src/kubernetes/runner/progress.ts';
+import type { RunnerProgress } from '../../../src/kubernetes/runner-pod/progress.ts';
 import { nodeOptions } from '../../../src/simulator/estimate/pods.ts';
 import type { Assignment } from '../../../src/simulator/manifests/assignment.ts';
 import { type Figures, figuresOf } from '../../../testing/process-figures.ts';

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { childrenOf } from '../../../src/hosts/runner/processes.fixture.ts';
+import { childrenOf } from '../../../src/hosts/executor/processes.fixture.ts';
 import { findFreePorts } from '../../../src/server/free-ports.ts';
 import { auditPage, findClipped } from '../audit-page.ts';
 import { readHistory } from '../grpcurl.ts';

@@ -1,6 +1,6 @@
 import { GossipError, type Message } from '../../base/errors/index.ts';
 import { retry } from '../../base/runtime/index.ts';
-import type { StorageProblem } from '../../kubernetes/runner/progress.ts';
+import type { StorageProblem } from '../../kubernetes/runner-pod/progress.ts';
 import { getRetryDelay, openStorage, type Storage } from '../../storage/index.ts';
 
 /** How long to retry an unreachable storage at startup, in milliseconds. */

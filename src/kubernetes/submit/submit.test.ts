@@ -16,7 +16,7 @@ import { simulationResource, splitResourceSpec } from '../../simulator/requests/
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
-import { readAssignedGraphs } from '../runner/graphs.ts';
+import { readAssignedGraphs } from '../runner-pod/graphs.ts';
 import { type Submitted, submit } from './submit.ts';
 
 const OF_NODES = {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, graphYaml, inFolder } from '../../apps/cli/command.fixture.ts';
-import { ringLines } from '../../kubernetes/runner/assignment.fixture.ts';
+import { ringLines } from '../../kubernetes/runner-pod/assignment.fixture.ts';
 import { createDirectoryStorage } from '../../storage/index.ts';
 import { simulationSpec } from '../model/settings.ts';
 import { partOfWorker } from '../plan/part.ts';

@@ -2,7 +2,7 @@ import { createLiveHost } from '../../../hosts/server/live-host.ts';
 import { hostMetrics } from '../../../hosts/server/metrics.ts';
 import { createTcp } from '../../../hosts/transport/index.ts';
 import { createMetrics } from '../../../kubernetes/operator/monitoring/metrics.ts';
-import { createProgressTracker, runnerMetrics } from '../../../kubernetes/runner/progress.ts';
+import { createProgressTracker, runnerMetrics } from '../../../kubernetes/runner-pod/progress.ts';
 import type { NodeController } from '../../../node/controller/controller.ts';
 import { nodeMetrics } from '../../../node/controller/metrics.ts';
 import { metricsText } from '../../../server/telemetry/metrics.ts';

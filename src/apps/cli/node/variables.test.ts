@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { variablesPage } from '../../../kubernetes/runner/variables-page.ts';
+import { variablesPage } from '../../../kubernetes/runner-pod/variables-page.ts';
 import { servePages, textPage } from '../../../server/http/index.ts';
 import { makeCertificates } from '../../../server/tls/make-certificates.ts';
 import { timedTest } from '../../../server/within.fixture.ts';

@@ -156,7 +156,7 @@ const WRITERS = [
   'apps/cli/run/trace.ts',
   // These write to a new temporary folder, a cache, or the termination log of a pod.
   'apps/cli/run/private-files.ts',
-  'apps/cli/runner/pod-report.ts',
+  'apps/cli/runner-command/pod-report.ts',
   'base/runtime/disk-cache.ts',
   'kubernetes/submit/fetch.ts',
   // The storage of a node's state, and that of results.

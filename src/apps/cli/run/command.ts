@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { inputError, type Message } from '../../../base/errors/index.ts';
-import { onProcesses } from '../../../hosts/runner/on-processes.ts';
-import type { ProcessSettings } from '../../../hosts/runner/process-executor.ts';
+import { onProcesses } from '../../../hosts/executor/on-processes.ts';
+import type { ProcessSettings } from '../../../hosts/executor/process-executor.ts';
 import { MAX_UNPACKED_NODES } from '../../../simulator/estimate/packing.ts';
 import { MAX_LIVE_HOSTS } from '../../../simulator/model/time/settings.ts';
 import type { SimulationPlan, SimulationRequest } from '../../../simulator/plan/index.ts';

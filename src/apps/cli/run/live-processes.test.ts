@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
-import { childrenOf } from '../../../hosts/runner/processes.fixture.ts';
+import { childrenOf } from '../../../hosts/executor/processes.fixture.ts';
 import { filesBelow, gossip, inFolder } from '../command.fixture.ts';
 
 const ON = ['--on', 'processes', '--processes', '2'];

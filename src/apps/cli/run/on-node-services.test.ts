@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { childrenOf } from '../../../hosts/runner/processes.fixture.ts';
+import { childrenOf } from '../../../hosts/executor/processes.fixture.ts';
 import { timedTest } from '../../../server/within.fixture.ts';
 import {
   filesBelow,

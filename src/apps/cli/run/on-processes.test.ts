@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { slow } from '../../../base/slow.fixture.ts';
-import { childrenOf } from '../../../hosts/runner/processes.fixture.ts';
+import { childrenOf } from '../../../hosts/executor/processes.fixture.ts';
 import {
   filesBelow,
   gossip,

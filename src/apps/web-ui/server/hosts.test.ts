@@ -10,8 +10,8 @@ import {
 import { VERSION } from '../../../base/runtime/index.ts';
 import { graphFromEdges } from '../../../graph/csr.ts';
 import { configureRequest } from '../../../hosts/converters/setup-message.ts';
-import { openHosts } from '../../../hosts/runner/addresses.ts';
-import type { Processes } from '../../../hosts/runner/processes.ts';
+import { openHosts } from '../../../hosts/executor/addresses.ts';
+import type { Processes } from '../../../hosts/executor/processes.ts';
 import { KARATE, settings, withHosts } from '../../../hosts/server/host.fixture.ts';
 import { liveDriverOf } from '../../../hosts/server/live.fixture.ts';
 import { type ServedHost, serveHost } from '../../../hosts/server/serve-host.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Certificates } from '../../../server/tls/credentials.ts';
 import { estimatePods, keepsObjects, namedViews } from '../../../simulator/estimate/index.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
-import { readClusterDomain } from '../../runner/dns.ts';
+import { readClusterDomain } from '../../runner-pod/dns.ts';
 import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
 import type { OperatorSettings } from '../settings.ts';

@@ -1,7 +1,7 @@
 import { ANY_ADDRESS } from '../../../server/listening.ts';
 import { hasNodeServices } from '../../../simulator/requests/deployment.ts';
 import type { Job } from '../../api/index.ts';
-import { DEFAULT_DOMAIN } from '../../runner/dns.ts';
+import { DEFAULT_DOMAIN } from '../../runner-pod/dns.ts';
 import {
   HOST_PORT,
   PEER_PORT,

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { GossipError } from '../../base/errors/errors.ts';
 import { ring } from '../../graph/generators/index.ts';
-import { createRemoteHosts } from '../../hosts/runner/remote-host.ts';
+import { createRemoteHosts } from '../../hosts/executor/remote-host.ts';
 import { timedTest } from '../../server/within.fixture.ts';
 import type { HostConfiguration } from '../../simulator/model/configuration.ts';
 import { csvRecords } from '../../simulator/results/index.ts';

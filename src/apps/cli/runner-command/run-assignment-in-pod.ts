@@ -16,17 +16,17 @@ import {
   VARIABLES_PATH,
   VARIABLES_TLS_PORT,
 } from '../../../kubernetes/operator/names.ts';
-import { createLookup, readClusterDomain } from '../../../kubernetes/runner/dns.ts';
+import { createLookup, readClusterDomain } from '../../../kubernetes/runner-pod/dns.ts';
 import {
   type AssignmentResult,
   executeAssignment,
-} from '../../../kubernetes/runner/execute-assignment.ts';
+} from '../../../kubernetes/runner-pod/execute-assignment.ts';
 import {
   createProgressTracker,
   type ProgressTracker,
   runnerMetrics,
-} from '../../../kubernetes/runner/progress.ts';
-import { type PodVariables, variablesPage } from '../../../kubernetes/runner/variables-page.ts';
+} from '../../../kubernetes/runner-pod/progress.ts';
+import { type PodVariables, variablesPage } from '../../../kubernetes/runner-pod/variables-page.ts';
 import type { Identity } from '../../../server/caller.ts';
 import { metricsPage, type ServedPages, servePages, textPage } from '../../../server/http/index.ts';
 import { metricsText } from '../../../server/telemetry/metrics.ts';

@@ -1,5 +1,5 @@
-import { onProcesses } from '../../hosts/runner/on-processes.ts';
-import type { Processes } from '../../hosts/runner/processes.ts';
+import { onProcesses } from '../../hosts/executor/on-processes.ts';
+import type { Processes } from '../../hosts/executor/processes.ts';
 import type { Assignment } from '../../simulator/manifests/index.ts';
 import { processesFor, type SimulationPlan } from '../../simulator/plan/index.ts';
 import type { RemoteExecutors } from '../../simulator/run/run-options.ts';

@@ -17,8 +17,8 @@ import {
   GRAPHS,
   NAMESPACE,
   runAtOnce,
-} from '../../../kubernetes/runner/assignment.fixture.ts';
-import type { RunnerProgress } from '../../../kubernetes/runner/progress.ts';
+} from '../../../kubernetes/runner-pod/assignment.fixture.ts';
+import type { RunnerProgress } from '../../../kubernetes/runner-pod/progress.ts';
 import { freePort } from '../../../server/free-port.fixture.ts';
 import { withCollector } from '../../../server/telemetry/collector.fixture.ts';
 import { timedTest } from '../../../server/within.fixture.ts';

@@ -3,9 +3,9 @@ import pMap from 'p-map';
 import { GossipError } from '../../base/errors/index.ts';
 import { HealthCheckResponse_ServingStatus as Status } from '../../base/gen/grpc/health/v1/health_pb.ts';
 import { createHostClient, type HostClient } from '../../hosts/client/host-client.ts';
-import { toRemoteProcess } from '../../hosts/runner/addresses.ts';
-import type { Processes } from '../../hosts/runner/processes.ts';
-import type { RemoteProcess } from '../../hosts/runner/remote-process.ts';
+import { toRemoteProcess } from '../../hosts/executor/addresses.ts';
+import type { Processes } from '../../hosts/executor/processes.ts';
+import type { RemoteProcess } from '../../hosts/executor/remote-process.ts';
 import { formatAddress } from '../../server/address.ts';
 import type { Identity } from '../../server/caller.ts';
 

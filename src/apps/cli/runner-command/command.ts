@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { inputError } from '../../../base/errors/index.ts';
 import { readSecret } from '../../../base/schema/secret.ts';
 import { redactUrl } from '../../../base/text/index.ts';
-import { onProcesses } from '../../../hosts/runner/on-processes.ts';
+import { onProcesses } from '../../../hosts/executor/on-processes.ts';
 import { rejectNearMisses } from '../../../node/near-misses.ts';
 import type { Identity } from '../../../server/caller.ts';
 import { parseEndpoint } from '../../../server/endpoint.ts';
@@ -142,7 +142,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   guardToken({ ...identity, addresses: hosts.map(parseEndpoint) }, flags, notice);
   if (flags.deployment !== undefined)
     return (await loadOnNodes()).runPlanOnNodeServices(paths, flags, identity);
-  const { openHosts, stopHosts } = await import('../../../hosts/runner/addresses.ts');
+  const { openHosts, stopHosts } = await import('../../../hosts/executor/addresses.ts');
   // Check that all hosts respond before anything is measured or written.
   try {
     await (await openHosts(hosts, identity)).kill();

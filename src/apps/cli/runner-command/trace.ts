@@ -1,4 +1,4 @@
-import type { ProgressTracker } from '../../../kubernetes/runner/progress.ts';
+import type { ProgressTracker } from '../../../kubernetes/runner-pod/progress.ts';
 import type { Tracing } from '../../../server/telemetry/tracing.ts';
 import type { Storage } from '../../../storage/index.ts';
 
