@@ -9,10 +9,10 @@ import {
   prepare,
   REFUSED,
 } from '../../src/kubernetes/api/cases.fixture.ts';
-import { startMockCluster } from '../../src/kubernetes/api/mock-cluster.fixture.ts';
+import { startMockCluster } from '../../src/kubernetes/api/mock-kubernetes.fixture.ts';
 
 const GOSSIP = fileURLToPath(new URL('../../bin/gossip.js', import.meta.url));
-const FIXTURE = new URL('../../src/kubernetes/api/mock-cluster.fixture.ts', import.meta.url);
+const FIXTURE = new URL('../../src/kubernetes/api/mock-kubernetes.fixture.ts', import.meta.url);
 /** No command uses pods/exec before a Simulation has completed, so this script calls the function. */
 const EXECUTE = `const { useCluster } = await import(${JSON.stringify(FIXTURE)});
 await useCluster(process.env, true).catch((error) => { console.error(error.message); process.exitCode = 2; });`;

@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { documented } from '../../testing/kubernetes/documented.ts';
 import {
   apply,
   ended,
@@ -15,8 +16,7 @@ import {
   PATIENCE,
   read,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { documented } from '../../testing/kubernetes/documented.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { DENIED, RIGHTS } from './access/expected-rights.ts';
 import { account, may, rightsOf, writeKubeconfig } from './access/rights.ts';

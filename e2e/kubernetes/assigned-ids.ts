@@ -20,7 +20,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

@@ -16,7 +16,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const SECRET = 'gossip-storage';

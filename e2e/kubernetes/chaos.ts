@@ -4,6 +4,7 @@
 // deleted.
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type Fault, OF_ALL, OF_ONE } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   ended,
@@ -17,8 +18,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { type Fault, OF_ALL, OF_ONE } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

@@ -5,6 +5,8 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { documented } from '../../testing/kubernetes/documented.ts';
+import { podsOf } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   circle,
@@ -20,9 +22,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { documented } from '../../testing/kubernetes/documented.ts';
-import { podsOf } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';

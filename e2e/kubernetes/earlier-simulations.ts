@@ -2,6 +2,7 @@
 // finalizers of another operator, on the cluster that KUBECONFIG names. They must not be run without permission, and
 // the commands of docs/operate/kubernetes/install.md must allow to run and delete them.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { documented } from '../../testing/kubernetes/documented.ts';
 import {
   apply,
   ended,
@@ -11,8 +12,7 @@ import {
   PATIENCE,
   simulation,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { documented } from '../../testing/kubernetes/documented.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const KARATE = 'examples/karate.yaml';

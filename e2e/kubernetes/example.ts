@@ -12,7 +12,7 @@ import {
   PATIENCE,
   remove,
   simulationOf,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences } from '../../testing/objects.ts';
 import { publicData } from '../../testing/public-data.ts';
 import { check, exitCode, skip } from '../../testing/report.ts';

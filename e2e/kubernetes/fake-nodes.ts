@@ -3,6 +3,7 @@
 // API server, its growth with the number of hosts, and an extrapolation to 100,000 hosts.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseQuantity } from '../../src/base/schema/quantity.ts';
+import { ON_FAKE_NODES, openFakeCluster } from '../../testing/kubernetes/fake-machines.ts';
 import {
   apply,
   circle,
@@ -17,8 +18,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { ON_FAKE_NODES, openFakeCluster } from '../../testing/kubernetes/fake-cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode, report } from '../../testing/report.ts';
 import { type Cost, costOf, mebibytes, print, tell } from './fake-nodes/api-cost.ts';
 import { operatorMemory, total } from './fake-nodes/api-figures.ts';

@@ -14,7 +14,7 @@ import {
   read,
   simulation,
   until,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

@@ -11,7 +11,7 @@ import {
   remove,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { withMachinesRead } from '../../testing/kubernetes/machine-readers.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

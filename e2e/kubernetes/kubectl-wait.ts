@@ -11,7 +11,7 @@ import {
   remove,
   simulation,
   simulationOf,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const simulated = { deployment: 'memory', repetitions: 2 };

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { csvRecords } from '../../src/simulator/results/index.ts';
 import { openStorage, type Storage } from '../../src/storage/index.ts';
+import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
 import {
   ended,
   kubectl,
@@ -21,8 +22,7 @@ import {
   simulation,
   until,
   withStorage,
-} from '../../testing/kubernetes/cluster.ts';
-import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const NAME = 'live-default';

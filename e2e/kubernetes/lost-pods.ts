@@ -2,6 +2,7 @@
 // no longer needed, even if they had to be killed. A worker that is killed during a run must be reported. On the cluster
 // that KUBECONFIG names, with deploy/try.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { killed, podsOf, stopped } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   ended,
@@ -13,8 +14,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { killed, podsOf, stopped } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { withScraper } from '../../testing/kubernetes/scrape.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

@@ -2,6 +2,7 @@
 // and with one of four killed or hanging, on the cluster that KUBECONFIG names. WHICH: only the cases whose names
 // contain this word. The objects must be the same as those of `gossip run`. Prints the durations.
 
+import { killed, podsOf, stopped } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   ended,
@@ -12,8 +13,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { killed, podsOf, stopped } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

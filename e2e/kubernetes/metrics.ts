@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { documented, exposed } from '../../src/server/telemetry/exposed.fixture.ts';
+import { podsOf } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   ended,
@@ -13,8 +14,7 @@ import {
   remove,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { podsOf } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import {
   COMPONENTS,
   type Component,

@@ -19,7 +19,7 @@ import {
   objectsInMemory,
   simulationOf,
   withoutPlaces,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { startHosts } from './namespaces/hosts.ts';

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow, gossip } from '../../src/apps/cli/command.fixture.ts';
 import { launchChromium } from '../../testing/chromium.ts';
+import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   ended,
@@ -20,8 +21,7 @@ import {
   remove,
   simulation,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';

@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { filesBelow, startGossip, timeless } from '../../src/apps/cli/command.fixture.ts';
+import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
 import {
   kubectl,
   NAMESPACE,
@@ -13,8 +14,7 @@ import {
   remove,
   simulation,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { killed, podsOf } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 

@@ -1,7 +1,7 @@
 // node e2e/kubernetes/page.ts: checks the page of deploy/base through a port-forward, on the cluster that KUBECONFIG
 // names. It must show the Simulations of the cluster, and start nothing.
 import { spawn } from 'node:child_process';
-import { NAMESPACE } from '../../testing/kubernetes/cluster.ts';
+import { NAMESPACE } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 /** Time limit in milliseconds. */

@@ -15,7 +15,7 @@ import {
   PATIENCE,
   remove,
   withStorage,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const OPERATOR = 'deployment/gossip-operator';

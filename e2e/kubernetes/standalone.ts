@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gossip } from '../../src/apps/cli/command.fixture.ts';
-import { PATIENCE, until } from '../../testing/kubernetes/cluster.ts';
+import { PATIENCE, until } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode, skip } from '../../testing/report.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import {

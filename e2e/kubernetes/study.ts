@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { kubectl, NAMESPACE, read } from '../../testing/kubernetes/cluster.ts';
+import { kubectl, NAMESPACE, read } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-study-on-'));

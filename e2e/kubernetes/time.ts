@@ -17,7 +17,7 @@ import {
   PATIENCE,
   remove,
   withoutPlaces,
-} from '../../testing/kubernetes/cluster.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 

@@ -14,6 +14,8 @@ import {
 } from '../../src/server/telemetry/exposed.fixture.ts';
 import { makeCertificates } from '../../src/server/tls/make-certificates.ts';
 import { TOKEN_HEADER } from '../../src/server/token.ts';
+import { documented } from '../../testing/kubernetes/documented.ts';
+import { podsOf } from '../../testing/kubernetes/faults.ts';
 import {
   apply,
   ended,
@@ -29,9 +31,7 @@ import {
   simulation,
   simulationOf,
   until,
-} from '../../testing/kubernetes/cluster.ts';
-import { documented } from '../../testing/kubernetes/documented.ts';
-import { podsOf } from '../../testing/kubernetes/faults.ts';
+} from '../../testing/kubernetes/kubectl.ts';
 import { differences } from '../../testing/objects.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import type { Answered, Attempts } from './tls/stranger.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { launchChromium } from '../../testing/chromium.ts';
-import { NAMESPACE, remove, withStorage } from '../../testing/kubernetes/cluster.ts';
+import { NAMESPACE, remove, withStorage } from '../../testing/kubernetes/kubectl.ts';
 import { check, exitCode } from '../../testing/report.ts';
 import { serve } from '../page/served.ts';
 import { gossip, inTab } from '../page/stage.ts';

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { MANAGER } from '../../src/kubernetes/operator/names.ts';
-import { kubectl, NAMESPACE, PATIENCE, read, until } from './cluster.ts';
+import { kubectl, NAMESPACE, PATIENCE, read, until } from './kubectl.ts';
 
 const OPERATOR = 'app.kubernetes.io/component=operator';
 const RESTART = fileURLToPath(new URL('../../../shared/kube/restart', import.meta.url));

@@ -1,4 +1,4 @@
-import { kubectl, NAMESPACE } from './cluster.ts';
+import { kubectl, NAMESPACE } from './kubectl.ts';
 
 const NAME = 'gossip-room';
 

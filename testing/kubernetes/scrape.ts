@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { NAMESPACE } from './cluster.ts';
+import { NAMESPACE } from './kubectl.ts';
 
 /** Components whose pods Prometheus scrapes. */
 export const COMPONENTS = ['operator', 'page', 'runner', 'worker'] as const;

@@ -1,7 +1,7 @@
 /** Permissions of accounts, as the API server reports them. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { kubectl, NAMESPACE } from '../../../testing/kubernetes/cluster.ts';
+import { kubectl, NAMESPACE } from '../../../testing/kubernetes/kubectl.ts';
 
 /** Columns of `kubectl auth can-i --list`: resource, non-resource URLs, names, verbs. */
 const LINE = /^(\S*)\s+\[(.*?)\]\s+\[(.*?)\]\s+\[(.*?)\]$/;

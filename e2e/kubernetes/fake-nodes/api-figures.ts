@@ -1,5 +1,5 @@
 /** Metrics of a cluster's API server and its operator. */
-import { kubectl, NAMESPACE, read } from '../../../testing/kubernetes/cluster.ts';
+import { kubectl, NAMESPACE, read } from '../../../testing/kubernetes/kubectl.ts';
 
 /** Figures that only grow, except for the last two. */
 export interface ApiFigures {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { RESTRICTED } from '../../../src/kubernetes/operator/objects/pod.ts';
-import { kubectl, PATIENCE } from '../../../testing/kubernetes/cluster.ts';
+import { kubectl, PATIENCE } from '../../../testing/kubernetes/kubectl.ts';
 import { temporaryFolder } from '../../../testing/temporary-folder.ts';
 
 const NAMESPACE = 'gossip-standalone';

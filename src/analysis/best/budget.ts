@@ -5,7 +5,7 @@ import { countEarlierRounds } from '../../simulator/plan/model/running-cluster.t
 import type { SimulationPlan } from '../../simulator/plan/plan.ts';
 import { FIRST_RUNS } from './race.ts';
 import { RUNNING_FOR } from './running-cluster.ts';
-import { countTrialsPerCluster } from './shared-clusters.ts';
+import { countTrialsPerCluster } from './shared-rounds.ts';
 
 /** The budget of a race at an effort of 1. It is higher if that would not buy the shortest first stage twice. */
 const BUDGET = 1e8;

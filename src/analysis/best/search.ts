@@ -17,7 +17,7 @@ import { adviseOnUnfinished } from './conditions.ts';
 import { createSearchProgress, guessLaterStages } from './progress.ts';
 import type { Candidate, Race, Search } from './public.ts';
 import { LEVEL, type RaceResult, type RaceRules, race } from './race.ts';
-import { countTrialsPerCluster } from './shared-clusters.ts';
+import { countTrialsPerCluster } from './shared-rounds.ts';
 import {
   countUnfinished,
   createTrials,

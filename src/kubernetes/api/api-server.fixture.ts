@@ -3,9 +3,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Cluster } from './cluster.ts';
+import type { Cluster } from './client.ts';
 import { connectKubernetes } from './connection.ts';
-import { openCluster } from './open-cluster.ts';
+import { openCluster } from './open-client.ts';
 
 /** A request that a scripted API server received. */
 export interface ApiCall {

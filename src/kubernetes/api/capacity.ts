@@ -1,4 +1,4 @@
-import type { Cluster, RequestOptions } from './cluster.ts';
+import type { Cluster, RequestOptions } from './client.ts';
 import { CLUSTER_NODE, RESOURCE_QUOTA } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 

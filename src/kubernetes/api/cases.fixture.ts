@@ -1,7 +1,7 @@
 // The cases of kubeconfigs. cases.test.ts tries them with Gossip, and e2e/clients/kubeconfig.ts with kubectl beside it.
 import { delimiter, join } from 'node:path';
 import { stringify } from 'yaml';
-import { CLIENT, type MockCluster, type MockFiles } from './mock-cluster.fixture.ts';
+import { CLIENT, type MockCluster, type MockFiles } from './mock-kubernetes.fixture.ts';
 
 export interface KubeconfigCase {
   readonly name: string;

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/index.ts';
 import { needs } from '../../base/needs.fixture.ts';
 import { casesFor, outcomeOf, PLUGIN_PROGRAMS, prepare, REFUSED } from './cases.fixture.ts';
-import { startMockCluster, useCluster } from './mock-cluster.fixture.ts';
+import { startMockCluster, useCluster } from './mock-kubernetes.fixture.ts';
 
 const mock = await startMockCluster();
 test.after(mock.stop);

@@ -9,15 +9,15 @@ import { test as suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { needs } from '../../base/needs.fixture.ts';
 import { outcomeOf, PLUGIN_PROGRAMS, plugin, prepare, withPlugin } from './cases.fixture.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster } from './client.ts';
 import { connectKubernetes } from './connection.ts';
 import { execute } from './exec.ts';
 import { runPlugin } from './exec-plugin.ts';
 import { CONFIG_MAP } from './kinds.ts';
 import { loadKubeConfig } from './kube-config.ts';
 import { createResponseError } from './kubernetes-error.ts';
-import { startMockCluster, useCluster } from './mock-cluster.fixture.ts';
-import { openCluster } from './open-cluster.ts';
+import { startMockCluster, useCluster } from './mock-kubernetes.fixture.ts';
+import { openCluster } from './open-client.ts';
 
 const mock = await startMockCluster();
 suite.after(mock.stop);

@@ -1,7 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import { connectKubernetes } from './connection.ts';
 import { GRAPH } from './kinds.ts';
-import { openCluster } from './open-cluster.ts';
+import { openCluster } from './open-client.ts';
 
 /** Reads Graphs from a cluster. */
 export interface Graphs {

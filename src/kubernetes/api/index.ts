@@ -1,5 +1,5 @@
 export { listMachines, listQuotas } from './capacity.ts';
-export type { Cluster, ExactKey, ObjectKey, RequestCount } from './cluster.ts';
+export type { Cluster, ExactKey, ObjectKey, RequestCount } from './client.ts';
 export { type ApiConnection, connectKubernetes } from './connection.ts';
 export { execute } from './exec.ts';
 export {
@@ -33,5 +33,5 @@ export {
   SIMULATION,
 } from './kinds.ts';
 export { KubernetesError } from './kubernetes-error.ts';
-export { openCluster } from './open-cluster.ts';
+export { openCluster } from './open-client.ts';
 export { getObjectKey, watchAll } from './watch.ts';

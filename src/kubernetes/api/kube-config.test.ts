@@ -10,7 +10,7 @@ import { connectKubernetes } from './connection.ts';
 import { CONFIG_MAP } from './kinds.ts';
 import { loadKubeConfig } from './kube-config.ts';
 import { KubernetesError } from './kubernetes-error.ts';
-import { openCluster } from './open-cluster.ts';
+import { openCluster } from './open-client.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gossip-kube-config-'));
 test.after(() => rmSync(folder, { recursive: true }));

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { retry } from '../../base/runtime/index.ts';
 import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
-import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './cluster.ts';
+import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './client.ts';
 import {
   type ApiAccess,
   type ApiConnection,

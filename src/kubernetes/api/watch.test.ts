@@ -12,7 +12,7 @@ import {
   status,
   withApiServer,
 } from './api-server.fixture.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster } from './client.ts';
 import { CONFIG_MAP, type ConfigMap } from './kinds.ts';
 import { type WatchAllOptions, type WatchTiming, watchAll } from './watch.ts';
 

@@ -1,7 +1,7 @@
 // A list-and-watch cache. The informer in @kubernetes/client-node is not used, because it stops at the first error and
 // never resyncs.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster, ListOptions } from './cluster.ts';
+import type { Cluster, ListOptions } from './client.ts';
 import type { Kind, KubernetesObject } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 import { formatResourceName } from './request.ts';

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseAssignment } from '../../simulator/manifests/index.ts';
 import { GRAPH } from '../api/kinds.ts';
-import { clusterFixture } from './cluster.fixture.ts';
+import { clusterFixture } from './client.fixture.ts';
 import { acceptance, over, simulation, world } from './decide/decide.fixture.ts';
 import { readStateReason } from './decide/next-status.ts';
 import { lookUp } from './look-up.ts';

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { simulationSpec } from '../../simulator/model/settings.ts';
 import { CLUSTER_NODE } from '../api/index.ts';
 import { GRAPH } from '../api/kinds.ts';
-import { clusterFixture } from './cluster.fixture.ts';
+import { clusterFixture } from './client.fixture.ts';
 import { simulation } from './decide/decide.fixture.ts';
 import { lookUp } from './look-up.ts';
 import type { Observation } from './observation.ts';

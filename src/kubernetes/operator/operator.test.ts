@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { withCollector } from '../../server/telemetry/collector.fixture.ts';
 import { DEPLOYMENT, JOB, LEASE } from '../api/index.ts';
 import { GRAPH, SIMULATION } from '../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from './cluster.fixture.ts';
+import { type ClusterFixture, clusterFixture } from './client.fixture.ts';
 import { createObjectNames } from './names.ts';
 import { runOperator } from './operator.ts';
 import { parseRawSimulation } from './simulation.ts';

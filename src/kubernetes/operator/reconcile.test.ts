@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type RawSimulation, SIMULATION } from '../api/kinds.ts';
-import { clusterFixture } from './cluster.fixture.ts';
+import { clusterFixture } from './client.fixture.ts';
 import { acceptance, simulation, started } from './decide/decide.fixture.ts';
 import { createBlueprint } from './objects/create.ts';
 import type { Observation } from './observation.ts';

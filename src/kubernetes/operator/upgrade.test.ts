@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GRAPH, JOB, SIMULATION } from '../api/index.ts';
-import { clusterFixture } from './cluster.fixture.ts';
+import { clusterFixture } from './client.fixture.ts';
 import { reconcile } from './reconcile.ts';
 import { parseRawSimulation } from './simulation.ts';
 

@@ -2,8 +2,8 @@ import type { Message } from '../../base/errors/index.ts';
 import type { Identity } from '../../server/caller.ts';
 import type { Strategies } from '../../simulator/model/strategies.ts';
 import type { Storage } from '../../storage/index.ts';
-import type { ClusterHosts } from './cluster-hosts.ts';
 import type { ReadGraph } from './graphs.ts';
+import type { ClusterHosts } from './host-pods.ts';
 import type { ProgressTracker } from './progress.ts';
 import type { PodVariables } from './variables-page.ts';
 

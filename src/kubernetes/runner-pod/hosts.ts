@@ -48,7 +48,7 @@ export function waitForHosts(
   const open = () => {
     const begin = performance.now();
     // Imported lazily, because in-memory runs do not need the host client.
-    const opened = import('./cluster-hosts.ts').then(({ openClusterHosts }) =>
+    const opened = import('./host-pods.ts').then(({ openClusterHosts }) =>
       openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, combinedSignal),
     );
     // Attach handlers for success and failure here, because the executor may not be awaiting `opened` yet.

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { DEPLOYMENT, JOB, KubernetesError, type Pod } from '../api/index.ts';
-import { clusterFixture } from '../operator/cluster.fixture.ts';
+import { clusterFixture } from '../operator/client.fixture.ts';
 import { LABELS, MANAGER } from '../operator/names.ts';
 import { describePodProblem, fetchPod, resolvePodTemplate } from './fetch.ts';
 

@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { planFromFlags } from '../../apps/cli/run/plan-from-flags.ts';
 import { SIMULATION } from '../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
+import { type ClusterFixture, clusterFixture } from '../operator/client.fixture.ts';
 import type { SimulationStatus } from '../operator/status.ts';
 import {
   describeChange,

@@ -15,7 +15,7 @@ import { floodModule } from '../../simulator/programs/programs.fixture.ts';
 import { simulationResource, splitResourceSpec } from '../../simulator/requests/index.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
+import { type ClusterFixture, clusterFixture } from '../operator/client.fixture.ts';
 import { readAssignedGraphs } from '../runner-pod/graphs.ts';
 import { type Submitted, submit } from './submit.ts';
 

@@ -4,8 +4,8 @@ import { formatCount } from '../../base/text/index.ts';
 import { MAX_LIVE_HOSTS } from '../model/time/settings.ts';
 import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
-import type { ClusterNeeds, Pods } from './cluster.ts';
 import { bytesText, coresText } from './format.ts';
+import type { ClusterNeeds, Pods } from './kubernetes-needs.ts';
 
 /** The available capacity. A missing field means no limit. */
 export interface Limits {

@@ -1,8 +1,8 @@
 export { chooseDeployment } from './choose-deployment.ts';
-export type { Pods } from './cluster.ts';
 export { keepsObjects } from './events.ts';
 export type { Limits } from './fit.ts';
 export { bytesText, coresText, countText, secondsText } from './format.ts';
+export type { Pods } from './kubernetes-needs.ts';
 export { liveTimeText } from './live.ts';
 export { type ExecutionTarget, estimateNeeds, type Needs } from './needs.ts';
 export { estimatePods, nodeOptions, type PodResources } from './pods.ts';

@@ -4,11 +4,11 @@ import { formatCount } from '../../base/text/index.ts';
 import { concurrentRunsFor, type Sharing } from '../plan/index.ts';
 import { hasNodeServices } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
-import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './cluster.ts';
-import { checkClusterCapacity } from './cluster-capacity.ts';
 import { findLimitViolations, type Limits } from './fit.ts';
 import { bytesText } from './format.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
+import { checkClusterCapacity } from './kubernetes-capacity.ts';
+import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './kubernetes-needs.ts';
 import {
   hostBytes,
   memoryBytes,

@@ -9,7 +9,7 @@ import { GossipError } from '../../base/errors/index.ts';
 import { GRAPH } from '../../kubernetes/api/kinds.ts';
 import { accept } from '../../kubernetes/operator/accept/accept.ts';
 import { readGraphs } from '../../kubernetes/operator/accept/read-graphs.ts';
-import { clusterFixture } from '../../kubernetes/operator/cluster.fixture.ts';
+import { clusterFixture } from '../../kubernetes/operator/client.fixture.ts';
 import { parseRawSimulation } from '../../kubernetes/operator/simulation.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { parseResources } from '../requests/resources.ts';

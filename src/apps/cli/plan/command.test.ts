@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesBelow, gossip, inFolder, KARATE } from '../command.fixture.ts';
-import { withoutCluster } from './no-cluster.fixture.ts';
+import { withoutCluster } from './no-kubernetes.fixture.ts';
 
 const ON_KUBERNETES = ['plan', KARATE, '--seed', '1', '--on', 'kubernetes'];
 

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GRAPH } from '../../api/kinds.ts';
-import { clusterFixture } from '../cluster.fixture.ts';
+import { clusterFixture } from '../client.fixture.ts';
 import { readGraphs } from './read-graphs.ts';
 
 function cluster(graphs: Readonly<Record<string, { labels?: object; spec?: object }>>) {

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { JOB, type Job, POD } from '../../api/index.ts';
-import { clusterFixture } from '../cluster.fixture.ts';
+import { clusterFixture } from '../client.fixture.ts';
 import { LABELS } from '../names.ts';
 import { createPodLosses } from './losses.ts';
 

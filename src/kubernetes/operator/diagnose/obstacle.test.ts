@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { EVENT, type Event, JOB, type Job, POD, type Pod } from '../../api/index.ts';
-import { clusterFixture } from '../cluster.fixture.ts';
+import { clusterFixture } from '../client.fixture.ts';
 import { explainJob } from './explain.ts';
 import {
   findContainerObstacle,

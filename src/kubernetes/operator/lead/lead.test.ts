@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { JOB, KubernetesError, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { GRAPH, SIMULATION } from '../../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
+import { type ClusterFixture, clusterFixture } from '../client.fixture.ts';
 import { createObjectNames, LABELS, REQUESTED_ANNOTATION } from '../names.ts';
 import { parseRawSimulation } from '../simulation.ts';
 import { lead } from './lead.ts';

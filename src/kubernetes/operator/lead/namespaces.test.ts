@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { render, spellOption } from '../../../base/errors/index.ts';
 import { NAMESPACE } from '../../api/index.ts';
 import { SIMULATION } from '../../api/kinds.ts';
-import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
+import { type ClusterFixture, clusterFixture } from '../client.fixture.ts';
 import { type ManagedNamespaces, watchManagedNamespaces } from './namespaces.ts';
 
 function label(cluster: ClusterFixture, name: string, value?: string): void {

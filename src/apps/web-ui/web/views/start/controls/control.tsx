@@ -6,9 +6,9 @@ import { type Form, PARAMETER, splitList, textOf, withText } from '../form.ts';
 import { BEST, type Question } from '../questions.ts';
 import { SCHEDULE } from '../schedule.ts';
 import { Algorithms } from './algorithms.tsx';
-import { ClusterState } from './cluster-state.tsx';
 import { ParameterField } from './parameter-field.tsx';
 import { Protocols } from './protocols.tsx';
+import { ClusterState } from './running-cluster.tsx';
 import { ScheduleField } from './schedule-field.tsx';
 import { Regions, TableButton } from './tables.tsx';
 

@@ -5,7 +5,7 @@ import type {
   ObjectKey,
   RequestOptions,
   WatchEvent,
-} from './cluster.ts';
+} from './client.ts';
 import type { ApiConnection } from './connection.ts';
 import { type Kind, type KubernetesObject, type Metadata, POD } from './kinds.ts';
 import { type ApiStatus, createResponseError, KubernetesError } from './kubernetes-error.ts';

@@ -8,7 +8,7 @@ import {
   withApiServer,
 } from '../../../kubernetes/api/api-server.fixture.ts';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
-import { withoutCluster } from './no-cluster.fixture.ts';
+import { withoutCluster } from './no-kubernetes.fixture.ts';
 
 const ON_KUBERNETES = ['plan', KARATE, '--seed', '1', '--on', 'kubernetes'];
 

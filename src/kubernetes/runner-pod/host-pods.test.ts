@@ -9,10 +9,10 @@ import { timedTest } from '../../server/within.fixture.ts';
 import type { HostConfiguration } from '../../simulator/model/configuration.ts';
 import { csvRecords } from '../../simulator/results/index.ts';
 import { accepted, comparable, dependencies, NAMESPACE, runAtOnce } from './assignment.fixture.ts';
-import { type TestCluster, withCluster } from './cluster-hosts.fixture.ts';
-import { type ClusterHosts, openClusterHosts } from './cluster-hosts.ts';
 import { hostNames } from './dns.ts';
 import { executeAssignment } from './execute-assignment.ts';
+import { type TestCluster, withCluster } from './host-pods.fixture.ts';
+import { type ClusterHosts, openClusterHosts } from './host-pods.ts';
 import { createProgressTracker } from './progress.ts';
 
 const PARTS = '0 1\n2 3\n3 4\n4 5\n5 2\n6 7\n';

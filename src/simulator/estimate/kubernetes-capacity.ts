@@ -2,9 +2,9 @@ import { type Message, msg, setting } from '../../base/errors/index.ts';
 import { formatCount } from '../../base/text/index.ts';
 import { podNoun } from '../requests/deployment.ts';
 import type { DeploymentSpec } from '../requests/index.ts';
-import { clusterNeeds, findLargestSizes } from './cluster.ts';
 import { type Machine, podsThatFit, usableMachines } from './fit.ts';
 import { countText } from './format.ts';
+import { clusterNeeds, findLargestSizes } from './kubernetes-needs.ts';
 import type { SimulationSizes } from './sizes.ts';
 
 /** The capacity that a cluster's machines have for a simulation, assuming that nothing else runs there. */

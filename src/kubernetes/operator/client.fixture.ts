@@ -1,4 +1,4 @@
-import type { WatchEvent } from '../api/cluster.ts';
+import type { WatchEvent } from '../api/client.ts';
 import {
   type Cluster,
   type ExactKey,

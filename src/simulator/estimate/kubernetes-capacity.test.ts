@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { joinMessages, render, spellResource } from '../../base/errors/index.ts';
 import type { DeploymentSpec } from '../requests/deployment.ts';
-import { checkClusterCapacity } from './cluster-capacity.ts';
 import type { Machine } from './fit.ts';
+import { checkClusterCapacity } from './kubernetes-capacity.ts';
 import type { SimulationSizes } from './sizes.ts';
 
 const sizesOf = (nodes: number): SimulationSizes => ({

@@ -11,7 +11,7 @@ import {
   status,
   withApiServer,
 } from './api-server.fixture.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster } from './client.ts';
 import { CONFIG_MAP, JOB, NAMESPACE } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 

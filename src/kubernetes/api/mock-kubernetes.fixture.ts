@@ -14,7 +14,7 @@ import { json, status } from './api-server.fixture.ts';
 import { connectKubernetes } from './connection.ts';
 import { execute } from './exec.ts';
 import { CONFIG_MAP } from './kinds.ts';
-import { openCluster } from './open-cluster.ts';
+import { openCluster } from './open-client.ts';
 
 const tomorrow = new Date(Date.now() + 86_400_000);
 /** The mock has the certificate of `host`, and its users that of `runner`. */
